@@ -18,6 +18,10 @@ public static class AtomicFile
         {
             File.WriteAllText(probe, "probe"); // A full disk accepts an empty file.
         }
+        catch (IOException problem) when (problem.Message.Contains(probe, StringComparison.Ordinal))
+        {
+            throw new IOException(problem.Message.Replace(probe, path, StringComparison.Ordinal), problem);
+        }
         finally
         {
             File.Delete(probe);

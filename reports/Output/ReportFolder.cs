@@ -1,10 +1,12 @@
+using System.Text.RegularExpressions;
+
 namespace Aurigraph.Reports.Output;
 
 /// <summary>Replaces a folder of files as a whole. Files are first written to a sibling folder. Then the old folder is moved aside and the
 /// new one takes its place, so that readers see the old result, briefly none, or the new one, but never a mixture. If several writers use
 /// the same folder, the last one to finish wins. A folder may be replaced only if it is empty or contains the marker, a file that every
 /// result of its kind has.</summary>
-internal static class ReportFolder
+internal static partial class ReportFolder
 {
     // Each failed attempt means that another writer has just put its result in place.
     private const int SwapAttemptsMax = 32;
@@ -136,8 +138,11 @@ internal static class ReportFolder
     /// <summary>Refuses to replace a folder that contains something other than a result.</summary>
     private static void RefuseForeign(string target, string marker) => Guard(target, () =>
     {
-        if (File.Exists(target))
-            throw new ReportFolderException(target, "there is a file of this name.", "Remove it, or choose another folder with --out.");
+        for (string? at = target; at is not null; at = Path.GetDirectoryName(at))
+        {
+            if (File.Exists(at))
+                throw new ReportFolderException(target, $"{at} is a file, not a folder.", "Remove it, or choose another folder with --out.");
+        }
         if (HoldsForeign(target, marker))
         {
             throw new ReportFolderException(target,
@@ -185,10 +190,14 @@ internal static class ReportFolder
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new ReportFolderException(target, $"{e.Message.TrimEnd('.')}.",
+            throw new ReportFolderException(target, $"{QuotedPath().Replace(e.Message, "").TrimEnd('.')}.",
                 "Choose a folder that can be written with --out, or free space and permissions there.", e);
         }
     }
+
+    // Messages quote the path of a temporary file, which tells the user nothing.
+    [GeneratedRegex(@"( :)? '[^']*'")]
+    private static partial Regex QuotedPath();
 
     private static void Delete(string folder)
     {

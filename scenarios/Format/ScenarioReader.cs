@@ -62,7 +62,10 @@ public static class ScenarioReader
         ReadContext context = new(errors, new PartFiles(catalog, isClosed));
         SourceNode? node = YamlTree.Load(text, file, errors);
         if (node is null)
-            return Failed(errors.ToList());
+        {
+            return Failed([.. errors.ToList().Select(e => e.Message == YamlTree.Empty
+                ? e with { Message = $"{e.Message}; a scenario starts with `{ScenarioKeys.Schema.Name}: {ScenarioKeys.FormatName}`" } : e)]);
+        }
         node = change(node, context);
         if (ResolvedScenario.Of(node, context) is not { } resolved)
             return Failed(errors.ToList());

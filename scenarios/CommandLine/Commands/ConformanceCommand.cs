@@ -53,6 +53,8 @@ internal static class ConformanceCommand
         {
             try
             {
+                if (Directory.Exists(file))
+                    throw new IOException("it is a folder. Name the files in it, such as folder/*.txt");
                 if (File.Exists(file) && InputFile.LengthOf(file) == 0)
                     throw new IOException("it is empty or not a regular file.");
                 Transcript transcript = TranscriptReader.Read(InputFile.ReadText(file, BytesMax));

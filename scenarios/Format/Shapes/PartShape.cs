@@ -44,6 +44,11 @@ internal sealed class PartShape : Shape<KeyValues>
         SourceNode? content = node;
         if (node is ScalarNode scalar)
             content = Load(scalar, path, context, out name);
+        if (content is MappingNode map && content != node && map.Find(ScenarioKeys.Schema.Name) is not null)
+        {
+            context.Errors.Add(node, path, $"{node.Kind} is a complete scenario; {Expected} was expected");
+            return false;
+        }
         if (content is null || !TryReadContent(content, path, context, out value))
             return false;
         if (_name is not null && !value.Has(_name))

@@ -1,4 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Aurigraph.Scenarios.Yaml;
@@ -12,10 +14,11 @@ internal sealed class TextShape : Shape<string>
     private readonly string _term;
     private readonly Regex? _pattern;
     private readonly int _maxLength;
+    private readonly Predicate<string>? _isPossible;
 
-    private TextShape(string expected, string term, string? pattern, int maxLength)
+    private TextShape(string expected, string term, string? pattern, int maxLength, Predicate<string>? isPossible = null)
     {
-        (_expected, _term, _maxLength) = (expected, term, maxLength);
+        (_expected, _term, _maxLength, _isPossible) = (expected, term, maxLength, isPossible);
         _pattern = pattern is null ? null : new Regex(pattern, RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1));
     }
 
@@ -49,7 +52,7 @@ internal sealed class TextShape : Shape<string>
 
     /// <summary>An address to listen on.</summary>
     public static TextShape Listen { get; } = new("an address of this machine such as `127.0.0.1` or `0.0.0.0`", "address",
-        "^[0-9A-Fa-f.:]+$", 45);
+        "^[0-9A-Fa-f.:]+$", 45, text => IPAddress.TryParse(text, out _) && (text.Contains(':') || text.Count(c => c == '.') == 3));
 
     /// <summary>Host and port of a node.</summary>
     public static TextShape Endpoint { get; } = new("a host with its port such as `10.0.0.4:7600`", "host:port",
@@ -59,7 +62,8 @@ internal sealed class TextShape : Shape<string>
     public static TextShape Threshold { get; } = new("a comparison such as `finality.p95 < 200ms`", "METRIC OP VALUE", null, 500);
 
     /// <summary>A date.</summary>
-    public static TextShape Date { get; } = new("a date such as `2026-11-30`", "date", "^[0-9]{4}-[0-9]{2}-[0-9]{2}$", 10);
+    public static TextShape Date { get; } = new("a date such as `2026-11-30`", "date", "^[0-9]{4}-[0-9]{2}-[0-9]{2}$", 10,
+        text => DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _));
 
     /// <inheritdoc/>
     public override string Expected => _expected;
@@ -109,7 +113,7 @@ internal sealed class TextShape : Shape<string>
 
     /// <summary>Checks the pattern. <c>$</c> also matches before a final line break, so line breaks are refused separately.</summary>
     private bool Matches(string text) => _pattern is null
-        || (_pattern.IsMatch(text) && (this == Words || !text.Contains('\n', StringComparison.Ordinal)));
+        || (_pattern.IsMatch(text) && (this == Words || !text.Contains('\n', StringComparison.Ordinal)) && _isPossible?.Invoke(text) != false);
 
     /// <summary>Turns a text into a similar valid name; empty if that is impossible.</summary>
     private static string Repaired(string text)

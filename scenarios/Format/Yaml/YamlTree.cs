@@ -16,6 +16,9 @@ internal sealed class YamlTree
     /// <summary>Most nodes in a file.</summary>
     public const int MaxNodes = 250_000;
 
+    /// <summary>The error of a file without content. Devices and pipes count as empty.</summary>
+    public const string Empty = "the file is empty or not a regular file";
+
     private readonly SourceFile _file;
     private readonly ScenarioErrors _errors;
     private Mark _last = new(0, 1, 1);
@@ -58,7 +61,7 @@ internal sealed class YamlTree
         Next(parser);
         Next(parser);
         if (parser.Current is StreamEnd or null)
-            return Refuse(new Mark(0, 1, 1), "the file is empty or not a regular file; a scenario starts with `schema: aurigraph.sim/1`");
+            return Refuse(new Mark(0, 1, 1), Empty);
         Next(parser);
         SourceNode? root = Node(parser, 0);
         if (root is null)
@@ -67,7 +70,7 @@ internal sealed class YamlTree
         if (parser.Current is DocumentStart second)
             return Refuse(second.Start, "a second document starts here; a file holds exactly one");
         if (root is ScalarNode { IsNull: true })
-            return Refuse(new Mark(0, 1, 1), "the file is empty or not a regular file; a scenario starts with `schema: aurigraph.sim/1`");
+            return Refuse(new Mark(0, 1, 1), Empty);
         return root;
     }
 
