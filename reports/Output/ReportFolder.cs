@@ -196,7 +196,7 @@ internal static partial class ReportFolder
     }
 
     // Messages quote the path of a temporary file, which tells the user nothing.
-    [GeneratedRegex(@"( :)? '[^']*'")]
+    [GeneratedRegex(@"(?: :)? '[^']*'", RegexOptions.CultureInvariant, 1000)]
     private static partial Regex QuotedPath();
 
     private static void Delete(string folder)

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Nodes;
+using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Yaml;
 
 namespace Aurigraph.Scenarios.Shapes;
