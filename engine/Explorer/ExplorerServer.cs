@@ -23,7 +23,8 @@ public sealed class ExplorerServer : IAsyncDisposable
     private const int ConnectionsMax = 100;
     private const int BodyBytesMax = 1_000_000;
 
-    private static readonly TimeSpan HeaderTimeout = TimeSpan.FromSeconds(10);
+    // Silent connections must not use up the limit for long.
+    private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(5);
 
     private readonly WebApplication _server;
     private readonly RunDesk _desk;
@@ -82,8 +83,9 @@ public sealed class ExplorerServer : IAsyncDisposable
         server.UseStatusCodePages(page => Explain(page.HttpContext.Response));
         server.MapOpenApi("/openapi.json");
         PageEndpoints.Map(server);
-        ResultEndpoints.Map(server, new ResultShelf(settings.Folder));
-        RunEndpoints.Map(server, desk, new LiveRuns(settings.Folder));
+        var shelf = new ResultShelf(settings.Folder);
+        ResultEndpoints.Map(server, shelf);
+        RunEndpoints.Map(server, new ScenarioSource(shelf), desk, new LiveRuns(settings.Folder));
         return server;
     }
 
@@ -93,7 +95,8 @@ public sealed class ExplorerServer : IAsyncDisposable
         server.Limits.MaxConcurrentConnections = ConnectionsMax;
         server.Limits.MaxConcurrentUpgradedConnections = 0;
         server.Limits.MaxRequestBodySize = BodyBytesMax;
-        server.Limits.RequestHeadersTimeout = HeaderTimeout;
+        server.Limits.RequestHeadersTimeout = IdleTimeout;
+        server.Limits.KeepAliveTimeout = IdleTimeout;
         server.Listen(settings.Address, settings.Port, listen => listen.Protocols = HttpProtocols.Http1);
     }
 

@@ -55,6 +55,15 @@ public static class ScenarioReader
             : Failed([new ScenarioError(name, 0, 0, "",
                 $"the catalog has no such scenario{NearestName.Hint(name, Catalog.BuiltIn.Scenarios().Select(s => s.Name))}")]);
 
+    /// <summary>Reads a file that must not refer to other files, with overrides that must not either.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="overrides">Overrides of the form <c>path=value</c>.</param>
+    public static ScenarioReading ReadClosedFile(string path, IReadOnlyList<string> overrides) =>
+        PartFiles.ReadFile(path, out string? error) is { } text
+            ? ReadText(text, new SourceFile(Path.GetFileName(path), null),
+                (node, context) => Overridden(node, overrides, context), Catalog.BuiltIn, isClosed: true)
+            : Failed([new ScenarioError(path, 0, 0, "", error!)]);
+
     private static ScenarioReading ReadText(
         string text, SourceFile file, Func<SourceNode, ReadContext, SourceNode> change, Catalog catalog, bool isClosed = false)
     {

@@ -50,7 +50,7 @@ function showKeys() {
 
 async function choose(name) {
   document.querySelector("#description").textContent = scenarios.find(s => s.name === name)?.description ?? "";
-  values = await ask(`/api/scenarios/${encodeURIComponent(name)}`);
+  values = await ask(`/api/scenarios/${name.split("/").map(encodeURIComponent).join("/")}`);
   changed.clear();
   showChanges();
   showKeys();

@@ -1,3 +1,5 @@
+using Aurigraph.Explorer.Access;
+using Aurigraph.History;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -23,8 +25,22 @@ internal static class ResultEndpoints
     {
         server.MapGet("/api/results", () => shelf.List())
             .WithName("ListResults").WithDescription("All results in the folder, the newest first.");
+        server.MapGet("/api/tags", () => Tags(shelf))
+            .WithName("ListTags").WithDescription("The tags of results in the history of the folder, by result ID.");
         server.MapGet("/files/{**path}", (string path, HttpContext context) => Serve(shelf, path, context))
             .WithName("ReadFile").WithDescription("A file of a result: its report, figures, tables and charts.");
+    }
+
+    private static Results<Ok<Dictionary<string, IReadOnlyList<string>>>, Conflict<Refusal>> Tags(ResultShelf shelf)
+    {
+        try
+        {
+            return TypedResults.Ok(ResultTags.Read(shelf));
+        }
+        catch (HistoryException problem)
+        {
+            return TypedResults.Conflict(new Refusal(problem.Message));
+        }
     }
 
     private static Results<PhysicalFileHttpResult, NotFound> Serve(ResultShelf shelf, string path, HttpContext context)

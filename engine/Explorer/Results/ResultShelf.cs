@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using Aurigraph.Units;
 
 namespace Aurigraph.Explorer.Results;
 
@@ -9,6 +10,7 @@ internal sealed class ResultShelf(string folder)
 {
     private const int DepthMax = 4;
     private const int ResultsMax = 20_000;
+    private const long DocumentBytesMax = 100_000_000;
 
     private static readonly string[] Documents = ["summary.json", "capacity.json"];
 
@@ -26,7 +28,8 @@ internal sealed class ResultShelf(string folder)
     public IReadOnlyList<ShelvedResult> List() =>
         [.. Find(_root, 0).Take(ResultsMax).Select(Read).OfType<ShelvedResult>().OrderByDescending(r => r.Written)];
 
-    /// <summary>Returns the full path of a file in the folder. Null if there is none, or if the path leads outside or through links.</summary>
+    /// <summary>Returns the full path of a file in the folder. Null if there is none, or if the path leads outside or through
+    /// links. Empty files count as missing, because pipes and devices look like them.</summary>
     /// <param name="path">The path, relative to the folder, with forward slashes.</param>
     public string? Locate(string path)
     {
@@ -41,8 +44,13 @@ internal sealed class ResultShelf(string folder)
             if (!info.Exists || info.LinkTarget is not null)
                 return null;
         }
-        return File.Exists(full) ? full : null;
+        return IsRegular(full) ? full : null;
     }
+
+    /// <summary>Returns the ID of the result in a folder.</summary>
+    public string IdOf(string resultFolder) => Path.GetRelativePath(_root, resultFolder).Replace('\\', '/');
+
+    private static bool IsRegular(string path) => new FileInfo(path) is { Exists: true, LinkTarget: null, Length: > 0 };
 
     private static bool IsName(string part) =>
         part.Length > 0 && part[0] != '.' && !part.Contains('\\', StringComparison.Ordinal)
@@ -50,7 +58,7 @@ internal sealed class ResultShelf(string folder)
 
     private static IEnumerable<string> Find(string folder, int depth)
     {
-        if (Documents.Select(d => Path.Combine(folder, d)).FirstOrDefault(File.Exists) is { } document)
+        if (Documents.Select(d => Path.Combine(folder, d)).FirstOrDefault(IsRegular) is { } document)
         {
             yield return document;
             yield break;
@@ -72,16 +80,18 @@ internal sealed class ResultShelf(string folder)
 
     private ShelvedResult? Read(string path)
     {
+        if (_read.Count > 2 * ResultsMax)
+            _read.Clear(); // Most entries belong to results that were replaced.
         DateTime written = File.GetLastWriteTimeUtc(path);
         return _read.GetOrAdd((path, written), _ =>
         {
             try
             {
-                using FileStream file = File.OpenRead(path);
-                using var document = JsonDocument.Parse(file);
+                using var document = JsonDocument.Parse(InputFile.ReadBytes(path, DocumentBytesMax));
                 return Of(document.RootElement, path, new DateTimeOffset(written));
             }
-            catch (Exception wrong) when (wrong is JsonException or IOException or UnauthorizedAccessException or InvalidOperationException)
+            catch (Exception wrong) when (wrong is JsonException or IOException or UnauthorizedAccessException
+                or InvalidOperationException or KeyNotFoundException or FormatException)
             {
                 return null;
             }
@@ -91,7 +101,7 @@ internal sealed class ResultShelf(string folder)
     private ShelvedResult Of(JsonElement root, string path, DateTimeOffset written)
     {
         string inside = Path.GetDirectoryName(path)!;
-        string id = Path.GetRelativePath(_root, inside).Replace('\\', '/');
+        string id = IdOf(inside);
         string? report = new[] { "report.html", "capacity.html" }.FirstOrDefault(r => File.Exists(Path.Combine(inside, r)));
         string version = Text(root, "version") ?? "";
         string? reportPath = report is null ? null : id == "." ? report : $"{id}/{report}";

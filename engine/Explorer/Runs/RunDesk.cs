@@ -194,7 +194,8 @@ internal sealed class RunDesk : IAsyncDisposable
             int first = Math.Min(from, Seconds.Count);
             List<JsonObject> added = Seconds.GetRange(first, Math.Min(SecondsMax, Seconds.Count - first));
             double share = State == RunState.Done ? 1 : Share;
-            return new RunView(id.ToString(CultureInfo.InvariantCulture), Scenario.Experiment.Name, State, share, Result, Error, added, first + added.Count);
+            return new RunView(id.ToString(CultureInfo.InvariantCulture), Scenario.Experiment.Name, State, share, Result, Error,
+                added, first + added.Count);
         }
     }
 }

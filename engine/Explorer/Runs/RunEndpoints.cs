@@ -14,17 +14,17 @@ internal static class RunEndpoints
 {
     private const int ChangesMax = 200;
 
-    public static void Map(IEndpointRouteBuilder server, RunDesk desk, LiveRuns live)
+    public static void Map(IEndpointRouteBuilder server, ScenarioSource scenarios, RunDesk desk, LiveRuns live)
     {
-        server.MapGet("/api/scenarios", () => Catalog.BuiltIn.Scenarios().Select(s => new ScenarioName(s.Name, s.Description)))
-            .WithName("ListScenarios").WithDescription("The scenarios in the catalog.");
-        server.MapGet("/api/scenarios/{name}", Keys)
+        server.MapGet("/api/scenarios", scenarios.List)
+            .WithName("ListScenarios").WithDescription("The scenarios of the catalog and of earlier runs.");
+        server.MapGet("/api/scenarios/{**name}", (string name) => Keys(scenarios, name))
             .WithName("ReadScenario").WithDescription("The values of all keys of a scenario, by path.");
         server.MapGet("/api/schema", () => TypedResults.Text(ScenarioSchema.Generate(), "application/schema+json"))
             .WithName("ReadSchema").WithDescription("The JSON Schema of scenarios, with the description of each key.");
         server.MapGet("/api/runs", () => (IReadOnlyList<RunView>)[.. live.List(), .. desk.List()])
             .WithName("ListRuns").WithDescription("The live runs in progress, and the runs that were requested here.");
-        server.MapPost("/api/runs", (RunRequest request) => Start(desk, request))
+        server.MapPost("/api/runs", (RunRequest request) => Start(scenarios, desk, request))
             .WithName("StartRun").WithDescription("Simulates a scenario with changes. Runs wait for each other.");
         server.MapGet("/api/runs/{id}", (string id, int? from) => View(desk, live, id, from ?? 0))
             .WithName("ReadRun").WithDescription("The state of a run, and its seconds from a number on.");
@@ -32,16 +32,17 @@ internal static class RunEndpoints
             .WithName("CancelRun").WithDescription("Cancels a run that waits or goes on.");
     }
 
-    private static Results<Ok<SortedDictionary<string, string>>, NotFound> Keys(string name) =>
-        ScenarioReader.ReadClosed(name, []) is { IsValid: true } reading
+    private static Results<Ok<SortedDictionary<string, string>>, NotFound> Keys(ScenarioSource scenarios, string name) =>
+        scenarios.Read(name, []) is { IsValid: true } reading
             ? TypedResults.Ok(ResolvedKeys.Of(reading.ResolvedYaml.Split('\n'))) : TypedResults.NotFound();
 
-    private static Results<Accepted<RunView>, BadRequest<InvalidRun>, JsonHttpResult<InvalidRun>> Start(RunDesk desk, RunRequest request)
+    private static Results<Accepted<RunView>, BadRequest<InvalidRun>, JsonHttpResult<InvalidRun>> Start(
+        ScenarioSource scenarios, RunDesk desk, RunRequest request)
     {
         IReadOnlyList<string> changes = request.Changes ?? [];
         if (string.IsNullOrWhiteSpace(request.Scenario) || changes.Count > ChangesMax || changes.Any(c => c is null))
             return TypedResults.BadRequest(new InvalidRun([$"`scenario` and at most {ChangesMax} `changes` were expected"]));
-        ScenarioReading reading = ScenarioReader.ReadClosed(request.Scenario, changes);
+        ScenarioReading reading = scenarios.Read(request.Scenario, changes);
         if (!reading.IsValid)
             return TypedResults.BadRequest(new InvalidRun([.. reading.Errors.Select(e => e.ToString())]));
         if (desk.Add(new LoadedScenario(request.Scenario, changes, reading.Experiment, reading)) is not { } id)
@@ -59,9 +60,6 @@ internal static class RunEndpoints
         (int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? desk.View(number, from) : live.View(id, from))
             is { } view ? TypedResults.Ok(view) : TypedResults.NotFound();
 }
-
-/// <summary>A scenario in the catalog.</summary>
-internal sealed record ScenarioName(string Name, string Description);
 
 /// <summary>Why a run was not started.</summary>
 /// <param name="Errors">Each names place, cause and remedy.</param>

@@ -1,8 +1,10 @@
 using System.CommandLine;
 using System.Net;
+using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Explorer;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -16,7 +18,7 @@ internal static class ServeCommand
     {
         var folder = new Argument<string>("FOLDER")
         {
-            Description = "The folder with the results. [default: results]",
+            Description = "The folder with the results.",
             Arity = ArgumentArity.ZeroOrOne,
             DefaultValueFactory = _ => "results",
         };
@@ -38,10 +40,14 @@ internal static class ServeCommand
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = false,
         };
-        var command = new Command("serve", "Shows results in a browser, compares runs, and simulates changed scenarios.") { folder, port, listen, host };
+        var json = new Option<bool>("--json") { Description = "Prints the address as JSON." };
+        var command = new Command("serve", "Shows results in a browser, compares runs, and simulates changed scenarios.")
+        {
+            folder, port, listen, host, json,
+        };
         command.Validators.Add(parsed =>
         {
-            if (parsed.GetValue(port) is < IPEndPoint.MinPort or > IPEndPoint.MaxPort)
+            if (parsed.GetResult(port)?.Errors.Any() != true && parsed.GetValue(port) is < IPEndPoint.MinPort or > IPEndPoint.MaxPort)
                 parsed.AddError($"--port: a number from 0 to {IPEndPoint.MaxPort} was expected.");
             if (parsed.GetValue(listen) is { } address && !IPAddress.TryParse(address, out _))
                 parsed.AddError("--listen: an IP address was expected, such as 127.0.0.1 or 0.0.0.0.");
@@ -51,18 +57,18 @@ internal static class ServeCommand
             Port = parsed.GetValue(port),
             Address = IPAddress.Parse(parsed.GetValue(listen)!),
             Hosts = parsed.GetValue(host) ?? [],
-        }));
+        }, parsed.GetValue(json)));
         return command;
     }
 
-    private static int Serve(ExplorerSettings settings)
+    private static int Serve(ExplorerSettings settings, bool json)
     {
         if (!Directory.Exists(settings.Folder))
-            return Terminal.Refuse($"aurigraph-sim: the folder {settings.Folder} does not exist; run a scenario first, or name another folder.");
+            return Terminal.Refuse($"aurigraph-sim: there is no folder {settings.Folder}; run a scenario first, or name another folder.");
         using var interrupt = new Interrupt();
         try
         {
-            return ServeAsync(settings, interrupt.Token).GetAwaiter().GetResult();
+            return ServeAsync(settings, json, interrupt.Token).GetAwaiter().GetResult();
         }
         catch (ExplorerException problem)
         {
@@ -70,10 +76,14 @@ internal static class ServeCommand
         }
     }
 
-    private static async Task<int> ServeAsync(ExplorerSettings settings, CancellationToken cancellation)
+    private static async Task<int> ServeAsync(ExplorerSettings settings, bool json, CancellationToken cancellation)
     {
         await using ExplorerServer server = await ExplorerServer.StartAsync(settings, cancellation);
-        Terminal.Print([$"{server.Address} shows the results in {Path.GetFullPath(settings.Folder)}. Ctrl-C ends it."]);
+        string folder = Path.GetFullPath(settings.Folder);
+        if (json)
+            Console.Out.Write(JsonText.Of(new JsonObject { ["address"] = server.Address.ToString(), ["folder"] = folder }));
+        else
+            Terminal.Print([$"{server.Address} shows the results in {folder}. Ctrl-C ends it."]);
         await Task.Delay(Timeout.Infinite, cancellation).ContinueWith(_ => { }, TaskScheduler.Default);
         return ExitCode.Done;
     }

@@ -1,23 +1,6 @@
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 
 namespace Aurigraph.Explorer.Runs;
-
-/// <summary>What a browser asks to simulate.</summary>
-/// <param name="Scenario">Name of a scenario in the catalog.</param>
-/// <param name="Changes">Overrides of the form <c>path=value</c>.</param>
-internal sealed record RunRequest(string Scenario, IReadOnlyList<string>? Changes);
-
-/// <summary>The state of a requested run.</summary>
-[JsonConverter(typeof(JsonStringEnumConverter<RunState>))]
-internal enum RunState
-{
-    Waiting,
-    Running,
-    Done,
-    Failed,
-    Cancelled,
-}
 
 /// <summary>A run as browsers see it.</summary>
 /// <param name="Id">Its number, from 1, or for a live run the name of its folder.</param>

@@ -1,0 +1,55 @@
+using Aurigraph.Explorer.Results;
+using Aurigraph.Explorer.Runs;
+using Aurigraph.History;
+using Aurigraph.Scenarios.Tests;
+
+namespace Aurigraph.Explorer.Tests.Results;
+
+public sealed class ResultFolderTests(ExplorerFixture explorer) : IClassFixture<ExplorerFixture>
+{
+    [Theory]
+    [InlineData("{}")]
+    [InlineData("[]")]
+    [InlineData("""{ "throughput": {}, "finality": {}, "seed": -1 }""")]
+    public void A_summary_of_another_program_is_left_out(string text)
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["summary.json"], text);
+
+        Assert.Empty(new ResultShelf(folder[""]).List());
+    }
+
+    [Fact]
+    public void A_link_to_a_summary_elsewhere_is_not_followed()
+    {
+        using var folder = new TemporaryFolder();
+        File.CreateSymbolicLink(folder["summary.json"], Path.Combine(explorer.Folder, "one", "summary.json"));
+
+        Assert.Empty(new ResultShelf(folder[""]).List());
+    }
+
+    [Fact]
+    public void The_scenario_of_a_result_can_be_changed_but_cannot_read_files()
+    {
+        var scenarios = new ScenarioSource(new ResultShelf(explorer.Folder));
+
+        Assert.Contains("one/scenario.yaml", scenarios.List().Select(s => s.Name));
+        Assert.Equal(7UL, scenarios.Read("one/scenario.yaml", ["seed=7"]).Experiment!.Seed);
+        Assert.Contains("files cannot be used here", scenarios.Read("one/scenario.yaml", ["costs=/costs.yaml"]).Errors[0].Message);
+        Assert.False(scenarios.Read(Path.Combine(explorer.Folder, "one", "scenario.yaml"), []).IsValid);
+    }
+
+    [Fact]
+    public void A_folder_has_the_tags_of_the_last_result_that_was_written_there()
+    {
+        using (var history = ResultHistory.Open(HistoryLocation.Parse(Path.Combine(explorer.Folder, "history.db")), creates: true))
+        {
+            var facts = new ResultFacts("run", "one", "0", "simulation", "0.1.0", "0", 1, 0, Path.Combine(explorer.Folder, "one"));
+            var result = new NewResult(facts, new KeyFigures(1, 1, null), "{}", "");
+            foreach (string tag in new[] { "replaced", "current" })
+                history.Tag(history.Add(result, DateTimeOffset.UnixEpoch), tag, moves: false);
+        }
+
+        Assert.Equal(["current"], ResultTags.Read(new ResultShelf(explorer.Folder))["one"]);
+    }
+}
