@@ -27,7 +27,8 @@ public sealed class Coverage : IEventLog
             Count(name, count);
     }
 
-    private void Count(string name, long count) => _counts[name] = _counts.GetValueOrDefault(name) + count;
+    /// <summary>Counts events of one kind.</summary>
+    internal void Count(string name, long count) => _counts[name] = _counts.GetValueOrDefault(name) + count;
 
     private static string? NameOf(NodeEvent nodeEvent) => nodeEvent switch
     {

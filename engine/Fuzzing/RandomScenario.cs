@@ -13,17 +13,24 @@ public sealed class RandomScenario
         "crash", "partition", "isolate", "slow", "pause", "stall", "diskError", "clock", "memory", "link", "reset", "duplicate", "transfer",
     ];
 
+    // Drawn without a budget, these could destroy data, break leases or keep a quorum down.
+    private static readonly string[] BudgetedKinds = ["crash", "clock", "memory"];
+
     private readonly SeededGenerator _generator;
     private readonly int _validators;
     private readonly int _timeout;
+    private readonly int _length;
     private readonly bool _needsMore;
+    private readonly bool _isStorm;
 
     private RandomScenario(ulong seed)
     {
         _generator = new SeededGenerator(seed).Derive("scenario");
         _validators = Pick(3, 3, 3, 4, 5, 5, 5, 6, 7, 9);
         _timeout = Pick(50, 120, 120, 300);
+        _length = Pick(1_600, 2_000, 3_000);
         _needsMore = Chance(0.15);
+        _isStorm = Chance(0.4);
     }
 
     /// <summary>Draws and reads the scenario of a seed.</summary>
@@ -42,7 +49,7 @@ public sealed class RandomScenario
             name: seed-{{seed}}
             seed: {{seed}}
             warmup: 0s
-            duration: {{Pick(2, 3, 3, 4)}}s
+            duration: {{_length}}ms
             drain: {{drain}}ms
             deployment:
               containers:
@@ -53,12 +60,17 @@ public sealed class RandomScenario
             batching: {{Batching()}}
             {{Group("mempool", Sometimes("maxTransactions", 20, 200), Sometimes("maxInFlight", 20, 100))}}
             storage: { cache: 32MB, writeBuffer: 16MB, dataSize: 1MB }
+            costs: { base: reference{{Sometimes("diskSyncLatency", "2ms", "5ms")}} }
             workload:
               accounts: { count: {{Pick(10, 1000)}} }
-              stages: [{ rate: {{Pick(20, 50, 100, 200, 400)}}/s, for: rest }]
+              stages: [{ rate: {{Pick(10, 20, 20, 50, 50, 100, 400)}}/s, for: rest }]
             {{Operations()}}
-            faults: [{{Members()}}]
-            chaos: { every: {{Pick(50, 100, 200, 400, 1000)}}ms, longest: {{Pick(100, 300, 1000, 2000)}}ms, kinds: [{{Kinds()}}] }
+            faults: [{{string.Join(", ", Members().Concat(Storm()))}}]
+            chaos:
+              every: {{Pick(50, 100, 200, 400)}}ms
+              longest: {{Pick(100, 300, 1000, 2000)}}ms
+              kinds: [{{Kinds()}}]
+              beyond: {{(_isStorm ? "true" : "false")}}
             safety: { liveness: on }
             """;
     }
@@ -100,23 +112,43 @@ public sealed class RandomScenario
         : $"{{ maxTransactions: {Pick(1, 5, 20, 100)}, maxDelay: {Pick(1, 5, 10, 30)}ms }}";
 
     private string Operations() => Chance(0.6)
-        ? $"  operations: {{ model: {Pick("register", "key-value")}, clients: {Pick(2, 3, 5)}, think: {Pick(10, 20, 50)}ms }}"
+        ? $"  operations: {{ model: {Pick("register", "key-value")}, clients: {Pick(2, 3, 5)}, think: {Pick(10, 50, 50, 100)}ms }}"
         : "";
 
-    private string Members()
+    private List<string> Members()
     {
         var changes = new List<string>();
         if (_validators > 3 && Chance(0.2))
             changes.Add($"{{ at: {100 + _generator.NextInt64(1_500)}ms, join: validator-{_validators} }}");
         if (_validators > 4 && !_needsMore && Chance(0.3))
             changes.Add($"{{ at: {100 + _generator.NextInt64(1_500)}ms, leave: {Pick("leader", "validator-1", "validator-2")} }}");
-        return string.Join(", ", changes);
+        return changes;
+    }
+
+    /// <summary>Draws faults that may hit a quorum. All of them end and none destroys durable data, so the network must still
+    /// recover.</summary>
+    private IEnumerable<string> Storm()
+    {
+        for (int count = _isStorm ? Pick(2, 4, 8) : 0; count > 0; count--)
+        {
+            long at = 100 + _generator.NextInt64(_length - 200);
+            if (Chance(0.4))
+            {
+                yield return $"{{ at: {at}ms, isolate: leader, for: {_timeout * Pick(1, 2, 4)}ms }}";
+                continue;
+            }
+            double share = Pick(0.3, 0.6, 1);
+            IEnumerable<string> nodes = Enumerable.Range(1, _validators).Select(n => $"validator-{n}").Append("business-1");
+            foreach (string node in nodes.Where(_ => Chance(share)))
+                yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {Pick(1, 10, 90)}ms, disk: {Pick("kept", "torn")} }}";
+        }
     }
 
     private string Kinds()
     {
-        string[] some = [.. FaultKinds.Where(_ => Chance(0.5))];
-        return string.Join(", ", some.Length > 0 ? some : FaultKinds);
+        string[] allowed = _isStorm ? [.. FaultKinds.Except(BudgetedKinds)] : FaultKinds;
+        string[] some = [.. allowed.Where(_ => Chance(0.5))];
+        return string.Join(", ", some.Length > 0 ? some : allowed);
     }
 
     private static string Group(string name, params string[] entries) => $"{name}: {{ {string.Concat(entries).TrimStart(',', ' ')} }}";

@@ -24,11 +24,7 @@ public sealed class CoreFaultTests(ITestOutputHelper output)
     [Theory]
     [MemberData(nameof(FaultsOfDiskGenerations))]
     public void With_lost_disks_the_checkers_find_that(string error) =>
-        FaultHunt.AssertFound(Compiler, CoreMutants.OfDiskGenerations.Single(m => m.Name == error), typeof(LostDiskTrial), Seeds, output);
-
-    [Fact]
-    public void Without_a_fault_the_trials_with_lost_disks_find_nothing() =>
-        Assert.Null(FaultHunt.Find(Compiler, new Mutant("nothing", "engine/Consensus"), typeof(LostDiskTrial), Seeds));
+        FaultHunt.AssertFound(Compiler, CoreMutants.OfDiskGenerations.Single(m => m.Name == error), typeof(CoreTrial), Seeds, output);
 
     [Fact]
     public void Without_a_fault_the_same_trials_find_nothing() =>

@@ -1,23 +1,28 @@
-namespace Aurigraph.PlantedFaults.Tests.Trials;
+using Aurigraph.Consensus.Membership;
+using Aurigraph.Consensus.Messages;
+using Aurigraph.Consensus.Raft.Messages;
+using Aurigraph.Units;
+
+namespace Aurigraph.Fuzzing.Cores;
 
 /// <content>The single events and their weights.</content>
-internal sealed partial class CoreTrial
+public sealed partial class CoreSchedule
 {
-    private (int Weight, Action Happen)[] Events(bool storm) =>
+    private (int Weight, Action Fire)[] Events(bool storm) =>
     [
         (storm ? 24 : 30, () => Deliver(0)),
         (18, () => Deliver(Below(Math.Max(1, _inTransit.Count)))),
         (22, () => Work(Any())),
-        (storm ? 1 : 6, GoWellForAWhile),
+        (storm ? 1 : 6, RunUndisturbed),
         (storm ? 4 : 9, () => Pass(Any(), Duration.FromMilliseconds(Below(60)))),
         (4, () => Pass(Any(), CoreMember.ElectionTimeoutMin * 2)),
         (storm ? 5 : 1, HoldElection),
         (storm ? 4 : 8, Propose),
         (6, () => Repeat(Below(Math.Max(1, _inTransit.Count)))),
         (storm ? 4 : 3, () => Lose(Below(Math.Max(1, _inTransit.Count)))),
-        (storm ? 4 : 3, () => Any().Crash(reachedThePlatter: Below(4), isDamaging: Below(8) == 0)),
+        (storm ? 4 : 3, () => Any().Crash(writesKept: Below(4), isDamaging: Below(8) == 0)),
         (storm ? 6 : 4, () => Any().Start()),
-        (storm ? 4 : 2, () => Blink(Any())),
+        (storm ? 4 : 2, () => Reboot(Any())),
         (1, () => _cutOff = Any().Id),
         (2, () => _cutOff = NodeId.None),
         (3, ChangeMembers),
@@ -25,18 +30,18 @@ internal sealed partial class CoreTrial
         (1, () => Leader?.Do(core => core.TransferLeadership(Any().Id))),
         (3, () => (Below(2) == 0 ? Leader : Any())?.Read()),
         (1, () => Any().Do(core => core.ReportUnreachable(Any().Id))),
-        (2, Plot),
+        (2, RunSequence),
     ];
 
-    private void HappenSomething()
+    private void Step()
     {
-        int choice = Below(_events.Sum(e => e.Weight));
-        foreach ((int weight, Action happen) in _events)
+        int choice = Below(_totalWeight);
+        foreach ((int weight, Action fire) in _events)
         {
             choice -= weight;
             if (choice < 0)
             {
-                happen();
+                fire();
                 break;
             }
         }
@@ -83,7 +88,7 @@ internal sealed partial class CoreTrial
     /// <summary>Advances the clock of a member, or of all members where leases rely on synchronous clocks.</summary>
     private void Pass(CoreMember member, Duration time)
     {
-        foreach (CoreMember own in _clocksRunAlike ? _members : [member])
+        foreach (CoreMember own in _hasLeases ? _members : [member])
             own.Advance(time);
     }
 
@@ -92,7 +97,7 @@ internal sealed partial class CoreTrial
         CoreMember? leader = Leader;
         for (int count = 1 + Below(3); count > 0; count--)
         {
-            var payload = new TestPayload(++_proposals);
+            var payload = new NumberedPayload(++_proposals);
             leader?.Do(core => core.Propose(payload));
         }
     }
@@ -109,7 +114,7 @@ internal sealed partial class CoreTrial
         leader.Do(core => core.ProposeChange(change));
     }
 
-    private void GoWellForAWhile()
+    private void RunUndisturbed()
     {
         for (int i = Below(16); i >= 0; i--)
         {
@@ -126,9 +131,9 @@ internal sealed partial class CoreTrial
     }
 
     /// <summary>A short power failure.</summary>
-    private void Blink(CoreMember member)
+    private void Reboot(CoreMember member)
     {
-        member.Crash(reachedThePlatter: Below(3) / 2);
+        member.Crash(writesKept: Below(3) / 2);
         member.Start();
     }
 
@@ -138,15 +143,15 @@ internal sealed partial class CoreTrial
     {
         for (int candidates = 1 + (Below(3) / 2); candidates > 0; candidates--)
             Pass(Any(), CoreMember.ElectionTimeoutMin * 2);
-        Vote(isDark: Below(2) == 0);
+        Vote(withCrashes: Below(2) == 0);
     }
 
-    private void Vote(bool isDark)
+    private void Vote(bool withCrashes)
     {
         for (int i = 0; i < 60; i++)
         {
-            if (isDark && Below(12) == 0)
-                Blink(Any());
+            if (withCrashes && Below(12) == 0)
+                Reboot(Any());
             int vote = _inTransit.FindIndex(m => IsAboutVotes(m.Message));
             if (vote >= 0 && Below(12) == 0)
                 Repeat(vote);

@@ -1,7 +1,9 @@
-namespace Aurigraph.PlantedFaults.Tests.Trials;
+using Aurigraph.Consensus.Log;
+
+namespace Aurigraph.Fuzzing.Cores;
 
 /// <summary>A payload that is identified by its number.</summary>
-internal sealed class TestPayload(int number) : EntryPayload
+internal sealed class NumberedPayload(int number) : EntryPayload
 {
     public override long Size => 50 + (number % 100);
 

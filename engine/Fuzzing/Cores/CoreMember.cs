@@ -1,13 +1,23 @@
 using Aurigraph.Checkers;
+using Aurigraph.Consensus;
+using Aurigraph.Consensus.Driving;
+using Aurigraph.Consensus.Durability;
+using Aurigraph.Consensus.Log;
+using Aurigraph.Consensus.Membership;
+using Aurigraph.Consensus.Messages;
+using Aurigraph.Consensus.Raft;
+using Aurigraph.Consensus.Raft.Messages;
 using Aurigraph.Consensus.Reads;
+using Aurigraph.Consensus.Snapshots;
+using Aurigraph.Units;
 
-namespace Aurigraph.PlantedFaults.Tests.Trials;
+namespace Aurigraph.Fuzzing.Cores;
 
 /// <summary>One core with its disk and state, across restarts and lost disks. Reports to the safety checkers as a node does.</summary>
 /// <param name="options">The options of the core.</param>
 /// <param name="appliesLater">Whether the state machine applies entries with a delay.</param>
-/// <param name="trial">The trial it belongs to.</param>
-internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTrial trial) : ICoreEnvironment
+/// <param name="schedule">The schedule it belongs to.</param>
+internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSchedule schedule) : ICoreEnvironment
 {
     public static readonly Duration ElectionTimeoutMin = Duration.FromMilliseconds(150);
 
@@ -18,7 +28,7 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
     private MemberState? _arrived;
     private HyperRaft? _core;
     private CoreDriver? _driver;
-    private bool _isNews;
+    private bool _hasOutput;
     private LogIndex _logEnd;
 
     public NodeId Id => options.Self;
@@ -35,19 +45,22 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
     /// <summary>The configuration that it knows; the initial one while it is down.</summary>
     public MemberConfiguration Configuration => _core?.Configuration ?? options.Configuration;
 
+    /// <summary>How many messages, timer ticks, proposals and completed writes its cores have handled.</summary>
+    public long Inputs { get; private set; }
+
     private MemberState? State => _states.Count == 0 ? null : _states[^1];
 
     public void Start()
     {
         if (IsUp)
             return;
-        trial.Monitor.Restarted(Id, State?.Index ?? LogIndex.Zero, []);
+        schedule.Monitor.Restarted(Id, State?.Index ?? LogIndex.Zero, []);
         if (_diskGeneration != 0)
-            trial.Monitor.DiskGenerationBegan(Id, _diskGeneration);
+            schedule.Monitor.DiskGenerationBegan(Id, _diskGeneration);
         Act(() =>
         {
             RestoredState found = _disk.Restore(State?.Mark);
-            if (_disk.IsCorrupted && !TakesUp(found))
+            if (_disk.IsCorrupted && !CanStartFrom(found))
             {
                 _disk.Repair();
                 found = _disk.Restore(State?.Mark);
@@ -55,28 +68,29 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
             _core = new HyperRaft(options with { DiskGeneration = _diskGeneration }, found);
             _driver = new CoreDriver(_core, this);
             _logEnd = _disk.LastIndex;
-            trial.Monitor.LogRecovered(Id, _disk.BeginIndex, _disk.Begin?.Term ?? Term.Zero, found.Entries);
-            trial.Monitor.ConfigurationAdopted(Id, State?.ChangedAt ?? LogIndex.Zero, Voting(_core.Configuration));
+            schedule.Monitor.LogRecovered(Id, _disk.BeginIndex, _disk.Begin?.Term ?? Term.Zero, found.Entries);
+            schedule.Monitor.ConfigurationAdopted(Id, State?.ChangedAt ?? LogIndex.Zero, Voting(_core.Configuration));
         });
         Input(_ => { });
     }
 
     /// <summary>Simulates a power failure. Some writes in progress may have reached the disk. The state store may lose recent states, but
     /// not those that the log no longer covers.</summary>
-    /// <param name="reachedThePlatter">How many writes in progress reached the disk.</param>
+    /// <param name="writesKept">How many writes in progress reached the disk.</param>
     /// <param name="isDamaging">Whether an entry on the disk gets corrupted.</param>
-    public void Crash(int reachedThePlatter, bool isDamaging = false)
+    public void Crash(int writesKept, bool isDamaging = false)
     {
         if (!IsUp)
             return;
         _core = null;
+        schedule.Coverage.Count("fault crash", 1);
         _toApply.Clear();
-        _disk.Crash(reachedThePlatter);
+        _disk.Crash(writesKept);
         int least = _disk.Begin is null ? 0 : _states.FindIndex(s => s.Index >= _disk.BeginIndex) + 1;
-        int kept = trial.Below(2) == 0 ? _states.Count : least + trial.Below(_states.Count - least + 1);
+        int kept = schedule.Below(2) == 0 ? _states.Count : least + schedule.Below(_states.Count - least + 1);
         _states.RemoveRange(kept, _states.Count - kept);
         if (isDamaging)
-            _disk.Corrupt(trial.Below(1000));
+            _disk.Corrupt(schedule.Below(1000));
     }
 
     /// <summary>The current disk generation.</summary>
@@ -85,8 +99,9 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
     /// <summary>Loses the disk and restarts with a new disk generation.</summary>
     public void LoseDisk(long diskGeneration)
     {
-        Crash(reachedThePlatter: 0);
+        Crash(writesKept: 0);
         _disk = new MemberDisk();
+        schedule.Coverage.Count("new disk generation", 1);
         _states.Clear();
         _diskGeneration = diskGeneration;
         Start();
@@ -103,16 +118,16 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
     /// <summary>Gives the core any input.</summary>
     public void Do(Action<HyperRaft> input) => Input(input);
 
-    public void Read() => Input(core => core.Read(trial.Asked(Id)));
+    public void Read() => Input(core => core.Read(schedule.Asked(Id)));
 
     /// <summary>Completes a disk write. A delayed state machine also applies one or two entries.</summary>
     public void Work()
     {
         if (_toApply.Count > 0)
-            Input(core => Apply(core, 1 + trial.Below(2)));
+            Input(core => Apply(core, 1 + schedule.Below(2)));
         if (!IsUp || _disk.Complete() is not { } write)
             return;
-        trial.Monitor.Durable(Id, write.Entries);
+        schedule.Monitor.Durable(Id, write.Entries);
         Input(_ => _driver!.Complete(write));
     }
 
@@ -126,7 +141,7 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
             return;
         _disk.Compact(state.Mark);
         core.Compact(upTo);
-        trial.Monitor.LogCompacted(Id, upTo);
+        schedule.Monitor.LogCompacted(Id, upTo);
     });
 
     void ICoreEnvironment.Restore(SnapshotMark snapshot)
@@ -135,36 +150,37 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
         while (_toApply.TryPeek(out LogEntry? included) && included.Index <= snapshot.Index)
             _toApply.Dequeue();
         _states.Add(content with { Index = snapshot.Index, Term = snapshot.Term, Configuration = snapshot.Configuration });
-        trial.Monitor.SnapshotRestored(Id, snapshot.Index, content.Hash, []);
-        trial.Monitor.ConfigurationAdopted(Id, content.ChangedAt, Voting(_core!.Configuration));
+        schedule.Coverage.Count("snapshot restored", 1);
+        schedule.Monitor.SnapshotRestored(Id, snapshot.Index, content.Hash, []);
+        schedule.Monitor.ConfigurationAdopted(Id, content.ChangedAt, Voting(_core!.Configuration));
     }
 
     void ICoreEnvironment.Observe(CoreOutput output)
     {
         if (output.Write is { } write)
             ReportLog(write);
-        trial.Monitor.LeaderView(Id, _core!.Term, _core.Leader);
+        schedule.Monitor.LeaderView(Id, _core!.Term, _core.Leader);
         foreach (ReadResult read in output.Reads)
-            trial.Answered(Id, read);
+            schedule.Answered(Id, read);
     }
 
-    void ICoreEnvironment.Send(ProtocolMessage message) => trial.Send(message, message is SnapshotRequest ? State : null, _diskGeneration);
+    void ICoreEnvironment.Send(ProtocolMessage message) => schedule.Send(message, message is SnapshotRequest ? State : null, _diskGeneration);
 
     void ICoreEnvironment.Write(DurableWrite write) => _disk.Issue(write);
 
     void ICoreEnvironment.Apply(IReadOnlyList<LogEntry> committed)
     {
-        trial.Committed(Id, Leads, [.. committed]);
+        schedule.Committed(Id, Leads, [.. committed]);
         foreach (LogEntry entry in committed)
             _toApply.Enqueue(entry);
         if (appliesLater)
             return;
         Apply(_core!, committed.Count);
-        _isNews = true;
+        _hasOutput = true;
     }
 
     /// <inheritdoc/>
-    /// <remarks>The trial lets time pass in steps of its own.</remarks>
+    /// <remarks>The schedule lets time pass in steps of its own.</remarks>
     void ICoreEnvironment.ArmTimer(Duration untilDeadline)
     {
     }
@@ -173,13 +189,14 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
     {
         if (_core is not { } core)
             return;
+        Inputs++;
         input(core);
         do
         {
-            _isNews = false;
+            _hasOutput = false;
             _driver!.ProcessOutput();
         }
-        while (_isNews);
+        while (_hasOutput);
     });
 
     /// <summary>Runs an action. A core that throws an invariant error stays stopped.</summary>
@@ -191,13 +208,13 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
         }
         catch (InvariantException broken)
         {
-            trial.Monitor.Failed(Id, broken.Message);
+            schedule.Monitor.Failed(Id, broken.Message);
             _core = null;
         }
     }
 
     /// <summary>Whether a core starts from the restored state.</summary>
-    private bool TakesUp(RestoredState found)
+    private bool CanStartFrom(RestoredState found)
     {
         try
         {
@@ -213,16 +230,19 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
     {
         if (write.Snapshot is { } snapshot)
         {
-            trial.Monitor.LogReplaced(Id, snapshot.Index, snapshot.Term);
+            schedule.Monitor.LogReplaced(Id, snapshot.Index, snapshot.Term);
             _logEnd = snapshot.Index;
         }
         if (write.Entries.IsEmpty)
             return;
         if (write.Entries.First.Index <= _logEnd)
-            trial.Monitor.LogTruncated(Id, _core!.Term, write.Entries.First.Index);
-        trial.Monitor.LogAppended(Id, write.Entries);
+        {
+            schedule.Coverage.Count("log truncated", 1);
+            schedule.Monitor.LogTruncated(Id, _core!.Term, write.Entries.First.Index);
+        }
+        schedule.Monitor.LogAppended(Id, write.Entries);
         foreach (LogEntry change in write.Entries.Where(e => e.Payload is ConfigurationChange))
-            trial.Monitor.ChangeAppended(Id, change.Index);
+            schedule.Monitor.ChangeAppended(Id, change.Index);
         _logEnd = write.Entries.Last.Index;
     }
 
@@ -235,14 +255,14 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreTri
     private void Apply(HyperRaft core, LogEntry entry)
     {
         ulong hash = StableHash.Mix(State?.Hash ?? StableHash.Empty, entry.TraceHash);
-        trial.Monitor.Applied(Id, entry.Index, NodeId.None, 0, 0, skipped: false, content: 0, hash);
+        schedule.Monitor.Applied(Id, entry.Index, NodeId.None, 0, 0, skipped: false, content: 0, hash);
         MemberConfiguration before = core.Configuration;
         core.Applied(entry.Index);
         bool isChanged = core.Configuration != before;
         _states.Add(new MemberState(entry.Index, entry.Term, core.Configuration,
             isChanged ? entry.Index : State?.ChangedAt ?? LogIndex.Zero, hash));
         if (isChanged)
-            trial.Monitor.ConfigurationAdopted(Id, entry.Index, Voting(core.Configuration));
+            schedule.Monitor.ConfigurationAdopted(Id, entry.Index, Voting(core.Configuration));
     }
 
     private static VotingConfiguration Voting(MemberConfiguration members) =>

@@ -1,10 +1,14 @@
-namespace Aurigraph.PlantedFaults.Tests.Trials;
+using Aurigraph.Consensus.Messages;
+using Aurigraph.Consensus.Raft.Messages;
+using Aurigraph.Units;
+
+namespace Aurigraph.Fuzzing.Cores;
 
 /// <content>Sequences of several steps that random single events hardly ever produce. For example, a deposed leader that does not know it
 /// yet gets a read, or an absent member returns after the others have compacted their logs.</content>
-internal sealed partial class CoreTrial
+public sealed partial class CoreSchedule
 {
-    private void Plot()
+    private void RunSequence()
     {
         if (Leader is not { } leader)
             return;
@@ -19,16 +23,16 @@ internal sealed partial class CoreTrial
                 AnswerLate(leader, other);
                 break;
             case 2:
-                RestartAndRun(leader, other);
+                RestartAndCampaign(leader, other);
                 break;
             case 3:
                 HandOver(leader, other);
                 break;
             case 4:
-                RunTwice(other);
+                CampaignTwice(other);
                 break;
             case 5:
-                CarryLate(leader, other);
+                SendSnapshotLate(leader, other);
                 break;
             case 6:
                 Overwrite(leader, other);
@@ -46,7 +50,7 @@ internal sealed partial class CoreTrial
     {
         _cutOff = leader.Id;
         Pass(other, CoreMember.ElectionTimeoutMin);
-        Take(leader, other);
+        TakeOver(leader, other);
     }
 
     /// <summary>Delivers the answers to the leader's last heartbeats after another member has taken over.</summary>
@@ -56,24 +60,24 @@ internal sealed partial class CoreTrial
         DeliverAll(m => m is Heartbeat && m.From == leader.Id);
         _cutOff = leader.Id;
         Pass(other, CoreMember.ElectionTimeoutMin);
-        Take(leader, other);
+        TakeOver(leader, other);
         DeliverAll(m => m is HeartbeatResponse && m.To == leader.Id);
         leader.Read();
     }
 
     /// <summary>Cuts one member off from the leader. It campaigns right after the others have restarted.</summary>
-    private void RestartAndRun(CoreMember leader, CoreMember other)
+    private void RestartAndCampaign(CoreMember leader, CoreMember other)
     {
         _cutOff = other.Id;
         for (int i = 0; i < 4; i++)
         {
             Pass(leader, Duration.FromMilliseconds(50));
-            WorkOff(_ => true);
+            Drain(_ => true);
         }
         foreach (CoreMember member in _members.Where(m => m != leader && m != other))
-            Blink(member);
+            Reboot(member);
         _cutOff = leader.Id;
-        Take(leader, other);
+        TakeOver(leader, other);
     }
 
     /// <summary>Transfers leadership and cuts the old leader off, so that it does not learn the result.</summary>
@@ -81,13 +85,13 @@ internal sealed partial class CoreTrial
     {
         _cutOff = NodeId.None;
         Pass(leader, Duration.FromMilliseconds(50));
-        WorkOff(_ => true);
+        Drain(_ => true);
         leader.Do(core => core.TransferLeadership(other.Id));
         if (Below(2) == 0)
-            WorkOff(m => m is AppendRequest or AppendResponse);
+            Drain(m => m is AppendRequest or AppendResponse);
         _cutOff = leader.Id;
         DeliverAll(m => m is TimeoutNow);
-        Take(leader, other);
+        TakeOver(leader, other);
     }
 
     /// <summary>Cuts a member off, possibly the leader with entries that nobody else has, until the entries it lacks exist only in
@@ -97,15 +101,15 @@ internal sealed partial class CoreTrial
         CoreMember away = Below(2) == 0 ? leader : _members.First(m => m != leader);
         _cutOff = away.Id;
         for (int count = Below(6); count > 0; count--)
-            away.Do(core => core.Propose(new TestPayload(++_proposals)));
+            away.Do(core => core.Propose(new NumberedPayload(++_proposals)));
         for (int writes = Below(4); writes > 0; writes--)
             away.Work();
         if (away == leader && other != leader)
-            Take(leader, other);
+            TakeOver(leader, other);
         for (int rounds = 1 + Below(2); rounds > 0; rounds--)
         {
             Propose();
-            WorkOff(m => m.To != away.Id, m => m == away);
+            Drain(m => m.To != away.Id, m => m == away);
         }
         foreach (CoreMember member in _members.Where(m => m != away))
             member.Compact(Below(3));
@@ -115,44 +119,44 @@ internal sealed partial class CoreTrial
         {
             Pass(Leader ?? other, Duration.FromMilliseconds(50));
             Propose();
-            WorkOff(m => m.From == away.Id || m.To == away.Id, Below(2) == 0 ? m => m == away : null);
+            Drain(m => m.From == away.Id || m.To == away.Id, Below(2) == 0 ? m => m == away : null);
             if (Below(2) == 0)
                 away.Compact(0);
         }
         if (_snapshotSent is null)
             return;
-        ComeLate(_snapshotSent);
+        DeliverLate(_snapshotSent);
         if (Leader is { } old && old != away)
         {
             CoreMember third = _members.First(m => m != old && m != away);
             _cutOff = old.Id;
             Pass(third, CoreMember.ElectionTimeoutMin);
-            Take(old, third);
+            TakeOver(old, third);
         }
     }
 
     /// <summary>Delivers a snapshot late. Meanwhile the member, whose answers were lost, has received the entries in it and more.</summary>
-    private void CarryLate(CoreMember leader, CoreMember away)
+    private void SendSnapshotLate(CoreMember leader, CoreMember away)
     {
-        WorkOff(_ => true);
+        Drain(_ => true);
         for (int count = 3; count > 0; count--)
-            leader.Do(core => core.Propose(new TestPayload(++_proposals)));
+            leader.Do(core => core.Propose(new NumberedPayload(++_proposals)));
         CoreMember witness = _members.First(m => m != leader && m != away);
         DeliverFirst(m => m is AppendRequest && m.From == leader.Id && m.To == witness.Id);
-        WorkOff(m => m is AppendResponse && m.From == witness.Id, m => m == away);
+        Drain(m => m is AppendResponse && m.From == witness.Id, m => m == away);
         leader.Compact(0);
         leader.Do(core => core.ReportUnreachable(away.Id));
-        Carried? late = _inTransit.Find(m => m.Message is SnapshotRequest && m.Message.To == away.Id);
-        WorkOff(m => (m is AppendRequest { Entries.IsEmpty: false } && m.To == away.Id) || (m is AppendResponse && m.From == away.Id));
+        Envelope? late = _inTransit.Find(m => m.Message is SnapshotRequest && m.Message.To == away.Id);
+        Drain(m => (m is AppendRequest { Entries.IsEmpty: false } && m.To == away.Id) || (m is AppendResponse && m.From == away.Id));
         if (late is null)
             return;
-        ComeLate(late);
+        DeliverLate(late);
         _cutOff = leader.Id;
         Pass(witness, CoreMember.ElectionTimeoutMin);
-        Take(leader, witness);
+        TakeOver(leader, witness);
     }
 
-    private void ComeLate(Carried late)
+    private void DeliverLate(Envelope late)
     {
         _inTransit.Remove(late);
         _inTransit.Add(late);
@@ -164,24 +168,24 @@ internal sealed partial class CoreTrial
 
     /// <summary>A candidate with a slow disk loses power before its own vote is durable. It then campaigns again in the same term with the
     /// votes it had.</summary>
-    private void RunTwice(CoreMember candidate)
+    private void CampaignTwice(CoreMember candidate)
     {
         Pass(candidate, CoreMember.ElectionTimeoutMin);
         candidate.Do(core => core.Campaign());
         for (int i = 0; i < 3; i++)
         {
-            WorkOff(m => IsAboutVotes(m) && m.To != candidate.Id, m => m == candidate);
-            foreach (Carried vote in _inTransit.Where(m => m.Message is VoteResponse && m.Message.To == candidate.Id).ToArray())
+            Drain(m => IsAboutVotes(m) && m.To != candidate.Id, m => m == candidate);
+            foreach (Envelope vote in _inTransit.Where(m => m.Message is VoteResponse && m.Message.To == candidate.Id).ToArray())
                 _inTransit.Add(vote);
             DeliverFirst(m => IsAboutVotes(m) && m.To == candidate.Id);
         }
-        candidate.Do(core => core.Propose(new TestPayload(++_proposals)));
+        candidate.Do(core => core.Propose(new NumberedPayload(++_proposals)));
         DeliverFirst(m => m is AppendRequest && m.From == candidate.Id);
-        candidate.Crash(reachedThePlatter: 0);
+        candidate.Crash(writesKept: 0);
         candidate.Start();
         candidate.Do(core => core.Campaign());
-        Vote(isDark: false);
-        candidate.Do(core => core.Propose(new TestPayload(++_proposals)));
+        Vote(withCrashes: false);
+        candidate.Do(core => core.Propose(new NumberedPayload(++_proposals)));
     }
 
     /// <summary>The next leader overwrites entries that its predecessor sent only to one member, while the slow disk of that member is
@@ -191,31 +195,31 @@ internal sealed partial class CoreTrial
         CoreMember[] rest = [.. _members.Where(m => m != leader && m != other)];
         CoreMember slow = rest[Below(rest.Length)];
         Propose();
-        WorkOff(m => m.From == leader.Id && m.To == slow.Id, _ => true);
+        Drain(m => m.From == leader.Id && m.To == slow.Id, _ => true);
         _cutOff = leader.Id;
         Pass(other, CoreMember.ElectionTimeoutMin);
         other.Do(core => core.Campaign());
-        WorkOff(IsAboutVotes, m => m == slow);
+        Drain(IsAboutVotes, m => m == slow);
         Propose();
         CoreMember witness = rest[Below(rest.Length)];
-        foreach (Carried append in _inTransit.Where(m => m.Message is AppendRequest && m.Message.To == slow.Id).ToArray())
+        foreach (Envelope append in _inTransit.Where(m => m.Message is AppendRequest && m.Message.To == slow.Id).ToArray())
             _inTransit.Add(append);
-        WorkOff(m => m is AppendRequest or AppendResponse && m.From != leader.Id, m => m == slow || m == witness);
+        Drain(m => m is AppendRequest or AppendResponse && m.From != leader.Id, m => m == slow || m == witness);
         for (int i = 0; i < 3; i++)
         {
             slow.Work();
-            WorkOff(m => m.From == slow.Id || m.To == slow.Id, m => m == slow || m == witness);
+            Drain(m => m.From == slow.Id || m.To == slow.Id, m => m == slow || m == witness);
         }
     }
 
     /// <summary>Makes another member campaign and commit an entry while the former leader is cut off. Then the former leader gets a
     /// read.</summary>
-    private void Take(CoreMember leader, CoreMember other)
+    private void TakeOver(CoreMember leader, CoreMember other)
     {
         other.Do(core => core.Campaign());
-        Vote(isDark: false);
+        Vote(withCrashes: false);
         Propose();
-        WorkOff(m => m.To != leader.Id);
+        Drain(m => m.To != leader.Id);
         leader.Read();
     }
 
@@ -233,16 +237,16 @@ internal sealed partial class CoreTrial
 
     /// <summary>Delivers the selected messages and lets members work, except stalled ones, until nothing is left or 200 steps have
     /// passed.</summary>
-    private void WorkOff(Func<ProtocolMessage, bool> which, Func<CoreMember, bool>? standsStill = null)
+    private void Drain(Func<ProtocolMessage, bool> which, Func<CoreMember, bool>? isStalled = null)
     {
         for (int i = 0; i < 200; i++)
         {
             int position = _inTransit.FindIndex(m => which(m.Message));
             if (position >= 0)
                 Deliver(position);
-            else if (!_members.Any(m => m.IsBusy && standsStill?.Invoke(m) != true))
+            else if (!_members.Any(m => m.IsBusy && isStalled?.Invoke(m) != true))
                 return;
-            if (_members[i % _members.Length] is var member && standsStill?.Invoke(member) != true)
+            if (_members[i % _members.Length] is var member && isStalled?.Invoke(member) != true)
                 member.Work();
         }
     }

@@ -1,4 +1,8 @@
-namespace Aurigraph.PlantedFaults.Tests.Trials;
+using Aurigraph.Consensus.Membership;
+using Aurigraph.Consensus.Snapshots;
+using Aurigraph.Units;
+
+namespace Aurigraph.Fuzzing.Cores;
 
 /// <summary>The state of a member after an entry.</summary>
 /// <param name="Index">The last applied entry.</param>

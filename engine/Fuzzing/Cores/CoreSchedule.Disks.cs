@@ -1,7 +1,9 @@
-namespace Aurigraph.PlantedFaults.Tests.Trials;
+using Aurigraph.Consensus.Membership;
+
+namespace Aurigraph.Fuzzing.Cores;
 
 /// <content>Voters lose their disks one at a time, and the leader adds them back with their new disk generation.</content>
-internal sealed partial class CoreTrial
+public sealed partial class CoreSchedule
 {
     private long _diskGenerations;
 
@@ -10,14 +12,14 @@ internal sealed partial class CoreTrial
     private void LoseDisk()
     {
         CoreMember member = Any();
-        if (_members.All(m => m.Configuration.Voters.Count >= 3
-            && m.Configuration.Members.All(n => m.Configuration.DiskGenerationOf(n) == Member(n).DiskGeneration)) && member.Configuration.IsVoter(member.Id))
+        if (member.Configuration.IsVoter(member.Id) && _members.All(m => m.Configuration.Voters.Count >= 3
+            && m.Configuration.Members.All(n => m.Configuration.DiskGenerationOf(n) == Member(n).DiskGeneration)))
             member.LoseDisk(++_diskGenerations);
     }
 
     /// <summary>Lets the leader add a member with a new disk generation, first as a learner and then as a voter. Sometimes it requests both
     /// in one step, which must be refused.</summary>
-    private void TakeIn()
+    private void Readmit()
     {
         if (Leader is not { } leader)
             return;

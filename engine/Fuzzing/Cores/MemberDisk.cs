@@ -1,4 +1,9 @@
-namespace Aurigraph.PlantedFaults.Tests.Trials;
+using Aurigraph.Consensus.Durability;
+using Aurigraph.Consensus.Log;
+using Aurigraph.Consensus.Snapshots;
+using Aurigraph.Units;
+
+namespace Aurigraph.Fuzzing.Cores;
 
 /// <summary>The log and hard state that survive a crash: completed writes only.</summary>
 internal sealed class MemberDisk
@@ -46,9 +51,9 @@ internal sealed class MemberDisk
     }
 
     /// <summary>Simulates a power failure. The oldest writes in progress may have reached the disk without being reported.</summary>
-    public void Crash(int reachedThePlatter)
+    public void Crash(int writesKept)
     {
-        for (; reachedThePlatter > 0 && HasWrites; reachedThePlatter--)
+        for (; writesKept > 0 && HasWrites; writesKept--)
             Complete();
         _underWay.Clear();
     }
@@ -69,7 +74,7 @@ internal sealed class MemberDisk
             return;
         int position = place % _entries.Count;
         _intact = _entries[position];
-        _entries[position] = new LogEntry(_intact.Term, _intact.Index, new TestPayload(-1 - place));
+        _entries[position] = new LogEntry(_intact.Term, _intact.Index, new NumberedPayload(-1 - place));
     }
 
     /// <summary>Restores the corrupted entry, as an operator would.</summary>
