@@ -51,6 +51,9 @@ public sealed record ExperimentDefinition
     /// <summary>Pauses of each process; null for none.</summary>
     public RuntimePauses? Pauses { get; init; }
 
+    /// <summary>Time that a simulated node needs to start after a crash, or to join; at least zero.</summary>
+    public Duration Startup { get; init; }
+
     /// <summary>How many transactions a node applies in parallel.</summary>
     public required int ApplyParallelism { get; init; }
 

@@ -364,7 +364,8 @@ public sealed record StorageFigures(double? CacheHitRatio, double? WriteAmplific
 /// <summary>Availability.</summary>
 /// <param name="PassRate">Share of passed probes: each second, is each node up and caught up with a known leader?</param>
 /// <param name="Restarts">Number of node restarts.</param>
-public sealed record HealthFigures(double PassRate, int Restarts);
+/// <param name="StartupMs">Mean time that nodes of a live run needed to start after a fault; null if none was measured.</param>
+public sealed record HealthFigures(double PassRate, int Restarts, double? StartupMs = null);
 
 /// <summary>The busiest resource in the measurement window.</summary>
 /// <param name="Resource">cpu, apply, egress, ingress, disk, memory, window or none.</param>

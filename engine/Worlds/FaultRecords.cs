@@ -1,5 +1,6 @@
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
+using Aurigraph.Node.Events;
 using Aurigraph.Units;
 
 namespace Aurigraph.Worlds;
@@ -16,15 +17,19 @@ public sealed class FaultRecords
         $"A fault has no effect, because its target is down: {r.Text} at {r.Start - VirtualTime.Zero}."));
 
     /// <summary>Adds a fault that begins now.</summary>
-    /// <param name="text">Describes it.</param>
+    /// <param name="fault">The fault.</param>
     /// <param name="now">The current time.</param>
-    /// <param name="end">When it ends.</param>
     /// <param name="targets">Its nodes; empty if it has no particular target.</param>
     /// <param name="isUp">Whether a node runs now.</param>
-    public void Add(string text, VirtualTime now, VirtualTime end, IReadOnlyList<NodeId> targets, Func<NodeId, bool> isUp)
+    /// <returns>The event for the log of the run.</returns>
+    public FaultBegan Add(Fault fault, VirtualTime now, IReadOnlyList<NodeId> targets, Func<NodeId, bool> isUp)
     {
+        NodeId first = targets.Count > 0 ? targets[0] : NodeId.None;
+        string text = fault.Describe(first);
+        VirtualTime end = fault.Length is { } known ? now + known : VirtualTime.Never;
         _records.Add(new Record(text, now, end, targets) { HasEffect = targets.Count == 0 || targets.Any(isUp) });
         _fired.Add(new FaultSpan(text, now.Milliseconds, end.Milliseconds));
+        return new FaultBegan(first, fault.Kind, text, end);
     }
 
     /// <summary>Returns the faults that have fired since the last call.</summary>

@@ -82,7 +82,12 @@ public static class SummaryDocument
                 ["stateBytes"] = result.Storage.StateBytes,
                 ["archiveBytes"] = result.Storage.ArchiveBytes,
             },
-            ["health"] = new JsonObject { ["passRate"] = Number(result.Health.PassRate), ["restarts"] = result.Health.Restarts },
+            ["health"] = new JsonObject
+            {
+                ["passRate"] = Number(result.Health.PassRate),
+                ["restarts"] = result.Health.Restarts,
+                ["startupMs"] = Number(result.Health.StartupMs),
+            },
             ["bottleneck"] = Of(result.Bottleneck),
             ["standstills"] = List(result.Standstills, s => new JsonObject { ["startMs"] = Number(s.StartMs), ["endMs"] = Number(s.EndMs),
                 ["cause"] = Reports.Text.StandstillCause.Of(result, s) }),

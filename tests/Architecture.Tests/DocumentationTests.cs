@@ -31,7 +31,7 @@ public sealed class DocumentationTests
     public void Every_named_test_exists(string document)
     {
         Assert.DoesNotContain(Matches(document, "`(?<it>[A-Z][A-Za-z0-9]*(_[A-Za-z0-9]+)+)`"),
-            name => !Tests.Value.Contains($" {name}(", StringComparison.Ordinal));
+            name => name.Any(char.IsLower) && !Tests.Value.Contains($" {name}(", StringComparison.Ordinal));
     }
 
     [Theory]

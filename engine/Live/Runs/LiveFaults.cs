@@ -1,7 +1,9 @@
+using System.Diagnostics;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Measurement;
+using Aurigraph.Node.Events;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -18,6 +20,8 @@ internal sealed partial class LiveFaults
     private readonly PriorityQueue<Func<Duration, Task>, (long At, int Order)> _due = new();
     private readonly Queue<(Fault Fault, Func<Duration, Task> Inject)> _awaitingLeader = new();
     private readonly FaultRecords _records = new();
+    private readonly List<(VirtualTime At, NodeEvent Event)> _events = [];
+    private readonly List<double> _startupsMs = [];
     private readonly DiskFaults _disks = new();
     private readonly List<Task<Func<Task>>> _underWay = [];
     private readonly CancellationToken _cancellation;
@@ -46,6 +50,12 @@ internal sealed partial class LiveFaults
 
     /// <summary>The faults that fired, ordered by time.</summary>
     public IEnumerable<FaultSpan> Spans => _records.Spans(VirtualTime.Never).Concat(_members.Spans).OrderBy(s => s.StartMs);
+
+    /// <summary>The beginning and the end of each fault that fired, ordered by the time since the start of the run.</summary>
+    public IEnumerable<(VirtualTime At, NodeEvent Event)> Events => _events.OrderBy(e => e.At);
+
+    /// <summary>Mean time from the start of a process until its node was up; null if no fault started one.</summary>
+    public double? StartupMs => _startupsMs.Count == 0 ? null : _startupsMs.Average();
 
     /// <summary>Returns the faults that have fired since the last call, without changes of members.</summary>
     public IReadOnlyList<FaultSpan> TakeFired() => _records.TakeFired();
@@ -173,9 +183,10 @@ internal sealed partial class LiveFaults
     public void Note(Fault fault, IReadOnlyList<NodeId> nodes, Duration now)
     {
         VirtualTime start = VirtualTime.Zero + now;
-        _records.Add(
-            fault.Describe(nodes.Count > 0 ? nodes[0] : NodeId.None), start,
-            fault.Length is { } known ? start + known : VirtualTime.Never, nodes, n => _nodes[n].IsUp);
+        FaultBegan began = _records.Add(fault, start, nodes, n => _nodes[n].IsUp);
+        _events.Add((start, began));
+        if (began.End > start)
+            _events.Add((began.End, new FaultEnded(began.Node, began.What)));
     }
 
     /// <summary>Continues or ends a fault later. Until then it is in progress.</summary>
@@ -214,6 +225,7 @@ internal sealed partial class LiveFaults
     private async Task<Func<Task>> StartAsync(NodeId node)
     {
         _disks.OnStart(node);
+        var startup = Stopwatch.StartNew();
         bool isUp;
         try
         {
@@ -223,12 +235,14 @@ internal sealed partial class LiveFaults
         {
             return () => RefusedAsync(node, refusal);
         }
+        startup.Stop();
         return async () =>
         {
             if (!isUp || !_nodes[node].IsUp)
                 return; // It was killed again meanwhile.
             if (Damaged.Remove(node))
                 Violations.Add($"damage is detected: {node} started although its log was damaged");
+            _startupsMs.Add(startup.Elapsed.TotalMilliseconds);
             Down.Remove(node);
             _records.OnStart(node, VirtualTime.Zero + _now);
             Started?.Invoke(node);

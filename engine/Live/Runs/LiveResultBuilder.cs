@@ -41,7 +41,7 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
             Nodes = Nodes(),
             Containers = containers,
             Storage = Storage(),
-            Health = new HealthFigures(run.PassRate, facts.Restarts),
+            Health = new HealthFigures(run.PassRate, facts.Restarts, facts.StartupMs),
             Bottleneck = Busiest(containers),
             Warnings = [.. facts.Warnings, .. Notes()],
             Safety = new SafetyFigures(_recorder.Checked, [.. _recorder.Safety.Violations]),

@@ -253,7 +253,7 @@ public sealed class LiveRun : IAsyncDisposable
 
     private LiveOutcome Result(LoadDriver driver, VirtualTime end, double seconds, bool partial)
     {
-        var replay = new RunReplay(_experiment, _start, _options.Events);
+        var replay = new RunReplay(_experiment, _start, _faults.Events, _options.Events);
         replay.Replay([.. _nodes.Keys.Select(JournalOf), Path.Combine(_options.WorkFolder, DriverFolder)], _turns, end);
         var audit = new LogAudit(_experiment, [.. replay.Recorder.Members.Voters.Select(DataOf)], [.. _faults.Damaged.Select(DataOf)]);
         AuditFindings findings = audit.Run(replay.Recorder, driver.Acknowledged, replay.Up);
@@ -263,7 +263,7 @@ public sealed class LiveRun : IAsyncDisposable
         if (findings.IsByBatchAlone)
             warnings.Add(new Warning("live.audit-by-batch",
                 "The logs were compacted during the run, so acknowledgements were compared with them by batch, not by transaction. "
-                + "A larger `consensus.keptEntries` keeps the whole logs."));
+                + "A larger `consensus.retainedEntries` keeps the whole logs."));
         if (driver.Lateness > Duration.FromMilliseconds(50))
             warnings.Add(new Warning("live.driver-late", FormattableString.Invariant(
                 $"The load driver was up to {driver.Lateness.Milliseconds:0} ms late for lack of CPU time. Finality includes it.")));
@@ -274,6 +274,7 @@ public sealed class LiveRun : IAsyncDisposable
             Partial = partial,
             WallSeconds = seconds,
             Restarts = _faults.Restarts,
+            StartupMs = _faults.StartupMs,
             Faults = [.. _faults.Spans],
             Audit = findings.ByBatch,
             CommittedUnacknowledged = findings.CommittedUnacknowledged,

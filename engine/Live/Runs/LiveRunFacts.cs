@@ -15,6 +15,9 @@ internal sealed record LiveRunFacts
     /// <summary>Number of times that nodes were started again.</summary>
     public required int Restarts { get; init; }
 
+    /// <summary>Mean time that nodes needed to start after a fault; null if none started.</summary>
+    public double? StartupMs { get; init; }
+
     /// <summary>The faults that fired.</summary>
     public required IReadOnlyList<FaultSpan> Faults { get; init; }
 

@@ -1,6 +1,7 @@
 using Aurigraph.Checkers;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Journal;
+using Aurigraph.Node.Events;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Events;
 using Aurigraph.Worlds.Journal;
@@ -19,6 +20,7 @@ internal sealed class RunReplay
     private readonly ReplayClock _clock = new();
     private readonly JournalReplay _replay;
     private readonly SortedSet<NodeId> _up = [];
+    private readonly Queue<(VirtualTime At, NodeEvent Event)> _faults;
     private readonly RunWindow _window;
     private readonly VirtualTime _start;
     private readonly Dictionary<NodeId, ((VirtualTime At, long Cpu) First, (VirtualTime At, long Cpu) Last)> _idle = [];
@@ -32,9 +34,12 @@ internal sealed class RunReplay
     /// <summary>Prepares the replay of a run.</summary>
     /// <param name="experiment">The scenario that was run.</param>
     /// <param name="start">Start of the run, by the clock of the journals.</param>
+    /// <param name="faults">The events of injected faults, ordered by the time since the start of the run.</param>
     /// <param name="log">Receives all events; null for none.</param>
-    public RunReplay(ExperimentDefinition experiment, VirtualTime start, IEventLog? log = null)
+    public RunReplay(
+        ExperimentDefinition experiment, VirtualTime start, IEnumerable<(VirtualTime At, NodeEvent Event)> faults, IEventLog? log)
     {
+        _faults = new(faults);
         _experiment = experiment;
         _window = new RunWindow(VirtualTime.Zero + experiment.Warmup, VirtualTime.Zero + experiment.LoadTime);
         Recorder = new Recorder(_clock, _window, new VotingConfiguration(experiment.FirstVoters, experiment.Consensus.Quorum),
@@ -96,7 +101,7 @@ internal sealed class RunReplay
             {
                 for (; turn < turns.Count && turns[turn].At.Nanoseconds <= key.At; turn++)
                     Turn(turns[turn]);
-                Sample(_replay.FromStart(new VirtualTime(key.At)));
+                AdvanceTo(_replay.FromStart(new VirtualTime(key.At)));
                 _replay.Replay(head.Current);
                 Advance(heads, head, key.Order);
             }
@@ -108,14 +113,14 @@ internal sealed class RunReplay
         for (; turn < turns.Count && turns[turn].At <= end; turn++)
             Turn(turns[turn]);
         End = _replay.FromStart(end);
-        Sample(End);
+        AdvanceTo(End);
         _replay.End(end);
         Resources.Add(End);
     }
 
     private void Turn((NodeId Node, VirtualTime At, bool Died) turn)
     {
-        Sample(_replay.FromStart(turn.At));
+        AdvanceTo(_replay.FromStart(turn.At));
         if (!turn.Died)
         {
             _up.Add(turn.Node);
@@ -132,6 +137,16 @@ internal sealed class RunReplay
             heads.Enqueue(head, (head.Current.At.Nanoseconds, order));
         else
             head.Dispose();
+    }
+
+    private void AdvanceTo(VirtualTime time)
+    {
+        while (_faults.TryPeek(out (VirtualTime At, NodeEvent Event) fault) && fault.At <= time)
+        {
+            Sample(fault.At);
+            _replay.Raise(_faults.Dequeue().Event, fault.At);
+        }
+        Sample(time);
     }
 
     private void Sample(VirtualTime until)

@@ -14,7 +14,7 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     public Action For(CrashFault fault) => () => driver.OnTarget(fault, fault.Target, nodes =>
     {
         driver.Note(fault, nodes);
-        Crash(fault, [.. nodes.Where(n => n.IsUp)], 1);
+        Crash(fault, [.. nodes.Where(driver.HasProcess)], 1);
     });
 
     /// <inheritdoc/>
@@ -151,7 +151,7 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     private void Crash(CrashFault fault, IReadOnlyList<SimulatedNode> nodes, int count)
     {
         foreach (SimulatedNode node in nodes)
-            node.Crash(isTorn: fault.Disk == DiskAfterCrash.Torn);
+            driver.Crash(node, isTorn: fault.Disk == DiskAfterCrash.Torn);
         if (fault.RestartAfter is not { } pause)
             return;
         driver.After(pause * (1L << (count - 1)), () =>
@@ -167,7 +167,7 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
             }
             driver.Start(nodes);
             if (count < fault.Crashes)
-                driver.After(pause, () => Crash(fault, [.. nodes.Where(n => n.IsUp)], count + 1));
+                driver.After(pause, () => Crash(fault, [.. nodes.Where(driver.HasProcess)], count + 1));
         });
     }
 

@@ -16,6 +16,7 @@ internal sealed class FaultDriver
     private readonly SimulatedWorld _world;
     private readonly FaultRecords _records = new();
     private readonly Queue<(Fault Fault, Action<NodeId> Inject)> _awaitingLeader = new();
+    private readonly Dictionary<NodeId, VirtualTime> _upAt = [];
     private readonly MemberPlan _members;
 
     public FaultDriver(Kernel kernel, SimulatedWorld world)
@@ -70,29 +71,38 @@ internal sealed class FaultDriver
     /// <param name="nodes">Its target; empty if it has no particular one.</param>
     public void Note(Fault fault, IReadOnlyList<SimulatedNode> nodes)
     {
-        NodeId first = nodes.Count > 0 ? nodes[0].Id : NodeId.None;
-        string text = fault.Describe(first);
-        VirtualTime end = fault.Length is { } known ? _kernel.Now + known : VirtualTime.Never;
-        _records.Add(text, _kernel.Now, end, [.. nodes.Select(n => n.Id)], n => _world.Find(n).IsUp);
-        _world.Recorder.On(new FaultBegan(first, fault.Kind, text, end));
-        if (end > _kernel.Now && end < VirtualTime.Never)
-            At(end, () => _world.Recorder.On(new FaultEnded(first, text)));
+        FaultBegan began = _records.Add(fault, _kernel.Now, [.. nodes.Select(n => n.Id)], n => HasProcess(_world.Find(n)));
+        _world.Recorder.On(began);
+        if (began.End > _kernel.Now && began.End < VirtualTime.Never)
+            At(began.End, () => _world.Recorder.On(new FaultEnded(began.Node, began.What)));
     }
 
     /// <summary>Runs an action after some time.</summary>
     public void After(Duration time, Action action) => At(_kernel.Now + time, action);
 
-    /// <summary>Starts nodes, apart from those that are not members or do not fit into their container.</summary>
+    /// <summary>Whether a node is up, or its process is starting.</summary>
+    public bool HasProcess(SimulatedNode node) => node.IsUp || _upAt.ContainsKey(node.Id);
+
+    /// <summary>Starts the processes of nodes. The nodes are up after the startup time.</summary>
     public void Start(IReadOnlyList<SimulatedNode> nodes)
     {
-        foreach (SimulatedNode node in nodes.Where(n => !n.Container.LacksMemory && !_members.NonMembers.Contains(n.Id)))
+        VirtualTime upAt = _kernel.Now + _world.Experiment.Startup;
+        foreach (SimulatedNode node in nodes)
         {
-            Frozen.OnStart(node);
-            node.Start();
-            _records.OnStart(node.Id, _kernel.Now);
-            if (_members.IsChanged && node.Id.Role == NodeRole.Validator)
-                node.SetVoters(_members.TargetVoters);
+            if (upAt == _kernel.Now)
+                BringUp(node);
+            else if (!node.IsUp && _upAt.TryAdd(node.Id, upAt))
+                At(upAt, () => FinishStartup(node));
         }
+    }
+
+    /// <summary>Kills the process of a node, also while it is starting.</summary>
+    /// <param name="node">The node.</param>
+    /// <param name="isTorn">Whether some of the writes in progress survive.</param>
+    public void Crash(SimulatedNode node, bool isTorn)
+    {
+        _upAt.Remove(node.Id);
+        node.Crash(isTorn);
     }
 
     /// <summary>Starts a validator and makes it a member.</summary>
@@ -109,6 +119,26 @@ internal sealed class FaultDriver
         _members.Leave(fault, node, _kernel.Now);
         SetVoters();
         OnMembersChanged();
+    }
+
+    private void FinishStartup(SimulatedNode node)
+    {
+        if (_upAt.GetValueOrDefault(node.Id, VirtualTime.Never) != _kernel.Now)
+            return; // It crashed while it was starting.
+        _upAt.Remove(node.Id);
+        BringUp(node);
+    }
+
+    /// <summary>Lets a node run, unless it is not a member or does not fit into its container.</summary>
+    private void BringUp(SimulatedNode node)
+    {
+        if (node.Container.LacksMemory || _members.NonMembers.Contains(node.Id))
+            return;
+        Frozen.OnStart(node);
+        node.Start();
+        _records.OnStart(node.Id, _kernel.Now);
+        if (_members.IsChanged && node.Id.Role == NodeRole.Validator)
+            node.SetVoters(_members.TargetVoters);
     }
 
     private void Fire(Fault fault, Action inject)

@@ -28,12 +28,18 @@ public sealed class JournalReplay(Recorder recorder, ReplayClock clock, VirtualT
     /// <summary>Converts a time of the journals to the time since the start of the run.</summary>
     public VirtualTime FromStart(VirtualTime at) => new(Math.Max(0, at.Nanoseconds - start.Nanoseconds));
 
+    /// <summary>Records an event that is in no journal, at a time since the start of the run.</summary>
+    public void Raise(NodeEvent nodeEvent, VirtualTime sinceStart)
+    {
+        clock.Now = sinceStart;
+        recorder.On(nodeEvent);
+    }
+
     /// <summary>A node died. Transactions that it had neither admitted nor rejected count as rejected, admitted ones without a result as
     /// abandoned.</summary>
     public void Died(NodeId node, VirtualTime at)
     {
-        clock.Now = FromStart(at);
-        recorder.On(new NodeDied(node));
+        Raise(new NodeDied(node), FromStart(at));
         RejectUnanswered(node);
         _incarnations[node] = _incarnations.GetValueOrDefault(node) + 1;
     }

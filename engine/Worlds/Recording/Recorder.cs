@@ -146,6 +146,10 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 break;
             case LeaderChanged view:
                 Leadership.OnView(view.Node, view.Term, view.Leader, now);
+                Standstills.OnDisruption(now);
+                break;
+            case FaultBegan or FaultEnded:
+                Standstills.OnDisruption(now);
                 break;
             case SnapshotRestored { State: var state }:
                 Commits.OnRestored(nodeEvent.Node, state.Applied, state.Hash);

@@ -15,6 +15,8 @@ public sealed class StandstillRecorder(Duration heartbeat)
 
     private readonly Duration _shortest = heartbeat * 2;
     private readonly List<(VirtualTime Start, VirtualTime End)> _spans = [];
+    private readonly List<Duration> _undisturbed = [];
+    private VirtualTime? _lastDisruption;
     private VirtualTime _lastCommit = VirtualTime.Zero;
     private VirtualTime _lastFinal = VirtualTime.Zero;
     private VirtualTime _waitingSince = VirtualTime.Never;
@@ -35,6 +37,9 @@ public sealed class StandstillRecorder(Duration heartbeat)
 
     /// <summary>A leader committed an entry with transactions or client operations.</summary>
     public void OnCommit(VirtualTime now) => _lastCommit = now;
+
+    /// <summary>A fault began or ended, or a node saw the leader change. The current pause says nothing about the usual pace.</summary>
+    public void OnDisruption(VirtualTime now) => _lastDisruption = now;
 
     /// <summary>Transactions became final.</summary>
     public void OnFinal(VirtualTime now)
@@ -67,18 +72,22 @@ public sealed class StandstillRecorder(Duration heartbeat)
     private void Close(VirtualTime now)
     {
         VirtualTime since = Since(_lastFinal, now);
-        _waited += now - since;
         if (now - since > _shortest)
             _spans.Add((since, now));
+        if (_lastDisruption >= since)
+            return;
+        _waited += now - since;
+        if (now - since > _shortest)
+            _undisturbed.Add(now - since);
     }
 
-    /// <summary>The length of the pauses that take up most of the time in which transactions waited. Zero if these are only a
-    /// few.</summary>
+    /// <summary>The length of the pauses that take up most of the time in which transactions waited undisturbed. Zero if these
+    /// are only a few.</summary>
     private Duration UsualPause()
     {
         Duration covered = Duration.Zero;
         int pauses = 0;
-        foreach (Duration pause in _spans.Select(s => s.End - s.Start).OrderDescending())
+        foreach (Duration pause in _undisturbed.OrderDescending())
         {
             covered += pause;
             pauses++;

@@ -43,6 +43,7 @@ internal static class ExperimentBuilder
             Crypto = new CryptoSettings(crypto.Get(NodeKeys.Scheme), crypto.Get(NodeKeys.Verify)),
             Storage = storage,
             Pauses = Pauses(root.Get(ScenarioKeys.Runtime).Get(NodeKeys.Pauses)),
+            Startup = root.Get(ScenarioKeys.Runtime).GetOr(NodeKeys.Startup, Duration.Zero),
             ApplyParallelism = root.Get(ScenarioKeys.Node).Get(NodeKeys.ApplyParallelism),
             Costs = CostTableBuilder.Build(root.Get(ScenarioKeys.Costs), root.Get(ScenarioKeys.Machine), crypto.Get(NodeKeys.Scheme),
                 storage.AccountSize),

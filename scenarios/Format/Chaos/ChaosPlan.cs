@@ -57,7 +57,7 @@ internal static class ChaosPlan
     {
         SeededGenerator generator = new SeededGenerator(experiment.Seed).Derive("chaos");
         var kinds = KindsOf(chaos).Select(FaultKeys.ReaderOf).ToList();
-        Duration recovery = experiment.Consensus.ElectionTimeoutMax * RecoveryInTimeouts;
+        Duration recovery = experiment.Startup + (experiment.Consensus.ElectionTimeoutMax * RecoveryInTimeouts);
         FaultBudget? budget = chaos.Get(ChaosKeys.Beyond) ? null :
             new(experiment.Deployment, experiment.Consensus, SpareVoters(experiment), recovery);
         foreach (Fault planned in experiment.Faults)

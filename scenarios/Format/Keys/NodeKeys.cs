@@ -59,7 +59,10 @@ internal static class NodeKeys
         new EitherShape<string>(new ChoiceShape<string>(("none", "none")),
         new GroupShape("pauses", PauseEvery, PauseLength) { Flow = true }),
         "Pauses that stop a process with all its nodes, such as garbage collection. They are drawn for each process.") { Default = "none" };
-    public static readonly GroupShape Runtime = new("the runtime group", RuntimeBase, Pauses);
+    public static readonly Key<Duration> Startup = new("startup", Quantities.Time,
+        "Time that a simulated node needs to start after a crash, or to join. Live runs measure it as `health.startupMs`.")
+    { DefaultNote = "0s" };
+    public static readonly GroupShape Runtime = new("the runtime group", RuntimeBase, Pauses, Startup);
 
     public static readonly Key<StateEngine> Engine = new("engine",
         new ChoiceShape<StateEngine>(("rocksdb", StateEngine.RocksDb), ("leveldb", StateEngine.LevelDb), ("memory", StateEngine.Memory)),

@@ -58,6 +58,7 @@ public sealed class FaultsTests
     {
         JsonElement summary = await RunAsync("{ at: 1500ms, diskError: leader, for: 3s }");
         Assert.Equal(1, Restarts(summary));
+        Assert.True(summary.GetProperty("health").GetProperty("startupMs").GetDouble() > 0, "the startup time was not measured");
     }
 
     [Fact]
@@ -94,7 +95,8 @@ public sealed class FaultsTests
         using var folder = ScenarioFolder.With("live.yaml",
             LiveScenario.Text.Replace("duration: 4s", "duration: 7s", StringComparison.Ordinal)
                 + $"\nfaults:\n{string.Join('\n', faults.Select(f => $"  - {f}"))}\n");
-        (await folder.RunAsProcessAsync(["run", "live.yaml", "--live", .. options])).Exits(0);
+        (await folder.RunAsProcessAsync(["run", "live.yaml", "--live", "--log", "events.log", .. options])).Exits(0);
+        Assert.Contains("FAULT begins: ", await File.ReadAllTextAsync(folder["events.log"]), StringComparison.Ordinal);
         JsonElement summary = LiveScenario.Summary(folder);
         LiveScenario.AllIsThere(summary);
         LiveScenario.AllAgree(summary);

@@ -189,6 +189,36 @@ public sealed class FaultEffectTests
         Assert.Equal(0, Run($"- {{ at: 3s, {Cut}, oneWay: true }}").Consensus.Elections);
     }
 
+    [Fact]
+    public void The_startup_time_makes_an_outage_longer()
+    {
+        const string Crash = "- { at: 3s, crash: business-1, restartAfter: 1s }";
+
+        double atOnce = Run(Crash).Consensus.LongestStandstillMs;
+
+        Assert.Equal(atOnce + 2_000, Run(Crash, "runtime: { startup: 2s }").Consensus.LongestStandstillMs, 100.0);
+    }
+
+    [Fact]
+    public void A_node_that_crashes_while_it_starts_stays_down()
+    {
+        RunResult result = Run("""
+            - { at: 2s, crash: validator-1, restartAfter: 1s }
+            - { at: 4s, crash: validator-1 }
+            """, "runtime: { startup: 2s }");
+
+        Assert.Equal((false, 0, 2), (result.Nodes[0].Up, result.Health.Restarts, result.Faults.Count));
+    }
+
+    [Fact]
+    public void Frequent_outages_are_standstills_and_not_the_usual_pace()
+    {
+        RunResult result = Run("- { from: 1s, every: 300ms, until: 8500ms, pause: here, for: 200ms }",
+            "consensus: { electionTimeout: 400ms, heartbeat: 20ms }");
+
+        Assert.InRange(result.Consensus.StandstillMs, 25 * 180, 25 * 250);
+    }
+
     private static RunResult Run(string faults, string settings = "", int validators = 3) =>
         Given.Result(Scenario(faults, settings, validators));
 
