@@ -19,6 +19,8 @@
 //       pairs of designs, ranked by projection and by live runs; a quarter of an hour
 //   kills PROGRAM FOLDER [--rounds N] [--first N] [--seed S]
 //       kills several or all nodes of a live cluster at random times; half a minute per round
+//   faults PROGRAM FOLDER [--rounds N] [--each N] [--seed S]
+//       mixed faults on five live validators, and the same schedule simulated; ten minutes
 //   wipes PROGRAM FOLDER [--losses N] [--each N] [--spacing S] [--seed S] [--live]
 //       wipes the disk of a validator and crashes another one at random times
 using System.Globalization;
@@ -40,6 +42,8 @@ if (args is ["projection", .. var study])
     return ProjectionStudy.Run(study);
 if (args is ["kills", .. var kills])
     return KillStudy.Run(kills);
+if (args is ["faults", .. var faults])
+    return MixedFaultStudy.Run(faults);
 if (args is ["wipes", .. var wipes])
     return WipeStudy.Run(wipes);
 if (args is ["decisions", .. var pairs])

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
 
@@ -25,9 +24,9 @@ internal static class KillStudy
                 "PROGRAM is the executable aurigraph-sim, FOLDER receives the results.");
             return 2;
         }
-        int rounds = Option(rest, "--rounds", 20);
-        int first = Option(rest, "--first", 1);
-        int seed = Option(rest, "--seed", 1);
+        int rounds = StudyOptions.Number(rest, "--rounds", 20);
+        int first = StudyOptions.Number(rest, "--first", 1);
+        int seed = StudyOptions.Number(rest, "--seed", 1);
         int failed = 0;
         for (int round = first; round < first + rounds; round++)
         {
@@ -35,8 +34,11 @@ internal static class KillStudy
             string results = Path.GetFullPath(Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"round-{round:000}")));
             IReadOnlyList<string> faults = MachineWatch.Play(() =>
             {
-                (int exitCode, string said) = RunLive(program, plan, results);
-                return (exitCode, exitCode == 0 ? Faults(plan, results) : [$"exit code {exitCode}: {said}"]);
+                var run = FaultRun.Execute(program, "kills", plan.ToScenario(Rate), results, "--live");
+                List<string> problems = run.Problems();
+                if (run.ExitCode == 0 && Recovery(plan, results) is null or > Timeout)
+                    problems.Add($"no commit within {Timeout} s of the last restart");
+                return (run.ExitCode, problems);
             });
             failed += faults.Count > 0 ? 1 : 0;
             Console.WriteLine(string.Create(CultureInfo.InvariantCulture,
@@ -44,48 +46,6 @@ internal static class KillStudy
         }
         Console.WriteLine($"{rounds - failed} of {rounds} rounds passed.");
         return failed == 0 ? 0 : 3;
-    }
-
-    private static int Option(string[] rest, string name, int otherwise)
-    {
-        int at = Array.IndexOf(rest, name);
-        return at < 0 ? otherwise : int.Parse(rest[at + 1], CultureInfo.InvariantCulture);
-    }
-
-    private static (int ExitCode, string Said) RunLive(string program, KillPlan plan, string results)
-    {
-        Directory.CreateDirectory(results);
-        string file = Path.Combine(results, "kills.yaml");
-        File.WriteAllText(file, plan.ToScenario(Rate));
-        using Process process = Process.Start(new ProcessStartInfo(program, ["run", "--live", file, "--out", results])
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })
-            ?? throw new InvalidOperationException($"{program} did not start.");
-        Task<string> output = process.StandardOutput.ReadToEndAsync();
-        string errors = process.StandardError.ReadToEnd();
-        process.WaitForExit();
-        return (process.ExitCode, (output.Result + errors).Trim());
-    }
-
-    private static List<string> Faults(KillPlan plan, string results)
-    {
-        List<string> faults = [];
-        JsonNode summary = Summary(results);
-        if ((long)summary["throughput"]!["lost"]! is var lost && lost != 0)
-            faults.Add($"{lost} acknowledged transactions were lost");
-        if (summary["safety"]!["violations"]!.AsArray() is { Count: > 0 } violations)
-            faults.Add($"{violations.Count} violations, the first: {violations[0]}");
-        JsonNode[] nodes = [.. summary["nodes"]!.AsArray().Select(n => n!)];
-        foreach (JsonNode node in nodes.Where(n => !(bool)n["up"]!))
-            faults.Add($"{node["id"]} is down");
-        if (nodes.Select(n => ((long)n["appliedIndex"]!, (string)n["stateHash"]!)).Distinct().Count() != 1)
-            faults.Add($"states differ: {string.Join(", ", nodes.Select(n => $"{n["id"]} {n["appliedIndex"]} {n["stateHash"]}"))}");
-        if (Recovery(plan, results) is not { } recovery || recovery > Timeout)
-            faults.Add($"no commit within {Timeout} s of the last restart");
-        return faults;
     }
 
     private static string Told(KillPlan plan, string results)

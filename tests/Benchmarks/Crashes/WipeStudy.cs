@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
 
@@ -26,21 +25,17 @@ internal static class WipeStudy
                 "use a larger spacing on a busy machine.");
             return 2;
         }
-        int losses = Option(rest, "--losses", 100);
-        int each = Option(rest, "--each", 1);
-        int spacing = Option(rest, "--spacing", live ? 14 : 6);
-        int seed = Option(rest, "--seed", 1);
+        int losses = StudyOptions.Number(rest, "--losses", 100);
+        int each = StudyOptions.Number(rest, "--each", 1);
+        int spacing = StudyOptions.Number(rest, "--spacing", live ? 14 : 6);
+        int seed = StudyOptions.Number(rest, "--seed", 1);
         int whole = 0;
         int done = 0;
         for (int round = 1; done < losses; round++)
         {
             var plan = WipePlan.Draw((ulong)seed, round, Math.Min(each, losses - done), spacing);
             string results = Path.GetFullPath(Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"run-{round:000}")));
-            IReadOnlyList<string> faults = MachineWatch.Play(() =>
-            {
-                (int exitCode, string said) = Execute(program, plan, results, live);
-                return (exitCode, exitCode == 0 ? Faults(results) : [$"exit code {exitCode}: {said}"]);
-            });
+            IReadOnlyList<string> faults = MachineWatch.Play(() => Execute(program, plan, results, live));
             done += plan.Losses.Count;
             whole += faults.Count == 0 ? plan.Losses.Count : 0;
             Console.WriteLine(string.Create(CultureInfo.InvariantCulture,
@@ -50,52 +45,16 @@ internal static class WipeStudy
         return whole == done ? 0 : 3;
     }
 
-    private static int Option(string[] rest, string name, int otherwise)
+    private static (int ExitCode, IReadOnlyList<string> Problems) Execute(string program, WipePlan plan, string results, bool live)
     {
-        int at = Array.IndexOf(rest, name);
-        return at < 0 ? otherwise : int.Parse(rest[at + 1], CultureInfo.InvariantCulture);
-    }
-
-    private static (int ExitCode, string Said) Execute(string program, WipePlan plan, string results, bool live)
-    {
-        Directory.CreateDirectory(results);
         string nodes = Path.Combine(results, "nodes");
         if (Directory.Exists(nodes))
             Directory.Delete(nodes, recursive: true);
-        string file = Path.Combine(results, "wipes.yaml");
-        File.WriteAllText(file, plan.ToScenario(Rate));
-        string[] how = live ? ["--live", "--keep", nodes] : [];
-        using Process process = Process.Start(new ProcessStartInfo(program, ["run", file, "--out", results, .. how])
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })
-            ?? throw new InvalidOperationException($"{program} did not start.");
-        Task<string> output = process.StandardOutput.ReadToEndAsync();
-        string errors = process.StandardError.ReadToEnd();
-        process.WaitForExit();
-        return (process.ExitCode, (output.Result + errors).Trim());
-    }
-
-    /// <summary>The checkers of the run find lost and duplicate transactions and votes after a disk loss; the other checks use the
-    /// summary.</summary>
-    private static List<string> Faults(string results)
-    {
-        List<string> faults = [];
-        JsonNode summary = Summary(results);
-        if ((long)summary["throughput"]!["lost"]! is var lost && lost != 0)
-            faults.Add($"{lost} acknowledged transactions were lost");
-        if (summary["safety"]!["violations"]!.AsArray() is { Count: > 0 } violations)
-            faults.Add($"{violations.Count} violations, the first: {violations[0]}");
-        JsonNode[] nodes = [.. summary["nodes"]!.AsArray().Select(n => n!)];
-        foreach (JsonNode node in nodes.Where(n => !(bool)n["up"]!))
-            faults.Add($"{node["id"]} is down");
-        if (nodes.Select(n => ((long)n["appliedIndex"]!, (string)n["stateHash"]!)).Distinct().Count() != 1)
-            faults.Add($"states differ: {string.Join(", ", nodes.Select(n => $"{n["id"]} {n["appliedIndex"]} {n["stateHash"]}"))}");
-        if ((int)summary["consensus"]!["voters"]! is var voters && voters != 3)
-            faults.Add($"{voters} of 3 validators vote");
-        return faults;
+        var run = FaultRun.Execute(program, "wipes", plan.ToScenario(Rate), results, live ? ["--live", "--keep", nodes] : []);
+        List<string> problems = run.Problems();
+        if (run.ExitCode == 0 && (int)run.Summary["consensus"]!["voters"]! is var voters && voters != 3)
+            problems.Add($"{voters} of 3 validators vote");
+        return (run.ExitCode, problems);
     }
 
     private static string Told(string results) =>
