@@ -129,9 +129,9 @@ public sealed class RandomScenario
     /// recover.</summary>
     private IEnumerable<string> Storm()
     {
-        for (int count = _isStorm ? Pick(2, 4, 8) : 0; count > 0; count--)
+        for (int count = _isStorm ? Pick(2, 3, 6) : 0; count > 0; count--)
         {
-            long at = 100 + _generator.NextInt64(_length - 200);
+            long at = 100 + _generator.NextInt64(_length - 400);
             if (Chance(0.4))
             {
                 yield return $"{{ at: {at}ms, isolate: leader, for: {_timeout * Pick(1, 2, 4)}ms }}";
@@ -140,7 +140,13 @@ public sealed class RandomScenario
             double share = Pick(0.3, 0.6, 1);
             IEnumerable<string> nodes = Enumerable.Range(1, _validators).Select(n => $"validator-{n}").Append("business-1");
             foreach (string node in nodes.Where(_ => Chance(share)))
-                yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {Pick(1, 10, 90)}ms, disk: {Pick("kept", "torn")} }}";
+            {
+                // With a hanging disk, the crash loses more writes.
+                if (Chance(0.3))
+                    yield return $"{{ at: {at - 80}ms, stall: {node}, for: {Pick(80, 250)}ms }}";
+                yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {Pick(1, 10, 60)}ms, crashes: {Pick(1, 1, 2)}, " +
+                    $"disk: {Pick("kept", "torn")} }}";
+            }
         }
     }
 

@@ -11,7 +11,7 @@ public sealed class FuzzFaultTests(ITestOutputHelper output)
 
     public static TheoryData<string> Faults => [.. FuzzMutants.All.Select(m => m.Name)];
 
-    public static TheoryData<string> FaultsOfOtherTrials => [.. FaultHunt.All.Except(FuzzMutants.All).Select(m => m.Name)];
+    public static TheoryData<string> FaultsOfOtherTrials => [.. NodeMutants.All.Concat(RepeatMutants.All).Select(m => m.Name)];
 
     [Theory]
     [MemberData(nameof(Faults))]

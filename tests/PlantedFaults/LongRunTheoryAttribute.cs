@@ -10,7 +10,7 @@ internal sealed class LongRunTheoryAttribute : TheoryAttribute
     public LongRunTheoryAttribute()
     {
         if (Seeds == 0)
-            Skip = "This takes hours. Set AURIGRAPH_FUZZ_FAULTS=1000 to try so many seeds for each fault.";
+            Skip = "This takes ten minutes. Set AURIGRAPH_FUZZ_FAULTS=500 to try so many seeds for each fault.";
     }
 
     /// <summary>How many seeds to try for each fault; 0 if the test does not run.</summary>
