@@ -28,7 +28,7 @@ internal static class ProjectRules
         ["engine/Rollout"] = new(false, ["engine/Experiment"], []),
         ["engine/Runs"] = new(false, ["scenarios/Format", "engine/Simulation", "engine/Live", "engine/Calibration", "reports"],
             ["MathNet.Numerics"]),
-        ["engine/Explorer"] = new(false, ["engine/History", "engine/Regression"], ["Microsoft.AspNetCore.OpenApi"]),
+        ["engine/Explorer"] = new(false, ["engine/History"], ["Microsoft.AspNetCore.OpenApi"]),
         ["engine/Fuzzing"] = new(false, ["engine/Runs"], []),
         ["engine/History"] = new(false, ["engine/Runs"], ["Microsoft.Data.Sqlite", "Npgsql"]),
         ["engine/Regression"] = new(false, ["engine/Runs"], []),

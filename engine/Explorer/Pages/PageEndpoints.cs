@@ -10,7 +10,7 @@ namespace Aurigraph.Explorer.Pages;
 internal static class PageEndpoints
 {
     private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; connect-src 'self'; " +
-        "img-src data:; base-uri 'none'; form-action 'none'";
+        "font-src 'self'; img-src data:; base-uri 'none'; form-action 'none'";
 
     private static readonly Assembly Own = typeof(PageEndpoints).Assembly;
     private static readonly Assembly Reports = typeof(RunReport).Assembly;
@@ -22,7 +22,7 @@ internal static class PageEndpoints
     [
         (Reports, "page.css"), (Reports, "uPlot.min.css"), (Reports, "uPlot.iife.min.js"),
         (Own, "explorer.css"), (Own, "explorer.js"), (Own, "list.js"), (Own, "compare.js"), (Own, "new.js"),
-        (Own, "watch.js"),
+        (Own, "watch.js"), (Reports, "Inter-Regular.woff2"), (Reports, "Inter-Medium.woff2"), (Reports, "Inter-SemiBold.woff2"),
     ];
 
     public static void Map(IEndpointRouteBuilder server)
@@ -31,7 +31,7 @@ internal static class PageEndpoints
             Map(server, path, Own, resource, "text/html; charset=utf-8");
         foreach ((Assembly assembly, string resource) in Assets)
         {
-            string type = resource.EndsWith(".css", StringComparison.Ordinal) ? "text/css" : "text/javascript";
+            string type = Path.GetExtension(resource) switch { ".css" => "text/css", ".js" => "text/javascript", _ => "font/woff2" };
             Map(server, $"/assets/{resource}", assembly, resource, type);
         }
     }

@@ -36,7 +36,8 @@ function row([path, value]) {
     showChanges();
   });
   const suggestions = values.length ? [element("datalist", values.map(v => element("option", null, { value: v })), { id: list })] : [];
-  return element("tr", [element("td", element("code", path)), element("td", [input, ...suggestions]), element("td", text)]);
+  const meaning = text.split("`").map((part, i) => i % 2 ? element("code", part) : part);
+  return element("tr", [element("td", element("code", path)), element("td", [input, ...suggestions]), element("td", meaning)]);
 }
 
 function showKeys() {

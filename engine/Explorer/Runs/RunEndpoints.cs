@@ -1,5 +1,4 @@
 using System.Globalization;
-using Aurigraph.Regression;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Microsoft.AspNetCore.Builder;
@@ -32,9 +31,9 @@ internal static class RunEndpoints
             .WithName("CancelRun").WithDescription("Cancels a run that waits or goes on.");
     }
 
-    private static Results<Ok<SortedDictionary<string, string>>, NotFound> Keys(ScenarioSource scenarios, string name) =>
+    private static Results<Ok<OrderedDictionary<string, string>>, NotFound> Keys(ScenarioSource scenarios, string name) =>
         scenarios.Read(name, []) is { IsValid: true } reading
-            ? TypedResults.Ok(ResolvedKeys.Of(reading.ResolvedYaml.Split('\n'))) : TypedResults.NotFound();
+            ? TypedResults.Ok(ScenarioValues.Of(reading.ResolvedYaml)) : TypedResults.NotFound();
 
     private static Results<Accepted<RunView>, BadRequest<InvalidRun>, JsonHttpResult<InvalidRun>> Start(
         ScenarioSource scenarios, RunDesk desk, RunRequest request)

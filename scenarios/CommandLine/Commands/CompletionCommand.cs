@@ -1,4 +1,7 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
+using Aurigraph.CommandLine.Arguments;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -38,12 +41,17 @@ internal static class CompletionCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        Argument<string> shell =
-            new Argument<string>("SHELL") { Description = "The shell: bash, zsh or pwsh.", HelpName = "SHELL" }.AcceptOnlyFromAmong("bash", "zsh", "pwsh");
-        var command = new Command("completion", "Prints a script that completes commands, options and catalog names in a shell.") { shell };
+        Argument<string> shell = new Argument<string>("SHELL") { Description = "The shell: bash, zsh or pwsh.", HelpName = "SHELL" }
+            .AcceptOnlyFromAmong("bash", "zsh", "pwsh");
+        Option<bool> json = CommonArguments.Json();
+        var command = new Command("completion", "Prints a script that completes commands, options and catalog names in a shell.")
+        {
+            shell, json,
+        };
         command.SetAction(parsed =>
         {
-            Console.Out.WriteLine(parsed.GetValue(shell) switch { "bash" => Bash, "zsh" => Zsh, _ => PowerShell });
+            string script = parsed.GetValue(shell) switch { "bash" => Bash, "zsh" => Zsh, _ => PowerShell };
+            Console.Out.Write(parsed.GetValue(json) ? JsonText.Of(new JsonObject { ["script"] = script }) : $"{script}\n");
             return ExitCode.Done;
         });
         return command;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Reports.Output;
@@ -27,10 +28,11 @@ internal static class InitCommand
             Description = "Takes containers, CPU and memory limits and replicas from this Docker Compose file.",
             HelpName = "FILE",
         };
+        Option<bool> json = CommonArguments.Json();
         var arguments = new InitArguments();
         var command = new Command("init", "Writes a scenario for your servers, with comments. Asks on a terminal if no option is given.")
         {
-            file, compose,
+            file, compose, json,
         };
         arguments.AddTo(command);
         command.SetAction(parsed =>
@@ -40,27 +42,34 @@ internal static class InitCommand
                 return Terminal.Refuse($"aurigraph-sim: {path} exists; name another file. Nothing was written.");
             string name = ScenarioDraft.NameFor(path);
             if (parsed.GetValue(compose) is { } source)
-                return FromCompose(source, path, name, arguments.Rate(parsed));
-            bool asks = arguments.AreAbsent(parsed) && !Console.IsInputRedirected && !Console.IsOutputRedirected;
-            return Write(path, asks ? InitArguments.Ask(AnsiConsole.Console, name) : arguments.Read(parsed, name));
+                return FromCompose(source, path, name, arguments.Rate(parsed), parsed.GetValue(json));
+            bool asks = arguments.AreAbsent(parsed) && !parsed.GetValue(json) && !Console.IsInputRedirected && !Console.IsOutputRedirected;
+            return Write(path, asks ? InitArguments.Ask(AnsiConsole.Console, name) : arguments.Read(parsed, name), parsed.GetValue(json));
         });
         return command;
     }
 
-    private static int FromCompose(string source, string path, string name, double rate)
+    private static int FromCompose(string source, string path, string name, double rate, bool json)
     {
         ScenarioDraft? draft = ComposeFile.Read(InputFile.ReadText(source, ComposeBytesMax), source, name, rate,
             out IReadOnlyList<ScenarioError> errors);
-        return draft is null ? Terminal.Refuse([.. errors.Select(e => e.ToString()), "Nothing was written."]) : Write(path, draft);
+        return draft is null ? Terminal.Refuse([.. errors.Select(e => e.ToString()), "Nothing was written."]) : Write(path, draft, json);
     }
 
-    private static int Write(string path, ScenarioDraft draft)
+    private static int Write(string path, ScenarioDraft draft, bool json)
     {
         string text = draft.Text().Replace(" FILE\n", $" {path}\n", StringComparison.Ordinal);
         ScenarioReading reading = ScenarioReader.ReadText(text, path);
         if (!reading.IsValid)
             return Terminal.Refuse([.. reading.Errors.Select(e => e.ToString()), "Nothing was written."]);
         AtomicFile.Replace(path, text);
+        if (json)
+        {
+            Terminal.Warn(reading.Warnings.Select(w => $"warning {w.Code}: {w.Text}"));
+            int containers = reading.Experiment.Deployment.Containers.Count;
+            Console.Out.Write(JsonText.Of(new JsonObject { ["file"] = path, ["containers"] = containers }));
+            return ExitCode.Done;
+        }
         Terminal.Print([$"{path}: {Counted.Of(reading.Experiment.Deployment.Containers.Count, "container")}. Run it:",
             $"  aurigraph-sim run {path}", .. reading.Warnings.Select(w => $"  warning {w.Code}: {w.Text}")]);
         return ExitCode.Done;

@@ -57,9 +57,10 @@ internal static class NodeCommand
             Description = "Stops when standard input ends, which happens when the parent process ends.",
         };
         Option<string[]> set = CommonArguments.Set();
+        Option<bool> json = CommonArguments.Json("Reports as JSON that the nodes are up.");
         var command = new Command("node", "Runs nodes of a scenario on real sockets, disks and clocks.")
         {
-            config, id, data, journal, messages, otlp, parent, set,
+            config, id, data, journal, messages, otlp, parent, set, json,
         };
         command.SetAction(parsed =>
         {
@@ -77,7 +78,7 @@ internal static class NodeCommand
                 OtlpEndpoint = parsed.GetValue(otlp) is { } url ? new Uri(url) : null,
                 Parent = parsed.GetValue(parent) ? Console.OpenStandardInput() : null,
                 Log = text => Terminal.Warn(text),
-            });
+            }, parsed.GetValue(json) ? """{ "up": true }""" : "up");
         });
         return command;
     }
@@ -96,12 +97,12 @@ internal static class NodeCommand
     private static NodeId? NodeOf(LoadedScenario scenario, string id) =>
         NodeId.TryParse(id, out NodeId node) && scenario.Experiment.Deployment.AllNodes.Contains(node) ? node : null;
 
-    private static int Run(NodeProcess nodes)
+    private static int Run(NodeProcess nodes, string upLine)
     {
         using var interrupt = new Interrupt();
         try
         {
-            Exception? cause = nodes.RunAsync(() => Console.Out.WriteLine("up"), interrupt.Token).GetAwaiter().GetResult();
+            Exception? cause = nodes.RunAsync(() => Console.Out.WriteLine(upLine), interrupt.Token).GetAwaiter().GetResult();
             if (cause is null)
                 return ExitCode.Done;
             Terminal.Warn($"aurigraph-sim: the node stopped: {cause.Message}");

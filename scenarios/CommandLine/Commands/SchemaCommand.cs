@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Aurigraph.CommandLine.Arguments;
 using Aurigraph.Scenarios;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -9,7 +10,10 @@ internal static class SchemaCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var command = new Command("schema", "Prints the JSON Schema of scenario files, for editors.");
+        var command = new Command("schema", "Prints the JSON Schema of scenario files, for editors.")
+        {
+            CommonArguments.Json("Has no effect: the schema is JSON."),
+        };
         command.SetAction(_ =>
         {
             Console.Out.Write(ScenarioSchema.Generate());

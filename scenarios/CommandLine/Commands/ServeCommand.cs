@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using System.Text.Json.Nodes;
+using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Explorer;
@@ -40,16 +41,16 @@ internal static class ServeCommand
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = false,
         };
-        var json = new Option<bool>("--json") { Description = "Prints the address as JSON." };
+        Option<bool> json = CommonArguments.Json("Prints the address as JSON.");
         var command = new Command("serve", "Shows results in a browser, compares runs, and simulates changed scenarios.")
         {
             folder, port, listen, host, json,
         };
         command.Validators.Add(parsed =>
         {
-            if (parsed.GetResult(port)?.Errors.Any() != true && parsed.GetValue(port) is < IPEndPoint.MinPort or > IPEndPoint.MaxPort)
+            if (parsed.GetResult(port)?.Tokens is [var number] && !ushort.TryParse(number.Value, out _))
                 parsed.AddError($"--port: a number from 0 to {IPEndPoint.MaxPort} was expected.");
-            if (parsed.GetValue(listen) is { } address && !IPAddress.TryParse(address, out _))
+            if (parsed.GetResult(listen)?.Tokens is [var address] && !IPAddress.TryParse(address.Value, out _))
                 parsed.AddError("--listen: an IP address was expected, such as 127.0.0.1 or 0.0.0.0.");
         });
         command.SetAction(parsed => Serve(new ExplorerSettings(parsed.GetValue(folder)!)
