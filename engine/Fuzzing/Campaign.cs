@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Aurigraph.Runs.Jobs;
 using Aurigraph.Scenarios;
 
 namespace Aurigraph.Fuzzing;
@@ -6,10 +7,9 @@ namespace Aurigraph.Fuzzing;
 /// <summary>Runs many seeds in parallel, and groups those that fail in the same way.</summary>
 /// <param name="scenarioOf">Returns the scenario of a seed. Called from several threads. Seeds with an invalid scenario are skipped: the faults
 /// are random, and with some seeds none fits.</param>
-/// <param name="jobs">How many seeds run at a time; at least 1.</param>
-public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, int jobs)
+/// <param name="runner">Runs the seeds.</param>
+public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, IJobRunner runner)
 {
-    private readonly Lock _lock = new();
     private readonly Coverage _coverage = new();
     private readonly SortedDictionary<string, SortedList<ulong, SeedRun>> _failures = new(StringComparer.Ordinal);
     private readonly Stopwatch _watch = new();
@@ -17,6 +17,12 @@ public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, int jobs)
     private ulong? _next;
     private long _seeds;
     private double _virtualSeconds;
+
+    /// <summary>Creates a campaign that runs a number of seeds at a time in this process.</summary>
+    public Campaign(Func<ulong, ScenarioReading> scenarioOf, int jobs)
+        : this(scenarioOf, new LocalRunner(jobs))
+    {
+    }
 
     /// <summary>Runs seeds in order, until the last one or until a deadline.</summary>
     /// <param name="first">The first seed.</param>
@@ -29,53 +35,50 @@ public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, int jobs)
     {
         _next = first;
         _watch.Start();
-        Exception? error = null;
-        Thread[] threads = [.. Enumerable.Range(0, jobs).Select(_ => new Thread(Work))];
-        foreach (Thread thread in threads)
-            thread.Start();
-        foreach (Thread thread in threads)
-            thread.Join();
-        return error is null ? Result() : throw new InvalidOperationException("A seed could not be run.", error);
-
-        void Work()
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        List<Task<Attempt>> running = [];
+        try
         {
-            try
+            while (true)
             {
-                while (!cancellation.IsCancellationRequested && error is null && HasTime(limit) && Next(last) is { } seed)
-                {
-                    ScenarioReading scenario = scenarioOf(seed);
-                    SeedRun? run = scenario.IsValid ? SeedRun.Execute(seed, scenario, cancellation) : null;
-                    lock (_lock)
-                    {
-                        if (run is null)
-                            _skipped.Add(seed, scenario.Errors[0].ToString());
-                        else
-                            Add(run);
-                        progress?.Invoke(Result());
-                    }
-                }
-            }
-            catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
-            {
-                // The seed in progress does not count.
-            }
-            catch (Exception problem)
-            {
-                error = problem; // The thread that called Run throws it again.
+                while (running.Count < runner.Slots && HasTime(limit) && Next(last) is { } seed)
+                    running.Add(Task.Run(() => AttemptAsync(seed, stop.Token), stop.Token));
+                if (running.Count == 0)
+                    return Result();
+                Task<Attempt> ended = Task.WhenAny(running).GetAwaiter().GetResult();
+                running.Remove(ended);
+                Attempt attempt = ended.GetAwaiter().GetResult();
+                if (attempt.Run is null)
+                    _skipped.Add(attempt.Seed, attempt.Scenario.Errors[0].ToString());
+                else
+                    Add(attempt.Run);
+                progress?.Invoke(Result());
             }
         }
+        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+        {
+            return Result(); // The seeds in progress do not count.
+        }
+        finally
+        {
+            stop.Cancel();
+        }
+    }
+
+    private async Task<Attempt> AttemptAsync(ulong seed, CancellationToken cancellation)
+    {
+        ScenarioReading scenario = scenarioOf(seed);
+        return new Attempt(seed, scenario, scenario.IsValid
+            ? await runner.RunAsync(new SeedJob(seed, scenario.OwnYaml, scenario.Experiment), cancellation).ConfigureAwait(false) : null);
     }
 
     private bool HasTime(TimeSpan limit) => limit < TimeSpan.Zero || _watch.Elapsed < limit;
 
     private ulong? Next(ulong last)
     {
-        lock (_lock)
-        {
-            ulong? seed = _next <= last ? _next : null;
-            _next = seed < last ? seed + 1 : null; // Null after the last seed, which may be the largest number.
-            return seed;
-        }
+        ulong? seed = _next <= last ? _next : null;
+        _next = seed < last ? seed + 1 : null; // Null after the last seed, which may be the largest number.
+        return seed;
     }
 
     private void Add(SeedRun run)
@@ -93,6 +96,8 @@ public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, int jobs)
     private CampaignResult Result() => new(_seeds, _watch.Elapsed.TotalSeconds, _virtualSeconds, _coverage,
         [.. _failures.Values.Select(f => new Failure(f.Values[0], [.. f.Keys])).OrderByDescending(f => f.Seeds.Count)],
         _skipped.Count, _skipped.Values.FirstOrDefault());
+
+    private sealed record Attempt(ulong Seed, ScenarioReading Scenario, SeedRun? Run);
 }
 
 /// <summary>The result of a campaign so far.</summary>

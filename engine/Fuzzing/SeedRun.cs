@@ -22,9 +22,14 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
     {
         ExperimentDefinition experiment = scenario.Experiment
             ?? throw new ArgumentException($"The scenario of seed {seed} is invalid: {scenario.Errors[0]}", nameof(scenario));
+        return Execute(new SeedJob(seed, scenario.OwnYaml, experiment), cancellation);
+    }
+
+    internal static SeedRun Execute(SeedJob job, CancellationToken cancellation)
+    {
         var coverage = new Coverage();
-        (Finding? finding, double seconds) = Judge(experiment, coverage, cancellation);
-        return new SeedRun(seed, scenario.OwnYaml, finding, coverage, seconds);
+        (Finding? finding, double seconds) = Judge(job.Experiment, coverage, cancellation);
+        return new SeedRun(job.Seed, job.Scenario, finding, coverage, seconds);
     }
 
     private static (Finding? Finding, double VirtualSeconds) Judge(

@@ -12,16 +12,19 @@ public static class ProgramBuild
 
     /// <summary>Hash of the program's libraries, 8 hexadecimal digits. Equal code that was built in the same folder has the same
     /// hash.</summary>
-    public static string Id { get; } = Hash();
+    public static string Id { get; } = Hash([]);
 
     /// <summary>The version and <see cref="Id"/>, for example <c>0.1.0+1f0c9a77</c>.</summary>
     public static string Current { get; } = $"{ThisMachine.Version}+{Id}";
 
+    /// <summary>Like <see cref="Current"/>, but it also covers the libraries of these types.</summary>
+    public static string Of(IEnumerable<Type> types) => $"{ThisMachine.Version}+{Hash(types)}";
+
     /// <summary>Hashes the identifiers that the compiler derives from the code of each library.</summary>
-    private static string Hash()
+    private static string Hash(IEnumerable<Type> types)
     {
         SortedDictionary<string, Guid> libraries = new(StringComparer.Ordinal);
-        Queue<Assembly> next = new([typeof(ThisMachine).Assembly]);
+        Queue<Assembly> next = new([typeof(ThisMachine).Assembly, .. types.Select(t => t.Assembly)]);
         while (next.TryDequeue(out Assembly? library))
         {
             if (!libraries.TryAdd(library.GetName().Name!, library.ManifestModule.ModuleVersionId))

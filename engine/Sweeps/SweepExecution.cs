@@ -2,60 +2,67 @@ using System.Text.Json.Nodes;
 using Aurigraph.Experiment.Sweeps;
 using Aurigraph.Reports.Sweeps;
 using Aurigraph.Runs;
+using Aurigraph.Runs.Jobs;
+using Aurigraph.Runs.Progress;
+using Aurigraph.Runs.Workers;
+using Aurigraph.Units;
 
 namespace Aurigraph.Sweeps;
 
-/// <summary>Runs the jobs of a sweep that have no result yet, and collects the results of all.</summary>
-/// <param name="plan">The sweep.</param>
-/// <param name="store">The results so far. New ones are added at once, so that a sweep goes on where it stopped.</param>
-public sealed class SweepExecution(SweepPlan plan, ResultStore store)
+/// <summary>Runs a sweep.</summary>
+public static class SweepExecution
 {
-    private readonly IReadOnlyList<SweepJob> _jobs = [.. plan.Runs.Select(r => SweepJob.Of(r, ProgramBuild.Current))];
-
-    /// <summary>Runs the sweep. If it is cancelled, the result contains the completed runs.</summary>
+    /// <summary>Runs each distinct job once, and returns the results in the order of the plan.</summary>
+    /// <param name="plan">The sweep.</param>
     /// <param name="runner">Runs the jobs.</param>
-    /// <param name="progress">Receives the state after each job, from one thread at a time.</param>
-    /// <param name="cancellation">Ends the sweep early.</param>
-    /// <exception cref="JobFailedException">A job failed. The results of the others are kept.</exception>
-    public async Task<SweepResult> RunAsync(IJobRunner runner, Action<SweepProgress> progress, CancellationToken cancellation)
+    /// <param name="display">Shows the progress; null for nowhere.</param>
+    /// <param name="cancellation">Ends the sweep early. The result then has the completed runs.</param>
+    /// <exception cref="JobFailedException">A run failed.</exception>
+    /// <exception cref="ClusterException">No worker joined in time.</exception>
+    public static async Task<SweepResult> RunAsync(
+        SweepPlan plan, IJobRunner runner, IProgressDisplay? display, CancellationToken cancellation)
     {
-        ArgumentNullException.ThrowIfNull(runner);
-        ArgumentNullException.ThrowIfNull(progress);
-        Dictionary<string, JsonObject> results = new(StringComparer.Ordinal);
-        List<SweepJob> missing = [];
-        foreach (SweepJob job in _jobs.DistinctBy(j => j.Identity, StringComparer.Ordinal))
-        {
-            if (store.Find(job.Identity) is { } summary)
-                results.Add(job.Identity, summary);
-            else
-                missing.Add(job);
-        }
-        int reused = results.Count;
-        progress(new SweepProgress(reused, reused, reused + missing.Count));
+        ArgumentNullException.ThrowIfNull(plan);
+        using IProgressTask? progress = display?.Begin(plan.Name);
+        List<SweptRun> done = [];
+        Lock gate = new();
         try
         {
-            await runner.RunAsync(missing, Complete, cancellation).ConfigureAwait(false);
+            // Drawn values may round to the same scenario.
+            await JobGroup.AllAsync(plan.Runs.Index().GroupBy(r => new SweepJob(r.Item.Scenario)), async (alike, stop) =>
+            {
+                JsonObject summary = await SummaryAsync(runner, alike.Key, plan, alike.First().Item, stop).ConfigureAwait(false);
+                string job = JobIdentity.Of(alike.Key);
+                lock (gate)
+                {
+                    done.AddRange(alike.Select(r => new SweptRun(r.Index + 1, r.Item, job, summary)));
+                    progress?.Show((double)done.Count / plan.Runs.Count, $"{done.Count} of {Counted.Of(plan.Runs.Count, "run")}",
+                        [new("runs", $"{done.Count}"), new("of", $"{plan.Runs.Count}")]);
+                }
+                return summary;
+            }, cancellation).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
             // The completed runs are reported, and the others follow when the sweep is run again.
         }
-        return new SweepResult(plan, ProgramBuild.Current,
-            [.. plan.Runs.Zip(_jobs).Select((pair, i) => (Number: i + 1, Run: pair.First, pair.Second.Identity))
-                .Where(r => results.ContainsKey(r.Identity))
-                .Select(r => new SweptRun(r.Number, r.Run, r.Identity, results[r.Identity]))]);
+        return new SweepResult(plan, ProgramBuild.Current, [.. done.OrderBy(r => r.Number)]);
+    }
 
-        void Complete(SweepJob job, string summary)
+    private static async Task<JsonObject> SummaryAsync(
+        IJobRunner runner, SweepJob job, SweepPlan plan, PlannedRun run, CancellationToken cancellation)
+    {
+        try
         {
-            store.Keep(job.Identity, summary);
-            results[job.Identity] = (JsonObject)JsonNode.Parse(summary)!;
-            progress(new SweepProgress(results.Count, reused, reused + missing.Count));
+            return await runner.RunAsync(job, cancellation).ConfigureAwait(false);
+        }
+        catch (Exception problem)
+            when (problem is not (OperationCanceledException or ClusterException or IOException or UnauthorizedAccessException))
+        {
+            throw new JobFailedException($"A run of the sweep failed; replay: {Replay(plan, run)}", problem);
         }
     }
-}
 
-/// <summary>How far a sweep is.</summary>
-/// <param name="Completed">Jobs with a result.</param>
-/// <param name="Reused">Jobs that had a result before the sweep started.</param>
-/// <param name="Jobs">All jobs.</param>
-public sealed record SweepProgress(int Completed, int Reused, int Jobs);
+    /// <summary>The command that repeats one run of a sweep, with a full report.</summary>
+    public static string Replay(SweepPlan plan, PlannedRun run) => ReplayCommand.For(plan.ScenarioFile, run.Seed, plan.Overrides(run));
+}

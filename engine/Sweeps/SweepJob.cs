@@ -1,24 +1,20 @@
-using System.Security.Cryptography;
-using System.Text;
-using Aurigraph.Experiment.Sweeps;
+using System.Text.Json.Nodes;
+using Aurigraph.Reports.Summary;
+using Aurigraph.Runs.Jobs;
+using Aurigraph.Scenarios;
 
 namespace Aurigraph.Sweeps;
 
-/// <summary>A simulation to run, identified by its content: the same scenario, seed and build give the same identity, and the same
-/// result.</summary>
-/// <param name="Identity">32 hexadecimal digits.</param>
+/// <summary>One run of a sweep. Its result is the summary, without real times and the machine.</summary>
 /// <param name="Scenario">The resolved scenario, which includes the seed.</param>
-public sealed record SweepJob(string Identity, string Scenario)
+public sealed record SweepJob(string Scenario) : IJob<JsonObject>
 {
-    private const int IdentityBytes = 16;
-
-    /// <summary>Returns the job of a run.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="build">The build that computes the result; see <see cref="Runs.ProgramBuild"/>.</param>
-    public static SweepJob Of(PlannedRun run, string build)
+    /// <inheritdoc/>
+    public JsonObject Run(CancellationToken cancellation)
     {
-        ArgumentNullException.ThrowIfNull(run);
-        byte[] hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{build}\n{run.Scenario}"));
-        return new SweepJob(Convert.ToHexStringLower(hash.AsSpan(0, IdentityBytes)), run.Scenario);
+        ScenarioReading reading = ScenarioReader.ReadText(Scenario, "resolved.yaml");
+        if (!reading.IsValid)
+            throw new InvalidOperationException($"A resolved scenario is invalid: {reading.Errors[0]}");
+        return (JsonObject)JsonNode.Parse(SummaryDocument.Text(new SimulationJob(reading.Experiment).Run(cancellation)))!;
     }
 }

@@ -21,13 +21,29 @@ public static class SweepDocument
             ["name"] = plan.Name,
             ["description"] = plan.Description,
             ["scenario"] = plan.Scenario,
+            ["version"] = result.Build.Split('+')[0],
             ["build"] = result.Build,
             ["partial"] = result.IsPartial,
             ["keys"] = List(plan.Keys, k => new JsonObject { ["path"] = k.Path, ["unit"] = k.Unit }),
             ["figures"] = List(plan.Figures, f => JsonValue.Create(f)),
+            ["effects"] = List(plan.Figures.SelectMany(f => MainEffect.Of(result, f)), Of),
+            ["pareto"] = new JsonObject
+            {
+                ["goals"] = List(plan.Pareto, g => JsonValue.Create($"{(g.IsMaximised ? "max" : "min")} {g.Metric}")),
+                ["front"] = List(ParetoFront.Of(result).Best, p => JsonValue.Create(p.Run.Combination)),
+            },
             ["runs"] = List(result.Runs, r => Of(r, plan)),
         });
     }
+
+    private static JsonObject Of(MainEffect effect) => new()
+    {
+        ["figure"] = effect.Figure,
+        ["key"] = effect.Key.Path,
+        ["size"] = effect.Size,
+        ["levels"] = List(effect.Levels,
+            l => new JsonObject { ["value"] = l.Name, ["runs"] = l.Points.Count, ["mean"] = l.Mean, ["isAtLeast"] = l.IsAtLeast }),
+    };
 
     private static JsonObject Of(SweptRun run, SweepPlan plan) => new()
     {
@@ -36,8 +52,8 @@ public static class SweepDocument
         ["values"] = new JsonObject(plan.Keys.Zip(run.Run.Values, (key, value) => KeyValuePair.Create(key.Path, (JsonNode?)value?.Text))),
         ["seed"] = run.Run.Seed,
         ["job"] = run.Job,
-        ["figures"] = new JsonObject(plan.Figures.Union(plan.Pareto, StringComparer.Ordinal)
-            .Select(f => KeyValuePair.Create(f, (JsonNode?)run.Figure(f)))),
+        ["figures"] = new JsonObject(plan.Metrics.Select(f => KeyValuePair.Create(f, (JsonNode?)run.Figure(f)))),
+        ["lowerBounds"] = List(plan.Metrics.Where(run.IsAtLeast), f => JsonValue.Create(f)),
         ["failedThresholds"] = run.FailedThresholds,
         ["violations"] = List(run.Violations, v => JsonValue.Create(v)),
     };

@@ -26,6 +26,7 @@ public static class SweepReport
         {
             File.WriteAllText(Path.Combine(into, Marker), SweepDocument.Text(result), Utf8);
             File.WriteAllText(Path.Combine(into, "sweep.csv"), SweepCsv.Text(result), Utf8);
+            File.WriteAllText(Path.Combine(into, Page), SweepPage.Render(result), Utf8);
             using FileStream table = File.Create(Path.Combine(into, "sweep.parquet"));
             SweepParquet.WriteAsync(result, table).GetAwaiter().GetResult();
         }, Marker);

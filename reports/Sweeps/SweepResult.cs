@@ -28,10 +28,17 @@ public sealed record SweepResult(SweepPlan Plan, string Build, IReadOnlyList<Swe
 public sealed record SweptRun(int Number, PlannedRun Run, string Job, JsonObject Summary)
 {
     /// <summary>Number of thresholds that failed.</summary>
-    public int FailedThresholds { get; } = (Summary["thresholds"] as JsonArray ?? []).Count(t => (bool?)t!["passed"] == false);
+    public int FailedThresholds => Unmet.Count;
+
+    /// <summary>The thresholds that failed.</summary>
+    public IReadOnlyList<string> Unmet { get; } =
+        [.. (Summary["thresholds"] as JsonArray ?? []).Where(t => (bool?)t!["passed"] == false).Select(t => (string)t!["expression"]!)];
 
     /// <summary>The violations of safety properties.</summary>
     public IReadOnlyList<string> Violations { get; } = [.. (Summary["safety"]?["violations"] as JsonArray ?? []).Select(v => (string)v!)];
+
+    /// <summary>Whether a figure is only a lower bound, because transactions were still pending at the end.</summary>
+    public bool IsAtLeast(string metric) => MetricLookup.Find(Summary, metric).IsAtLeast;
 
     /// <summary>The value of a metric in the unit of the summary; null if nothing was measured.</summary>
     public double? Figure(string metric) => MetricLookup.Find(Summary, metric).Actual is { } value && double.IsFinite(value) ? value : null;

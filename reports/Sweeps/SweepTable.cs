@@ -15,10 +15,12 @@ internal static class SweepTable
         SweepColumn.OfNumbers("run", r => r.Number),
         SweepColumn.OfNumbers("combination", r => r.Run.Combination),
         .. plan.Keys.Select((key, i) => IsNumeric(plan, i)
-            ? SweepColumn.OfNumbers(key.Path, r => r.Run.Values[i]?.Number) : SweepColumn.OfTexts(key.Path, r => r.Run.Values[i]?.Text)),
+            ? SweepColumn.OfNumbers(NameOf(key), r => r.Run.Values[i]?.Number)
+            : SweepColumn.OfTexts(NameOf(key), r => r.Run.Values[i]?.Text)),
         SweepColumn.OfSeeds("seed", r => r.Run.Seed),
         SweepColumn.OfTexts("job", r => r.Job),
         .. Metrics(plan).Select(m => SweepColumn.OfNumbers(m, r => r.Figure(m))),
+        SweepColumn.OfTexts("lowerBounds", r => string.Join(' ', Metrics(plan).Where(r.IsAtLeast))),
         SweepColumn.OfTexts("bottleneck.resource", r => (string?)r.Summary["bottleneck"]?["resource"]),
         SweepColumn.OfTexts("bottleneck.where", r => (string?)r.Summary["bottleneck"]?["where"]),
         SweepColumn.OfNumbers("failedThresholds", r => r.FailedThresholds),
@@ -26,11 +28,14 @@ internal static class SweepTable
         SweepColumn.OfTexts("traceHash", r => (string?)r.Summary["traceHash"]),
     ];
 
+    /// <summary>A key and a metric may have the same path, but two columns may not have the same name.</summary>
+    private static string NameOf(SweptKey key) => MetricTable.All.Any(m => m.Path == key.Path) ? $"vary.{key.Path}" : key.Path;
+
     private static bool IsNumeric(SweepPlan plan, int key) => plan.Runs.All(r => r.Values[key] is null or { Number: not null });
 
     private static IEnumerable<string> Metrics(SweepPlan plan) =>
         MetricTable.All.Where(m => m.Scope == MetricScope.Run).Select(m => m.Path).Except(OfMachine)
-            .Union([.. plan.Figures, .. plan.Pareto], StringComparer.Ordinal);
+            .Union(plan.Metrics, StringComparer.Ordinal);
 }
 
 /// <summary>A column of the table. One of the three functions is set, which gives the type of its cells.</summary>

@@ -4,6 +4,7 @@ using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Commands;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Reports.Text;
+using Aurigraph.Runs.Workers;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine;
@@ -28,6 +29,10 @@ public static class Program
         try
         {
             return Invoke(arguments);
+        }
+        catch (ClusterException problem)
+        {
+            return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
         }
         catch (Exception problem)
         {
@@ -83,6 +88,7 @@ public static class Program
             CalibrateCommand.Create(),
             PlanCommand.Create(),
             SweepCommand.Create(),
+            WorkerCommand.Create(),
             CompareCommand.Create(),
             HistoryCommand.Create(),
             AccuracyCommand.Create(),

@@ -12,6 +12,12 @@ public sealed record SweepPlan
     /// <summary>Name of the scenario.</summary>
     public required string Scenario { get; init; }
 
+    /// <summary>Path of the scenario, or its name in the catalog.</summary>
+    public required string ScenarioFile { get; init; }
+
+    /// <summary>Whether the combinations are drawn from ranges.</summary>
+    public bool IsDrawn { get; init; }
+
     /// <summary>The keys that vary, in the order of the file; empty if only the seed varies.</summary>
     public required IReadOnlyList<SweptKey> Keys { get; init; }
 
@@ -19,10 +25,17 @@ public sealed record SweepPlan
     public required IReadOnlyList<string> Figures { get; init; }
 
     /// <summary>The two metrics of the Pareto front.</summary>
-    public required IReadOnlyList<string> Pareto { get; init; }
+    public required IReadOnlyList<SweepGoal> Pareto { get; init; }
 
     /// <summary>All runs: the combinations in order, and for each of them the seeds in order.</summary>
     public required IReadOnlyList<PlannedRun> Runs { get; init; }
+
+    /// <summary>The figures and the metrics of the Pareto front, each once.</summary>
+    public IEnumerable<string> Metrics => Figures.Union(Pareto.Select(g => g.Metric), StringComparer.Ordinal);
+
+    /// <summary>The values of a run as overrides <c>path=value</c>. A group comes before the keys within it.</summary>
+    public IReadOnlyList<string> Overrides(PlannedRun run) => [.. Keys.Zip(run.Values).Where(p => p.Second is not null)
+        .OrderBy(p => p.First.Path.Count(l => l is '.' or '[')).Select(p => $"{p.First.Path}={p.Second!.Text}")];
 }
 
 /// <summary>A key that varies.</summary>

@@ -10,7 +10,7 @@ internal sealed class ResultShelf(string folder)
     private const int DepthMax = 4;
     private const int ResultsMax = 20_000;
 
-    private static readonly string[] Documents = ["summary.json", "capacity.json"];
+    private static readonly string[] Documents = ["summary.json", "capacity.json", "sweep.json"];
 
     private static readonly EnumerationOptions OwnFolders = new()
     {
@@ -95,6 +95,8 @@ internal sealed class ResultShelf(string folder)
         string? report = new[] { "report.html", "capacity.html" }.FirstOrDefault(r => File.Exists(Path.Combine(inside, r)));
         string version = Text(root, "version") ?? "";
         string? reportPath = report is null ? null : id == "." ? report : $"{id}/{report}";
+        if (Path.GetFileName(path) == "sweep.json")
+            return new ShelvedResult(id, "sweep", Text(root, "name") ?? "", written, version, reportPath);
         if (root.TryGetProperty("scenarios", out JsonElement scenarios))
         {
             string names = string.Join(", ", scenarios.EnumerateArray().Select(s => Text(s, "scenario")));

@@ -2,8 +2,8 @@ namespace Aurigraph.Explorer.Results;
 
 /// <summary>A result on disk with its key figures.</summary>
 /// <param name="Id">The folder of the result, relative to the served folder, with forward slashes.</param>
-/// <param name="Kind"><c>run</c> or <c>capacity</c>.</param>
-/// <param name="Scenario">Name of the scenario, or of all of a capacity study.</param>
+/// <param name="Kind"><c>run</c>, <c>capacity</c> or <c>sweep</c>.</param>
+/// <param name="Scenario">Name of the scenario or sweep, or of all of a capacity study.</param>
 /// <param name="Written">When it was written.</param>
 /// <param name="Version">Version of the program that wrote it.</param>
 /// <param name="Report">Path of its report below <c>/files/</c>; null if there is none.</param>

@@ -10,7 +10,7 @@ namespace Aurigraph.Live.Membership;
 /// to strangers.
 /// <para>With certificates, both sides need one that names a node of the scenario. With only a secret of the cluster, each node makes its
 /// own certificate, which proves that it knows the secret.</para></summary>
-internal sealed class MembershipSecurity : IDisposable
+public sealed class MembershipSecurity : IDisposable
 {
     private readonly X509Certificate2? _made;
 
@@ -23,15 +23,26 @@ internal sealed class MembershipSecurity : IDisposable
     /// <param name="credentials">Credentials of this node.</param>
     /// <param name="nodes">All nodes of the scenario.</param>
     /// <returns>Null if the node has neither certificates nor a secret, and therefore listens on loopback only.</returns>
-    public static MembershipSecurity? Of(NodeCredentials credentials, IReadOnlyCollection<NodeId> nodes)
+    internal static MembershipSecurity? Of(NodeCredentials credentials, IReadOnlyCollection<NodeId> nodes)
     {
         if (credentials.Certificates is { } certificates)
             return new MembershipSecurity(null, SetupOf(certificates.Own, shown => certificates.IsOfNode(shown, nodes)));
-        if (!credentials.Secret.IsSet)
-            return null;
-        X509Certificate2 made = credentials.Secret.CreateCertificate();
-        return new MembershipSecurity(made, SetupOf(made, credentials.Secret.IsProvenBy));
+        return Of(credentials.Secret);
     }
+
+    /// <summary>Accepts whoever knows a secret.</summary>
+    /// <returns>Null for <see cref="ClusterSecret.None"/>.</returns>
+    public static MembershipSecurity? Of(ClusterSecret secret)
+    {
+        if (!secret.IsSet)
+            return null;
+        X509Certificate2 made = secret.CreateCertificate();
+        return new MembershipSecurity(made, SetupOf(made, secret.IsProvenBy));
+    }
+
+    /// <summary>Accepts every valid certificate of the authority, for clusters whose members have no fixed names.</summary>
+    public static MembershipSecurity Of(NetworkSecurity certificates) =>
+        new(null, SetupOf(certificates.Own, shown => certificates.ErrorOf(shown, NodeId.None) is null));
 
     /// <inheritdoc/>
     public void Dispose() => _made?.Dispose();

@@ -47,8 +47,9 @@ public sealed class ClusterSecret
 
     /// <summary>Reads the secret of a file.</summary>
     /// <param name="path">The file; null for <see cref="None"/>.</param>
+    /// <param name="remedy">What errors tell the user to do.</param>
     /// <exception cref="ClusterSecretException">The file cannot be read, or has other content.</exception>
-    public static ClusterSecret Load(string? path)
+    public static ClusterSecret Load(string? path, string remedy = Remedy)
     {
         if (path is null)
             return None;
@@ -60,9 +61,9 @@ public sealed class ClusterSecret
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new ClusterSecretException($"Cannot read the secret of the cluster: {failure.Message} {Remedy}", failure);
+            throw new ClusterSecretException($"Cannot read the secret of the cluster: {failure.Message} {remedy}", failure);
         }
-        throw new ClusterSecretException($"{path} does not hold a secret: expected {2 * Size} hexadecimal digits. {Remedy}");
+        throw new ClusterSecretException($"{path} does not hold a secret: expected {2 * Size} hexadecimal digits. {remedy}");
     }
 
     /// <summary>Proves knowledge of the secret.</summary>

@@ -46,14 +46,14 @@ public sealed class NetworkSecurity : IDisposable
     }
 
     /// <summary>Checks this node's own certificate as its peers will.</summary>
-    /// <param name="node">The node.</param>
+    /// <param name="node">The node; none for any name.</param>
     /// <param name="certificatePath">File that the certificate was read from.</param>
     /// <exception cref="CertificateException">Peers would refuse it.</exception>
     public void RequireOwn(NodeId node, string certificatePath)
     {
         if (ErrorOf(_own, node) is { } error)
             throw new CertificateException(
-                $"Cannot use {certificatePath} for {node}, since no other node would accept it: {error}; "
+                $"Cannot use {certificatePath}{(node.IsNone ? "" : $" for {node}")}, since no other node would accept it: {error}; "
                 + "docs/certificates.md shows how to make them.");
     }
 

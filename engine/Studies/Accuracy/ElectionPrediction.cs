@@ -1,4 +1,5 @@
 using System.Globalization;
+using Aurigraph.Runs.Jobs;
 using Aurigraph.Simulation.Elections;
 
 namespace Aurigraph.Studies.Accuracy;
@@ -10,23 +11,17 @@ public sealed class ElectionPrediction(ElectionSettings settings) : IPrediction
     public string Key => $"elections {settings}";
 
     /// <inheritdoc/>
-    public Func<string, double?> Run(CancellationToken cancellation)
+    public async Task<Func<string, double?>> RunAsync(IJobRunner runner, CancellationToken cancellation)
     {
-        try
+        ElectionJobResult result = await runner.RunAsync(new ElectionJob(settings), cancellation).ConfigureAwait(false);
+        ElectionDistribution times = result.Times ?? throw new PredictionException($"{result.Problem}.");
+        return metric => metric switch
         {
-            ElectionDistribution times = ElectionStudy.Run(settings, cancellation);
-            return metric => metric switch
-            {
-                "min" => times.Min.Milliseconds,
-                "mean" => times.MeanMilliseconds,
-                "max" => times.Max.Milliseconds,
-                "splitVoteRate" => times.SplitVoteRate,
-                _ => times.Percentile(int.Parse(metric[1..], NumberStyles.None, CultureInfo.InvariantCulture)).Milliseconds,
-            };
-        }
-        catch (NoLeaderException nobody)
-        {
-            throw new PredictionException($"{nobody.Message}.");
-        }
+            "min" => times.Min.Milliseconds,
+            "mean" => times.MeanMilliseconds,
+            "max" => times.Max.Milliseconds,
+            "splitVoteRate" => times.SplitVoteRate,
+            _ => times.Percentile(int.Parse(metric[1..], NumberStyles.None, CultureInfo.InvariantCulture)).Milliseconds,
+        };
     }
 }

@@ -1,3 +1,5 @@
+using Aurigraph.Runs.Jobs;
+
 namespace Aurigraph.Studies.Accuracy;
 
 /// <summary>Predicts measurements. One run provides all metrics.</summary>
@@ -10,5 +12,5 @@ public interface IPrediction
     /// <returns>A function that returns the value of a metric; null if nothing was measured.</returns>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     /// <exception cref="PredictionException">The run cannot be used as a prediction.</exception>
-    Func<string, double?> Run(CancellationToken cancellation);
+    Task<Func<string, double?>> RunAsync(IJobRunner runner, CancellationToken cancellation);
 }

@@ -1,25 +1,35 @@
 using Aurigraph.Measurement.Accuracy;
+using Aurigraph.Runs.Jobs;
+using Aurigraph.Runs.Progress;
 
 namespace Aurigraph.Studies.Accuracy;
 
 /// <summary>Predicts all measurements. Measurements with the same scenario and overrides share one run.</summary>
-public sealed class MeasurementPredictor(Action<string> progress)
+/// <param name="runner">Runs the predictions.</param>
+/// <param name="display">Shows the progress; null for nowhere.</param>
+public sealed class MeasurementPredictor(IJobRunner runner, IProgressDisplay? display)
 {
-    private readonly Dictionary<string, Func<string, double?>> _done = new(StringComparer.Ordinal);
-
     /// <summary>The predictions, in the order of the rows.</summary>
+    /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
+    /// <exception cref="PredictionException">A run cannot be used as a prediction.</exception>
     public IReadOnlyList<PredictedRow> Predict(IReadOnlyList<(MeasuredRow Row, IPrediction Prediction)> rows,
         CancellationToken cancellation)
     {
-        List<PredictedRow> predicted = [];
-        foreach ((MeasuredRow row, IPrediction prediction) in rows)
-        {
-            cancellation.ThrowIfCancellationRequested();
-            progress($"{predicted.Count + 1} of {rows.Count}: {row.Table} {row.Id}");
-            if (!_done.TryGetValue(prediction.Key, out Func<string, double?>? figures))
-                _done.Add(prediction.Key, figures = prediction.Run(cancellation));
-            predicted.Add(new PredictedRow(row, figures(row.Metric)));
-        }
-        return predicted;
+        using IProgressTask? progress = display?.Begin("accuracy");
+        Lock gate = new();
+        int done = 0;
+        (int Index, PredictedRow Row)[][] predicted = JobGroup.AllAsync(
+            rows.Index().GroupBy(r => r.Item.Prediction.Key, StringComparer.Ordinal), async (alike, stop) =>
+            {
+                (MeasuredRow row, IPrediction prediction) = alike.First().Item;
+                Func<string, double?> figures = await prediction.RunAsync(runner, stop).ConfigureAwait(false);
+                lock (gate)
+                {
+                    done += alike.Count();
+                    progress?.Show((double)done / rows.Count, $"{done} of {rows.Count}: {row.Table} {row.Id}");
+                }
+                return alike.Select(r => (r.Index, new PredictedRow(r.Item.Row, figures(r.Item.Row.Metric)))).ToArray();
+            }, cancellation).GetAwaiter().GetResult();
+        return [.. predicted.SelectMany(p => p).OrderBy(p => p.Index).Select(p => p.Row)];
     }
 }

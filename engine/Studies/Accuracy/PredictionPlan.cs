@@ -15,7 +15,7 @@ public delegate IReadOnlyList<string> ElectionOptionsReader(IReadOnlyList<string
 
 /// <summary>Assigns a prediction to each measurement. All scenarios are read before the first one runs.</summary>
 /// <param name="elections">Reads the options of election studies.</param>
-/// <param name="display">Shows the progress of the predictions; null for nowhere.</param>
+/// <param name="display">Shows how to replay a simulation that failed; null for nowhere.</param>
 public sealed class PredictionPlan(ElectionOptionsReader elections, IProgressDisplay? display)
 {
     private readonly List<ScenarioError> _errors = [];

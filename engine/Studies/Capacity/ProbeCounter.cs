@@ -61,15 +61,16 @@ internal sealed class ProbeCounter : IDisposable
     }
 
     /// <summary>Reports that a probe has ended.</summary>
-    /// <param name="scenario">Name of its scenario.</param>
+    /// <param name="experiment">Its experiment.</param>
     /// <param name="virtualSeconds">Its virtual time.</param>
-    public void ProbeEnded(string scenario, double virtualSeconds)
+    public void ProbeEnded(ExperimentDefinition experiment, double virtualSeconds)
     {
         lock (_lock)
         {
             _probes++;
             _virtualSeconds += virtualSeconds;
-            _searches[scenario].Probes++;
+            _searches[experiment.Name].Probes++;
+            Show(experiment);
         }
     }
 

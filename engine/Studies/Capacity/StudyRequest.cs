@@ -7,6 +7,5 @@ namespace Aurigraph.Studies.Capacity;
 /// <param name="Overrides">Overrides <c>path=value</c> for all scenarios.</param>
 /// <param name="Settings">Service level and seeds.</param>
 /// <param name="ServiceLevel">The service level as the user wrote it; null if there is none.</param>
-/// <param name="Jobs">Number of parallel simulations.</param>
 public sealed record StudyRequest(IReadOnlyList<string> Files, IReadOnlyList<string> Overrides, CapacitySettings Settings,
-    string? ServiceLevel, int Jobs);
+    string? ServiceLevel);

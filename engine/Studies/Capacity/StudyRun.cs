@@ -4,6 +4,7 @@ using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Runs;
+using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios.Claims;
 
@@ -17,18 +18,19 @@ public static class StudyRun
     /// <summary>Runs the study. If it is cancelled, returns the scenarios that are done, or null if none is.</summary>
     /// <param name="order">The request.</param>
     /// <param name="scenarios">The scenarios, each with another name.</param>
+    /// <param name="jobs">Runs the probes.</param>
     /// <param name="display">Shows the progress; null for nowhere.</param>
     /// <param name="cancellation">Cancels the study.</param>
     /// <exception cref="CapacityException">The capacity of a scenario cannot be determined.</exception>
     /// <exception cref="UnsafeProbeException">A probe violated a safety property.</exception>
-    public static CapacityStudy? Execute(
-        StudyRequest order, IReadOnlyList<LoadedScenario> scenarios, IProgressDisplay? display, CancellationToken cancellation)
+    public static CapacityStudy? Execute(StudyRequest order, IReadOnlyList<LoadedScenario> scenarios, IJobRunner jobs,
+        IProgressDisplay? display, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(order);
         ClaimSet claims = ClaimsReader.Read(ClaimsOfCatalog).Claims
             ?? throw new InvalidOperationException($"The claims `{ClaimsOfCatalog}` of the catalog cannot be read.");
         using var tally = new ProbeCounter(display, [.. scenarios.Select(s => s.Experiment.Name)], order.Settings);
-        using var runner = new SimulatedProbes(order.Jobs, tally);
+        var runner = new SimulatedProbes(jobs, tally);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         SearchSet? searches = null;
         Task<ScenarioCapacity>[] answers = [];
@@ -44,7 +46,7 @@ public static class StudyRun
             // Report only the scenarios that are done.
         }
         List<ScenarioCapacity> done = [.. answers.Where(s => s.IsCompletedSuccessfully).Select(s => s.Result)];
-        return done.Count == 0 ? null : Study(searches!, done, claims, tally.Effort, done.Count < answers.Length);
+        return done.Count == 0 ? null : Study(searches!, done, claims, tally.Effort, jobs.Slots, done.Count < answers.Length);
     }
 
     private static async Task<ScenarioCapacity> AnswerAsync(SearchSet searches, LoadedScenario scenario, ScenarioSearch search,
@@ -92,7 +94,7 @@ public static class StudyRun
         [.. scenario.Ceilings.Where(c => c.BoundsCommits).Select(c => (c.Resource, c.Tps))]);
 
     private static CapacityStudy Study(SearchSet searches, IReadOnlyList<ScenarioCapacity> done, ClaimSet claims,
-        (int Probes, double VirtualSeconds, double Seconds) effort, bool partial)
+        (int Probes, double VirtualSeconds, double Seconds) effort, int slots, bool partial)
     {
         StudyRequest order = searches.Order;
         var study = done.ToDictionary(s => s.Name, Projected, StringComparer.Ordinal);
@@ -107,7 +109,7 @@ public static class StudyRun
             Seeds = [.. order.Settings.Seeds(done[0].Experiment)],
             Claims = isAboutThem ? ClaimJudge.Judge(claims, study) : [],
             Contradictions = isAboutThem ? claims.Contradictions : [],
-            Effort = new StudyEffort(effort.Probes, effort.VirtualSeconds, effort.Seconds, order.Jobs),
+            Effort = new StudyEffort(effort.Probes, effort.VirtualSeconds, effort.Seconds, slots),
             Version = ThisMachine.Version,
             Environment = ThisMachine.Environment,
             ReplayCommand = Replay(order),

@@ -24,7 +24,7 @@ public sealed class MetastabilityStudy(ExperimentDefinition scenario, Duration l
     /// <exception cref="OperationCanceledException">The study was cancelled.</exception>
     public async Task<MetastabilityResult> RunAsync(Action<double>? progress, CancellationToken cancellation)
     {
-        using var runner = new SimulatedProbes(jobs, null);
+        var runner = new SimulatedProbes(jobs, null);
         (StormTrigger Trigger, double Load)[] places =
             [.. Enum.GetValues<StormTrigger>().SelectMany(t => Loads.Select(l => (t, l * PlannedRate)))];
         (string Change, ExperimentDefinition Scenario)[] changes = [.. Changes()];

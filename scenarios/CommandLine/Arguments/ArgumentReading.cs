@@ -16,6 +16,21 @@ internal sealed class ArgumentReading(CommandResult command)
     /// <summary>All errors so far, each with its option.</summary>
     public IReadOnlyList<string> Errors => _errors;
 
+    /// <summary>Adds options to a command that may each be given once, and a check of their values.</summary>
+    public static void Declare(Command command, IReadOnlyList<Option> options, Action<ArgumentReading> check)
+    {
+        foreach (Option option in options)
+            command.Add(option);
+        command.Validators.Add(parsed =>
+        {
+            var reading = new ArgumentReading(parsed);
+            reading.RefuseRepetition(options);
+            check(reading);
+            foreach (string error in reading.Errors)
+                parsed.AddError(error);
+        });
+    }
+
     /// <summary>The value of an option; null unless exactly one was given. The parser reports missing values.</summary>
     public string? Text(Option option) => command.GetResult(option) is { Tokens: [var token] } ? token.Value : null;
 
@@ -55,6 +70,16 @@ internal sealed class ArgumentReading(CommandResult command)
         if (ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ulong number) && number <= max)
             return number;
         Add(option, $"a whole number {range} was expected, for example {option.Name} {otherwise}");
+        return otherwise;
+    }
+
+    /// <summary>Reads a whole number of at least 1.</summary>
+    public int Count(Option option, int max, int otherwise)
+    {
+        int count = (int)Whole(option, (ulong)max, (ulong)otherwise, $"from 1 to {max}");
+        if (count > 0)
+            return count;
+        Add(option, $"a whole number from 1 to {max} was expected, for example {option.Name} {otherwise}");
         return otherwise;
     }
 

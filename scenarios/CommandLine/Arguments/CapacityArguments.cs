@@ -10,7 +10,6 @@ namespace Aurigraph.CommandLine.Arguments;
 internal sealed class CapacityArguments
 {
     private const int DefaultSeeds = 5;
-    private const int JobsMax = 256;
 
     private readonly Option<string> _slo = new("--slo")
     {
@@ -34,12 +33,6 @@ internal sealed class CapacityArguments
             "Each draws its own costs within their uncertainty.",
         HelpName = "N",
         DefaultValueFactory = _ => "5",
-    };
-
-    private readonly Option<string> _jobs = new("--jobs")
-    {
-        Description = $"Number of parallel simulations, from 1 to {JobsMax}. Default: one per processor.",
-        HelpName = "N",
     };
 
     private readonly Option<bool> _curves = new("--curves")
@@ -67,14 +60,13 @@ internal sealed class CapacityArguments
     private readonly Option<string?> _junit = CommonArguments.JUnit();
 
     /// <summary>All options, in the order of the help.</summary>
-    public IEnumerable<Option> All => [_slo, _require, _seeds, _jobs, _curves, _output, _measured, _json, _junit];
+    public IEnumerable<Option> All => [_slo, _require, _seeds, _curves, _output, _measured, _json, _junit];
 
     /// <summary>Reads the options.</summary>
     /// <param name="command">The parsed command line.</param>
     /// <param name="settings">The settings; do not use them if there are errors.</param>
-    /// <param name="jobs">Number of parallel simulations.</param>
     /// <returns>All errors, each with its option.</returns>
-    public IReadOnlyList<string> Read(CommandResult command, out CapacitySettings settings, out int jobs)
+    public IReadOnlyList<string> Read(CommandResult command, out CapacitySettings settings)
     {
         var reading = new ArgumentReading(command);
         reading.RefuseRepetition(All.Where(o => o != _require));
@@ -84,8 +76,7 @@ internal sealed class CapacityArguments
                 reading.Add(_require, error);
         }
         IReadOnlyList<Threshold> conditions = Conditions(reading);
-        int seeds = Count(reading, _seeds, CapacitySettings.SeedsMax, DefaultSeeds);
-        jobs = Count(reading, _jobs, JobsMax, Math.Min(JobsMax, Environment.ProcessorCount));
+        int seeds = reading.Count(_seeds, CapacitySettings.SeedsMax, DefaultSeeds);
         settings = new CapacitySettings(conditions, seeds) { WithCurves = reading.Flag(_curves) };
         if (string.IsNullOrWhiteSpace(reading.Text(_measured) ?? "results"))
             reading.Add(_measured, "the name of a result was expected and an empty one was given");
@@ -109,15 +100,6 @@ internal sealed class CapacityArguments
         foreach (string error in faults)
             reading.Add(_slo, error);
         return conditions;
-    }
-
-    private static int Count(ArgumentReading reading, Option option, int max, int otherwise)
-    {
-        int count = (int)reading.Whole(option, (ulong)max, (ulong)otherwise, $"from 1 to {max}");
-        if (count > 0)
-            return count;
-        reading.Add(option, $"a whole number from 1 to {max} was expected, for example {option.Name} {otherwise}");
-        return otherwise;
     }
 }
 

@@ -7,7 +7,6 @@ namespace Aurigraph.CommandLine.Arguments;
 /// <summary>Declares and reads the options of <c>fuzz</c>.</summary>
 internal sealed class FuzzArguments
 {
-    private const int JobsMax = 256;
     private const int MinutesMax = 100_000;
 
     private readonly Option<string> _seeds = new("--seeds")
@@ -19,12 +18,6 @@ internal sealed class FuzzArguments
     private readonly Option<string> _minutes = new("--minutes")
     {
         Description = "Runs seeds for this time.",
-        HelpName = "N",
-    };
-
-    private readonly Option<string> _jobs = new("--jobs")
-    {
-        Description = $"Number of seeds that run at a time, from 1 to {JobsMax}. Default: one per processor.",
         HelpName = "N",
     };
 
@@ -43,7 +36,7 @@ internal sealed class FuzzArguments
     public Option<bool> Json { get; } = new("--json") { Description = "Prints the result as JSON." };
 
     /// <summary>All options, in the order of the help.</summary>
-    public IEnumerable<Option> All => [_seeds, _minutes, _jobs, Output, Json];
+    public IEnumerable<Option> All => [_seeds, _minutes, Output, Json];
 
     /// <summary>Reads the options.</summary>
     /// <param name="command">The parsed command line.</param>
@@ -56,11 +49,8 @@ internal sealed class FuzzArguments
         int minutes = reading.Text(_minutes) is null ? 0 : (int)reading.Whole(_minutes, MinutesMax, 10, $"from 1 to {MinutesMax}");
         if (reading.Text(_minutes) is not null && minutes == 0)
             reading.Add(_minutes, "no seed runs in this time; write at least 1");
-        int jobs = (int)reading.Whole(_jobs, JobsMax, (ulong)Math.Min(JobsMax, Environment.ProcessorCount), $"from 1 to {JobsMax}");
-        if (jobs == 0)
-            reading.Add(_jobs, $"a whole number from 1 to {JobsMax} was expected");
         (ulong first, ulong last) = Seeds(reading, minutes > 0 ? ulong.MaxValue : 100);
-        request = new FuzzRequest(first, last, minutes > 0 ? TimeSpan.FromMinutes(minutes) : Timeout.InfiniteTimeSpan, jobs);
+        request = new FuzzRequest(first, last, minutes > 0 ? TimeSpan.FromMinutes(minutes) : Timeout.InfiniteTimeSpan);
         return reading.Errors;
     }
 
@@ -81,5 +71,4 @@ internal sealed class FuzzArguments
 /// <param name="First">The first seed.</param>
 /// <param name="Last">The last seed.</param>
 /// <param name="Limit">No seed starts after this time; negative for no limit.</param>
-/// <param name="Jobs">How many seeds run at a time.</param>
-internal sealed record FuzzRequest(ulong First, ulong Last, TimeSpan Limit, int Jobs);
+internal sealed record FuzzRequest(ulong First, ulong Last, TimeSpan Limit);

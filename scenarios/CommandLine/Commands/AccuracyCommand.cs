@@ -36,16 +36,16 @@ internal static class AccuracyCommand
         var command = new Command("accuracy",
             "Predicts published measurements and reports the errors of the predictions. " +
             "Fails if a table got worse than recorded.") { folder, record, json, output };
+        var jobs = new JobOptions(command);
         command.SetAction(parsed => Run(parsed.GetValue(folder)!, parsed.GetValue(record), parsed.GetValue(json),
-            parsed.GetValue(output)!));
+            parsed.GetValue(output)!, jobs.Read(parsed, parsed.GetValue(output)!)));
         return command;
     }
 
-    private static int Run(string folder, bool record, bool json, string output)
+    private static int Run(string folder, bool record, bool json, string output, JobPlace place)
     {
         MeasurementReading ledger = MeasurementReader.Read(folder);
-        var display = new ProgressDisplay();
-        var plan = new PredictionPlan(ElectionArguments.ReadOptions, display);
+        var plan = new PredictionPlan(ElectionArguments.ReadOptions, place.Display);
         IReadOnlyList<(MeasuredRow Row, IPrediction Prediction)> rows = plan.Of(ledger.Tables);
         if ((ScenarioError[])[.. ledger.Errors, .. plan.Errors] is { Length: > 0 } errors)
             return Refuse(errors);
@@ -58,8 +58,8 @@ internal static class AccuracyCommand
         AccuracyResult result;
         try
         {
-            result = new AccuracyResult(
-                folder, ThisMachine.Version, new MeasurementPredictor(display.Say).Predict(rows, interrupt.Token), ledger.Recorded);
+            result = new AccuracyResult(folder, ThisMachine.Version,
+                place.Run(runner => new MeasurementPredictor(runner, place.Display).Predict(rows, interrupt.Token)), ledger.Recorded);
         }
         catch (PredictionException problem)
         {

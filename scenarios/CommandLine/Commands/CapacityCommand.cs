@@ -34,24 +34,26 @@ internal static class CapacityCommand
             command.Options.Add(option);
         command.Validators.Add(parsed =>
         {
-            foreach (string error in arguments.Read(parsed, out _, out _))
+            foreach (string error in arguments.Read(parsed, out _))
                 parsed.AddError(error);
         });
+        var jobs = new JobOptions(command);
         var history = new HistoryOptions();
         history.AddToRecorder(command);
         command.SetAction(parsed =>
         {
-            arguments.Read(parsed.CommandResult, out CapacitySettings settings, out int jobs);
+            arguments.Read(parsed.CommandResult, out CapacitySettings settings);
             var order = new StudyRequest(CommonArguments.Distinct(parsed.GetValue(files)!),
                 CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed)),
-                settings, arguments.ServiceLevel(parsed), jobs);
+                settings, arguments.ServiceLevel(parsed));
             CapacityOutput wanted = arguments.Wanted(parsed);
-            return Run(order, wanted, history.Recorder(parsed, Path.GetDirectoryName(wanted.Folder) ?? ""));
+            JobPlace place = jobs.Read(parsed, Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(wanted.Folder)) ?? "");
+            return Run(order, place, wanted, history.Recorder(parsed, Path.GetDirectoryName(wanted.Folder) ?? ""));
         });
         return command;
     }
 
-    private static int Run(StudyRequest order, CapacityOutput wanted, HistoryRecorder history)
+    private static int Run(StudyRequest order, JobPlace place, CapacityOutput wanted, HistoryRecorder history)
     {
         string folder = wanted.Folder;
         if (StudyLoading.Load(order) is not { } scenarios)
@@ -63,7 +65,7 @@ internal static class CapacityCommand
             LiveComparison? live = LastLiveRun.Find(
                 wanted.Measured, folder, error => Terminal.Warn($"Skipped while looking for a live result: {error}"));
             using var interrupt = new Interrupt();
-            CapacityStudy? study = StudyRun.Execute(order, scenarios, new ProgressDisplay(), interrupt.Token);
+            CapacityStudy? study = place.Run(runner => StudyRun.Execute(order, scenarios, runner, place.Display, interrupt.Token));
             if (study is null)
             {
                 Console.Error.WriteLine("aurigraph-sim: cancelled before any scenario was finished; nothing was written.");

@@ -27,15 +27,17 @@ internal static class FuzzCommand
             foreach (string error in arguments.Read(parsed, out _))
                 parsed.AddError(error);
         });
+        var jobs = new JobOptions(command);
         command.SetAction(parsed =>
         {
             arguments.Read(parsed.CommandResult, out FuzzRequest request);
-            return Run(parsed.GetValue(arguments.File), request, parsed.GetValue(arguments.Output)!, parsed.GetValue(arguments.Json));
+            string folder = parsed.GetValue(arguments.Output)!;
+            return Run(parsed.GetValue(arguments.File), request, jobs.Read(parsed, folder), folder, parsed.GetValue(arguments.Json));
         });
         return command;
     }
 
-    private static int Run(string? file, FuzzRequest request, string folder, bool json)
+    private static int Run(string? file, FuzzRequest request, JobPlace place, string folder, bool json)
     {
         Func<ulong, ScenarioReading> scenarioOf = RandomScenario.Read;
         if (file is not null)
@@ -51,9 +53,10 @@ internal static class FuzzCommand
             return Terminal.Refuse($"aurigraph-sim: --out {folder}: this folder cannot be written; name another one. Nothing was run.");
         using var interrupt = new Interrupt();
         CampaignResult result;
-        using (IProgressTask task = new ProgressDisplay().Begin("fuzz"))
+        using (IProgressTask task = place.Display.Begin("fuzz"))
         {
-            result = new Campaign(scenarioOf, request.Jobs).Run(request.First, request.Last, request.Limit, Show, interrupt.Token);
+            result = place.Run(runner =>
+                new Campaign(scenarioOf, runner).Run(request.First, request.Last, request.Limit, Show, interrupt.Token));
 
             void Show(CampaignResult soFar) =>
                 task.Show(soFar.ShareOf(request.First, request.Last, request.Limit), CampaignText.Progress(soFar));

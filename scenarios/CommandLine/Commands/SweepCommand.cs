@@ -2,9 +2,9 @@ using System.CommandLine;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Experiment.Sweeps;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Sweeps;
-using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios.Sweeps;
 using Aurigraph.Sweeps;
 using Aurigraph.Units;
@@ -14,61 +14,60 @@ namespace Aurigraph.CommandLine.Commands;
 /// <summary><c>sweep FILE</c>: runs a scenario with many values and seeds.</summary>
 internal static class SweepCommand
 {
-    /// <summary>Folder below the output folder that holds the results of single runs.</summary>
-    private const string StoreFolder = "sweep-runs";
+    /// <summary>Most runs without <c>--force</c>.</summary>
+    private const int RunsMax = 1_000;
 
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var arguments = new SweepArguments();
-        var command = new Command("sweep", "Runs a scenario with many values and seeds, and shows what they change.");
-        arguments.AddTo(command);
+        var file = new Argument<string>("FILE") { Description = "A sweep file; see docs/sweeps.md." };
+        Option<string> output = CommonArguments.Output("Results are written to DIR/<name>/.");
+        Option<bool> json = CommonArguments.Json("Prints only sweep.json to standard output.");
+        var force = new Option<bool>("--force") { Description = $"Allows more than {RunsMax} runs, up to {SweepReader.RunsMax}." };
+        var command = new Command("sweep", "Runs a scenario with many values and seeds, and shows what they change.")
+        {
+            file, output, json, force,
+        };
+        var jobs = new JobOptions(command);
         command.SetAction(parsed =>
         {
-            arguments.Read(parsed.CommandResult, out SweepRequest request);
-            return Run(request);
+            string results = parsed.GetValue(output)!;
+            JobPlace place = jobs.Read(parsed, results, alwaysCaches: true);
+            SweepReading reading = SweepReader.Read(parsed.GetValue(file)!, parsed.GetValue(force) ? SweepReader.RunsMax : RunsMax);
+            return reading.IsValid ? Run(reading.Plan, place, Path.Combine(results, reading.Plan.Name), parsed.GetValue(json))
+                : Terminal.Refuse(
+                    [.. reading.Errors.Select(e => e.ToString()), $"{Counted.Of(reading.Errors.Count, "error")}; nothing was run."]);
         });
         return command;
     }
 
-    private static int Run(SweepRequest request)
+    private static int Run(SweepPlan plan, JobPlace place, string folder, bool json)
     {
-        SweepReading reading = SweepReader.Read(request.File, request.Force ? int.MaxValue : SweepRequest.RunsMax);
-        if (!reading.IsValid)
-            return Terminal.Refuse([.. reading.Errors.Select(e => e.ToString()), $"{Counted.Of(reading.Errors.Count, "error")}; nothing was run."]);
-        string folder = Path.Combine(request.Output, reading.Plan.Name);
-        var store = new ResultStore(Path.Combine(request.Output, StoreFolder));
+        using var interrupt = new Interrupt();
+        SweepResult result;
         try
         {
             SweepReport.EnsureWritable(folder);
-            store.EnsureWritable();
+            result = place.Run(runner => SweepExecution.RunAsync(plan, runner, place.Display, interrupt.Token).GetAwaiter().GetResult());
+            if (result.Runs.Count == 0)
+            {
+                Terminal.Warn("aurigraph-sim: cancelled before any run was finished; no report was written.");
+                return ExitCode.Cancelled;
+            }
+            SweepReport.Write(folder, result);
         }
         catch (ReportFolderException problem)
         {
-            return Terminal.Refuse($"aurigraph-sim: {problem.Message} Nothing was run.");
+            return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
         }
-        using var interrupt = new Interrupt();
-        SweepResult result;
-        using (IProgressTask task = new ProgressDisplay().Begin(reading.Plan.Name))
-        {
-            result = new SweepExecution(reading.Plan, store).RunAsync(new LocalRunner(request.Jobs), Show, interrupt.Token)
-                .GetAwaiter().GetResult();
-
-            void Show(SweepProgress now) =>
-                task.Show((double)now.Completed / now.Jobs, $"{now.Completed} of {Counted.Of(now.Jobs, "run")}, {now.Reused} from before");
-        }
-        SweepReport.Write(folder, result);
-        if (request.Json)
+        int code = result.Unsafe.Count > 0 ? ExitCode.Violation
+            : result.IsPartial ? ExitCode.Cancelled : result.Failed > 0 ? ExitCode.Failed : ExitCode.Done;
+        if (json)
             Console.Out.Write(SweepDocument.Text(result));
         else
-            Terminal.Print($"{result.Runs.Count} runs: {folder}");
-        return Judge(result);
-    }
-
-    private static int Judge(SweepResult result)
-    {
-        if (result.Unsafe.Count > 0)
-            return ExitCode.Violation;
-        return result.IsPartial ? ExitCode.Cancelled : result.Failed > 0 ? ExitCode.Failed : ExitCode.Done;
+            Terminal.PrintSummary(SweepText.Lines(result, folder), code == ExitCode.Done);
+        Terminal.Warn(result.Unsafe.Select(r =>
+            $"Run {r.Number} violated safety ({r.Violations[0]}); replay: {SweepExecution.Replay(plan, r.Run)}"));
+        return code;
     }
 }

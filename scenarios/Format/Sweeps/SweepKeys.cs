@@ -41,7 +41,7 @@ internal static class SweepKeys
         "Metrics to show on the page.") { Default = "[throughput.committedTps, finality.p95]" };
 
     public static readonly Key<IReadOnlyList<ListItem<string>>> Pareto = new("pareto", new ListShape<string>(TextShape.Free, 2, 2),
-        "The two metrics to trade off.") { Default = "[throughput.committedTps, finality.p95]" };
+        "The two metrics to trade off, each optionally after `max` or `min`.") { Default = "[throughput.committedTps, finality.p95]" };
 
     public static readonly GroupShape Root =
         new("a sweep", Schema, Name, Description, Scenario, Vary, Samples, Seeds, Figures, Pareto) { IsApart = true };

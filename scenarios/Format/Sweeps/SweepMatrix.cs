@@ -1,3 +1,4 @@
+using System.Globalization;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Scenarios.Uncertainty;
@@ -37,6 +38,7 @@ internal sealed class SweepMatrix(string scenario, ReadContext context)
             MappingNode keys => Grid(keys),
             _ => [],
         };
+        RefuseContradictions(combinations);
         return context.Errors.Count == before ? combinations : null;
     }
 
@@ -136,6 +138,32 @@ internal sealed class SweepMatrix(string scenario, ReadContext context)
         return range with { Entries = entries };
     }
 
+    /// <summary>Refuses a key that the value of another key also sets, because one of the two values would have no effect.</summary>
+    private void RefuseContradictions(IReadOnlyList<IReadOnlyList<MappingEntry>> combinations)
+    {
+        foreach ((MappingEntry outer, MappingEntry inner) in combinations
+            .SelectMany(c => c.SelectMany(_ => c, (outer, inner) => (outer, inner)))
+            .Where(p => Sets(p.outer, p.inner)).DistinctBy(p => (p.inner.Key.Line, p.inner.Key.Column)))
+        {
+            context.Errors.Add(inner.Key, KeyValues.Join(Vary, inner.Key.Text),
+                $"the value of `{PathOf(outer)}` in line {outer.Value.Line} also sets this key; set it in one place");
+        }
+    }
+
+    private static bool Sets(MappingEntry outer, MappingEntry inner)
+    {
+        string[] above = Steps(outer), below = Steps(inner);
+        return above.Length < below.Length && below.Take(above.Length).SequenceEqual(above, StringComparer.Ordinal)
+            && below.Skip(above.Length).Aggregate((SourceNode?)outer.Value, (node, step) => node switch
+            {
+                MappingNode map => map.Find(step),
+                SequenceNode list when int.TryParse(step, CultureInfo.InvariantCulture, out int index) => list.Items.ElementAtOrDefault(index),
+                _ => null,
+            }) is not null;
+    }
+
+    private static string[] Steps(MappingEntry entry) => PathOf(entry).Split(['.', '[', ']'], StringSplitOptions.RemoveEmptyEntries);
+
     /// <summary>Refuses keys that a combination sets twice, and the seed.</summary>
     private void RequireOnce(MappingNode keys, string path)
     {
@@ -143,8 +171,9 @@ internal sealed class SweepMatrix(string scenario, ReadContext context)
         foreach (MappingEntry entry in keys.Entries)
         {
             string name = PathOf(entry), at = KeyValues.Join(path, entry.Key.Text);
-            if (!lines.TryAdd(name, entry.Key.Line))
-                context.Errors.Add(entry.Key, at, $"`{name}` already has values in line {lines[name]}; write each key once");
+            string steps = string.Join('.', Steps(entry));
+            if (!lines.TryAdd(steps, entry.Key.Line))
+                context.Errors.Add(entry.Key, at, $"`{name}` already has values in line {lines[steps]}; write each key once");
             if (name == ScenarioKeys.Seed.Name)
                 context.Errors.Add(entry.Key, at, "seeds are listed under `seeds`, beside `vary`");
         }

@@ -9,6 +9,13 @@ namespace Aurigraph.Scenarios.Sweeps;
 /// <summary>Reads sweep files. It also reads the scenario of every run, so that all errors are known before the first one starts.</summary>
 public sealed class SweepReader
 {
+    /// <summary>Most runs of any sweep. The scenarios and summaries of all runs are in memory.</summary>
+    public const int RunsMax = 20_000;
+
+    /// <summary>Besides rates, the metrics of which more is better.</summary>
+    private static readonly string[] Gains =
+        ["throughput.admitted", "throughput.final", "throughput.committed", "storage.cacheHitRatio", "health.passRate", "operations.completed"];
+
     private readonly ScenarioErrors _errors = new();
     private readonly ReadContext _context;
 
@@ -19,6 +26,8 @@ public sealed class SweepReader
     /// <param name="runsMax">Most runs that the sweep may have.</param>
     public static SweepReading Read(string path, int runsMax)
     {
+        if (string.IsNullOrWhiteSpace(path))
+            return new SweepReading { Plan = null, Errors = [new ScenarioError("FILE", 0, 0, "", "the name is empty; name a sweep file")] };
         string? text = PartFiles.ReadFile(path, out string? error);
         return text is not null ? ReadText(text, path, runsMax)
             : new SweepReading { Plan = null, Errors = [new ScenarioError(path, 0, 0, "", error!)] };
@@ -45,8 +54,8 @@ public sealed class SweepReader
             return null;
         }
         KeyValues root = SweepKeys.Root.ReadPartly(map, "", _context);
-        RequireMetrics(root, SweepKeys.Figures);
-        RequireMetrics(root, SweepKeys.Pareto);
+        RequireMetrics(root, SweepKeys.Figures, text => text);
+        RequireMetrics(root, SweepKeys.Pareto, text => GoalOf(text).Metric);
         if (_errors.Count > 0 || ScenarioOf(root) is not { } scenario || !FitsIn(root, runsMax))
             return null;
         int? samples = root.TryGet(SweepKeys.Samples, out int count) ? count : null;
@@ -85,9 +94,11 @@ public sealed class SweepReader
             Name = root.Get(SweepKeys.Name),
             Description = root.GetOr(SweepKeys.Description, "")!,
             Scenario = name,
+            ScenarioFile = scenario,
+            IsDrawn = root.Has(SweepKeys.Samples),
             Keys = [.. keys.Select(k => k.Key)],
             Figures = [.. root.Get(SweepKeys.Figures).Select(f => PathOf(f.Value))],
-            Pareto = [.. root.Get(SweepKeys.Pareto).Select(f => PathOf(f.Value))],
+            Pareto = [.. root.Get(SweepKeys.Pareto).Select(f => GoalOf(f.Value))],
             Runs = runs,
         };
     }
@@ -129,15 +140,29 @@ public sealed class SweepReader
             _errors.Add(root.Node, SweepKeys.Vary.Name, $"the key is missing; it takes {SweepKeys.Vary.Form.Expected}");
         else if (runs > runsMax)
             _errors.Add(root.Node, "", $"the sweep has {NumberFormat.Count((double)runs)} runs, more than {NumberFormat.Count(runsMax)}; "
-                + "vary less, use fewer seeds, or add --force");
+                + $"vary less, use fewer seeds, or {(runs > RunsMax ? "split the sweep" : "add --force")}");
         return _errors.Count == 0;
     }
 
-    private void RequireMetrics(KeyValues root, Key<IReadOnlyList<ListItem<string>>> key)
+    private void RequireMetrics(KeyValues root, Key<IReadOnlyList<ListItem<string>>> key, Func<string, string> metricOf)
     {
-        foreach (ListItem<string> item in root.Readable(key).Where(i => MetricTable.Find(i.Value) is null))
-            _errors.Add(item.Node, item.Path, MetricTable.Fault(item.Value));
+        HashSet<string> seen = new(StringComparer.Ordinal);
+        foreach (ListItem<string> item in root.Readable(key))
+        {
+            string metric = PathOf(metricOf(item.Value));
+            if (MetricTable.Find(metric) is null)
+                _errors.Add(item.Node, item.Path, MetricTable.Fault(metric));
+            else if (!seen.Add(metric))
+                _errors.Add(item.Node, item.Path, $"`{metric}` is listed twice; name another metric");
+        }
     }
+
+    private static SweepGoal GoalOf(string text) => text.Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
+    {
+        ["max", var metric] => new SweepGoal(PathOf(metric), IsMaximised: true),
+        ["min", var metric] => new SweepGoal(PathOf(metric), IsMaximised: false),
+        _ => new SweepGoal(PathOf(text), MetricTable.UnitOf(text) == MetricUnit.Rate || Gains.Contains(PathOf(text))),
+    };
 
     /// <summary>The full name of a metric of the run. Aggregates have no shorter name.</summary>
     private static string PathOf(string metric) =>

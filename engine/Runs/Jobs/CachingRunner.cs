@@ -1,0 +1,54 @@
+using Aurigraph.Reports.Output;
+
+namespace Aurigraph.Runs.Jobs;
+
+/// <summary>Keeps each result in a file named after its job, and runs only jobs without such a file. So a command that was killed goes on
+/// where it stopped. Several processes may share the folder: files are replaced atomically.</summary>
+public sealed class CachingRunner : IJobRunner
+{
+    private readonly Lock _writing = new();
+    private readonly IJobRunner _inner;
+    private readonly string _folder;
+    private int _reused;
+
+    /// <summary>Creates the folder, and checks that it can be written.</summary>
+    /// <param name="inner">Runs the jobs that have no result yet.</param>
+    /// <param name="folder">The folder.</param>
+    /// <exception cref="IOException">The folder cannot be written.</exception>
+    /// <exception cref="UnauthorizedAccessException">The user may not write to the folder.</exception>
+    public CachingRunner(IJobRunner inner, string folder)
+    {
+        (_inner, _folder) = (inner, Directory.CreateDirectory(folder).FullName);
+        AtomicFile.EnsureWritable(Path.Combine(folder, "result"));
+    }
+
+    /// <inheritdoc/>
+    public int Slots => _inner.Slots;
+
+    /// <summary>How many results came from the folder so far.</summary>
+    public int Reused => Volatile.Read(ref _reused);
+
+    /// <inheritdoc/>
+    public async Task<TResult> RunAsync<TResult>(IJob<TResult> job, CancellationToken cancellation)
+        where TResult : class
+    {
+        cancellation.ThrowIfCancellationRequested();
+        string identity = JobIdentity.Of(job), path = Path.Combine(_folder, $"{identity}.result");
+        if (Find(path, identity) is { } kept)
+        {
+            Interlocked.Increment(ref _reused);
+            return JobJson.Read<TResult>(kept);
+        }
+        TResult result = await _inner.RunAsync(job, cancellation).ConfigureAwait(false);
+        string json = JobJson.Write(result);
+        // Equal jobs of one process would share a temporary file.
+        lock (_writing)
+            AtomicFile.Replace(path, $"{JobIdentity.Hash(identity + json)}\n{json}\n");
+        return result;
+    }
+
+    /// <summary>Null if there is no result, or if its checksum is wrong, as it may be after a power failure.</summary>
+    private static string? Find(string path, string identity) =>
+        File.Exists(path) && File.ReadAllLines(path) is [var checksum, var json] && checksum == JobIdentity.Hash(identity + json)
+            ? json : null;
+}

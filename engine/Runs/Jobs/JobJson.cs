@@ -1,0 +1,82 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Aurigraph.Units;
+
+namespace Aurigraph.Runs.Jobs;
+
+/// <summary>Copies jobs and results between processes of the same build, as JSON. It writes the fields of our types, so a new setting or
+/// figure travels without further code. This is no file format for users: it changes with every build.</summary>
+internal static class JobJson
+{
+    private static readonly JsonSerializerOptions Options = new()
+    {
+        TypeInfoResolver = JsonTypeInfoResolver.Combine(new OwnFields(), new DefaultJsonTypeInfoResolver()),
+        NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+        IncludeFields = true, // Those of tuples.
+        Converters = { new NodeNames() },
+    };
+
+    public static string Write(object value) => JsonSerializer.Serialize(value, value.GetType(), Options);
+
+    /// <exception cref="JsonException">The text is not of this type.</exception>
+    public static object Read(string json, Type type) =>
+        JsonSerializer.Deserialize(json, type, Options) ?? throw new JsonException($"Expected a {type.Name}, but found null.");
+
+    /// <exception cref="JsonException">The text is not of this type.</exception>
+    public static T Read<T>(string json) => (T)Read(json, typeof(T));
+
+    private sealed class OwnFields : IJsonTypeInfoResolver
+    {
+        private const BindingFlags Declared =
+            BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+        public JsonTypeInfo? GetTypeInfo(Type type, JsonSerializerOptions options)
+        {
+            if (type.Namespace?.StartsWith("Aurigraph.", StringComparison.Ordinal) != true)
+                return null;
+            var info = JsonTypeInfo.CreateJsonTypeInfo(type, options);
+            if (info.Kind != JsonTypeInfoKind.Object)
+                return null;
+            if (type.IsAbstract)
+            {
+                // The text can only choose among these types, and never name another one.
+                info.PolymorphismOptions = new JsonPolymorphismOptions();
+                foreach (Type derived in type.Assembly.GetTypes().Where(t => !t.IsAbstract && t.IsAssignableTo(type)))
+                    info.PolymorphismOptions.DerivedTypes.Add(new JsonDerivedType(derived, derived.Name));
+                return info;
+            }
+            info.CreateObject = () => RuntimeHelpers.GetUninitializedObject(type);
+            foreach (FieldInfo field in FieldsOf(type))
+            {
+                // The compiler calls the field of a property <Name>k__BackingField.
+                JsonPropertyInfo property = info.CreateJsonPropertyInfo(field.FieldType, field.Name.TrimStart('<').Split('>')[0]);
+                (property.Get, property.Set) = (field.GetValue, field.SetValue);
+                info.Properties.Add(property);
+            }
+            return info;
+        }
+
+        private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
+            type is null ? [] : FieldsOf(type.BaseType).Concat(type.GetFields(Declared).OrderBy(f => f.MetadataToken));
+    }
+
+    /// <summary>Nodes are also keys of dictionaries, which have to be strings.</summary>
+    private sealed class NodeNames : JsonConverter<NodeId>
+    {
+        public override NodeId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            reader.GetString() is not { Length: > 0 } name ? NodeId.None
+            : NodeId.TryParse(name, out NodeId node) ? node : throw new JsonException($"`{name}` is not a node.");
+
+        public override NodeId ReadAsPropertyName(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            Read(ref reader, typeToConvert, options);
+
+        public override void Write(Utf8JsonWriter writer, NodeId value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.IsNone ? "" : value.ToString());
+
+        public override void WriteAsPropertyName(Utf8JsonWriter writer, NodeId value, JsonSerializerOptions options) =>
+            writer.WritePropertyName(value.IsNone ? "" : value.ToString());
+    }
+}

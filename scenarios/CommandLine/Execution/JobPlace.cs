@@ -1,0 +1,35 @@
+using System.Net;
+using Aurigraph.CommandLine.Output;
+using Aurigraph.Runs.Jobs;
+using Aurigraph.Runs.Workers;
+using Aurigraph.Units;
+
+namespace Aurigraph.CommandLine.Execution;
+
+/// <summary>Where the jobs of a command run.</summary>
+/// <param name="Slots">How many run at a time without a cluster.</param>
+/// <param name="Cache">Folder for their results; null for none.</param>
+/// <param name="Listen">The address that workers join.</param>
+/// <param name="Cluster">Null to run them in this process.</param>
+/// <param name="Display">Shows both the progress and the workers that come and go.</param>
+internal sealed record JobPlace(int Slots, string? Cache, IPEndPoint Listen, ClusterSettings? Cluster, ProgressDisplay Display)
+{
+    /// <summary>Does work with a runner, which ends with it.</summary>
+    public T Run<T>(Func<IJobRunner, T> work)
+    {
+        Coordinator? coordinator = Cluster is null ? null : new Coordinator(Listen, Cluster);
+        try
+        {
+            IJobRunner runner = coordinator ?? (IJobRunner)new LocalRunner(Slots);
+            CachingRunner? caching = Cache is null ? null : new CachingRunner(runner, Cache);
+            T result = work(caching ?? runner);
+            if (caching?.Reused > 0)
+                Display.Say($"Reused {Counted.Of(caching.Reused, "result")} from {Cache}.");
+            return result;
+        }
+        finally
+        {
+            coordinator?.DisposeAsync().AsTask().GetAwaiter().GetResult();
+        }
+    }
+}
