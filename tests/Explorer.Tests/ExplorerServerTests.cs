@@ -3,6 +3,9 @@ using System.Net.Http;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using Aurigraph.Experiment.Sweeps;
+using Aurigraph.Reports.Sweeps;
+using Aurigraph.Scenarios.Sweeps;
 
 namespace Aurigraph.Explorer.Tests;
 
@@ -17,6 +20,18 @@ public sealed class ExplorerServerTests(ExplorerFixture explorer) : IClassFixtur
         Assert.Equal("one/report.html", one.GetProperty("report").GetString());
         Assert.InRange(one.GetProperty("committedTps").GetDouble(), 1_000, 10_000);
         Assert.Equal(0, one.GetProperty("lost").GetInt64());
+    }
+
+    [Fact]
+    public async Task A_sweep_is_listed_with_its_page()
+    {
+        SweepPlan plan = SweepReader.ReadText(
+            "{ schema: aurigraph.sim/sweep/1, name: seeds, scenario: quickstart, seeds: 1..2 }", "sweep.yaml", 2).Plan!;
+        SweepReport.Write(Path.Combine(explorer.Folder, "seeds"), new SweepResult(plan, "1.0+0", []));
+
+        JsonElement[] results = (await explorer.Client.GetFromJsonAsync<JsonElement[]>("/api/results"))!;
+
+        Assert.Equal("seeds/report.html", results.Single(r => r.GetProperty("kind").ValueEquals("sweep")).GetProperty("report").GetString());
     }
 
     [Theory]

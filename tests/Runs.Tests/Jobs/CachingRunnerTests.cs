@@ -1,0 +1,38 @@
+using Aurigraph.Runs.Jobs;
+
+namespace Aurigraph.Runs.Tests.Jobs;
+
+public sealed class CachingRunnerTests : IDisposable
+{
+    private readonly ScenarioFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task Only_a_job_with_the_same_content_reuses_a_result()
+    {
+        Assert.Equal(("one", 0), await RunAsync("one"));
+        Assert.Equal(("two", 0), await RunAsync("two"));
+        Assert.Equal(("one", 1), await RunAsync("one"));
+    }
+
+    [Theory]
+    [InlineData("\"two\"\n")]
+    [InlineData("\"o")]
+    [InlineData("")]
+    public async Task A_damaged_result_is_computed_again(string rest)
+    {
+        await RunAsync("one");
+        string file = _folder[Assert.Single(_folder.Entries)];
+        await File.WriteAllTextAsync(file, $"{(await File.ReadAllLinesAsync(file))[0]}\n{rest}");
+
+        Assert.Equal(("one", 0), await RunAsync("one"));
+        Assert.Equal(("one", 1), await RunAsync("one"));
+    }
+
+    private async Task<(string Result, int Reused)> RunAsync(string text)
+    {
+        var runner = new CachingRunner(new LocalRunner(1), _folder.Path);
+        return (await runner.RunAsync(new EchoJob(text), CancellationToken.None), runner.Reused);
+    }
+}
