@@ -5,7 +5,7 @@ namespace Aurigraph.Reports.Sweeps;
 /// <summary>What one key does to one figure: the mean of the figure at each level of the key, over all other keys and seeds.</summary>
 /// <param name="Key">The key.</param>
 /// <param name="Figure">The metric.</param>
-/// <param name="Levels">The levels that have a measured run: numbers in rising order, words in the order of the file.</param>
+/// <param name="Levels">The levels that have a measured run: numbers in rising order, words in the order of the runs.</param>
 /// <param name="IsBinned">Whether the key has so many numbers that a level is a range of them.</param>
 internal sealed record MainEffect(SweptKey Key, string Figure, IReadOnlyList<EffectLevel> Levels, bool IsBinned)
 {

@@ -10,7 +10,7 @@ internal sealed record PlotAxis(string Title, double Low, double High, IReadOnly
     /// <summary>An axis from zero, so that noise does not look like an effect.</summary>
     public static PlotAxis OfNumbers(string name, string unit, double max, double factor = 1)
     {
-        double[] ticks = Scale.Linear(max * factor, 4);
+        double[] ticks = Scale.Linear(max * factor, 5);
         (double size, string prefix) = ticks[^1] switch { >= 1e9 => (1e9, "G"), >= 1e6 => (1e6, "M"), >= 1e4 => (1e3, "K"), _ => (1, "") };
         return new PlotAxis(string.Join(", ", ((string[])[name, unit]).Where(t => t.Length > 0)), 0, ticks[^1] / factor,
             [.. ticks.Select(t => (t / factor, t == 0 ? "0" : (t / size).ToString("G4", CultureInfo.InvariantCulture) + prefix))]);

@@ -106,7 +106,7 @@ internal static class SweepPage
         (string x, string y) = (plan.Pareto[0].Metric, plan.Pareto[1].Metric);
         string finding = SweepText.Finding(front);
         string goals = string.Join(" and ", plan.Pareto.Select(g => $"{(g.IsMaximised ? "higher" : "lower")} {g.Metric}"));
-        html.Append("<section class=\"columns\">\n<figure>\n").Append(Html.Heading(finding, $"Better: {goals}. Blue: the front"
+        html.Append("<section>\n<figure>\n").Append(Html.Heading(finding, $"Better: {goals}. Blue: the front"
             + (front.LeftOut > 0 ? $". Left out: {front.LeftOut} with a missing figure, a lower bound or a safety violation" : "")));
         if (front.All.Count == 0)
         {
@@ -122,7 +122,7 @@ internal static class SweepPage
             {
                 $"{p.Run.Combination}", Values(plan, p.Run), MetricText.Format(x, p.X), MetricText.Format(y, p.Y), p.Holds ? "hold" : "fail",
             })]);
-        html.Append(plot.Draw("wide", 580, 360, finding)).Append(plot.Draw("narrow", PanelWidth, 300, finding))
+        html.Append(plot.Draw("wide", 720, 360, finding)).Append(plot.Draw("narrow", PanelWidth, 300, finding))
             .Append("</figure>\n</section>\n");
         AppendTable(html, table);
     }

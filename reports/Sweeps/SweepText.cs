@@ -6,6 +6,9 @@ namespace Aurigraph.Reports.Sweeps;
 /// <summary>The findings of a sweep in words, for the terminal and the page.</summary>
 public static class SweepText
 {
+    /// <summary>An effect below this share of the figure makes no headline.</summary>
+    private const double Negligible = 0.01;
+
     /// <summary>The summary for the terminal.</summary>
     /// <param name="result">The sweep.</param>
     /// <param name="folder">The folder of its files.</param>
@@ -30,7 +33,7 @@ public static class SweepText
         if (effects is not [var largest, ..])
             return $"No run measured {figure}";
         string low = Mean(figure, largest.Lowest), high = Mean(figure, largest.Highest);
-        return low == high ? $"{figure} averages {low} at every value"
+        return low == high || largest.Size < Negligible * largest.Highest.Mean ? $"{figure} averages about {high} at every value"
             : $"{figure} changes {(effects.Count > 1 ? "most " : "")}with {largest.Key.Path}: "
                 + $"from {low} at {largest.Lowest.Name} to {high} at {largest.Highest.Name}";
     }

@@ -15,6 +15,7 @@ internal sealed class CoordinatorActor : ReceiveActor
     private readonly string _incarnation = Guid.NewGuid().ToString("N");
     private readonly JobBoard _board;
     private readonly ClusterSettings _settings;
+    private Address? _lastRefused;
     private bool _isClosing;
 
     public CoordinatorActor(JobBoard board, ClusterSettings settings)
@@ -65,7 +66,9 @@ internal sealed class CoordinatorActor : ReceiveActor
         string name = $"{hello.Name} at {from.Host}:{from.Port}";
         if (hello.Build != _settings.Build)
         {
-            _settings.Log($"Refused worker {name}: it has version {hello.Build}, and this coordinator has {_settings.Build}.");
+            if (from != _lastRefused)
+                _settings.Log($"Refused worker {name}: it has version {hello.Build}, and this coordinator has {_settings.Build}.");
+            _lastRefused = from;
             Sender.Tell(Say(SignalKind.Refused));
             return;
         }
