@@ -19,7 +19,7 @@ internal sealed record MainEffect(SweptKey Key, string Figure, IReadOnlyList<Eff
     /// <summary>The highest mean minus the lowest, in the unit of the figure.</summary>
     public double Size => Highest.Mean - Lowest.Mean;
 
-    /// <summary>The effects of all keys on a figure, the largest first; none if no run measured it. Without keys, that of the seed.</summary>
+    /// <summary>The effects of all keys on a figure, the largest first; none if no run measured it. Without keys: the seed.</summary>
     public static IReadOnlyList<MainEffect> Of(SweepResult result, string figure)
     {
         SweptRun[] runs = [.. result.Runs.Where(r => r.Figure(figure) is not null)];

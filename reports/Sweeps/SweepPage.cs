@@ -120,7 +120,8 @@ internal static class SweepPage
                 new("Thresholds")],
             [.. front.Best.Select(p => new[]
             {
-                $"{p.Run.Combination}", Values(plan, p.Run), MetricText.Format(x, p.X), MetricText.Format(y, p.Y), p.Holds ? "hold" : "fail",
+                $"{p.Run.Combination}", Values(plan, p.Run), MetricText.Format(x, p.X), MetricText.Format(y, p.Y),
+                p.Holds ? "hold" : "fail",
             })]);
         html.Append(plot.Draw("wide", 720, 360, finding)).Append(plot.Draw("narrow", PanelWidth, 300, finding))
             .Append("</figure>\n</section>\n");

@@ -38,7 +38,8 @@ public static class SweepText
                 + $"from {low} at {largest.Lowest.Name} to {high} at {largest.Highest.Name}";
     }
 
-    internal static string Finding(ParetoFront front) => front.All.Count == 0 ? "No combination can be compared, so there is no Pareto front"
+    internal static string Finding(ParetoFront front) => front.All.Count == 0
+        ? "No combination can be compared, so there is no Pareto front"
         : $"{front.Best.Count} of {Counted.Of(front.All.Count + front.LeftOut, "combination")} "
             + $"{(front.Best.Count == 1 ? "is" : "are")} on the Pareto front";
 

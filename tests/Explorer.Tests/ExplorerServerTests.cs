@@ -31,7 +31,8 @@ public sealed class ExplorerServerTests(ExplorerFixture explorer) : IClassFixtur
 
         JsonElement[] results = (await explorer.Client.GetFromJsonAsync<JsonElement[]>("/api/results"))!;
 
-        Assert.Equal("seeds/report.html", results.Single(r => r.GetProperty("kind").ValueEquals("sweep")).GetProperty("report").GetString());
+        Assert.Equal("seeds/report.html",
+            results.Single(r => r.GetProperty("kind").ValueEquals("sweep")).GetProperty("report").GetString());
     }
 
     [Theory]

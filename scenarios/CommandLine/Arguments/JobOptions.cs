@@ -43,7 +43,7 @@ internal sealed class JobOptions
 
     /// <summary>Option for the number of jobs at a time.</summary>
     public static Option<string> Jobs() =>
-        new("--jobs") { Description = $"Number of parallel simulations, from 1 to {SlotsMax}. Default: one per processor.", HelpName = "N" };
+        new("--jobs") { Description = $"Number of parallel simulations, 1 to {SlotsMax}. Default: one per processor.", HelpName = "N" };
 
     /// <summary>Reads the number of jobs at a time.</summary>
     public static int Slots(ArgumentReading reading, Option jobs) =>
@@ -58,7 +58,8 @@ internal sealed class JobOptions
         var reading = new ArgumentReading(parsed.CommandResult);
         var display = new ProgressDisplay();
         bool isCluster = reading.Flag(_cluster);
-        return new JobPlace(Slots(reading, _jobs), reading.Text(_cache) ?? (isCluster || alwaysCaches ? Path.Combine(results, ".jobs") : null),
+        return new JobPlace(Slots(reading, _jobs),
+            reading.Text(_cache) ?? (isCluster || alwaysCaches ? Path.Combine(results, ".jobs") : null),
             ClusterAddress.Read(_listen.Name, reading.Text(_listen) ?? ClusterAddress.Default),
             isCluster ? _member.Read(reading, display) : null, display);
     }

@@ -37,8 +37,9 @@ internal static class SweepKeys
         DefaultNote = "the seed of the scenario",
     };
 
-    public static readonly Key<IReadOnlyList<ListItem<string>>> Figures = new("figures", new ListShape<string>(TextShape.Free, 1, FiguresMax),
-        "Metrics to show on the page.") { Default = "[throughput.committedTps, finality.p95]" };
+    public static readonly Key<IReadOnlyList<ListItem<string>>> Figures = new("figures",
+        new ListShape<string>(TextShape.Free, 1, FiguresMax), "Metrics to show on the page.")
+        { Default = "[throughput.committedTps, finality.p95]" };
 
     public static readonly Key<IReadOnlyList<ListItem<string>>> Pareto = new("pareto", new ListShape<string>(TextShape.Free, 2, 2),
         "The two metrics to trade off, each optionally after `max` or `min`.") { Default = "[throughput.committedTps, finality.p95]" };

@@ -157,7 +157,8 @@ internal sealed class SweepMatrix(string scenario, ReadContext context)
             && below.Skip(above.Length).Aggregate((SourceNode?)outer.Value, (node, step) => node switch
             {
                 MappingNode map => map.Find(step),
-                SequenceNode list when int.TryParse(step, CultureInfo.InvariantCulture, out int index) => list.Items.ElementAtOrDefault(index),
+                SequenceNode list when int.TryParse(step, CultureInfo.InvariantCulture, out int index) =>
+                    list.Items.ElementAtOrDefault(index),
                 _ => null,
             }) is not null;
     }

@@ -14,7 +14,8 @@ public sealed class SweepReader
 
     /// <summary>Besides rates, the metrics of which more is better.</summary>
     private static readonly string[] Gains =
-        ["throughput.admitted", "throughput.final", "throughput.committed", "storage.cacheHitRatio", "health.passRate", "operations.completed"];
+        ["throughput.admitted", "throughput.final", "throughput.committed", "storage.cacheHitRatio", "health.passRate",
+            "operations.completed"];
 
     private readonly ScenarioErrors _errors = new();
     private readonly ReadContext _context;
@@ -69,7 +70,8 @@ public sealed class SweepReader
     {
         List<string> paths = [.. combinations.SelectMany(c => c).Select(SweepMatrix.PathOf).Distinct(StringComparer.Ordinal)];
         (SweptKey Key, IReadOnlyList<SweptValue?> Values)[] keys =
-            [.. paths.Select(p => SweptValues.Of(p, [.. combinations.Select(c => c.FirstOrDefault(e => SweepMatrix.PathOf(e) == p)?.Value)]))];
+            [.. paths.Select(p => SweptValues.Of(p,
+                [.. combinations.Select(c => c.FirstOrDefault(e => SweepMatrix.PathOf(e) == p)?.Value)]))];
         List<PlannedRun> runs = [];
         string name = "";
         Dictionary<string, int> firsts = new(StringComparer.Ordinal);
@@ -125,7 +127,8 @@ public sealed class SweepReader
             return beside;
         if (Catalog.BuiltIn.Scenario(written) is not null)
             return written;
-        _errors.Add(root.At(SweepKeys.Scenario), SweepKeys.Scenario.Name, $"there is no file `{beside}`, and the catalog has no such scenario"
+        _errors.Add(root.At(SweepKeys.Scenario), SweepKeys.Scenario.Name,
+            $"there is no file `{beside}`, and the catalog has no such scenario"
             + NearestName.Hint(written, Catalog.BuiltIn.Scenarios().Select(s => s.Name)));
         return null;
     }

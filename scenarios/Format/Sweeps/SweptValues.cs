@@ -24,7 +24,8 @@ internal static class SweptValues
         foreach ((Unit kind, string unit, decimal factor) in Kinds)
         {
             if (Numbers(texts, kind, factor) is { } numbers)
-                return (new SweptKey(path, unit), [.. texts.Zip(numbers, (text, number) => text is null ? null : new SweptValue(text, number))]);
+                return (new SweptKey(path, unit),
+                    [.. texts.Zip(numbers, (text, number) => text is null ? null : new SweptValue(text, number))]);
         }
         return (new SweptKey(path, ""), [.. texts.Select(text => text is null ? null : new SweptValue(text, null))]);
     }

@@ -14,7 +14,8 @@ public sealed class SweepReportTests
     public void Main_effects_and_noise_are_those_of_the_formula_that_made_the_figures()
     {
         int[] two = [0, 1];
-        SweepResult result = Of([.. from a in two from b in two from seed in two select Run(a, b, 100 + (10 * a) - (40 * b) + (2 * seed), 1)]);
+        SweepResult result =
+            Of([.. from a in two from b in two from seed in two select Run(a, b, 100 + (10 * a) - (40 * b) + (2 * seed), 1)]);
 
         Assert.Equal([("<b>", 40.0, "0"), ("a", 10.0, "1")], MainEffect.Of(result, Tps).Select(e => (e.Key.Path, e.Size, e.Highest.Name)));
         Assert.Equal(Math.Sqrt(2), MainEffect.SeedDeviation(result, Tps)!.Value, 9);

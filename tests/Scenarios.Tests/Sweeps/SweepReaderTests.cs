@@ -10,7 +10,8 @@ public sealed class SweepReaderTests
     {
         SweepPlan plan = Plan("vary: { batching.maxDelay: [2ms, 1s], network: [lan-1g, ideal] }\nseeds: 7..8");
 
-        Assert.Equal(["2 lan-1g 7", "2 lan-1g 8", "2 ideal 7", "2 ideal 8", "1000 lan-1g 7", "1000 lan-1g 8", "1000 ideal 7", "1000 ideal 8"],
+        Assert.Equal(
+            ["2 lan-1g 7", "2 lan-1g 8", "2 ideal 7", "2 ideal 8", "1000 lan-1g 7", "1000 lan-1g 8", "1000 ideal 7", "1000 ideal 8"],
             plan.Runs.Select(r => $"{r.Values[0]!.Number} {r.Values[1]!.Text} {r.Seed}"));
     }
 
