@@ -51,6 +51,6 @@ public sealed class RetryStormTests
     {
         ExperimentDefinition? scenario = ScenarioReader.ReadText(Network, "storm.yaml", overrides).Experiment;
         return new RetryStorm(
-            new SimulatedProbes(1, new ProbeCounter(null)), scenario!, Duration.FromSeconds(10), Duration.FromSeconds(within));
+            new SimulatedProbes(1, null), scenario!, Duration.FromSeconds(10), Duration.FromSeconds(within));
     }
 }
