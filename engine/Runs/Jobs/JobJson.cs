@@ -21,10 +21,12 @@ internal static class JobJson
 
     public static string Write(object value) => JsonSerializer.Serialize(value, value.GetType(), Options);
 
+    /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     /// <exception cref="JsonException">The text is not of this type.</exception>
     public static object Read(string json, Type type) =>
         JsonSerializer.Deserialize(json, type, Options) ?? throw new JsonException($"Expected a {type.Name}, but found null.");
 
+    /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     /// <exception cref="JsonException">The text is not of this type.</exception>
     public static T Read<T>(string json) => (T)Read(json, typeof(T));
 

@@ -22,6 +22,7 @@ internal sealed class LinkActor : ReceiveActor
     private IActorRef? _demand;
     private bool _isConnected;
 
+    /// <summary>Starts the flows of both directions.</summary>
     /// <param name="received">Receives each text of the other end once.</param>
     public LinkActor(Action<string> received)
     {

@@ -67,6 +67,7 @@ internal sealed class MemberSystems : IDisposable
 
     public Address AddressOf(IPEndPoint member) => new(IsSecure ? "akka.ssl.tcp" : "akka.tcp", Name, $"{member.Address}", member.Port);
 
+    /// <summary>Starts a system that is no member yet.</summary>
     /// <exception cref="ClusterException">This process cannot listen there.</exception>
     public ActorSystem Create(IPEndPoint listen, string role)
     {

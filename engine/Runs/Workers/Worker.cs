@@ -90,7 +90,8 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
         ActorSystem system = systems.Create(listen, "worker");
         try
         {
-            system.RegisterOnTermination(() => session.End.TrySetResult(SessionEnd.Lost));
+            // Akka.Remote ends the actor system when a TLS handshake that it began fails.
+            system.RegisterOnTermination(session.GiveUp);
             system.ActorOf(Props.Create<WorkerActor>(session), "worker");
             return await session.End.Task.WaitAsync(cancellation).ConfigureAwait(false);
         }

@@ -15,7 +15,6 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
     private readonly ActorSelection _coordinator;
     private readonly IActorRef _link;
     private string? _incarnation;
-    private bool _isEnlisted;
     private int _unanswered;
 
     public WorkerActor(WorkerSession session)
@@ -31,7 +30,7 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
         Receive<ClusterEvent.IMemberEvent>(change => Track(change.Member));
         Receive<Assignment>(Run);
         Receive<Completion>(completion => _link.Tell(JobJson.Write(completion)));
-        Receive<Terminated>(_ => GiveUp());
+        Receive<Terminated>(_ => _session.GiveUp());
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -60,7 +59,7 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
     private void Greet()
     {
         if (++_unanswered > UnansweredMax || (_incarnation is null && _unanswered > _session.Settings.Wait.TotalSeconds + 1))
-            GiveUp();
+            _session.GiveUp();
         else
             Say(SignalKind.Hello);
     }
@@ -80,14 +79,14 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
                 _incarnation = signal.Name;
                 _cluster.Join(_session.Coordinator);
                 break;
-            case SignalKind.Invited when _isEnlisted:
+            case SignalKind.Invited when _session.IsEnlisted:
             case not null when signal.Name != _incarnation:
-                GiveUp(); // The coordinator has removed this worker, or is a new one.
+                _session.GiveUp(); // The coordinator has removed this worker, or is a new one.
                 break;
             case SignalKind.Enlisted:
-                if (!_isEnlisted)
+                if (!_session.IsEnlisted)
                     _session.Settings.Log($"Worker {_session.Name} joined the coordinator at {Place}.");
-                (_isEnlisted, _unanswered) = (true, 0);
+                (_session.IsEnlisted, _unanswered) = (true, 0);
                 _link.Tell(Sender.Path);
                 break;
         }
@@ -98,12 +97,10 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
         if (member.UniqueAddress != _cluster.SelfUniqueAddress && member.Address != _session.Coordinator)
             return;
         if (member.Status is MemberStatus.Down or MemberStatus.Removed)
-            GiveUp();
+            _session.GiveUp();
         else
             Say(SignalKind.Hello); // Saves the wait for the next tick.
     }
-
-    private void GiveUp() => _session.End.TrySetResult(_isEnlisted ? SessionEnd.Lost : SessionEnd.Unanswered);
 
     private void Say(SignalKind kind) =>
         _coordinator.Tell(new Signal(kind, _session.Name, _session.Settings.Build, _session.Runner.Slots).Write(), Self);

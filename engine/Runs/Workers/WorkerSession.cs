@@ -19,6 +19,12 @@ internal sealed record WorkerSession(Address Coordinator, string Name, IJobRunne
     /// <summary>How many jobs gave a result.</summary>
     public int Completed => Volatile.Read(ref _completed);
 
+    /// <summary>Whether the coordinator has admitted the worker.</summary>
+    public bool IsEnlisted { get; set; }
+
+    /// <summary>Ends the session without a goodbye of the coordinator.</summary>
+    public void GiveUp() => End.TrySetResult(IsEnlisted ? SessionEnd.Lost : SessionEnd.Unanswered);
+
     /// <summary>Runs a job. The answer carries any failure to the coordinator.</summary>
     /// <exception cref="OperationCanceledException">The session is over.</exception>
     public async Task<Completion> RunAsync(Assignment assignment)

@@ -1,11 +1,11 @@
 #!/bin/bash
 # Usage: scaling.sh PROGRAM [SECONDS]
 #
-# Measures the throughput of a sweep on one worker, then on two, for SECONDS each (default 40). Each worker has one core; the coordinator
+# Measures the throughput of a sweep on one worker, then on two, for SECONDS each (default 35). Each worker has one core; the coordinator
 # shares them. Workers warm up for 25 s, because they optimize their code at first. It needs two quiet cores and taskset.
 set -euo pipefail
 program=$(realpath "${1:?Name the program.}")
-seconds=${2:-40}
+seconds=${2:-35}
 address=127.0.0.1:${PORT:-7512}
 folder=$(mktemp -d)
 cp "$(dirname "$0")/tiny.yaml" "$folder"
@@ -13,7 +13,7 @@ cd "$folder"
 trap 'set +e; exec 2>/dev/null; kill -KILL $(jobs -p); wait; rm -r "$folder"' EXIT
 
 cat >sweep.yaml <<END
-{ schema: aurigraph.sim/sweep/1, name: scaling, scenario: tiny.yaml, vary: { duration: [30s] }, seeds: 1..3000 }
+{ schema: aurigraph.sim/sweep/1, name: scaling, scenario: tiny.yaml, vary: { duration: [30s] }, seeds: 1..1500 }
 END
 "$program" sweep sweep.yaml --force --quiet --cluster --listen $address &
 coordinator=$!
