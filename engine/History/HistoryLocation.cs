@@ -5,8 +5,8 @@ namespace Aurigraph.History;
 /// <summary>Where a history is: a SQLite file, or a PostgreSQL database.</summary>
 public sealed class HistoryLocation
 {
-    /// <summary>Name of the file if none is given.</summary>
-    public const string FileName = "history.db";
+    /// <summary>The file if none is given, relative to the current folder.</summary>
+    public const string DefaultFile = "results/history.db";
 
     /// <summary>Environment variable with the location; <c>none</c> records nothing.</summary>
     public const string Variable = "AURIGRAPH_HISTORY";
@@ -24,15 +24,18 @@ public sealed class HistoryLocation
     /// <summary>The connection string for PostgreSQL; null for a file.</summary>
     internal string? Connection { get; }
 
+    /// <summary>How long to wait for other programs that write, in seconds. Each writes for a few milliseconds.</summary>
+    internal int PatienceSeconds { get; set; } = 10;
+
     /// <summary>Reads a location as users write it.</summary>
-    /// <param name="text">The path of a file, or a connection string: whatever contains <c>=</c>.</param>
+    /// <param name="text">The path of a file, or a connection string: whatever has <c>=</c> before any slash.</param>
     /// <exception cref="HistoryException">It is a connection string with an error.</exception>
     public static HistoryLocation Parse(string text)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(text);
-        if (text.StartsWith("postgres://", StringComparison.Ordinal) || text.StartsWith("postgresql://", StringComparison.Ordinal))
+        if (text.Split('=')[0].Contains("://", StringComparison.Ordinal))
             throw new HistoryException($"The history is given as a URL; a connection string such as {Example} was expected.");
-        if (!text.Contains('=', StringComparison.Ordinal))
+        if (!text.Split('/', '\\')[0].Contains('=', StringComparison.Ordinal))
             return new HistoryLocation(text, null, text);
         NpgsqlConnectionStringBuilder connection;
         try
@@ -47,8 +50,9 @@ public sealed class HistoryLocation
         }
         if (string.IsNullOrWhiteSpace(connection.Host))
             throw new HistoryException($"The history's connection string names no host; one such as {Example} was expected.");
-        string database = connection.Database ?? connection.Username ?? "";
-        return new HistoryLocation(null, text, $"PostgreSQL at {connection.Host}{(database.Length > 0 ? $", database {database}" : "")}");
+        string port = connection.Port == NpgsqlConnection.DefaultPort ? "" : $":{connection.Port}";
+        string database = connection.Database is { Length: > 0 } name ? $"/{name}" : "";
+        return new HistoryLocation(null, text, $"{connection.Host}{port}{database} (PostgreSQL)");
     }
 
     /// <inheritdoc/>

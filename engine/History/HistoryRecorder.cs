@@ -8,11 +8,30 @@ using Aurigraph.Units;
 
 namespace Aurigraph.History;
 
-/// <summary>Records results. If that fails, it warns and the command goes on: a history must never spoil a run.</summary>
+/// <summary>Records results. If the history fails during a run, it only warns, because the result is still valid.</summary>
 /// <param name="location">Where the history is; null to record nothing.</param>
 /// <param name="warn">Receives a warning.</param>
 public sealed class HistoryRecorder(HistoryLocation? location, Action<string> warn)
 {
+    /// <summary>Checks the history before a run. Changes nothing.</summary>
+    /// <param name="folder">The folder that the report will replace; null if there is none.</param>
+    /// <exception cref="HistoryException">The history cannot be used, or the report would delete it.</exception>
+    public void EnsureUsable(string? folder = null)
+    {
+        if (location is null)
+            return;
+        if (IsInside(folder) && File.Exists(location.File))
+            throw new HistoryException($"The report would replace {folder} with the history {location}. Choose another folder with --out.");
+        try
+        {
+            ResultHistory.Probe(location);
+        }
+        catch (HistoryException problem)
+        {
+            throw new HistoryException($"{problem.Message} Nothing was run; --no-history runs without a history.", problem);
+        }
+    }
+
     /// <summary>Records the result of a run.</summary>
     /// <param name="command">The command that ran it.</param>
     /// <param name="result">The result.</param>
@@ -55,10 +74,18 @@ public sealed class HistoryRecorder(HistoryLocation? location, Action<string> wa
 
     private static string FullPath(string? folder) => folder is null ? "" : Path.GetFullPath(folder);
 
+    private bool IsInside(string? folder) => folder is not null && FullPath(location?.File)
+        .StartsWith(Path.TrimEndingDirectorySeparator(FullPath(folder)) + Path.DirectorySeparatorChar, StringComparison.Ordinal);
+
     private void Add(string? folder, Func<NewResult> result)
     {
         if (location is null)
             return;
+        if (IsInside(folder))
+        {
+            warn($"This result is not in the history: the next report in {folder} would delete {location}. Name another with --history.");
+            return;
+        }
         try
         {
             using var history = ResultHistory.Open(location, creates: true);
@@ -66,8 +93,7 @@ public sealed class HistoryRecorder(HistoryLocation? location, Action<string> wa
         }
         catch (HistoryException problem)
         {
-            warn($"This result is not in the history. {problem.Message}" +
-                (folder is null ? "" : $" Then add the result: aurigraph-sim history add {folder}"));
+            warn($"This result is not in the history. {problem.Message}");
         }
     }
 }

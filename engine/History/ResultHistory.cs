@@ -13,6 +13,9 @@ public sealed partial class ResultHistory : IDisposable
     /// <summary>More results than this are not listed at once.</summary>
     public const int ListMax = 1_000_000;
 
+    /// <summary>The name of the newest result.</summary>
+    public const string Latest = "latest";
+
     private const string Columns = "id, recorded_at_ms, command, scenario, scenario_hash, mode, version, build, seed, exit_code, folder, " +
         "committed_tps, finality_p95_ms, knee_tps";
 
@@ -34,7 +37,7 @@ public sealed partial class ResultHistory : IDisposable
         return Guard(location, database, () =>
         {
             DbConnection connection = database.Open(creates)
-                ?? throw new HistoryException($"There is no history at {location}; `aurigraph-sim run` and `capacity` record their results there.");
+                ?? throw new HistoryException($"There is no history at {location}; run a scenario first, or name one with --history.");
             try
             {
                 if (creates)
@@ -48,6 +51,21 @@ public sealed partial class ResultHistory : IDisposable
                 connection.Dispose();
                 throw;
             }
+        });
+    }
+
+    /// <summary>Checks that a history answers, is not locked, and is one of this version or a new one. Changes nothing.</summary>
+    /// <exception cref="HistoryException">It cannot be used.</exception>
+    public static void Probe(HistoryLocation location)
+    {
+        ArgumentNullException.ThrowIfNull(location);
+        var database = HistoryDatabase.For(location);
+        Guard(location, database, () =>
+        {
+            using DbConnection? connection = database.Open(creates: false);
+            if (connection is not null)
+                HistoryTables.Probe(database, connection, location.Name);
+            return true;
         });
     }
 
@@ -85,21 +103,23 @@ public sealed partial class ResultHistory : IDisposable
     /// <exception cref="HistoryException">It cannot be read.</exception>
     public IReadOnlyList<RecordedResult> List(int count, string? scenario = null) => Guard(() => scenario is null
         ? Read($"SELECT {Columns} FROM aurigraph_results ORDER BY id DESC LIMIT @count", ("count", count))
-        : Read($"SELECT {Columns} FROM aurigraph_results WHERE ', ' || scenario || ',' LIKE '%, ' || @scenario || ',%' " +
-            "ORDER BY id DESC LIMIT @count", ("count", count), ("scenario", scenario)));
+        // Not LIKE: it has wildcards, and ignores case only in SQLite.
+        : Read($"SELECT {Columns} FROM aurigraph_results WHERE replace(', ' || scenario || ',', @part, '') <> ', ' || scenario || ',' " +
+            "ORDER BY id DESC LIMIT @count", ("count", count), ("part", $", {scenario},")));
 
     /// <summary>Finds a result.</summary>
-    /// <param name="name">Its ID or one of its tags.</param>
+    /// <param name="name">Its ID, one of its tags, or <see cref="Latest"/>.</param>
     /// <returns>The result; null if there is none.</returns>
     /// <exception cref="HistoryException">It cannot be read.</exception>
     public RecordedResult? Find(string name) => Guard(() =>
         (long.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out long id)
             ? Read($"SELECT {Columns} FROM aurigraph_results WHERE id = @id", ("id", id))
+            : name == Latest ? List(1)
             : Read($"SELECT {Columns} FROM aurigraph_results WHERE id = (SELECT result_id FROM aurigraph_tags WHERE name = @name)",
                 ("name", name))) is [var found, ..] ? found : null);
 
     /// <summary>Finds a result that must be there.</summary>
-    /// <param name="name">Its ID or one of its tags.</param>
+    /// <param name="name">Its ID, one of its tags, or <see cref="Latest"/>.</param>
     /// <exception cref="HistoryException">There is none, or it cannot be read.</exception>
     public RecordedResult Get(string name)
     {
@@ -125,15 +145,18 @@ public sealed partial class ResultHistory : IDisposable
     /// <exception cref="HistoryException">The name cannot be used, another result has it, or there is no such result.</exception>
     public void Tag(long id, string tag, bool moves)
     {
+        if (tag == Latest)
+            throw new HistoryException($"`{Latest}` cannot be a tag: it always names the newest result. Choose another name.");
         if (!TagShape().IsMatch(tag))
-            throw new HistoryException($"`{tag}` cannot be a tag: at most 60 letters, digits, -, _ and . were expected, and not only digits.");
+            throw new HistoryException($"`{tag}` cannot be a tag: use at most 60 letters, digits, -, _ and ., but not only digits.");
         Guard(() =>
         {
             using DbTransaction transaction = _database.BeginWrite(_connection);
             object? other = Command(transaction, "SELECT result_id FROM aurigraph_tags WHERE name = @name", ("name", tag)).ExecuteScalar();
             if (other is not null && !moves && Convert.ToInt64(other, CultureInfo.InvariantCulture) != id)
                 throw new HistoryException($"Result {other} has the tag `{tag}`. Add --move to give it to result {id}.");
-            Command(transaction, "INSERT INTO aurigraph_tags VALUES (@name, @id) ON CONFLICT (name) DO UPDATE SET result_id = excluded.result_id",
+            Command(transaction,
+                "INSERT INTO aurigraph_tags VALUES (@name, @id) ON CONFLICT (name) DO UPDATE SET result_id = excluded.result_id",
                 ("name", tag), ("id", id)).ExecuteNonQuery();
             transaction.Commit();
             return true;
@@ -143,7 +166,7 @@ public sealed partial class ResultHistory : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _connection.Dispose();
 
-    [GeneratedRegex(@"^(?=.*[A-Za-z_.-])[A-Za-z0-9][A-Za-z0-9_.-]{0,59}$", RegexOptions.CultureInvariant, 1_000)]
+    [GeneratedRegex(@"^(?=.*[A-Za-z_.-])[A-Za-z0-9][A-Za-z0-9_.-]{0,59}\z", RegexOptions.CultureInvariant, 1_000)]
     private static partial Regex TagShape();
 
     private static T Guard<T>(HistoryLocation location, HistoryDatabase database, Func<T> use)
@@ -156,6 +179,10 @@ public sealed partial class ResultHistory : IDisposable
             or UnauthorizedAccessException)
         {
             throw new HistoryException($"The history {location} cannot be used: {database.Explain(problem)}.", problem);
+        }
+        catch (Exception problem) when (problem is InvalidDataException or FormatException or InvalidCastException)
+        {
+            throw new HistoryException($"The history {location} has a damaged row; restore it, or name another with --history.", problem);
         }
     }
 
@@ -170,8 +197,8 @@ public sealed partial class ResultHistory : IDisposable
         while (row.Read())
         {
             double? Number(int column) => row.IsDBNull(column) ? null : row.GetDouble(column);
-            var facts = new ResultFacts(row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5), row.GetString(6), row.GetString(7),
-                ulong.Parse(row.GetString(8), CultureInfo.InvariantCulture), row.GetInt32(9), row.GetString(10));
+            var facts = new ResultFacts(row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5), row.GetString(6),
+                row.GetString(7), ulong.Parse(row.GetString(8), CultureInfo.InvariantCulture), row.GetInt32(9), row.GetString(10));
             results.Add(new RecordedResult(row.GetInt64(0), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)), facts,
                 new KeyFigures(Number(11), Number(12), Number(13)), [.. tags[row.GetInt64(0)]]));
         }
@@ -180,12 +207,12 @@ public sealed partial class ResultHistory : IDisposable
 
     private List<(string Name, long Id)> Tags()
     {
-        List<(string, long)> tags = [];
-        using DbCommand command = Command(null, "SELECT name, result_id FROM aurigraph_tags ORDER BY name");
+        List<(string Name, long Id)> tags = [];
+        using DbCommand command = Command(null, "SELECT name, result_id FROM aurigraph_tags");
         using DbDataReader row = command.ExecuteReader();
         while (row.Read())
             tags.Add((row.GetString(0), row.GetInt64(1)));
-        return tags;
+        return [.. tags.OrderBy(t => t.Name, StringComparer.Ordinal)];
     }
 
     private string Text(string column, long id) => Guard(() =>

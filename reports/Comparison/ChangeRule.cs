@@ -40,6 +40,14 @@ public sealed partial class ChangeRule
     /// <summary><c>%</c> (relative to A) or a unit of the metric.</summary>
     public string Unit { get; }
 
+    private bool AllowsNoise { get; init; }
+
+    /// <summary>The rules for a user who gives none. Noise excuses no lost transaction. Nor does it excuse a lower knee: the seeds
+    /// of a study also draw uncertain costs, so their range is too wide for that.</summary>
+    public static IReadOnlyList<ChangeRule> Standard(ResultKind kind) => kind == ResultKind.Run
+        ? [BeyondNoise("committedTps drops 5%"), BeyondNoise("finality.p95 rises 10%"), Parse("lost rises 0")]
+        : [Parse("knee drops 5%")];
+
     /// <summary>Parses a rule.</summary>
     /// <exception cref="FormatException">The text is not a rule. The message says what was expected.</exception>
     public static ChangeRule Parse(string expression)
@@ -69,6 +77,12 @@ public sealed partial class ChangeRule
         return [.. figures.Select(f => Judge(f, factor))];
     }
 
+    private static ChangeRule BeyondNoise(string expression)
+    {
+        ChangeRule rule = Parse(expression);
+        return new ChangeRule(expression, rule.Metric, rule.Direction, rule.Value, rule.Unit) { AllowsNoise = true };
+    }
+
     private ChangeOutcome Judge(ComparedFigure figure, double factor)
     {
         if (figure.A is not { } a || figure.B is not { } b)
@@ -80,9 +94,11 @@ public sealed partial class ChangeRule
         double change = Unit == "%" ? figure.Relative!.Value : b - a;
         double towards = Direction switch { ChangeDirection.Drops => -change, ChangeDirection.Rises => change, _ => Math.Abs(change) };
         // Tolerance for rounding, so that a change of exactly the given size counts.
-        bool applies = towards > 0 && towards >= Value * factor * (1 - 1e-12);
+        bool applies = towards > 0 && towards >= Value * factor * (1 - 1e-12) && !(AllowsNoise && figure.IsWithinNoise);
         string moved = change == 0 ? "did not change" : $"went from {figure.TextA} to {figure.TextB} ({figure.Change})";
-        return new ChangeOutcome(this, figure, applies, $"{figure.Name} {moved}.");
+        string noise = change == 0 || figure.Noise is null ? ""
+            : $", {(figure.IsWithinNoise ? "within" : "beyond")} the noise of {figure.NoiseText}";
+        return new ChangeOutcome(this, figure, applies, $"{figure.Name} {moved}{noise}.");
     }
 
     private double Factor(string path)

@@ -15,6 +15,16 @@ public sealed record ComparedFigure(string Scenario, string Metric, double? A, d
     public double? Relative => A is not { } a || B is not { } b ? null : a == b ? 0 : a == 0 ? double.CopySign(double.PositiveInfinity, b)
         : (b - a) / Math.Abs(a);
 
+    /// <summary>How far two results differ by chance, in the unit of the figure; null if that is unknown.</summary>
+    public double? Noise { get; init; }
+
+    /// <summary>Whether chance explains the change. False if the noise is unknown.</summary>
+    public bool IsWithinNoise => B - A is { } change && Math.Abs(change) <= Noise;
+
+    /// <summary>The noise as text, relative to A unless that is zero: "± 2.1 %". Empty if it is unknown.</summary>
+    public string NoiseText => Noise is not { } noise ? ""
+        : $"± {(A is { } a and not 0 ? NumberFormat.Change(noise / Math.Abs(a)).TrimStart('+') : Format(noise))}";
+
     /// <summary>The first value with its unit.</summary>
     public string TextA => Format(A);
 

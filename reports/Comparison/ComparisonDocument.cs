@@ -16,6 +16,7 @@ public static class ComparisonDocument
             ["schema"] = "aurigraph.sim/comparison/1",
             ["a"] = comparison.A.Path,
             ["b"] = comparison.B.Path,
+            ["verdict"] = outcomes.Count == 0 ? null : outcomes.Any(o => o.Applies) ? "FAIL" : "ok",
             ["notes"] = new JsonArray([.. comparison.Notes.Select(n => JsonValue.Create(n))]),
             ["figures"] = new JsonArray([.. comparison.Figures.Select(f => new JsonObject
             {
@@ -24,6 +25,7 @@ public static class ComparisonDocument
                 ["a"] = Number(f.A),
                 ["b"] = Number(f.B),
                 ["change"] = Number(f.Relative),
+                ["noise"] = Number(f.Noise),
             })]),
             ["words"] = new JsonArray(
                 [.. comparison.Words.Select(w => new JsonObject { ["name"] = w.Name, ["a"] = w.A, ["b"] = w.B })]),

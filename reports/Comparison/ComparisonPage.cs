@@ -21,7 +21,7 @@ public static class ComparisonPage
         html.Append("<header><span><b>Aurigraph.Sim</b> comparison</span><span>A: ").Append(Html.Escape(comparison.A.Path))
             .Append("</span><span>B: ").Append(Html.Escape(comparison.B.Path)).Append("</span></header>\n");
         html.Append("<main>\n<h1 class=\"verdict\">").Append(Html.Escape(Sentence(comparison))).Append("</h1>\n<p class=\"beneath\">")
-            .Append(Html.Escape(comparison.Notes.Count == 0 ? "Same scenario, seed and version." : string.Join(' ', comparison.Notes)))
+            .Append(Html.Escape(comparison.Notes.Count == 0 ? "Same scenario name, seed and version." : string.Join(' ', comparison.Notes)))
             .Append("</p>\n");
         if (outcomes.Count > 0)
             html.Append("<section>\n").Append(TableHtml.Render(Rules(outcomes))).Append("</section>\n");
@@ -57,7 +57,7 @@ public static class ComparisonPage
             applied == 0 ? "All changes are accepted"
             : $"{NumberFormat.Word(applied)} of {NumberFormat.WordInside(outcomes.Count)} {(outcomes.Count == 1 ? "change" : "changes")} "
                 + $"{(applied == 1 ? "is" : "are")} not accepted",
-            "As given with --fail-on",
+            "Choose the rules with --fail-on",
             [new("Rule", ColumnKind.Code), new("Verdict", ColumnKind.Verdict), new("Found")],
             [.. outcomes.Select(o => new[] { o.Rule.Expression, o.Applies ? "fails" : "ok", o.Text })]);
     }
@@ -66,9 +66,10 @@ public static class ComparisonPage
         new("figures", $"{NumberFormat.Plural(comparison.Figures.Count + comparison.Words.Count, "figure")} side by side",
         "The most important figures, then all that differ by 1 % or more; a dash means that nothing was measured",
         [new("Metric", ColumnKind.Head), new("A", ColumnKind.Number), new("B", ColumnKind.Strong), new("Change", ColumnKind.Number)],
-        [.. comparison.Figures.Select(f => new[] { f.Name, f.TextA, f.TextB, f.Change }),
+        [.. comparison.Figures.Select(f =>
+            new[] { f.Name, f.TextA, f.TextB, f.Noise is null ? f.Change : $"{f.Change} (noise {f.NoiseText})" }),
          .. comparison.Words.Select(w => new[] { w.Name, w.A, w.B, w.A == w.B ? "same" : "differs" })])
-    { Note = AlikeText(comparison).Trim() };
+    { Note = $"{AlikeText(comparison).Trim()} {SeedNoise.Source(comparison)}" };
 
     private static string Bars(ResultComparison comparison, bool narrow)
     {

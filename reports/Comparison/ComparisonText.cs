@@ -14,11 +14,15 @@ public static class ComparisonText
         List<string> lines = [ComparisonPage.Sentence(comparison), $"  A  {comparison.A.Path}", $"  B  {comparison.B.Path}"];
         lines.AddRange(comparison.Notes.Select(n => $"  note: {n}"));
         string[][] rows =
-            [["metric", "A", "B", "change"], .. comparison.Figures.Select(f => new[] { f.Name, f.TextA, f.TextB, f.Change }),
-            .. comparison.Words.Select(w => new[] { w.Name, w.A, w.B, w.A == w.B ? "same" : "differs" })];
-        lines.AddRange(TextTable.Lines("lrrl", rows, indent: 2));
+        [
+            ["metric", "A", "B", "change", comparison.HasNoise ? "noise" : ""],
+            .. comparison.Figures.Select(f => new[] { f.Name, f.TextA, f.TextB, f.Change, f.NoiseText }),
+        ];
+        lines.AddRange(TextTable.Lines("lrrrr", rows, indent: 2));
         lines.Add(ComparisonPage.AlikeText(comparison));
-        lines.AddRange(outcomes.Select(o => $"  {(o.Applies ? "FAILS" : "ok   ")}  {o.Rule.Expression}: {o.Text}"));
+        lines.Add($"  {SeedNoise.Source(comparison)}");
+        lines.AddRange(comparison.Words.Select(w => w.A == w.B ? $"  {w.Name}: {w.A} in both" : $"  {w.Name}: {w.A} in A; {w.B} in B"));
+        lines.AddRange(outcomes.Select(o => $"  {(o.Applies ? "FAIL" : "ok  ")}  {o.Rule.Expression}: {o.Text}"));
         return lines;
     }
 }

@@ -28,7 +28,8 @@ public sealed class ResultComparison
     private ResultComparison(ResultFile a, ResultFile b, IReadOnlyList<string> notes, IReadOnlyList<ComparedFigure> figures,
         IReadOnlyList<(string Name, string A, string B)> words, int alike)
     {
-        (A, B, Notes, Figures, Words, Alike) = (a, b, notes, figures, words, alike);
+        (A, B, Notes, Words, Alike) = (a, b, notes, words, alike);
+        Figures = [.. figures.Select(WithNoise)];
     }
 
     /// <summary>The first result.</summary>
@@ -49,6 +50,9 @@ public sealed class ResultComparison
     /// <summary>Number of other figures, which differ by less.</summary>
     public int Alike { get; }
 
+    /// <summary>Whether the noise of any figure is known.</summary>
+    public bool HasNoise => Figures.Any(f => f.Noise is not null);
+
     /// <summary>Compares two results of the same kind.</summary>
     /// <exception cref="ResultFileException">One is the result of a run and the other that of a capacity study.</exception>
     public static ResultComparison Of(ResultFile a, ResultFile b)
@@ -68,18 +72,22 @@ public sealed class ResultComparison
         if (A.Kind == ResultKind.Run)
         {
             (MetricValue inA, MetricValue inB) = (MetricLookup.Find(A.Document, metric), MetricLookup.Find(B.Document, metric));
-            return (inA.Error ?? inB.Error) is { } error ? ([], error) : ([new ComparedFigure("", inA.Path, inA.Actual, inB.Actual)], null);
+            return (inA.Error ?? inB.Error) is { } error ? ([], error)
+                : ([WithNoise(new ComparedFigure("", inA.Path, inA.Actual, inB.Actual))], null);
         }
-        string[] found = [.. CapacityMetrics.Where(m => m == metric)];
-        if (found.Length == 0)
-            found = [.. CapacityMetrics.Where(m => m.EndsWith("." + metric, StringComparison.Ordinal))];
+        if (!Common(A, B).Any())
+            return ([], $"{A.Name} and {B.Name} have no scenario in common; compare studies of the same scenario.");
+        string[] found = MetricTable.FindOfStudy(metric) is { } known ? [known.Path]
+            : [.. CapacityMetrics.Where(m => m.EndsWith("." + metric, StringComparison.Ordinal))];
         return found.Length switch
         {
-            1 => ([.. Common(A, B).Select(c => Figure(c.Name, found[0], c.A, c.B))], null),
+            1 => ([.. Common(A, B).Select(c => WithNoise(Figure(c.Name, found[0], c.A, c.B)))], null),
             0 => ([], $"No figure of a capacity study is called {metric}: expected one of {string.Join(", ", CapacityMetrics)}."),
             _ => ([], $"{metric} could be {string.Join(" or ", found)}: write the whole path."),
         };
     }
+
+    private ComparedFigure WithNoise(ComparedFigure figure) => figure with { Noise = SeedNoise.Of(A, B, figure) };
 
     private static ResultComparison OfRuns(ResultFile a, ResultFile b)
     {
@@ -137,6 +145,7 @@ public sealed class ResultComparison
     {
         List<string> notes = [];
         Differs("scenario", "The scenarios differ");
+        Differs("mode", "The modes differ");
         Differs("seed", "The seeds differ");
         Differs("version", "The versions differ");
         Differs("serviceLevel", "The service levels differ");
@@ -144,6 +153,8 @@ public sealed class ResultComparison
         {
             if (of.Document["partial"] is JsonValue value && value.GetValueKind() == System.Text.Json.JsonValueKind.True)
                 notes.Add($"{label} was cut short.");
+            if ((of.Document["safety"] as JsonObject)?["violations"] is JsonArray { Count: > 0 })
+                notes.Add($"{label} violated safety.");
         }
         return notes;
 

@@ -29,7 +29,13 @@ public sealed class ResultFile
     /// <summary>Whether the result is that of a run or of a capacity study.</summary>
     public ResultKind Kind { get; }
 
+    /// <summary>Other runs of the same program and scenario; their spread is the noise.</summary>
+    public IReadOnlyList<ResultFile> Repeats { get; private init; } = [];
+
     internal JsonObject Document { get; }
+
+    /// <summary>Returns this result with <see cref="Repeats"/>.</summary>
+    public ResultFile WithRepeats(IReadOnlyList<ResultFile> repeats) => new(Path, Name, Kind, Document) { Repeats = repeats };
 
     /// <summary>Reads a result.</summary>
     /// <param name="path">The folder of a result, or the JSON file in it.</param>

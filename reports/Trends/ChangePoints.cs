@@ -5,19 +5,33 @@ namespace Aurigraph.Reports.Trends;
 
 /// <summary>Finds where a series changes its level. The series is split where the ranks on both sides differ most (Pettitt 1979, with each
 /// split weighted by its standard deviation). The split counts if fewer than 1 % of random orders of the same values have one as clear, and
-/// the medians differ by at least 1 %. Both sides are then searched in the same way.</summary>
+/// the medians differ by at least 1 %. Both sides are then searched in the same way.
+/// <para>That test needs several values on both sides. So a jump also counts at once where the program or the scenario was edited, if it is
+/// at least 5 % and more than twice the range of the values on either side.</para></summary>
 internal static class ChangePoints
 {
     private const int Orders = 999;
     private const double ChanceMax = 0.01;
+    private const double JumpMin = 0.05;
 
     /// <summary>Returns the index of the first value after each change, in ascending order.</summary>
-    public static IReadOnlyList<int> Find(ReadOnlySpan<double> values)
+    /// <param name="values">The series.</param>
+    /// <param name="edits">Index of the first value after each edit of the program or the scenario, in ascending order.</param>
+    public static IReadOnlyList<int> Find(double[] values, int[] edits)
     {
-        if (Split(values) is not { } at)
-            return [];
-        return [.. Find(values[..at]), at, .. Find(values[at..]).Select(later => at + later)];
+        SortedSet<int> changes = [.. Shifts(values)];
+        foreach ((int at, int next) in edits.Zip(edits.Skip(1).Append(values.Length)))
+        {
+            double[] before = values[changes.LastOrDefault(c => c < at)..at], after = values[at..next];
+            double jump = Math.Abs(after.Median() - before.Median());
+            if (jump >= JumpMin * Math.Abs(before.Median()) && jump > 2 * Math.Max(before.Max() - before.Min(), after.Max() - after.Min()))
+                changes.Add(at);
+        }
+        return [.. changes];
     }
+
+    private static IReadOnlyList<int> Shifts(ReadOnlySpan<double> values) =>
+        Split(values) is { } at ? [.. Shifts(values[..at]), at, .. Shifts(values[at..]).Select(later => at + later)] : [];
 
     private static int? Split(ReadOnlySpan<double> values)
     {

@@ -17,7 +17,8 @@ public sealed class Trend
         ArgumentOutOfRangeException.ThrowIfZero(points.Count);
         (Scenario, Metric, Points) = (scenario, metric, points);
         double[] values = [.. points.Select(p => p.Value)];
-        int[] starts = [0, .. ChangePoints.Find(values), values.Length];
+        int[] edits = [.. Enumerable.Range(1, points.Count - 1).Where(i => Origin(points[i]) != Origin(points[i - 1]))];
+        int[] starts = [0, .. ChangePoints.Find(values, edits), values.Length];
         Levels = [.. starts.Zip(starts.Skip(1), (from, to) => new TrendLevel(from, to - from, values[from..to].Median()))];
     }
 
@@ -39,6 +40,8 @@ public sealed class Trend
     /// <summary>Formats a value of the figure.</summary>
     public string Format(double value) => MetricText.Format(Metric, value);
 
+    private static (string, string, string) Origin(TrendPoint point) => (point.Version, point.Build, point.ScenarioHash);
+
     private string Describe(TrendLevel before, TrendLevel after)
     {
         (TrendPoint last, TrendPoint first) = (Points[after.First - 1], Points[after.First]);
@@ -49,14 +52,8 @@ public sealed class Trend
             .. last.ScenarioHash != first.ScenarioHash ? ["the scenario changed"] : Array.Empty<string>(),
         ];
         string cause = changed.Length > 0 ? $"There, {string.Join(" and ", changed)}."
-            : "Neither the program nor the scenario changed there, so look at the machine.";
+            : "Neither the program nor the scenario changed there, so look at the seeds or the machine.";
         string change = before.Median == 0 ? "" : $" ({NumberFormat.Change((after.Median - before.Median) / Math.Abs(before.Median))})";
         return $"{Metric} changed at result {first.Id}, from {Format(before.Median)} to {Format(after.Median)}{change}. {cause}";
     }
 }
-
-/// <summary>A part of a trend in which the figure did not change.</summary>
-/// <param name="First">Index of its first point.</param>
-/// <param name="Count">Number of its points.</param>
-/// <param name="Median">Median of the figure.</param>
-public sealed record TrendLevel(int First, int Count, double Median);

@@ -12,9 +12,9 @@ namespace Aurigraph.Reports.Trends;
 public static class TrendPage
 {
     /// <summary>What each such page has near its start, so that no other file is replaced.</summary>
-    public const string Mark = "· Aurigraph.Sim</title>";
+    public const string Mark = ": trend · Aurigraph.Sim</title>";
 
-    private const double Left = 62;
+    private const double Left = 72;
     private const double Top = 34;
     private const double Bottom = 300;
 
@@ -23,9 +23,9 @@ public static class TrendPage
     {
         ArgumentNullException.ThrowIfNull(trend);
         StringBuilder html = new();
-        PageFrame.Open(html, $"{trend.Metric} of {trend.Scenario}", ["page.css", "capacity.css"]);
-        html.Append("<header><span><b>Aurigraph.Sim</b> trend</span><span>").Append(Html.Escape(trend.Scenario)).Append("</span></header>\n")
-            .Append("<main>\n<h1 class=\"verdict\">").Append(Html.Prose(Sentence(trend))).Append("</h1>\n");
+        PageFrame.Open(html, $"{trend.Metric} of {trend.Scenario}: trend", ["page.css", "capacity.css"]);
+        html.Append("<header><span><b>Aurigraph.Sim</b> trend</span><span>").Append(Html.Escape(trend.Scenario))
+            .Append("</span></header>\n<main>\n<h1 class=\"verdict\">").Append(Html.Prose(Sentence(trend))).Append("</h1>\n");
         foreach (string change in trend.Changes)
             html.Append("<p class=\"beneath\">").Append(Html.Prose(change)).Append("</p>\n");
         html.Append("<section>\n<figure>\n").Append(Html.Heading($"{trend.Metric} of {trend.Scenario}",
@@ -37,7 +37,8 @@ public static class TrendPage
     }
 
     private static string Sentence(Trend trend) => trend.Levels.Count == 1
-        ? $"{trend.Metric} did not change in {NumberFormat.Plural(trend.Points.Count, "result")}: {trend.Format(trend.Levels[0].Median)}."
+        ? $"{trend.Metric} is {trend.Format(trend.Levels[0].Median)}, " +
+            $"with no clear change in {NumberFormat.Plural(trend.Points.Count, "result")}."
         : $"{trend.Metric} is now {trend.Format(trend.Levels[^1].Median)}, and was {trend.Format(trend.Levels[^2].Median)}.";
 
     private static ReportTable Table(Trend trend) => new("results", NumberFormat.Plural(trend.Points.Count, "result"), "The newest first",
@@ -53,6 +54,8 @@ public static class TrendPage
         double right = width - 12, low = points.Min(p => p.Value), high = points.Max(p => p.Value);
         // Noise of a few per cent must not look like a change.
         double span = Math.Max(high - low, 0.1 * Math.Max(Math.Abs(high), Math.Abs(low)));
+        if (span == 0)
+            span = 4; // All values are 0, as for lost transactions. This gives whole ticks.
         double step = Scale.Step(span, 4), bottom = Math.Floor(low / step) * step, top = Math.Ceiling((low + span) / step) * step;
         double X(int index) => points.Count == 1 ? (Left + right) / 2 : Left + 10 + (right - Left - 20) * index / (points.Count - 1);
         double Y(double value) => Bottom - (value - bottom) / (top - bottom) * (Bottom - Top);
@@ -66,8 +69,8 @@ public static class TrendPage
         double free = 0, freeAbove = 0;
         for (int i = 0; i < points.Count; i++)
         {
-            if (i == 0 || points[i].At.ToLocalTime().Date != points[i - 1].At.ToLocalTime().Date)
-                free = Label(canvas, X(i), Bottom + 18, points[i].At.ToLocalTime().ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), free, right);
+            if (i == 0 || Day(points[i]) != Day(points[i - 1]))
+                free = Label(canvas, X(i), Bottom + 18, Day(points[i]), free, right);
             if (i > 0 && (points[i].Version, points[i].Build) == (points[i - 1].Version, points[i - 1].Build))
                 continue;
             if (i > 0)
@@ -85,6 +88,8 @@ public static class TrendPage
             canvas.Line("slo", (X(level.First - 1) + X(level.First)) / 2, Top, (X(level.First - 1) + X(level.First)) / 2, Bottom);
         return canvas.ToString();
     }
+
+    private static string Day(TrendPoint point) => point.At.ToLocalTime().ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     /// <summary>Writes a label if there is room.</summary>
     /// <returns>Where the next one may begin.</returns>

@@ -8,7 +8,7 @@ namespace Aurigraph.Reports.Trends;
 public static class TrendText
 {
     private const int RowsMax = 40;
-    private const int Width = 40;
+    private const int Width = 24;
 
     /// <summary>Returns the lines, without line feeds.</summary>
     public static IReadOnlyList<string> Lines(Trend trend)

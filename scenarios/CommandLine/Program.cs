@@ -3,6 +3,7 @@ using System.CommandLine.Completions;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Commands;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.History;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -28,6 +29,10 @@ public static class Program
         try
         {
             return Invoke(arguments);
+        }
+        catch (HistoryException problem)
+        {
+            return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
         }
         catch (Exception problem)
         {

@@ -9,6 +9,8 @@
 //       our consensus and that of DotNext, three processes each on the disk of FOLDER; about ten minutes
 //   stores FOLDER [NAME...]
 //       our log of batches and logs of other libraries on the disk of FOLDER; some minutes
+//   history FILE|CONNECTION
+//       fills a new history with 10,000 results and lists them; fails above 200 ms; under a minute
 //   lookups FOLDER [ACCOUNTS [BYTES]]
 //       look-ups of accounts in the state store, with earlier and current options; some minutes
 //   store-model FOLDER [COSTS]
@@ -52,6 +54,8 @@ if (args is ["consensus-member", var side, var number, var ports, var home, var 
         [.. ports.Split(',').Select(p => int.Parse(p, CultureInfo.InvariantCulture))], home, Load.Of(load)).ConfigureAwait(false);
     return 0;
 }
+if (args is ["history", var history])
+    return HistoryListing.Run(history);
 if (args is ["lookups", var disk, .. var sizes])
 {
     LookupComparison.Run(

@@ -12,8 +12,8 @@ internal abstract class HistoryDatabase
     public abstract string Bytes { get; }
 
     /// <summary>Chooses the database for a location.</summary>
-    public static HistoryDatabase For(HistoryLocation location) =>
-        location.File is { } file ? new SqliteDatabase(file) : new PostgresDatabase(location.Connection!);
+    public static HistoryDatabase For(HistoryLocation location) => location.File is { } file
+        ? new SqliteDatabase(file, location.PatienceSeconds) : new PostgresDatabase(location.Connection!, location.PatienceSeconds);
 
     /// <summary>Opens a connection.</summary>
     /// <param name="creates">Whether to create the database if that is possible and there is none.</param>
@@ -34,6 +34,10 @@ internal abstract class HistoryDatabase
 
     /// <summary>Says what is wrong and what to do, without a full stop.</summary>
     public abstract string Explain(Exception problem);
+
+    /// <summary>Explains that a lock was not released in time.</summary>
+    protected static string StillLocked(int seconds) =>
+        $"another program has locked it for more than {seconds} s; try again when that program has ended";
 
     /// <summary>Runs a statement and returns its first value.</summary>
     protected static object? Scalar(DbConnection connection, DbTransaction? transaction, string sql)

@@ -10,11 +10,23 @@ internal static class HistoryTables
     public const int Version = 1;
 
     /// <summary>Creates the tables if the database has none.</summary>
-    /// <exception cref="HistoryException">The database belongs to another program, or its tables to another version of this one.</exception>
+    /// <exception cref="HistoryException">The database belongs to another program, or its tables to another version.</exception>
     public static void Ensure(HistoryDatabase database, DbConnection connection, string name)
     {
         if (!database.HasTables(connection, null) && Create(database, connection, name))
             database.Complete(connection);
+        Check(database, connection, name);
+    }
+
+    /// <summary>Checks that the database is not locked, and that it has the tables or may get them. Changes nothing.</summary>
+    /// <exception cref="HistoryException">The database belongs to another program, or its tables to another version.</exception>
+    public static void Probe(HistoryDatabase database, DbConnection connection, string name)
+    {
+        using (DbTransaction transaction = database.BeginWrite(connection))
+        {
+            if (NeedsTables(database, connection, transaction, name))
+                return;
+        }
         Check(database, connection, name);
     }
 
@@ -30,18 +42,25 @@ internal static class HistoryTables
         if (version != Version)
         {
             throw new HistoryException($"{name} was written by {(version > Version ? "a newer" : "another")} version of aurigraph-sim " +
-                $"(tables {version}, expected {Version}); it was not changed. Update aurigraph-sim, or name another history with --history.");
+                $"(tables {version}, expected {Version}); it was not changed. Update aurigraph-sim, or name another with --history.");
         }
+    }
+
+    private static bool NeedsTables(HistoryDatabase database, DbConnection connection, DbTransaction transaction, string name)
+    {
+        if (database.HasTables(connection, transaction))
+            return false;
+        if (database.Objection(connection, transaction) is { } objection)
+            throw new HistoryException($"{name} was not changed: {objection}. Name another history with --history.");
+        return true;
     }
 
     private static bool Create(HistoryDatabase database, DbConnection connection, string name)
     {
         using DbTransaction transaction = database.BeginWrite(connection);
         // Another program may have created them in the meantime.
-        if (database.HasTables(connection, transaction))
+        if (!NeedsTables(database, connection, transaction, name))
             return false;
-        if (database.Objection(connection, transaction) is { } objection)
-            throw new HistoryException($"{name} cannot hold the history: {objection}; it was not changed. Name another file with --history.");
         using DbCommand command = connection.CreateCommand();
         command.Transaction = transaction;
         command.CommandText = $"""

@@ -5,11 +5,9 @@ namespace Aurigraph.History.Stores;
 
 /// <summary>A history in a SQLite file.</summary>
 /// <param name="file">Path of the file.</param>
-internal sealed class SqliteDatabase(string file) : HistoryDatabase
+/// <param name="patienceSeconds">How long to wait for a lock.</param>
+internal sealed class SqliteDatabase(string file, int patienceSeconds) : HistoryDatabase
 {
-    /// <summary>How long to wait for other programs that write, in seconds. Each writes for a few milliseconds.</summary>
-    private const int PatienceSeconds = 10;
-
     private const int Busy = 5;
     private const int Locked = 6;
     private const int ReadOnly = 8;
@@ -27,15 +25,16 @@ internal sealed class SqliteDatabase(string file) : HistoryDatabase
     /// <inheritdoc/>
     public override DbConnection? Open(bool creates)
     {
+        EnsurePossible();
         if (!creates && !File.Exists(file))
             return null;
         if (creates && Path.GetDirectoryName(Path.GetFullPath(file)) is { } folder)
             Directory.CreateDirectory(folder);
         var connection = new SqliteConnection(new SqliteConnectionStringBuilder
         {
-            DataSource = file,
+            DataSource = Path.GetFullPath(file), // SQLite gives names such as :memory: a meaning of their own.
             Mode = creates ? SqliteOpenMode.ReadWriteCreate : SqliteOpenMode.ReadWrite,
-            DefaultTimeout = PatienceSeconds,
+            DefaultTimeout = patienceSeconds,
             ForeignKeys = true,
             Pooling = false, // A pooled connection would leave the files of the write-ahead log behind.
         }.ToString());
@@ -69,11 +68,24 @@ internal sealed class SqliteDatabase(string file) : HistoryDatabase
     /// <inheritdoc/>
     public override string Explain(Exception problem) => (problem as SqliteException)?.SqliteErrorCode switch
     {
-        Busy or Locked => $"another program has locked it for more than {PatienceSeconds} seconds; try again when that program has ended",
+        Busy or Locked => StillLocked(patienceSeconds),
         NotADatabase => "it is not a SQLite file; name another file with --history",
         Corrupt => "the file is damaged; move it away, and a new one is created",
         ReadOnly or CannotOpen => "the file or its folder cannot be written; check their permissions, or name another file with --history",
         Full => "the disk is full; free some space",
-        _ => problem.Message.TrimEnd('.'),
+        _ => $"{problem.Message.TrimEnd('.')}; name a regular file with --history",
     };
+
+    /// <summary>SQLite would notice these mistakes only when it writes, which is after the run.</summary>
+    private void EnsurePossible()
+    {
+        string? above = Path.GetDirectoryName(Path.GetFullPath(file));
+        if (Directory.Exists(file) || above == "/dev")
+            throw new IOException("it is a folder or a device");
+        for (; above is not null; above = Path.GetDirectoryName(above))
+        {
+            if (File.Exists(above))
+                throw new IOException($"{above} is a file, not a folder");
+        }
+    }
 }

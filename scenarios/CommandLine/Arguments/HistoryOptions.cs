@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.CommandLine.Parsing;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.History;
 
@@ -11,7 +10,7 @@ internal sealed class HistoryOptions
     private readonly Option<string?> _location = new("--history")
     {
         Description = "History of results: a SQLite file, or the connection string of a PostgreSQL database. Default: " +
-            $"the environment variable {HistoryLocation.Variable}, or else {HistoryLocation.FileName} beside the results.",
+            $"the environment variable {HistoryLocation.Variable}, or else {HistoryLocation.DefaultFile}.",
         HelpName = "FILE",
     };
 
@@ -25,41 +24,22 @@ internal sealed class HistoryOptions
     }
 
     /// <summary>Adds the option to a command that reads a history.</summary>
-    public void AddTo(Command command)
-    {
-        command.Add(_location);
-        command.Validators.Add(Validate);
-    }
+    public void AddTo(Command command) => command.Add(_location);
 
     /// <summary>Returns what records the results of a command.</summary>
-    /// <param name="parsed">The command line.</param>
-    /// <param name="results">The folder that contains the folders of results.</param>
-    public HistoryRecorder Recorder(ParseResult parsed, string results = "results") =>
-        new(parsed.GetValue(_off) ? null : Location(parsed.CommandResult, results),
-            warning => Terminal.Warn($"aurigraph-sim: {warning}"));
+    public HistoryRecorder Recorder(ParseResult parsed) =>
+        new(parsed.GetValue(_off) ? null : Location(parsed), warning => Terminal.Warn($"aurigraph-sim: {warning}"));
 
     /// <summary>Returns where the history is; null if it is switched off.</summary>
-    public HistoryLocation? Location(CommandResult parsed, string results = "results")
+    /// <exception cref="HistoryException">The connection string has an error.</exception>
+    public HistoryLocation? Location(ParseResult parsed)
     {
         string? named = parsed.GetValue(_location) ?? Environment.GetEnvironmentVariable(HistoryLocation.Variable);
-        return named == "none" ? null
-            : HistoryLocation.Parse(string.IsNullOrWhiteSpace(named) ? Path.Combine(results, HistoryLocation.FileName) : named);
+        return named == "none" ? null : HistoryLocation.Parse(string.IsNullOrWhiteSpace(named) ? HistoryLocation.DefaultFile : named);
     }
 
     /// <summary>Returns where the history to read is.</summary>
     /// <exception cref="HistoryException">It is switched off.</exception>
-    public HistoryLocation Existing(ParseResult parsed) => Location(parsed.CommandResult) ?? throw new HistoryException(
+    public HistoryLocation Existing(ParseResult parsed) => Location(parsed) ?? throw new HistoryException(
         $"{HistoryLocation.Variable} is `none`, so there is no history to read. Name one with --history.");
-
-    private void Validate(CommandResult parsed)
-    {
-        try
-        {
-            Location(parsed);
-        }
-        catch (HistoryException problem)
-        {
-            parsed.AddError(problem.Message);
-        }
-    }
 }

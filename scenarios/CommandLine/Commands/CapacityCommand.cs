@@ -46,7 +46,7 @@ internal static class CapacityCommand
                 CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed)),
                 settings, arguments.ServiceLevel(parsed), jobs);
             CapacityOutput wanted = arguments.Wanted(parsed);
-            return Run(order, wanted, history.Recorder(parsed, Path.GetDirectoryName(wanted.Folder) ?? ""));
+            return Run(order, wanted, history.Recorder(parsed));
         });
         return command;
     }
@@ -59,6 +59,7 @@ internal static class CapacityCommand
         try
         {
             CapacityReport.EnsureWritable(folder);
+            history.EnsureUsable(folder);
             JUnitFile.EnsureWritable(wanted.JUnit);
             LiveComparison? live = LastLiveRun.Find(
                 wanted.Measured, folder, error => Terminal.Warn($"Skipped while looking for a live result: {error}"));

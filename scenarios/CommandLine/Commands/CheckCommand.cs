@@ -61,6 +61,7 @@ internal static class CheckCommand
         List<RecordedScenario?> recorded = [.. CommonArguments.Distinct(files).Select(file => Load(file, overrides))];
         if (recorded.Contains(null))
             return ExitCode.Usage;
+        history.EnsureUsable();
         JUnitFile.EnsureWritable(junit);
         using var interrupt = new Interrupt();
         var watch = Stopwatch.StartNew();

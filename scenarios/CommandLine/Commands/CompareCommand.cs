@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.History;
 using Aurigraph.Reports.Checks;
 using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Output;
@@ -16,7 +17,7 @@ internal static class CompareCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        Argument<string> a = Result("A", "The first result: a folder that `run` or `capacity` wrote, or the JSON file in it.");
+        Argument<string> a = Result("A", "The first result: its folder, the JSON file in it, or its ID or tag in the history.");
         Argument<string> b = Result("B", "The second result. Changes are relative to the first.");
         var failOn = new Option<string[]>("--fail-on")
         {
@@ -32,20 +33,33 @@ internal static class CompareCommand
         };
         Option<bool> json = CommonArguments.Json();
         Option<string?> junit = CommonArguments.JUnit();
-        var command = new Command("compare", "Compares two results and reports what changed.") { a, b, failOn, output, json, junit };
-        command.SetAction(parsed => Run(parsed.GetValue(a)!, parsed.GetValue(b)!, parsed.GetValue(failOn) ?? [], parsed.GetValue(output),
-            parsed.GetValue(json), parsed.GetValue(junit)));
+        var seeds = new Option<int?>("--seeds")
+        {
+            Description = "Estimates the noise of runs from the history with this many seeds, and simulates those that are missing " +
+                "[default: 3 for short runs, else 1].",
+            HelpName = "N",
+        };
+        var command = new Command("compare", "Compares two results and reports what changed.") { a, b, failOn, seeds, output, json, junit };
+        var history = new HistoryOptions();
+        history.AddTo(command);
+        command.SetAction(parsed => parsed.GetValue(seeds) is < 1 or > NamedResults.SeedsMax
+            ? Terminal.Refuse($"aurigraph-sim: --seeds: a whole number from 1 to {NamedResults.SeedsMax} was expected.")
+            : Run(new NamedResults(history.Location(parsed), parsed.GetValue(seeds), new ProgressDisplay()), parsed.GetValue(a)!,
+                parsed.GetValue(b)!, parsed.GetValue(failOn) ?? [], parsed.GetValue(output), parsed.GetValue(json),
+                parsed.GetValue(junit)));
         return command;
     }
 
-    private static int Run(string a, string b, IReadOnlyList<string> expressions, string? output, bool json, string? junit)
+    private static int Run(NamedResults results, string a, string b, string[] expressions, string? output, bool json, string? junit)
     {
         ResultComparison comparison;
         IReadOnlyList<ChangeOutcome> outcomes;
         try
         {
             List<ChangeRule> rules = [.. expressions.Select(ChangeRule.Parse)];
-            comparison = ResultComparison.Of(ResultFile.Read(a), ResultFile.Read(b));
+            comparison = ResultComparison.Of(results.Read(a), results.Read(b));
+            if (rules.Count == 0 && results.UsedHistory)
+                rules.AddRange(ChangeRule.Standard(comparison.A.Kind));
             outcomes = [.. rules.SelectMany(r => r.Judge(comparison))];
         }
         catch (ResultFileException fault)
@@ -54,7 +68,7 @@ internal static class CompareCommand
         }
         catch (FormatException fault)
         {
-            return Terminal.Refuse($"aurigraph-sim: --fail-on {fault.Message}");
+            return Terminal.Refuse($"aurigraph-sim: {(expressions.Length > 0 ? "--fail-on " : "")}{fault.Message}");
         }
 
         string page = Path.Combine(output

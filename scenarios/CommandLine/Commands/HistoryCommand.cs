@@ -1,7 +1,9 @@
 using System.CommandLine;
+using System.Globalization;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.History;
+using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Trends;
 
@@ -39,6 +41,8 @@ internal static class HistoryCommand
         return Reading(new Command("show", "Shows a result.") { id, scenario, json }, (history, parsed) =>
         {
             RecordedResult result = history.Get(parsed.GetValue(id)!);
+            if (parsed.GetValue(scenario) && result.Facts.IsStudy)
+                throw new HistoryException($"--scenario: result {result.Id} is a capacity study, and only runs keep their scenario.");
             if (parsed.GetValue(scenario))
                 Console.Out.Write(history.ScenarioOf(result.Id));
             else if (parsed.GetValue(json))
@@ -52,7 +56,11 @@ internal static class HistoryCommand
     {
         var figure = new Argument<string>("FIGURE") { Description = "A figure as in thresholds, such as finality.p95, or knee." };
         Option<int> last = Last(200);
-        var scenario = new Option<string?>("--scenario") { Description = "The scenario. Default: that of the newest result.", HelpName = "NAME" };
+        var scenario = new Option<string?>("--scenario")
+        {
+            Description = "The scenario. Default: that of the newest result.",
+            HelpName = "NAME",
+        };
         var page = new Option<string?>("--html") { Description = "Also writes the chart to this file, as a page.", HelpName = "FILE" };
         Option<bool> json = CommonArguments.Json();
         return Reading(new Command("trend", "Shows how a figure developed, and where it changed.") { figure, scenario, last, page, json },
@@ -61,6 +69,7 @@ internal static class HistoryCommand
             Trend trend = TrendReading.Read(history, parsed.GetValue(figure)!, parsed.GetValue(scenario), parsed.GetValue(last));
             if (parsed.GetValue(page) is { } file)
             {
+                Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(file)) ?? file);
                 AtomicFile.EnsureReplaceable(file, TrendPage.Mark);
                 AtomicFile.Replace(file, TrendPage.Render(trend));
             }
@@ -76,33 +85,42 @@ internal static class HistoryCommand
         Argument<string> id = Result();
         var name = new Argument<string>("NAME") { Description = "The name, such as before or release-2." };
         var move = new Option<bool>("--move") { Description = "Takes the name from another result that has it." };
-        return Reading(new Command("tag", "Names a result, so that `compare` and `history show` find it.") { id, name, move },
-            (history, parsed) => history.Tag(history.Get(parsed.GetValue(id)!).Id, parsed.GetValue(name)!, parsed.GetValue(move)));
-    }
-
-    private static Option<int> Last(int otherwise)
-    {
-        var last = new Option<int>("--last")
+        Option<bool> json = CommonArguments.Json();
+        return Reading(new Command("tag", "Names a result, so that `compare` and `history show` find it.") { id, name, move, json },
+            (history, parsed) =>
         {
-            Description = "Takes at most this many results, the newest ones.",
-            HelpName = "N",
-            DefaultValueFactory = _ => otherwise,
-        };
-        last.Validators.Add(given =>
-        {
-            if (!given.Errors.Any() && given.GetValue(last) is < 1 or > ResultHistory.ListMax)
-                given.AddError($"--last: a whole number from 1 to {ResultHistory.ListMax} was expected.");
+            (RecordedResult result, string tag) = (history.Get(parsed.GetValue(id)!), parsed.GetValue(name)!);
+            history.Tag(result.Id, tag, parsed.GetValue(move));
+            if (parsed.GetValue(json))
+                Console.Out.Write(HistoryDocument.Text([history.Get(tag)]));
+            else
+                Terminal.Print($"Result {result.Id} of {result.Facts.Scenario} has the tag {tag}.");
         });
-        return last;
     }
 
-    private static Argument<string> Result() => new("ID") { Description = "ID or tag of a result." };
+    private static Option<int> Last(int otherwise) => new("--last")
+    {
+        Description = "Takes at most this many results, the newest ones.",
+        HelpName = "N",
+        DefaultValueFactory = _ => otherwise,
+        CustomParser = given =>
+        {
+            string text = given.Tokens[0].Value;
+            if (!int.TryParse(text, CultureInfo.InvariantCulture, out int count) || count is < 1 or > ResultHistory.ListMax)
+                given.AddError($"--last {text}: a whole number from 1 to {ResultHistory.ListMax} was expected.");
+            return count;
+        },
+    };
+
+    private static Argument<string> Result() => new("ID") { Description = "ID or tag of a result, or `latest`." };
 
     /// <summary>Completes a command that uses an existing history.</summary>
     private static Command Reading(Command command, Action<ResultHistory, ParseResult> use)
     {
         var options = new HistoryOptions();
         options.AddTo(command);
+        foreach (Option option in command.Options)
+            option.Validators.Add(CommonArguments.RefuseEmptyPath);
         command.SetAction(parsed =>
         {
             try
@@ -111,7 +129,7 @@ internal static class HistoryCommand
                 use(history, parsed);
                 return ExitCode.Done;
             }
-            catch (HistoryException problem)
+            catch (ResultFileException problem)
             {
                 return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
             }

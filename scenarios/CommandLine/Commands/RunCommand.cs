@@ -35,7 +35,7 @@ internal static class RunCommand
         command.SetAction(parsed =>
         {
             RunRequest request = arguments.Read(parsed);
-            return Run(request, experiment => log.Open(parsed, experiment), history.Recorder(parsed, request.Output));
+            return Run(request, experiment => log.Open(parsed, experiment), history.Recorder(parsed));
         });
         return command;
     }
@@ -52,6 +52,7 @@ internal static class RunCommand
         {
             using var interrupt = new Interrupt();
             RunReport.EnsureWritable(folder);
+            history.EnsureUsable(folder);
             JUnitFile.EnsureWritable(request.JUnit);
             if (!request.Force && LongRun.Refusal(scenario, request.Live is not null, interrupt.Token) is { } refusal)
                 return Terminal.Refuse(refusal);

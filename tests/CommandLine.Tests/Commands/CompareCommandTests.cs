@@ -43,8 +43,8 @@ public sealed class CompareCommandTests : IDisposable
             "finality.p95 rises 5%", "--out", "page")).Exits(3);
 
         Assert.Contains(outcome.OutputLines,
-            l => l.StartsWith("  FAILS  committedTps drops 5%: throughput.committedTps went from", StringComparison.Ordinal));
-        Assert.Contains(outcome.OutputLines, l => l.StartsWith("  ok     finality.p95 rises 5%", StringComparison.Ordinal));
+            l => l.StartsWith("  FAIL  committedTps drops 5%: throughput.committedTps went from", StringComparison.Ordinal));
+        Assert.Contains(outcome.OutputLines, l => l.StartsWith("  ok    finality.p95 rises 5%", StringComparison.Ordinal));
         Assert.True(File.Exists(_folder["page/compare.html"]));
     }
 

@@ -25,7 +25,7 @@ public class CatalogGoldenTests
     [MemberData(nameof(Recorded))]
     public async Task A_recorded_scenario_gives_the_same_trace(string scenario)
     {
-        CommandOutcome outcome = await CommandCall.RunAnywhereAsync("check", Path.Combine(Root, scenario));
+        CommandOutcome outcome = await CommandCall.RunAnywhereAsync("check", Path.Combine(Root, scenario), "--no-history");
         Assert.True(outcome.ExitCode == 0, outcome.Output + outcome.Error);
     }
 

@@ -1,0 +1,8 @@
+namespace Aurigraph.History;
+
+/// <summary>A result to record.</summary>
+/// <param name="Facts">What identifies it.</param>
+/// <param name="Figures">Its key figures.</param>
+/// <param name="Document">summary.json or capacity.json.</param>
+/// <param name="Scenario">The resolved scenario; empty for studies.</param>
+public sealed record NewResult(ResultFacts Facts, KeyFigures Figures, string Document, string Scenario);
