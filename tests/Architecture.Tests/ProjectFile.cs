@@ -11,8 +11,9 @@ namespace Aurigraph.Architecture.Tests;
 internal sealed record ProjectFile(
     string Path, bool IsDeterministic, IReadOnlyList<string> References, IReadOnlyList<string> Packages, IReadOnlyList<string> Versions)
 {
-    /// <summary>All projects of the repository, including those outside the solution.</summary>
-    public static IReadOnlyList<ProjectFile> All { get; } = [.. RepositoryFolder.Files("", "*.csproj").Select(Read)];
+    /// <summary>All projects of the repository, except samples: those are written as users write theirs.</summary>
+    public static IReadOnlyList<ProjectFile> All { get; } =
+        [.. RepositoryFolder.Files("", "*.csproj").Where(f => !f.StartsWith("samples/", StringComparison.Ordinal)).Select(Read)];
 
     /// <summary>Folder of the project.</summary>
     public string Folder => FolderOf(Path);

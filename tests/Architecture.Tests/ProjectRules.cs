@@ -31,6 +31,8 @@ internal static class ProjectRules
         ["engine/Explorer"] = new(false, ["engine/Regression"], ["Microsoft.AspNetCore.OpenApi"]),
         ["engine/Fuzzing"] = new(false, ["engine/Runs"], []),
         ["engine/History"] = new(false, ["engine/Runs"], ["Microsoft.Data.Sqlite", "Npgsql"]),
+        ["engine/Testing"] = new(false, ["engine/Simulation", "reports", "scenarios/Format"],
+            ["Akka", "HdrHistogram", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit", "YamlDotNet"]),
         ["engine/Regression"] = new(false, ["engine/Runs"], []),
         ["engine/Rehearsal"] = new(false, ["engine/Runs", "engine/Rollout"], []),
         ["engine/Studies"] = new(false, ["engine/Runs"], []),

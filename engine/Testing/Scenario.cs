@@ -1,0 +1,79 @@
+using System.ComponentModel;
+using System.Runtime.InteropServices;
+using Aurigraph.Measurement;
+using Aurigraph.Reports;
+using Aurigraph.Scenarios;
+using Aurigraph.Simulation;
+using Aurigraph.Worlds;
+using Xunit.Abstractions;
+using Xunit.Sdk;
+
+namespace Aurigraph.Sim.Testing;
+
+/// <summary>A scenario with its overrides, ready to run.</summary>
+public sealed class Scenario : IXunitSerializable
+{
+    private static readonly RunIdentity Identity = new(typeof(Scenario).Assembly.GetName().Version!.ToString(3), new MachineEnvironment(
+        RuntimeInformation.OSDescription, RuntimeInformation.ProcessArchitecture.ToString(), Environment.ProcessorCount,
+        RuntimeInformation.FrameworkDescription));
+
+    private string _file = "";
+    private string[] _overrides = [];
+
+    /// <summary>Only for xunit, which restores test cases from text.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Scenario()
+    {
+    }
+
+    /// <summary>Names a scenario. <see cref="Run"/> reads it.</summary>
+    /// <param name="file">A file relative to the test project, or the name of a catalog scenario.</param>
+    public Scenario(string file)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(file);
+        _file = file;
+    }
+
+    /// <summary>The nearest folder with a project file above the running tests; without one, the folder of the tests.</summary>
+    internal static string ProjectFolder { get; } = FindProject(new DirectoryInfo(AppContext.BaseDirectory)) ?? AppContext.BaseDirectory;
+
+    /// <summary>Returns this scenario with further overrides.</summary>
+    /// <param name="overrides">Each is <c>path=value</c>, as for <c>--set</c>.</param>
+    public Scenario With(params string[] overrides) => new(_file) { _overrides = [.. _overrides, .. overrides] };
+
+    /// <summary>Simulates the scenario in virtual time. Writes no files.</summary>
+    /// <param name="cancellation">Cancels the run.</param>
+    /// <exception cref="XunitException">The scenario has errors. The message lists them all.</exception>
+    /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
+    public ScenarioRun Run(CancellationToken cancellation = default)
+    {
+        string path = Path.GetFullPath(_file, ProjectFolder);
+        string source = File.Exists(path) || Path.HasExtension(path) ? path : _file;
+        ScenarioReading reading = ScenarioReader.Read(source, _overrides);
+        if (!reading.IsValid)
+            throw new XunitException(string.Join('\n', reading.Errors));
+        var events = new RareEvents();
+        RunResult result = SimulationRun.Execute(reading.Experiment, Identity, -1, events, null, cancellation).Result;
+        cancellation.ThrowIfCancellationRequested();
+        string command = $"aurigraph-sim run {Quote(source)}{string.Concat(_overrides.Select(o => $" --set {Quote(o)}"))}";
+        return new ScenarioRun(reading.Experiment, ResultCompletion.Complete(result, reading.Experiment), events, command);
+    }
+
+    /// <summary>The file and the overrides; they name the test case.</summary>
+    public override string ToString() => string.Join(' ', _overrides.Prepend(_file));
+
+    void IXunitSerializable.Serialize(IXunitSerializationInfo info)
+    {
+        info.AddValue("file", _file);
+        info.AddValue("overrides", _overrides);
+    }
+
+    void IXunitSerializable.Deserialize(IXunitSerializationInfo info) =>
+        (_file, _overrides) = (info.GetValue<string>("file"), info.GetValue<string[]>("overrides"));
+
+    private static string? FindProject(DirectoryInfo? folder) => folder is null ? null
+        : folder.EnumerateFiles("*.??proj", new EnumerationOptions { IgnoreInaccessible = true }).Any() ? folder.FullName
+        : FindProject(folder.Parent);
+
+    private static string Quote(string word) => $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+}
