@@ -36,7 +36,9 @@ public sealed class LiveSessionTests : IDisposable
             // Nobody watches.
         }
 
-        public void Show(double? share, string text)
+        public void Note(string line) => Say(line);
+
+        public void Show(double? share, string text, IReadOnlyList<ProgressFact>? facts = null)
         {
             // Nobody watches.
         }

@@ -44,12 +44,12 @@ public sealed class ResourceRecorderTests
         var window = new RunWindow(VirtualTime.Zero, At(Length));
         var recorder = new Recorder(new ReplayClock(), window, VotingConfiguration.Of(1, QuorumRule.Majority),
             new SafetySettings(Checks: false, HasSeparateBodies: true), Duration.FromMilliseconds(40));
-        return new ResourceRecorder(recorder, [.. Enumerable.Range(1, containers).Select(New)]);
+        return new ResourceRecorder(recorder, [.. Enumerable.Range(1, containers).Select(Validator)]);
     }
 
     private static VirtualTime At(double seconds) => VirtualTime.Zero + Duration.FromSeconds(seconds);
 
-    private static Container New(int number, int _) => new()
+    private static Container Validator(int number) => new()
     {
         Id = $"validator-container-{number}",
         Role = NodeRole.Validator,
