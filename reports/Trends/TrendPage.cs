@@ -50,13 +50,16 @@ public static class TrendPage
     private static string Draw(Trend trend, bool narrow)
     {
         IReadOnlyList<TrendPoint> points = trend.Points;
-        int width = narrow ? 368 : 1000;
+        int width = narrow ? 368 : 900;
         double right = width - 12, low = points.Min(p => p.Value), high = points.Max(p => p.Value);
         // Noise of a few per cent must not look like a change.
         double span = Math.Max(high - low, 0.1 * Math.Max(Math.Abs(high), Math.Abs(low)));
         if (span == 0)
             span = 4; // All values are 0, as for lost transactions. This gives whole ticks.
-        double step = Scale.Step(span, 4), bottom = Math.Floor(low / step) * step, top = Math.Ceiling((low + span) / step) * step;
+        // Labels may have only two digits, so ticks are multiples of the second digit.
+        double digit = Math.Pow(10, Math.Floor(Math.Log10(Math.Abs(low) + span)) - 1);
+        double step = Math.Ceiling(Scale.Step(span, 4) / digit - 1e-9) * digit;
+        double bottom = Math.Floor(low / step) * step, top = Math.Ceiling((low + span) / step) * step;
         double X(int index) => points.Count == 1 ? (Left + right) / 2 : Left + 10 + (right - Left - 20) * index / (points.Count - 1);
         double Y(double value) => Bottom - (value - bottom) / (top - bottom) * (Bottom - Top);
         var canvas = new SvgCanvas(narrow ? "narrow" : "wide", width, (int)Bottom + 24, Sentence(trend));

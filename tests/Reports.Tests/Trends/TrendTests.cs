@@ -14,6 +14,10 @@ public sealed class TrendTests
     }
 
     [Fact]
+    public void A_low_value_before_a_drop_does_not_move_it() => Assert.Equal(
+        [0, 16], Of(Enumerable.Range(0, 25).Select(i => (i < 16 ? 210.0 : 175) + i * 7 % 5)).Levels.Select(l => l.First));
+
+    [Fact]
     public void Noise_alone_seldom_causes_a_warning() => Assert.InRange(Enumerable.Range(1, 200)
         .Count(seed => Of(Normal.Samples(new Random(seed), 100, 10).Take(30), newVersionAt: 20).Changes.Count > 0), 0, 6);
 
