@@ -3,6 +3,7 @@ using System.CommandLine.Completions;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Commands;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.History;
 using Aurigraph.Reports.Text;
 using Aurigraph.Runs.Workers;
 using Aurigraph.Units;
@@ -30,7 +31,7 @@ public static class Program
         {
             return Invoke(arguments);
         }
-        catch (ClusterException problem)
+        catch (Exception problem) when (problem is ClusterException or HistoryException)
         {
             return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
         }

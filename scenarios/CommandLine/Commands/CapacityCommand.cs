@@ -48,7 +48,7 @@ internal static class CapacityCommand
                 settings, arguments.ServiceLevel(parsed));
             CapacityOutput wanted = arguments.Wanted(parsed);
             JobPlace place = jobs.Read(parsed, Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(wanted.Folder)) ?? "");
-            return Run(order, place, wanted, history.Recorder(parsed, Path.GetDirectoryName(wanted.Folder) ?? ""));
+            return Run(order, place, wanted, history.Recorder(parsed));
         });
         return command;
     }
@@ -61,6 +61,7 @@ internal static class CapacityCommand
         try
         {
             CapacityReport.EnsureWritable(folder);
+            history.EnsureUsable(folder);
             JUnitFile.EnsureWritable(wanted.JUnit);
             LiveComparison? live = LastLiveRun.Find(
                 wanted.Measured, folder, error => Terminal.Warn($"Skipped while looking for a live result: {error}"));
