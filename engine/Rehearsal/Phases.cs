@@ -88,7 +88,7 @@ public static class Phases
         int up = result.Nodes.Count(n => n.Up);
         return new StepFindings(first is null
             ? "" : $"{first.Leader} led {(first.StartMs > 0 ? $"after {NumberFormat.Elapsed(first.StartMs)} " : "")}in term " +
-            $"{first.Term}; {up} of {result.Nodes.Count} nodes up")
+            $"{first.Term}; {up} of {Counted.Of(result.Nodes.Count, "node")} up")
             .Asks(first is not null, "no leader was elected")
             .Asks(up == result.Nodes.Count, $"{result.Nodes.Count - up} of {NumberFormat.Plural(result.Nodes.Count, "node")} " +
                 $"{(result.Nodes.Count - up == 1 ? "is" : "are")} down");

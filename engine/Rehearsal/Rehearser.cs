@@ -1,5 +1,6 @@
 using Aurigraph.Reports.Rehearsal;
 using Aurigraph.Runs;
+using Aurigraph.Units;
 
 namespace Aurigraph.Rehearsal;
 
@@ -99,7 +100,7 @@ public sealed class Rehearser(LoadedScenario scenario, IRehearsalTarget target, 
         List<string> failed = [.. _steps.Where(s => s.Verdict == StepVerdict.Failed).Select(s => s.Name)];
         if (growth?.IsRolledBack == true)
             failed.Add("growth");
-        return new StepFindings($"{_steps.Count(s => s.Verdict == StepVerdict.Passed)} steps passed")
+        return new StepFindings($"{Counted.Of(_steps.Count(s => s.Verdict == StepVerdict.Passed), "step")} passed")
             .Asks(failed.Count == 0, $"failed: {string.Join(", ", failed)}").As(StepKind.Phase, "summary");
     }
 }

@@ -45,8 +45,11 @@ public static class NumberFormat
     public static string Range(double low, double high, string joint = "to")
     {
         (string from, string to) = Ends(low, high);
-        return from == to ? from : $"{from} {joint} {to}";
+        return Range(from, to, joint);
     }
+
+    /// <summary>A range between two formatted values, or one value if they read the same.</summary>
+    public static string Range(string from, string to, string joint = "to") => from == to ? from : $"{from} {joint} {to}";
 
     /// <summary>An exact count: 1,234,567.</summary>
     public static string Count(double value) => double.IsFinite(value) ? Signed(value, Math.Abs(value).ToString("#,0", Culture)) : Nothing;

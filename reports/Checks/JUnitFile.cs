@@ -18,7 +18,7 @@ public static class JUnitFile
             return;
         if (Path.GetDirectoryName(path) is { Length: > 0 } folder)
             Directory.CreateDirectory(folder);
-        AtomicFile.EnsureWritable(path);
+        AtomicFile.EnsureReplaceable(path, "<testsuite");
     }
 
     /// <summary>Writes the file. Does nothing without a path.</summary>

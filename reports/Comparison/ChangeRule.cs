@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Comparison;
 
@@ -81,7 +82,10 @@ public sealed partial class ChangeRule
         double towards = Direction switch { ChangeDirection.Drops => -change, ChangeDirection.Rises => change, _ => Math.Abs(change) };
         // Tolerance for rounding, so that a change of exactly the given size counts.
         bool applies = towards > 0 && towards >= Value * factor * (1 - 1e-12);
-        string moved = change == 0 ? "did not change" : $"went from {figure.TextA} to {figure.TextB} ({figure.Change})";
+        string relative = figure.IsRatio && Unit == "%" && a != 0 ? $", {NumberFormat.Change(change)} of A" : "";
+        string moved = change == 0 ? "did not change"
+            : figure.TextA == figure.TextB ? $"stayed near {figure.TextA} ({figure.Change}{relative})"
+            : $"went from {figure.TextA} to {figure.TextB} ({figure.Change}{relative})";
         return new ChangeOutcome(this, figure, applies, $"{figure.Name} {moved}.");
     }
 

@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
@@ -21,18 +22,28 @@ public sealed record ComparedFigure(string Scenario, string Metric, double? A, d
     /// <summary>The second value with its unit.</summary>
     public string TextB => Format(B);
 
-    /// <summary>The change as text: "−4.9 %", "from 0", "nothing in A".</summary>
+    /// <summary>The change as text: "−4.9 %", "from 0", "nothing in A". A ratio changes by percentage points: "−19 points".</summary>
     public string Change => (A, B) switch
     {
         (null, null) => "nothing in either",
         (null, _) => "nothing in A",
         (_, null) => "nothing in B",
+        ({ } a, { } b) when IsRatio => Points(b - a),
         _ when Relative is { } r && double.IsInfinity(r) => "from 0",
         _ => NumberFormat.Change(Relative!.Value),
     };
 
     /// <summary>The metric, preceded by its scenario for a capacity study.</summary>
     public string Name => Scenario.Length == 0 ? Metric : $"{Scenario}: {Metric}";
+
+    /// <summary>Whether the figure is itself shown as a percentage.</summary>
+    internal bool IsRatio => MetricTable.UnitOf(Metric) == MetricUnit.Ratio;
+
+    private static string Points(double difference)
+    {
+        string number = NumberFormat.Change(difference).TrimEnd('%', ' ');
+        return number is "+1" or "−1" ? $"{number} point" : $"{number} points";
+    }
 
     private string Format(double? value) => MetricText.Format(Metric, value);
 }

@@ -41,7 +41,7 @@ public static class ComparisonPage
         string[] of = comparison.A.Kind == ResultKind.Run ? ["throughput.committedTps", "finality.p95"] : ["kneeTps.mid"];
         IEnumerable<string> parts = comparison.Figures.Where(f => of.Contains(f.Metric)).Take(3)
             .Select(f => (f.Scenario.Length > 0 ? Capacity.Wording.ScenarioLabel.Long(f.Scenario)
-                : f.Metric == "finality.p95" ? "p95" : "committed") + $" {f.TextA} to {f.TextB} ({f.Change})");
+                : f.Metric == "finality.p95" ? "p95" : "committed") + $" {NumberFormat.Range(f.TextA, f.TextB)} ({f.Change})");
         return $"From {comparison.A.Name} to {comparison.B.Name}: {string.Join("; ", parts)}.";
     }
 
@@ -93,7 +93,8 @@ public static class ComparisonPage
             string name = rows[i].Name.Length <= 50 ? rows[i].Name : rows[i].Name[..49] + "…";
             canvas.Text(narrow ? "halo" : "", narrow ? 8 : 0, y + 16, name);
             canvas.Rectangle(change < 0 ? "f2" : "f1", Math.Min(X(0), X(change)), bar, Math.Abs(X(change) - X(0)), 14);
-            canvas.Text(change < 0 ? "small end halo" : "small halo", X(change) + (change < 0 ? -6 : 6), bar + 11, rows[i].Change);
+            canvas.Text(change < 0 ? "small end halo" : "small halo", X(change) + (change < 0 ? -6 : 6), bar + 11,
+                double.IsFinite(change) ? NumberFormat.Change(change) : rows[i].Change);
         }
         return canvas.ToString();
     }

@@ -32,14 +32,16 @@ public sealed class ResultFile
     internal JsonObject Document { get; }
 
     /// <summary>Reads a result.</summary>
-    /// <param name="path">The folder of a result, or the JSON file in it.</param>
+    /// <param name="path">The folder of a result, the JSON file in it, or a folder that contains one such folder.</param>
     /// <exception cref="ResultFileException">The file is missing, unreadable, not JSON, has another schema, or lacks required
     /// fields.</exception>
     public static ResultFile Read(string path)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(path);
         string file = Find(path);
-        string folder = System.IO.Path.GetFileName(System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(file))!);
+        if (InputFile.LengthOf(file) == 0)
+            throw new ResultFileException(file, "it is empty or not a regular file.", Remedy);
+        string folder = Directory.Exists(path) ? new DirectoryInfo(path).Name : new FileInfo(path).Directory!.Name;
         return Check(file, folder.Length > 0 ? folder : "result", Parse(path, file));
     }
 
@@ -86,9 +88,22 @@ public sealed class ResultFile
     {
         if (!Directory.Exists(path))
             return File.Exists(path) ? path : throw new ResultFileException(path, "there is no such file or folder.", Remedy);
-        return new[] { "summary.json", "capacity.json" }.Select(n => System.IO.Path.Combine(path, n)).FirstOrDefault(File.Exists)
-            ?? throw new ResultFileException(path, "the folder contains neither summary.json nor capacity.json.", Remedy);
+        if (In(path) is { } file)
+            return file;
+
+        // `run --out DIR` writes DIR/NAME. Folders whose name starts with a dot are still being written.
+        string[] below = [.. Directory.EnumerateDirectories(path)
+            .Where(d => !System.IO.Path.GetFileName(d).StartsWith('.') && In(d) is not null).Order(StringComparer.Ordinal)];
+        return below switch
+        {
+            [] => throw new ResultFileException(path, "the folder contains neither summary.json nor capacity.json.", Remedy),
+            [var only] => In(only)!,
+            _ => throw new ResultFileException(path, $"the folder contains {below.Length} results.", $"Name one, such as {below[0]}."),
+        };
     }
+
+    private static string? In(string folder) =>
+        new[] { "summary.json", "capacity.json" }.Select(n => System.IO.Path.Combine(folder, n)).FirstOrDefault(File.Exists);
 
     private static JsonObject Parse(string path, string file) => Parse(path, file, () => InputFile.ReadText(file, BytesMax));
 

@@ -1,9 +1,14 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Reports.Output;
 
 /// <summary>Replaces files atomically. Readers see either the old or the new content, even if the disk is full or the power
 /// fails.</summary>
 public static class AtomicFile
 {
+    // A full disk accepts an empty file.
+    private const string Probe = "probe";
+
     /// <summary>Path of the temporary file for the new content.</summary>
     public static string TemporaryPath(string path) =>
         Path.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, $".{Path.GetFileName(path)}.{Environment.ProcessId}");
@@ -11,20 +16,23 @@ public static class AtomicFile
     /// <summary>Checks that a file can be created or replaced. Leaves no traces.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">The user may not write the file.</exception>
-    public static void EnsureWritable(string path)
+    public static void EnsureWritable(string path) => Beside(path, probe => File.WriteAllText(probe, Probe));
+
+    /// <summary>Creates a folder if it is missing, and checks that it takes files. If it does not, a new folder is removed again.</summary>
+    /// <exception cref="IOException">The folder cannot be written.</exception>
+    /// <exception cref="UnauthorizedAccessException">The user may not write the folder.</exception>
+    public static void CreateWritableFolder(string path)
     {
-        string probe = TemporaryPath(path);
+        bool isNew = !Directory.Exists(path);
+        Directory.CreateDirectory(path);
         try
         {
-            File.WriteAllText(probe, "probe"); // A full disk accepts an empty file.
+            Through(TemporaryPath(Path.Combine(path, Probe)), path, probe => File.WriteAllText(probe, Probe));
         }
-        catch (IOException problem) when (problem.Message.Contains(probe, StringComparison.Ordinal))
+        catch (IOException) when (isNew)
         {
-            throw new IOException(problem.Message.Replace(probe, path, StringComparison.Ordinal), problem);
-        }
-        finally
-        {
-            File.Delete(probe);
+            Directory.Delete(path);
+            throw;
         }
     }
 
@@ -35,7 +43,7 @@ public static class AtomicFile
     /// <exception cref="UnauthorizedAccessException">The user may not read or write the file.</exception>
     public static void EnsureReplaceable(string path, string mark)
     {
-        if (File.Exists(path))
+        if (InputFile.LengthOf(path) > 0)
         {
             using StreamReader reader = File.OpenText(path);
             char[] start = new char[4_096];
@@ -48,17 +56,60 @@ public static class AtomicFile
     /// <summary>Creates or replaces a file.</summary>
     /// <exception cref="IOException">The file cannot be written. The old content is unchanged.</exception>
     /// <exception cref="UnauthorizedAccessException">The user may not write the file.</exception>
-    public static void Replace(string path, string content)
+    public static void Replace(string path, string content) => Beside(path, aside =>
     {
-        string aside = TemporaryPath(path);
+        File.WriteAllText(aside, content);
+        File.Move(aside, path, overwrite: true);
+    });
+
+    private static void Beside(string path, Action<string> write)
+    {
+        if (Directory.Exists(path))
+            throw new IOException($"{path} is a folder, not a file");
+        if (IsSpecial(path))
+            throw new IOException($"{path} is not a regular file");
+        Through(TemporaryPath(path), path, write);
+    }
+
+    /// <summary>Writes through a temporary file, which neither stays nor appears in a message.</summary>
+    private static void Through(string temporary, string path, Action<string> write)
+    {
         try
         {
-            File.WriteAllText(aside, content);
-            File.Move(aside, path, overwrite: true);
+            write(temporary);
+        }
+        catch (IOException problem)
+        {
+            throw new IOException(problem.Message.Replace(temporary, path, StringComparison.Ordinal), problem);
+        }
+        catch (UnauthorizedAccessException problem)
+        {
+            throw new UnauthorizedAccessException(problem.Message.Replace(temporary, path, StringComparison.Ordinal), problem);
         }
         finally
         {
-            File.Delete(aside);
+            if (File.Exists(temporary))
+                File.Delete(temporary);
+        }
+    }
+
+    /// <summary>Whether a path is a device or a pipe, which a rename would destroy. Both look like an empty file, but cannot be
+    /// truncated.</summary>
+    private static bool IsSpecial(string path)
+    {
+        if (!File.Exists(path) || InputFile.LengthOf(path) > 0)
+            return false;
+
+        // Opening a pipe for both directions does not wait for its other end.
+        using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
+        try
+        {
+            file.SetLength(file.Length);
+            return false;
+        }
+        catch (Exception problem) when (problem is IOException or NotSupportedException)
+        {
+            return true;
         }
     }
 }

@@ -141,7 +141,8 @@ internal static partial class ReportFolder
         for (string? at = target; at is not null; at = Path.GetDirectoryName(at))
         {
             if (File.Exists(at))
-                throw new ReportFolderException(target, $"{at} is a file, not a folder.", "Remove it, or choose another folder with --out.");
+                throw new ReportFolderException(target, $"{at} is a file, not a folder.",
+                    "Remove it, or choose another folder with --out.");
         }
         if (HoldsForeign(target, marker))
         {

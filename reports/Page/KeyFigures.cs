@@ -59,7 +59,7 @@ internal static class KeyFigures
         yield return new("Lost", NumberFormat.Count(t.Lost), $"of {NumberFormat.Short(t.Final)}",
             $"abandoned {NumberFormat.Short(t.Abandoned)}, not final {NumberFormat.Short(t.InFlight)}", "throughput.lost");
         yield return new("Elections", NumberFormat.Count(result.Consensus.Elections),
-            $"in {NumberFormat.Span(experiment.Duration.Seconds)}",
+            $"in {NumberFormat.Span(ResultCompletion.ObservedSeconds(result, experiment))}",
             Standstill(result.Consensus), "consensus.elections", "consensus.electionsPerHour", "consensus.leaderlessMs",
             "consensus.standstillMs");
         ContainerFigures? tightest = Findings.Worst(result);

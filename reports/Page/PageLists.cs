@@ -63,7 +63,8 @@ internal static class PageLists
                 + $"{NumberFormat.Short(costs.MessageConstantNs / 1e3)} µs, sync {costs.DiskSyncLatency}";
         StringBuilder html = new("<div>\n<h2>Environment</h2>\n<dl class=\"facts\">\n");
         Fact(html, result.Mode == Live ? "Measured" : "Projected", "Aurigraph.Sim’s own node; the original software was never measured");
-        Fact(html, "Machine", string.Join(", ", new[] { $"{result.Environment.Cores} cores", result.Environment.Cpu, result.Environment.Os,
+        Fact(html, "Machine", string.Join(", ", new[] { Counted.Of(result.Environment.Cores, "core"),
+            result.Environment.Cpu, result.Environment.Os,
             result.Environment.Runtime }.Where(s => s.Length > 0)));
         Fact(html, "Version", result.Version);
         Fact(html, "Run", run);

@@ -23,7 +23,8 @@ public sealed record NetworkGrowth(string From, string To, double OfferedTps, IR
 
     /// <summary>The result in one sentence.</summary>
     public string Sentence => Steps.Count == 0 ? "No size was run."
-        : !IsRolledBack ? $"Grew from {Steps[0].Voters} to {Steps[^1].Voters} voters in {Steps.Count - 1} steps; every size was kept."
+        : !IsRolledBack ? $"Grew from {Steps[0].Voters} to {Steps[^1].Voters} voters "
+            + $"in {Counted.Of(Steps.Count - 1, "step")}; every size was kept."
         : LastAccepted is { } kept ? $"Rolled back from {Steps[^1].Name} to {kept.Name}: {Steps[^1].Reason}.{RollbackText}"
         : $"Even the first size, {Steps[0].Name}, failed: {Steps[0].Reason}.";
 

@@ -50,7 +50,9 @@ internal static class RehearsalTables
     {
         bool isVirtual = rehearsal.Runs.All(r => r.Seconds is not null);
         TableColumn[] length = isVirtual ? [new TableColumn("Seconds", ColumnKind.Number)] : [];
-        return new ReportTable("runs", $"{NumberFormat.Word(rehearsal.Runs.Count)} runs support the verdicts",
+        return new ReportTable("runs",
+            rehearsal.Runs.Count == 1 ? "One run supports the verdicts"
+                : $"{NumberFormat.Word(rehearsal.Runs.Count)} runs support the verdicts",
             isVirtual ? "Trace hashes are the same in every rehearsal of this scenario, seed and version"
                 : "The hash is that of the final state, which all nodes share",
             [new("Run", ColumnKind.Head), .. length, new("Offered TPS", ColumnKind.Number), new("Committed TPS", ColumnKind.Number),

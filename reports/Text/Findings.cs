@@ -132,7 +132,7 @@ internal static class Findings
             1 => $"{result.Leaders[0].Leader} was the only leader, {result.Leaders.Count} times",
             _ =>
                 $"{NumberFormat.Word(leaders)} nodes led, {NumberFormat.Plural(result.Elections.Count(e => e.StartMs > 1), "interval")} "
-                    + "without a leader",
+                    + "without a leader after the first election",
         };
     }
 

@@ -60,7 +60,8 @@ public static class Program
             .Where(c => c.Meant is not null).Select(c => $"Did you mean `{c.Meant}` instead of `{c.Written}`?");
     }
 
-    private static RootCommand Root()
+    /// <summary>All commands with their options.</summary>
+    internal static RootCommand Root()
     {
         var root = new RootCommand(Description)
         {

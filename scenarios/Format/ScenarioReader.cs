@@ -64,7 +64,8 @@ public static class ScenarioReader
         if (node is null)
         {
             return Failed([.. errors.ToList().Select(e => e.Message == YamlTree.Empty
-                ? e with { Message = $"{e.Message}; a scenario starts with `{ScenarioKeys.Schema.Name}: {ScenarioKeys.FormatName}`" } : e)]);
+                ? e with { Message = $"{e.Message}; a scenario starts with `{ScenarioKeys.Schema.Name}: {ScenarioKeys.FormatName}`" }
+                : e)]);
         }
         node = change(node, context);
         if (ResolvedScenario.Of(node, context) is not { } resolved)

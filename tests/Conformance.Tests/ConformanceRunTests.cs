@@ -62,7 +62,7 @@ public sealed class ConformanceRunTests
                 "    +the proposal was dropped: NotLeader",
             ],
             TextReport.Lines(outcome));
-        Assert.Equal("0 of 1 files pass; pure 4/5, state 0/1, messages 0/1", TextReport.Summary([outcome]));
+        Assert.Equal("0 of 1 file passes; pure 4/5, state 0/1, messages 0/1", TextReport.Summary([outcome]));
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using Aurigraph.Conformance.Comparison;
+using Aurigraph.Units;
 
 namespace Aurigraph.Conformance.Reports;
 
@@ -34,7 +35,7 @@ public static class TextReport
         ArgumentNullException.ThrowIfNull(outcomes);
         string levels = string.Join(
             ", ", Enum.GetValues<Level>().Select(level => Count(level, Sum(outcomes.Select(o => o.Totals(level))))));
-        return $"{outcomes.Count(o => o.Passes)} of {outcomes.Count} files pass; {levels}";
+        return $"{outcomes.Count(o => o.Passes)} of {Counted.With(outcomes.Count, "file", "passes", "pass")}; {levels}";
     }
 
     internal static string Name(Level level) => level switch

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -134,6 +135,10 @@ internal sealed class PeerLane
         if (failure.Message == _lastReport)
             return;
         _lastReport = failure.Message;
-        _network.Log(new PeerRefused(_peer, _class, failure.Kind, failure.Message));
+
+        // Nodes start one after another, so a peer that has never listened is no error.
+        bool isStarting = _connections == 0 && failure.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused };
+        _network.Log(new PeerRefused(_peer, _class, failure.Kind,
+            isStarting ? $"the {_class} lane waits for {_peer} to start at {_network.AddressOf(_peer)}" : failure.Message));
     }
 }

@@ -263,7 +263,7 @@ public sealed class LiveRun : IAsyncDisposable
         if (findings.IsByBatchAlone)
             warnings.Add(new Warning("live.audit-by-batch",
                 "The logs were compacted during the run, so acknowledgements were compared with them by batch, not by transaction. "
-                + "A larger `consensus.keptEntries` keeps the whole logs."));
+                + "A larger `consensus.retainedEntries` keeps the whole logs."));
         if (driver.Lateness > Duration.FromMilliseconds(50))
             warnings.Add(new Warning("live.driver-late", FormattableString.Invariant(
                 $"The load driver was up to {driver.Lateness.Milliseconds:0} ms late for lack of CPU time. Finality includes it.")));

@@ -102,11 +102,12 @@ public static class LiveSession
     /// <summary>Checks before a run that the files of the nodes can be kept in a folder, and creates it.</summary>
     private static void EnsureKeepable(string folder)
     {
-        Directory.CreateDirectory(folder);
-        if (Directory.EnumerateFileSystemEntries(folder).Any())
+        if (File.Exists(folder))
+            throw new LiveRunException($"--keep: {folder} is a file; name a new folder.") { IsRefusal = true };
+        if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any())
             throw new LiveRunException($"--keep: {folder} is not empty; name a new folder, " +
                 "so that nodes do not read data of another run.") { IsRefusal = true };
-        AtomicFile.EnsureWritable(Path.Combine(folder, ScenarioName));
+        AtomicFile.CreateWritableFolder(folder);
     }
 
     private static LiveOutcome RunIn(

@@ -54,6 +54,7 @@ public sealed class DataFolder : IDisposable
         NodeIdentity? found = Find(path);
         if (found is not null)
             Require(found, cluster, node, now, path);
+        bool isNew = !Directory.Exists(path);
         Directory.CreateDirectory(path);
         FileStream held = Take(path);
         try
@@ -70,6 +71,11 @@ public sealed class DataFolder : IDisposable
         catch
         {
             held.Dispose();
+            if (isNew && Directory.GetFileSystemEntries(path) is [_])
+            {
+                File.Delete(held.Name);
+                Directory.Delete(path);
+            }
             throw;
         }
     }

@@ -75,10 +75,16 @@ internal static partial class Durable
     public static void Replace(string path, ReadOnlySpan<byte> content)
     {
         string fresh = path + ".new";
-        using (SafeFileHandle file = File.OpenHandle(fresh, FileMode.Create, FileAccess.Write))
+        try
         {
+            using SafeFileHandle file = File.OpenHandle(fresh, FileMode.Create, FileAccess.Write);
             RandomAccess.Write(file, content, 0);
             RandomAccess.FlushToDisk(file);
+        }
+        catch (IOException) when (File.Exists(fresh))
+        {
+            File.Delete(fresh);
+            throw;
         }
         File.Move(fresh, path, overwrite: true);
         SyncFolder(Path.GetDirectoryName(path)!);

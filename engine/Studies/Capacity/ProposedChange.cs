@@ -49,8 +49,9 @@ internal static class ProposedChange
             $"assumed to be {most.Input.Nominal}: {End(most.One)}, {End(most.Other)}.";
     }
 
-    private static string End(PlanGain end) =>
-        $"at {end.Value} it takes {NumberFormat.Short(end.Now)} to {NumberFormat.Short(end.Planned)}";
+    private static string End(PlanGain end) => NumberFormat.Short(end.Now) == NumberFormat.Short(end.Planned)
+        ? $"at {end.Value} it stays at {NumberFormat.Short(end.Now)}"
+        : $"at {end.Value} it takes {NumberFormat.Short(end.Now)} to {NumberFormat.Short(end.Planned)}";
 
     /// <summary>Describes what prevents the target. It is forbidden only if no draw of the uncertain inputs reaches it.</summary>
     private static string Obstructed(Plan plan)

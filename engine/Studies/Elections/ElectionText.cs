@@ -37,7 +37,8 @@ public static class ElectionText
         yield return settings.FreshTimers
             ? "time to a leader, from the start of all timers until a server becomes leader"
             : "time to a new leader, from the crash until the last survivor has heard it";
-        yield return Text($"{settings.Trials} trials: {settings.Alive} of {settings.Servers} servers alive, ") +
+        yield return Text($"{settings.Trials} {(settings.Trials == 1 ? "trial" : "trials")}: ") +
+            Text($"{settings.Alive} of {settings.Servers} servers alive, ") +
             Text($"timeouts {settings.TimeoutMin}..{settings.TimeoutMax}, one way {OneWay(settings)}, vote write {settings.VoteDisk}, ") +
             $"{(settings.UnequalLogs ? "unequal" : "equal")} logs, pre-vote {(settings.PreVote ? "on" : "off")}, seed {settings.Seed}";
     }

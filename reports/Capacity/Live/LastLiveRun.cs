@@ -12,13 +12,12 @@ public static class LastLiveRun
     /// the default results folder; null if there is none.</summary>
     /// <param name="measured">A result as the user named it; null if none was named.</param>
     /// <param name="report">Folder of the report.</param>
-    /// <param name="skipped">Receives an error for each result that cannot be read.</param>
     /// <exception cref="ResultFileException">The named result cannot be read, or has no projection.</exception>
-    public static LiveComparison? Find(string? measured, string report, Action<string> skipped)
+    public static LiveComparison? Find(string? measured, string report)
     {
         if (measured is not null)
             return LiveComparisonFile.Read(measured);
         string? beside = Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(report)));
-        return LiveComparisonFile.Newest(beside is null ? [Results] : [beside, Results], skipped);
+        return LiveComparisonFile.Newest(beside is null ? [Results] : [beside, Results]);
     }
 }

@@ -33,16 +33,14 @@ public static class LiveComparisonFile
     }
 
     /// <summary>Returns the newest comparison among the results in the given folders, each in its own subfolder; null when there is none.
-    /// Simulated runs and runs without a comparison are ignored.</summary>
+    /// Simulated runs, runs without a comparison and other files are ignored.</summary>
     /// <param name="folders">Folders of results. Missing folders are ignored.</param>
-    /// <param name="passedOver">Receives a message for each summary.json that cannot be read.</param>
-    public static LiveComparison? Newest(IEnumerable<string> folders, Action<string> passedOver)
+    public static LiveComparison? Newest(IEnumerable<string> folders)
     {
         ArgumentNullException.ThrowIfNull(folders);
-        ArgumentNullException.ThrowIfNull(passedOver);
         return folders.Where(Directory.Exists).Select(Path.GetFullPath).Distinct(StringComparer.Ordinal).SelectMany(Results)
             .OrderByDescending(r => r.Written).ThenBy(r => r.File, StringComparer.Ordinal)
-            .Select(r => Compared(r.File, passedOver)).FirstOrDefault(c => c is not null);
+            .Select(r => Compared(r.File)).FirstOrDefault(c => c is not null);
     }
 
     /// <summary>Folders whose name starts with a dot are incomplete or contain no result.</summary>
@@ -53,20 +51,17 @@ public static class LiveComparisonFile
             .Select(d => Path.Combine(d, Summary)).Where(File.Exists).Select(f => (f, File.GetLastWriteTimeUtc(f)));
     }
 
-    private static LiveComparison? Compared(string file, Action<string> passedOver)
+    private static LiveComparison? Compared(string file)
     {
-        ResultFile result;
         try
         {
-            result = ResultFile.Read(file);
+            return Read(file);
         }
-        catch (ResultFileException fault)
+        catch (ResultFileException)
         {
-            passedOver(fault.Message);
+            // Nobody named this file, and other programs write a summary.json, too.
             return null;
         }
-        return ResultFile.Text(result.Document["mode"]) is "live" && result.Document["projection"] is JsonArray { Count: > 0 }
-            ? Read(file) : null;
     }
 
     private static ProjectedFigure? Figure(JsonNode? node) => node is JsonObject figure && ResultFile.Text(figure["metric"]) is { } metric

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Page;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Live;
 
@@ -31,7 +32,8 @@ internal static class LiveWords
     public static string Drawn(LiveComparison live, MachineEnvironment here)
     {
         string date = live.Date.ToString("d MMM yyyy", CultureInfo.InvariantCulture);
-        string[] facts = [.. new[] { live.Machine.Cores > 0 ? $"{live.Machine.Cores} cores" : "", live.Machine.Cpu, live.Machine.Os,
+        string[] facts = [.. new[] { live.Machine.Cores > 0 ? Counted.Of(live.Machine.Cores, "core") : "",
+            live.Machine.Cpu, live.Machine.Os,
             live.Machine.Runtime }.Where(f => f.Length > 0)];
         string machine = facts.Length == 0 ? "on an unnamed machine" : $"on {string.Join(", ", facts)}";
         string other = facts.Length > 0 && (live.Machine.Cores, live.Machine.Cpu) != (here.Cores, here.Cpu)

@@ -31,7 +31,7 @@ internal static class TornadoDrawing
         double X(double tps) => left + (tps - first) / (last - first) * (right - left);
         SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 24,
             $"Inputs that move the knee of {scenario.Label} most: " + string.Join("; ", inputs.Select(i =>
-                $"{Name(i)} {NumberFormat.Short(i.KneeWhenDear)} to {NumberFormat.Short(i.KneeWhenCheap)}")) + ".");
+                $"{Name(i)} {NumberFormat.Range(i.KneeWhenDear, i.KneeWhenCheap)}")) + ".");
         for (double tick = first; tick <= last + step10 / 2; tick += step10)
         {
             canvas.Line("grid", X(tick), top, X(tick), bottom);

@@ -47,9 +47,9 @@ internal sealed record ClaimRow(string Id, string Text, string Source, string Sc
         return claim.Low is { } low && claim.High is { } high
             ? claim.Unit switch
             {
-                MetricUnit.Ratio => $"{NumberFormat.Change(low)} to {NumberFormat.Change(high)}",
-                MetricUnit.Milliseconds => $"{NumberFormat.MillisecondsBare(low)}–{NumberFormat.Milliseconds(high)}",
-                MetricUnit.Bytes => $"{NumberFormat.Bytes(low)} to {NumberFormat.Bytes(high)}",
+                MetricUnit.Ratio => NumberFormat.Range(NumberFormat.Change(low), NumberFormat.Change(high)),
+                MetricUnit.Milliseconds => NumberFormat.Range(NumberFormat.Milliseconds(low), NumberFormat.Milliseconds(high)),
+                MetricUnit.Bytes => NumberFormat.Range(NumberFormat.Bytes(low), NumberFormat.Bytes(high)),
                 _ => NumberFormat.Interval(low, high),
             }
             : "one run";

@@ -60,8 +60,7 @@ internal static class CapacityCommand
         {
             CapacityReport.EnsureWritable(folder);
             JUnitFile.EnsureWritable(wanted.JUnit);
-            LiveComparison? live = LastLiveRun.Find(
-                wanted.Measured, folder, error => Terminal.Warn($"Skipped while looking for a live result: {error}"));
+            LiveComparison? live = LastLiveRun.Find(wanted.Measured, folder);
             using var interrupt = new Interrupt();
             CapacityStudy? study = StudyRun.Execute(order, scenarios, new ProgressDisplay(), interrupt.Token);
             if (study is null)

@@ -77,7 +77,7 @@ internal static class ConformanceCommand
         Print([.. outcomes.Select(o => o.Outcome)], asJson);
         if (rewrites && !Rewrite(outcomes))
             return ExitCode.Usage;
-        return outcomes.Exists(o => o.Outcome.Differs) ? ExitCode.Failed : ExitCode.Done;
+        return outcomes.TrueForAll(o => o.Outcome.Passes) ? ExitCode.Done : ExitCode.Failed;
     }
 
     private static bool Rewrite(IEnumerable<(FileOutcome Outcome, Transcript Transcript)> outcomes)

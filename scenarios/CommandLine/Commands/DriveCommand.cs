@@ -78,7 +78,8 @@ internal static class DriveCommand
         Duration? window = reading.Text(time) is null ? null : reading.Time(time, ForMin);
         if (window < ForMin || window > ForMax)
             reading.Add(time, "a time from 100ms to 24h was expected, for example --for 30s");
-        ulong driver = reading.Whole(number, DriveRequest.Drivers - 1, 0, $"from 1 to {DriveRequest.Drivers - 1}");
+        ulong driver = reading.Text(number) is null ? 0
+            : reading.Whole(number, DriveRequest.Drivers - 1, 1, $"from 1 to {DriveRequest.Drivers - 1}");
         if (driver == 0 && reading.Text(number) is not null && !reading.IsInvalid(number))
             reading.Add(number, "a whole number from 1 to 16383 was expected, for example --driver 1");
         return (window, driver == 0 ? (uint)RandomNumberGenerator.GetInt32(1, DriveRequest.Drivers) : (uint)driver);

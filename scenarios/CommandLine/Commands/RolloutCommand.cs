@@ -85,7 +85,7 @@ internal static class RolloutCommand
             string limits = FormattableString.Invariant(
                 $"{need.CoreLimits} cores and {need.MemoryLimits.Bytes / 1e6:#,0} MB by their limits");
             Terminal.Print(
-                [$"  {need.Host ?? "hosts (not stated)"}: {need.Containers} containers, {limits}",
+                [$"  {need.Host ?? "hosts (not stated)"}: {Counted.Of(need.Containers, "container")}, {limits}",
                     .. need.Warnings().Select(w => $"  warning: {w}")]);
         }
         Terminal.Print($"Read {Path.Combine(folder, "README.md")}");

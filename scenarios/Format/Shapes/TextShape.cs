@@ -56,7 +56,8 @@ internal sealed class TextShape : Shape<string>
 
     /// <summary>Host and port of a node.</summary>
     public static TextShape Endpoint { get; } = new("a host with its port such as `10.0.0.4:7600`", "host:port",
-        "^[A-Za-z0-9.\\-\\[\\]:]+:[0-9]{1,5}$", 300);
+        "^[A-Za-z0-9.\\-\\[\\]:]+:[0-9]{1,5}$", 300,
+        text => text[..text.LastIndexOf(':')] is var host && (host.Any(char.IsAsciiLetter) || IPAddress.TryParse(host, out _)));
 
     /// <summary>A comparison of a metric with a value.</summary>
     public static TextShape Threshold { get; } = new("a comparison such as `finality.p95 < 200ms`", "METRIC OP VALUE", null, 500);
@@ -113,7 +114,8 @@ internal sealed class TextShape : Shape<string>
 
     /// <summary>Checks the pattern. <c>$</c> also matches before a final line break, so line breaks are refused separately.</summary>
     private bool Matches(string text) => _pattern is null
-        || (_pattern.IsMatch(text) && (this == Words || !text.Contains('\n', StringComparison.Ordinal)) && _isPossible?.Invoke(text) != false);
+        || (_pattern.IsMatch(text) && (this == Words || !text.Contains('\n', StringComparison.Ordinal))
+            && _isPossible?.Invoke(text) != false);
 
     /// <summary>Turns a text into a similar valid name; empty if that is impossible.</summary>
     private static string Repaired(string text)

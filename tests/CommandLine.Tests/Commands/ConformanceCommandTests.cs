@@ -15,7 +15,7 @@ public sealed class ConformanceCommandTests : IDisposable
     {
         CommandOutcome outcome = (await _folder.RunAsync("conformance", "right.txt", "./right.txt")).Exits(0);
 
-        Assert.Equal(["right.txt: pass; pure 1/1", "1 of 1 files pass; pure 1/1, state 0/0, messages 0/0"], outcome.OutputLines);
+        Assert.Equal(["right.txt: pass; pure 1/1", "1 of 1 file passes; pure 1/1, state 0/0, messages 0/0"], outcome.OutputLines);
         Assert.Empty(outcome.Error);
     }
 

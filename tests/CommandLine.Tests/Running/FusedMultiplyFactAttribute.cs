@@ -11,7 +11,7 @@ internal sealed class FusedMultiplyFactAttribute : FactAttribute
     {
         if (!OperatingSystem.IsLinux() || RuntimeInformation.RuntimeIdentifier.Contains("musl", StringComparison.Ordinal))
             Skip = "The C library is not glibc, so GLIBC_TUNABLES says nothing to it.";
-        else if (RuntimeInformation.ProcessArchitecture != Architecture.X64)
+        else if (RuntimeInformation.ProcessArchitecture != System.Runtime.InteropServices.Architecture.X64)
             Skip = "The tunable names features of x64 processors.";
         else if (!Fma.IsSupported)
             Skip = "The processor has no fused multiply-add to turn off.";

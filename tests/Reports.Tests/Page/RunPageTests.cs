@@ -13,6 +13,14 @@ public partial class RunPageTests
         RunPage.Html(result, SampleResult.Experiment, yaml, options ?? RunReportOptions.Default);
 
     [Fact]
+    public void A_stopped_run_counts_elections_over_the_time_that_it_measured()
+    {
+        RunResult stopped = SampleResult.Result with { Partial = true };
+        string figures = KeyFigures.Html(stopped, SampleResult.Experiment with { Duration = SampleResult.Experiment.Duration * 1_000L });
+        Assert.Matches(@"Elections</dt><dd><b>\d+</b> in\s[0-9.]+\ss<", figures);
+    }
+
+    [Fact]
     public void The_page_loads_nothing()
     {
         Assert.DoesNotMatch("(src|href)=[\"']", Page);

@@ -24,6 +24,16 @@ public sealed class FullDiskTests : IDisposable
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
 
     [SmallDiskFact]
+    public void A_data_folder_that_does_not_fit_leaves_nothing()
+    {
+        using SmallDisk disk = SmallDisk.TryMount(1)!;
+        File.WriteAllBytes(Path.Combine(disk.Path, "filler"), new byte[new DriveInfo(disk.Path).AvailableFreeSpace]);
+        string data = Path.Combine(disk.Path, "data");
+        Assert.Throws<IOException>(() => DataFolder.Open(data, "cluster", new NodeId(NodeRole.Validator, 1), null, TimeProvider.System));
+        Assert.False(Directory.Exists(data));
+    }
+
+    [SmallDiskFact]
     public void A_log_on_a_full_disk_stops_reports_it_once_and_keeps_acknowledged_writes()
     {
         using SmallDisk disk = SmallDisk.TryMount(6)!;

@@ -18,7 +18,6 @@ public sealed class LiveComparisonFileTests : IDisposable
     };
 
     private readonly TemporaryFolder _folder = new();
-    private readonly List<string> _passedOver = [];
 
     public void Dispose() => _folder.Dispose();
 
@@ -64,16 +63,14 @@ public sealed class LiveComparisonFileTests : IDisposable
         Directory.CreateDirectory(_folder["broken"]);
         File.WriteAllText(_folder["broken/summary.json"], "{");
         File.SetLastWriteTimeUtc(_folder["broken/summary.json"], Noon.AddHours(4));
-        Assert.Equal("newer", LiveComparisonFile.Newest([_folder["missing"], _folder.Path], _passedOver.Add)!.Scenario);
-        Assert.Contains("it is not JSON", Assert.Single(_passedOver), StringComparison.Ordinal);
+        Assert.Equal("newer", LiveComparisonFile.Newest([_folder["missing"], _folder.Path])!.Scenario);
     }
 
     [Fact]
     public void Nothing_is_found_without_a_comparison()
     {
         Written("simulated", SampleResult.Result, Noon);
-        Assert.Null(LiveComparisonFile.Newest([_folder.Path], _passedOver.Add));
-        Assert.Empty(_passedOver);
+        Assert.Null(LiveComparisonFile.Newest([_folder.Path]));
     }
 
     private string Refused(string name) => Assert.Throws<ResultFileException>(() => LiveComparisonFile.Read(_folder[name])).Message;

@@ -1,0 +1,71 @@
+namespace Aurigraph.CommandLine.Tests.Documentation;
+
+/// <summary>Where in a scenario a key of the reference can stand.</summary>
+internal static class KeyPlaces
+{
+    private const string Hosts = "deployment.hosts=[{ id: h, cores: 8, memory: 8GB }]";
+    private const string OnHost = "deployment.containers[0].host=h";
+    private const string Ends = "from: validator-1, to: validator-2";
+    private const string Disk = "costs={ diskBandwidth: 7MB/s, diskSyncLatency: 3ms }";
+
+    /// <summary>The start of a key, what replaces it in an override, and the overrides that make the place. The first match counts. What
+    /// keys inherit has unusual values, so that a constant cannot pass for it.</summary>
+    private static readonly (string Start, string? Path, string[] Overrides)[] Places =
+    [
+        ("deployment.hosts[].", null, [Hosts, OnHost, Disk, "network={ nic: 9Mbps }"]),
+        ("deployment.infrastructure[].", null, [Hosts, "deployment.infrastructure=[{ name: other, host: h }]"]),
+        ("deployment.containers[].count", "deployment.containers[1].count", []),
+        ("deployment.containers[].", null,
+            ["storage={ cache: 7MB, writeBuffer: 3MB, writeBuffers: 5 }", "runtime.base=9MB", "node={ threads: 7, threadStack: 9KB }"]),
+        ("network.latencyMatrix.", null,
+            ["network={ latencyMatrix: { file: FOLDER/pings.csv } }", "deployment.containers[0].region=a",
+                "deployment.containers[1].region=b"]),
+        ("network.links[].", null,
+            [$"network={{ default: {{ latency: 3ms, loss: 0.01, bandwidth: 9Mbps }}, links: [{{ {Ends} }}] }}"]),
+        ("network.regions", null, ["network=FOLDER/net.yaml"]),
+        ("network.", null, ["network={}"]),
+        ("LATENCY(exponential).", "network.default.latency.", ["network.default.latency={ distribution: exponential, mean: 1ms }"]),
+        ("costs.diskReadBandwidth", null, [Disk]),
+        ("costs.", null, ["costs={}"]),
+        ("COST.", "costs.hashConstant.", ["costs={ hashConstant: { value: 1us } }"]),
+        ("UNCERTAIN.", "batching.maxDelay.", ["batching.maxDelay={ value: 2ms, range: [1ms, 9ms], source: guess }"]),
+        ("workload.arrival(trace).", null, ["workload.arrival={ trace: FOLDER/load.csv }"]),
+        ("workload.arrival(closed).", null, ["workload.arrival={ closed: { clients: 2, think: 5ms } }"]),
+        ("workload.retry.", null, ["workload.retry={ after: 10ms, max: 2 }", Fault("pause: business-1")]),
+        ("workload.operations.", null, ["workload.operations={ model: key-value }"]),
+        ("faults[].until", null, ["faults=[{ from: 300ms, every: 200ms, pause: validator-1, for: 50ms }]"]),
+        ("faults[](crash).restartAfter", null, ["faults=[{ at: 500ms, crash: validator-1 }]"]),
+        ("faults[](crash).", null, ["faults=[{ at: 500ms, crash: validator-1, restartAfter: 100ms }]"]),
+        ("faults[](partition).", null, [Fault("partition: [[validator-1], [rest]]")]),
+        ("faults[](slow).cpu", null, [Fault("slow: leader, disk: 0.5")]),
+        ("faults[](slow).", null, [Fault("slow: leader, cpu: 0.5")]),
+        ("faults[](clock).jump", null, [Fault("clock: leader, rate: 2")]),
+        ("faults[](clock).", null, [Fault("clock: leader, jump: 1s")]),
+        ("faults[](link).latency", null, ["network={ default: { latency: 3ms } }", LinkFault("loss: 0.1")]),
+        ("faults[](link).", null, ["network={ default: { loss: 0.05 } }", LinkFault("latency: 9ms")]),
+        ("chaos.", null, ["chaos={}", "duration=200s"]),
+        ("live.", null, ["live={}"]),
+    ];
+
+    /// <summary>The files that overrides name.</summary>
+    public static IReadOnlyList<(string Name, string Text)> Files { get; } =
+    [
+        ("pings.csv", "from,to,rtt\na,b,8\n"),
+        ("load.csv", "time,errors,total,count\n0,9,1,5\n1,1,7,5\n2,4,2,5\n"),
+        ("net.yaml", "links: [{ from: a, to: b, latency: 1ms }]\n"),
+    ];
+
+    /// <summary>The path that sets a key, and the overrides that must come first.</summary>
+    public static (string Path, string[] Overrides) Of(string key)
+    {
+        string[] fault = [.. TextSearch.All(key, @"^faults\[\]\((?<it>\w+)").Select(kind => Fault($"{kind}: leader"))];
+        (string start, string? path, string[] overrides) =
+            Places.FirstOrDefault(p => key.StartsWith(p.Start, StringComparison.Ordinal), ("", null, fault));
+        string whole = (path ?? start) + key[start.Length..];
+        return (TextSearch.For(@"\(\w+\)").Replace(whole, "").Replace("[]", "[0]", StringComparison.Ordinal), overrides);
+    }
+
+    private static string LinkFault(string keys) => Fault($"link: {{ from: business-1, to: validator-1 }}, {keys}");
+
+    private static string Fault(string keys) => $"faults=[{{ at: 500ms, for: 400ms, {keys} }}]";
+}

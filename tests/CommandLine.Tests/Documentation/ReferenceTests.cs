@@ -1,0 +1,121 @@
+using System.CommandLine;
+using System.Globalization;
+using Aurigraph.Architecture.Tests;
+using Aurigraph.Checkers;
+using Aurigraph.CommandLine.Arguments;
+using Aurigraph.Experiment;
+using Aurigraph.Scenarios;
+
+namespace Aurigraph.CommandLine.Tests.Documentation;
+
+[Collection(nameof(ReferencePage))]
+public sealed class ReferenceTests
+{
+    private static readonly Lazy<string> Sources = new(() => string.Join('\n', "engine reports scenarios".Split(' ')
+        .SelectMany(folder => RepositoryFolder.Files(folder, "*.cs")).Select(f => File.ReadAllText(RepositoryFolder.PathOf(f)))));
+
+    [Fact]
+    public void Every_command_and_option_is_listed()
+    {
+        IList<Command> commands = Program.Root().Subcommands;
+        new ReferencePage("docs/commands.md").Is(
+        [
+            "# Commands", "",
+            "Generated from the code. `--help` after a command prints the same. See also the [exit codes](results.md#exit-codes).", "",
+            .. commands.Select(c => $"- [{c.Name}](#{c.Name}): {Meaning(c)}"), "",
+            $"All commands take `--quiet`: {Meaning(CommonArguments.Quiet())}",
+            .. commands.SelectMany(c => Section(c, c.Name)),
+        ]);
+    }
+
+    [Fact]
+    public void Every_metric_is_listed_with_a_value_that_thresholds_accept()
+    {
+        string[][] ofRuns = [.. MetricTable.All.Select(m =>
+            new[] { m.Scope == MetricScope.Run ? m.Path : $"{MetricTable.NameOf(m.Scope)}.{m.Path}.max", Example(m) })];
+        string[][] ofStudies = [.. MetricTable.OfStudy.Select(m => new[] { m.Path, Example(m) })];
+        Assert.All(ofRuns, r => Assert.Null(ThresholdReader.Read($"{r[0]} < {r[1]}", out _)));
+        Assert.All(ofStudies, r => Assert.Null(ThresholdReader.ReadOfStudy($"{r[0]} < {r[1]}", out _)));
+        var page = new ReferencePage("docs/thresholds.md");
+        string[] columns = ["metric", "example of a value"];
+        page.HasTable("Metrics of a run", columns, ofRuns);
+        page.HasTable("Metrics of a capacity study", columns, ofStudies);
+    }
+
+    [Fact]
+    public void Every_warning_says_what_to_do() => new ReferencePage("docs/warnings.md").Explains("Codes", TextSearch.All(Sources.Value,
+        """(Warning\(\s*|\.When\([^;]*?,\s+|NoEffect = |\((?="faults\.))"(?<it>[a-z]+\.[a-z-]+)"[,;]"""));
+
+    [Fact]
+    public void Advice_names_keys_that_exist()
+    {
+        string keys = ScenarioKeyTable.Markdown();
+        string advice = string.Join('\n', new ReferencePage("docs/warnings.md").Rows("Codes").Select(r => r[2]));
+        const string Key = @"`(?<it>(batching|consensus|crypto|deployment|live|mempool|network|storage|workload)\.[A-Za-z.]+)[`:]";
+        Assert.DoesNotContain(TextSearch.All(advice + Sources.Value, Key),
+            key => !keys.Contains($"| `{key}` |", StringComparison.Ordinal) && MetricTable.Find(key) is null);
+    }
+
+    [Fact]
+    public void Every_safety_property_is_explained_with_the_words_of_its_violation()
+    {
+        var page = new ReferencePage("docs/safety.md");
+        page.Explains("Properties", [.. SafetyMonitor.Properties, "linearizability"]);
+        Assert.DoesNotContain(page.Rows("Properties"), r => !Sources.Value.Contains($"\"{r[1]}: ", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_page_on_trust_begins_with_the_errors_of_the_accuracy_ledger()
+    {
+        static double Number(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);
+        (string Name, double Rows, double Mean, double Bias, double Worst)[] tables =
+        [
+            .. File.ReadLines(RepositoryFolder.PathOf("scenarios/validation/recorded.csv")).Select(l => l.Split(','))
+                .Where(c => c[1] == "held-out").Select(c => (c[0], Number(c[2]), Number(c[3]), Number(c[4]), Number(c[5]))),
+        ];
+        double rows = tables.Sum(t => t.Rows);
+        string first = $"Predictions are off by **{tables.Sum(t => t.Rows * t.Mean) / rows:0} % on average** and " +
+            $"**{tables.Max(t => Math.Abs(t.Worst)):0} % at worst**, over {rows} measurements that they were not fitted to.";
+        var page = new ReferencePage("docs/trust.md");
+        page.Is([.. page.Lines[..2], first, .. page.Lines[3..]]);
+        page.HasTable("Measured errors", ["table", "measurements", "mean error", "bias", "worst"],
+            tables.Select(t => new[] { t.Name, $"{t.Rows}", $"{t.Mean:0} %", $"{t.Bias:+0;-0} %", $"{t.Worst:+0;-0} %" }));
+    }
+
+    private static IEnumerable<string> Section(Command command, string name)
+    {
+        string[][] rows =
+        [
+            .. command.Arguments.Select(a => new[]
+            {
+                a.Name + (a.Arity.MaximumNumberOfValues > 1 ? "..." : ""),
+                a.HasDefaultValue ? Default(a.GetDefaultValue()) : a.Arity.MinimumNumberOfValues > 0 ? "required" : "", Meaning(a),
+            }),
+            .. command.Options.Where(o => !o.Hidden).Select(o => new[]
+            {
+                o.ValueType == typeof(bool) ? o.Name : $"{o.Name} {o.HelpName ?? "VALUE"}",
+                o.Required ? "required" : o.HasDefaultValue ? Default(o.GetDefaultValue()) : "", Meaning(o),
+            }),
+        ];
+        string[] table = rows.Length == 0 ? [] : ["", .. ReferencePage.TableOf(["argument or option", "default", "meaning"], rows)];
+        return ["", $"## {name}", "", Meaning(command), .. table, .. command.Subcommands.SelectMany(c => Section(c, $"{name} {c.Name}"))];
+    }
+
+    private static string Default(object? value) => value is null or false or Array ? "" : $"`{value}`";
+
+    private static string Meaning(Symbol symbol)
+    {
+        Assert.False(string.IsNullOrWhiteSpace(symbol.Description), $"{symbol.Name} needs a description.");
+        return symbol.Description.ReplaceLineEndings(" ");
+    }
+
+    private static string Example(Metric metric) => metric.Unit switch
+    {
+        MetricUnit.Milliseconds => "200ms",
+        MetricUnit.Rate => "20K/s",
+        MetricUnit.Bytes => "512MB",
+        MetricUnit.BytesPerSecond => "100MB/s",
+        MetricUnit.Ratio => "80%",
+        _ => "10",
+    };
+}
