@@ -20,7 +20,7 @@ public sealed record ClockFault(
     {
         (Duration at, Duration? every, Duration? until) = fields.Times();
         string target = fields.Target("clock", "Node, container, host or region whose clock is wrong.");
-        Duration? jump = fields.Time("jump", "How far the clock jumps forward at the beginning. It does not jump back.", "0s");
+        Duration? jump = fields.Time("jump", "How far the clock jumps forward at the beginning. It does not jump back.", "none");
         double? rate = fields.Factor("rate", "Speed of the clock during the fault, from 0.5 to 2.", 0.5, 2);
         if (jump is null && rate is null)
             fields.Refuse("clock", "the clock stays right; add `jump: 1s` or `rate: 1.01`");

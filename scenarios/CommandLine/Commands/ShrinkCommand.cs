@@ -35,9 +35,9 @@ internal static class ShrinkCommand
         };
         minutes.Validators.Add(given =>
         {
-            if (given.Errors.Any() || given.GetValueOrDefault<int>() is >= 1 and <= MinutesMax)
+            if (given.Tokens is not [var token] || (int.TryParse(token.Value, null, out int value) && value is >= 1 and <= MinutesMax))
                 return;
-            given.AddError($"--minutes {given.Tokens[0].Value}: a whole number from 1 to {MinutesMax} was expected.");
+            given.AddError($"--minutes {token.Value}: a whole number from 1 to {MinutesMax} was expected.");
         });
         Option<bool> json = CommonArguments.Json();
         var command = new Command("shrink", "Makes a scenario that fails smaller: fewer faults, nodes and settings, and the same failure.")

@@ -59,13 +59,13 @@ internal static class DeploymentKeys
     public static readonly Key<string> Name = new("name", TextShape.Name,
         "Name of the deployment, shown in reports.") { DefaultNote = "name in the catalog or of the file, or `inline`" };
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Hosts = new("hosts",
-        new ListShape<KeyValues>(HostKeys.Host, 1, HostKeys.MaxHosts),
+        new ListShape<KeyValues>(HostKeys.Host, 0, HostKeys.MaxHosts),
         "Hosts. Containers on the same host share its cores, memory, NIC and disk.") { DefaultNote = "none" };
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Containers = new("containers",
         new ListShape<KeyValues>(Container, 1, MaxNodes),
         "Containers. Nodes and containers are numbered per role, in the order of this list.") { IsRequired = true };
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Infrastructure = new("infrastructure",
-        new ListShape<KeyValues>(HostKeys.Reservation, 1, HostKeys.MaxReservations),
+        new ListShape<KeyValues>(HostKeys.Reservation, 0, HostKeys.MaxReservations),
         "Other software on the hosts. It only reserves cores and memory.") { DefaultNote = "none" };
     public static readonly Key<bool> ProcessPerNode = new("process", new ChoiceShape<bool>(("container", false), ("node", true)),
         "`container`: the nodes of a container share one process with its runtime, threads, cache and write buffers. `node`: " +

@@ -4,6 +4,7 @@ using Aurigraph.Runs;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Tests;
+using YamlDotNet.RepresentationModel;
 
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
@@ -56,7 +57,12 @@ public sealed class DocumentedDefaultTests : IDisposable
     };
 
     /// <summary>Keys whose default is held as "no value", so that only a run shows what it means.</summary>
-    private static readonly string[] DecidedInTheRun = [];
+    private static readonly string[] DecidedInTheRun =
+    [
+        "deployment.hosts[].nic", "deployment.hosts[].disk", "deployment.hosts[].disk.bandwidth", "deployment.hosts[].disk.syncLatency",
+        "costs.diskReadBandwidth", "costs.stateBytesPerTransaction", "workload.retry.timeout", "faults[].until",
+        "faults[](crash).restartAfter", "faults[](link).latency", "faults[](link).loss", "faults[](link).bandwidth",
+    ];
 
     private readonly ScenarioFolder _folder = new();
 
@@ -85,12 +91,19 @@ public sealed class DocumentedDefaultTests : IDisposable
     }
 
     [Fact]
-    public void Keys_without_a_default_stay_unset()
+    public void Keys_without_a_default_stay_unset() => Assert.All(Rows.Keys.Where(IsAbsent), key =>
     {
-        string[] overrides = ["network={}", "costs={ base: free }", "live={}"];
-        string resolved = Read(overrides).Reading.ResolvedYaml;
-        Assert.All(Rows.Keys.Where(IsAbsent), key => Assert.DoesNotMatch($@"\b{key.Split('.')[^1]}:", resolved));
-    }
+        (string path, string[] place) = KeyPlaces.Of(key);
+        var resolved = new YamlStream();
+        resolved.Load(new StringReader(Read(place).Reading.ResolvedYaml));
+        YamlNode? node = resolved.Documents[0].RootNode;
+        foreach (string name in path.Split('.', '['))
+        {
+            node = node is YamlSequenceNode list ? list.FirstOrDefault()
+                : (node as YamlMappingNode)?.FirstOrDefault(entry => entry.Key.ToString() == name).Value;
+        }
+        Assert.Null(node);
+    });
 
     /// <summary>Whether the default is that there is nothing, which a file cannot write.</summary>
     private static bool IsAbsent(string key) => !InWords.ContainsKey($"{key}: {Rows[key][2]}") && Empty(key) is null

@@ -51,6 +51,7 @@ public sealed class FigureReferenceTests
         Duration outage = SampleResult.Experiment.Duration;
         study = study with
         {
+            Claims = [.. study.Claims, study.Claims[0] with { Scenario = "another" }],
             Scenarios = [.. study.Scenarios.Select(s => s with { RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)] })],
         };
         var live = new LiveComparison("live", new DateOnly(2030, 1, 2), study.Environment, Projection);

@@ -19,19 +19,24 @@ public sealed class ShownRequestTests
         using var client = new HttpClient();
         CodeBlock[] blocks = [.. CodeBlock.In("docs/endpoints.md")];
         string? id = null;
-        foreach (CodeBlock block in blocks.Where(b => b.Lines[0].StartsWith("curl ", StringComparison.Ordinal)))
+
+        // The submission comes first, because a node reports some fields only after it has applied a transaction.
+        foreach (CodeBlock block in blocks.Where(b => b.Lines[0].StartsWith("curl ", StringComparison.Ordinal))
+            .OrderBy(b => !b.Statements[0].Contains(" -d ", StringComparison.Ordinal)))
         {
             string line = block.Statements[0].Replace("<id>", id, StringComparison.Ordinal);
             Uri address = new UriBuilder(TextSearch.All(line, @"(?<it>http:\S+)").Single()) { Port = port }.Uri;
-            using HttpResponseMessage reply = TextSearch.All(line, "-d '(?<it>.*)'").SingleOrDefault() is { } body
-                ? await client.PostAsync(address, new StringContent(body, Encoding.UTF8, "application/json"))
-                : await client.GetAsync(address);
-            string text = await reply.Content.ReadAsStringAsync();
-            Assert.True(reply.IsSuccessStatusCode, $"{line}: {text}");
-            JsonNode answer = JsonNode.Parse(text)!;
-            id ??= (string?)answer["id"];
-            if (blocks.FirstOrDefault(b => b.Start == block.Start + block.Lines.Length + 2) is { } shown)
-                Assert.Empty(WrittenFigures.Paths(JsonNode.Parse(string.Concat(shown.Lines))).Except(WrittenFigures.Paths(answer)));
+            IEnumerable<string> shown = blocks.Where(b => b.Start == block.Start + block.Lines.Length + 2)
+                .SelectMany(b => WrittenFigures.Paths(JsonNode.Parse(string.Concat(b.Lines))));
+            await nodes.UntilAsync(async () =>
+            {
+                using HttpResponseMessage reply = TextSearch.All(line, "-d '(?<it>.*)'").SingleOrDefault() is { } body
+                    ? await client.PostAsync(address, new StringContent(body, Encoding.UTF8, "application/json"))
+                    : await client.GetAsync(address);
+                JsonNode answer = JsonNode.Parse(await reply.Content.ReadAsStringAsync())!;
+                id ??= (string?)answer["id"];
+                return reply.IsSuccessStatusCode && !shown.Except(WrittenFigures.Paths(answer)).Any();
+            }, $"`{line}` succeeds with the fields shown");
         }
         Assert.NotNull(id);
     }

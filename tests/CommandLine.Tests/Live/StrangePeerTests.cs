@@ -26,6 +26,9 @@ public sealed class StrangePeerTests : IDisposable
         var stranger = NodeId.Validator(3);
         await using var nodes = RunningNodes.Of(_folder["live.yaml"], 3);
         await nodes.StartAsync(NodeId.Validator(1));
+        await nodes.UntilAsync(
+            () => Task.FromResult(nodes.Log.Any(l => l.Contains("waits for validator-2 to start", StringComparison.Ordinal))),
+            "a peer that has not started is waited for");
         await nodes.StartAsync(NodeId.Validator(2));
         await nodes.StartAsync(stranger);
         await nodes.UntilReadyAsync(NodeId.Validator(1), NodeId.Validator(2), stranger);

@@ -29,7 +29,7 @@ public sealed class FullDiskTests : IDisposable
         using SmallDisk disk = SmallDisk.TryMount(1)!;
         File.WriteAllBytes(Path.Combine(disk.Path, "filler"), new byte[new DriveInfo(disk.Path).AvailableFreeSpace]);
         string data = Path.Combine(disk.Path, "data");
-        Assert.Throws<IOException>(() => DataFolder.Open(data, "cluster", new NodeId(NodeRole.Validator, 1), null, TimeProvider.System));
+        Assert.Throws<IOException>(() => DataFolder.Open(data, "cluster", NodeId.Validator(1), null, TimeProvider.System));
         Assert.False(Directory.Exists(data));
     }
 
