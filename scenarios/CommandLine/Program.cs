@@ -45,7 +45,8 @@ public static class Program
         // A shell asks for the words that can follow an unfinished command line.
         bool isCompletion = root.Directives.OfType<SuggestDirective>().Any(d => parsed.GetResult(d) is not null);
         if (parsed.Errors.Count > 0 && !isCompletion)
-            return Terminal.Refuse([.. parsed.Errors.Select(e => $"aurigraph-sim: {e.Message}"), .. Corrections(parsed), HelpHint]);
+            return Terminal.Refuse(
+                [.. parsed.Errors.Select(e => $"aurigraph-sim: {e.Message}").Distinct(), .. Corrections(parsed), HelpHint]);
         ProgressDisplay.BeQuiet(parsed.GetValue(quiet));
         return parsed.Invoke(new InvocationConfiguration { ProcessTerminationTimeout = null, EnableDefaultExceptionHandler = false });
     }
@@ -101,6 +102,7 @@ public static class Program
             $"aurigraph-sim: a command was expected: {string.Join(", ", root.Subcommands.Select(c => c.Name))}.", HelpHint));
         foreach (VersionOption version in root.Options.OfType<VersionOption>())
             version.Action = new PrintVersion();
+        ValidatorGuard.Apply(root);
         return root;
     }
 

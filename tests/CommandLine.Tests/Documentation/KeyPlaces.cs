@@ -33,6 +33,7 @@ internal static class KeyPlaces
         ("costs.kernel.", null, ["costs={ kernel: {} }"]),
         ("costs.", null, ["costs={}"]),
         ("COST.", "costs.hashConstant.", ["costs={ hashConstant: { value: 1us } }"]),
+        ("UNCERTAIN.range", "batching.maxDelay.range", ["batching.maxDelay={ value: 2ms, among: [2ms, 9ms], source: guess }"]),
         ("UNCERTAIN.", "batching.maxDelay.", ["batching.maxDelay={ value: 2ms, range: [1ms, 9ms], source: guess }"]),
         ("workload.arrival(trace).", null, ["workload.arrival={ trace: FOLDER/load.csv }"]),
         ("workload.arrival(closed).", null, ["workload.arrival={ closed: { clients: 2, think: 5ms } }"]),

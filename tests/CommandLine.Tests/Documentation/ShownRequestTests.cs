@@ -13,7 +13,7 @@ public sealed class ShownRequestTests
     [Fact]
     public async Task A_node_answers_each_shown_request_with_the_shown_fields()
     {
-        using var folder = ScenarioFolder.With("alone.yaml", ScenarioFolder.Alone);
+        using var folder = ScenarioFolder.With("alone.yaml", ScenarioFolder.Alone + "crypto: { scheme: none }");
         await using RunningNodes nodes = await RunningNodes.StartAsync(folder["alone.yaml"], 1);
         int port = nodes.Addresses.Http(await nodes.LeaderAsync()).Port;
         using var client = new HttpClient();
