@@ -20,7 +20,8 @@ internal static class DeploymentChecks
                 $"the deployment has {nodes} nodes; at most {DeploymentKeys.MaxNodes} are allowed");
         if (!deployment.Nodes(NodeRole.Validator).Any())
             context.Errors.Add(values.At(DeploymentKeys.Containers), path,
-                "the deployment has no validators; it needs at least 1, and 3 to survive a failure: add a container with `role: validator`");
+                "the deployment has no validators; it needs at least 1, and 3 to survive a failure: " +
+                "add a container with `role: validator`");
         HostChecks.Run(values, deployment, context);
         foreach (ListItem<KeyValues> group in values.Get(DeploymentKeys.Containers))
         {

@@ -47,7 +47,7 @@ internal sealed class PartShape : Shape<KeyValues>
             content = Load(scalar, path, context, out name);
         if (content is MappingNode map && content != node && map.Find(ScenarioKeys.Schema.Name) is not null)
         {
-            context.Errors.Add(node, path, $"{node.Kind} is a complete scenario; {Expected} was expected");
+            context.Errors.Add(content, path, $"this file is a complete scenario; {Expected} was expected");
             return false;
         }
         if (content is null || !TryReadContent(content, path, context, out value))

@@ -65,6 +65,7 @@ internal static class DocumentSession
         using Process shell = Process.Start(new ProcessStartInfo("bash", ["-c", Start + script, typeof(Program).Assembly.Location])
         {
             WorkingDirectory = folder,
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         })!;

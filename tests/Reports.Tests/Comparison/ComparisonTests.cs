@@ -138,7 +138,7 @@ public sealed class ComparisonTests : IDisposable
             Written("b", "capacity.json", CapacityDocument.Text(SampleStudies.Bare)))).Message, StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("", "is not JSON")]
+    [InlineData("", "is empty")]
     [InlineData("[]", "not an object")]
     [InlineData("{}", "no field `schema`")]
     [InlineData("{\"schema\":\"other/1\"}", "its schema is other/1; aurigraph.sim/summary/1 or aurigraph.sim/capacity/1 was expected")]

@@ -109,7 +109,7 @@ public sealed class ReportFolderTests : IDisposable
     {
         File.WriteAllText(_folder["run"], "");
 
-        Assert.Contains("there is a file of this name",
+        Assert.Contains("is a file, not a folder",
             Assert.Throws<ReportFolderException>(() => ReportFolder.EnsureWritable(_folder["run"])).Message, StringComparison.Ordinal);
     }
 

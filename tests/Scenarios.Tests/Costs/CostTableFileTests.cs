@@ -42,7 +42,7 @@ public sealed class CostTableFileTests
 
     [Theory]
     [InlineData("hashConstant: -1ns\n", "hashConstant: `-1ns` is negative")]
-    [InlineData("schema: aurigraph.sim/1\n", "schema: unknown key")]
+    [InlineData("schema: aurigraph.sim/1\n", "is a complete scenario")]
     [InlineData("nothing of the kind\n", "was expected")]
     [InlineData("[ 1, 2 ]\n", "was expected")]
     [InlineData("", "the file is empty")]
