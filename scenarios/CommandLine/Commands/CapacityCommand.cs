@@ -63,8 +63,7 @@ internal static class CapacityCommand
             CapacityReport.EnsureWritable(folder);
             history.EnsureUsable(folder);
             JUnitFile.EnsureWritable(wanted.JUnit);
-            LiveComparison? live = LastLiveRun.Find(
-                wanted.Measured, folder, error => Terminal.Warn($"Skipped while looking for a live result: {error}"));
+            LiveComparison? live = LastLiveRun.Find(wanted.Measured, folder);
             using var interrupt = new Interrupt();
             CapacityStudy? study = place.Run(runner => StudyRun.Execute(order, scenarios, runner, place.Display, interrupt.Token));
             if (study is null)
