@@ -27,11 +27,11 @@ public sealed class ExplorerServer : IAsyncDisposable
     private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(5);
 
     private readonly WebApplication _server;
-    private readonly RunDesk _desk;
+    private readonly RunQueue _queue;
 
-    private ExplorerServer(WebApplication server, RunDesk desk)
+    private ExplorerServer(WebApplication server, RunQueue queue)
     {
-        (_server, _desk) = (server, desk);
+        (_server, _queue) = (server, queue);
         Address = new Uri(server.Urls.Single());
     }
 
@@ -45,17 +45,17 @@ public sealed class ExplorerServer : IAsyncDisposable
     public static async Task<ExplorerServer> StartAsync(ExplorerSettings settings, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(settings);
-        var desk = new RunDesk(settings.Folder);
-        WebApplication server = Build(settings, desk);
+        var queue = new RunQueue(settings.Folder);
+        WebApplication server = Build(settings, queue);
         try
         {
             await server.StartAsync(cancellation).ConfigureAwait(false);
-            return new ExplorerServer(server, desk);
+            return new ExplorerServer(server, queue);
         }
         catch (Exception problem)
         {
             await server.DisposeAsync().ConfigureAwait(false);
-            await desk.DisposeAsync().ConfigureAwait(false);
+            await queue.DisposeAsync().ConfigureAwait(false);
             throw WhyUnavailable(problem) is { } cause
                 ? new ExplorerException($"{new IPEndPoint(settings.Address, settings.Port)}: {cause}", problem) : problem;
         }
@@ -64,12 +64,12 @@ public sealed class ExplorerServer : IAsyncDisposable
     /// <summary>Stops the simulation in progress and closes the port.</summary>
     public async ValueTask DisposeAsync()
     {
-        await _desk.DisposeAsync().ConfigureAwait(false);
+        await _queue.DisposeAsync().ConfigureAwait(false);
         await _server.StopAsync().ConfigureAwait(false);
         await _server.DisposeAsync().ConfigureAwait(false);
     }
 
-    private static WebApplication Build(ExplorerSettings settings, RunDesk desk)
+    private static WebApplication Build(ExplorerSettings settings, RunQueue queue)
     {
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(server => Bound(server, settings));
@@ -83,9 +83,9 @@ public sealed class ExplorerServer : IAsyncDisposable
         server.UseStatusCodePages(page => Explain(page.HttpContext.Response));
         server.MapOpenApi("/openapi.json");
         PageEndpoints.Map(server);
-        var shelf = new ResultShelf(settings.Folder);
-        ResultEndpoints.Map(server, shelf);
-        RunEndpoints.Map(server, new ScenarioSource(shelf), desk, new LiveRuns(settings.Folder));
+        var index = new ResultIndex(settings.Folder);
+        ResultEndpoints.Map(server, index);
+        RunEndpoints.Map(server, new ScenarioSource(index), queue, new LiveRuns(settings.Folder));
         return server;
     }
 

@@ -1,15 +1,15 @@
 using System.Diagnostics;
+using Aurigraph.Fuzzing.Cores;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Scenarios;
 
 namespace Aurigraph.Fuzzing;
 
 /// <summary>Runs many seeds in parallel, and groups those that fail in the same way.</summary>
-/// <param name="scenarioOf">Returns the scenario of a seed. Called from several threads. Seeds with an invalid scenario are skipped: the faults
-/// are random, and with some seeds none fits.</param>
-/// <param name="runner">Runs the seeds.</param>
-public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, IJobRunner runner)
+public sealed class Campaign
 {
+    private readonly Func<ulong, Draw> _draw;
+    private readonly IJobRunner _runner;
     private readonly Coverage _coverage = new();
     private readonly SortedDictionary<string, SortedList<ulong, SeedRun>> _failures = new(StringComparer.Ordinal);
     private readonly Stopwatch _watch = new();
@@ -23,6 +23,20 @@ public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, IJobRunner
         : this(scenarioOf, new LocalRunner(jobs))
     {
     }
+
+    /// <summary>Creates a campaign of simulated networks.</summary>
+    /// <param name="scenarioOf">Returns the scenario of a seed. Called from several threads. Seeds with an invalid scenario are skipped:
+    /// the faults are random, and with some seeds none fits.</param>
+    /// <param name="runner">Runs the seeds.</param>
+    public Campaign(Func<ulong, ScenarioReading> scenarioOf, IJobRunner runner)
+        : this(seed => DrawOf(seed, scenarioOf(seed)), runner)
+    {
+    }
+
+    private Campaign(Func<ulong, Draw> draw, IJobRunner runner) => (_draw, _runner) = (draw, runner);
+
+    /// <summary>Creates a campaign of consensus cores alone. See <see cref="CoreSchedule"/>.</summary>
+    public static Campaign OfCores(IJobRunner runner) => new(seed => new Draw(new CoreJob(seed)), runner);
 
     /// <summary>Runs seeds in order, until the last one or until a deadline.</summary>
     /// <param name="first">The first seed.</param>
@@ -41,7 +55,7 @@ public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, IJobRunner
         {
             while (true)
             {
-                while (running.Count < runner.Slots && HasTime(limit) && Next(last) is { } seed)
+                while (running.Count < _runner.Slots && HasTime(limit) && Next(last) is { } seed)
                     running.Add(Task.Run(() => AttemptAsync(seed, stop.Token), stop.Token));
                 if (running.Count == 0)
                     return Result();
@@ -49,7 +63,7 @@ public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, IJobRunner
                 running.Remove(ended);
                 Attempt attempt = ended.GetAwaiter().GetResult();
                 if (attempt.Run is null)
-                    _skipped.Add(attempt.Seed, attempt.Scenario.Errors[0].ToString());
+                    _skipped.Add(attempt.Seed, attempt.Error);
                 else
                     Add(attempt.Run);
                 progress?.Invoke(Result());
@@ -67,10 +81,13 @@ public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, IJobRunner
 
     private async Task<Attempt> AttemptAsync(ulong seed, CancellationToken cancellation)
     {
-        ScenarioReading scenario = scenarioOf(seed);
-        return new Attempt(seed, scenario, scenario.IsValid
-            ? await runner.RunAsync(new SeedJob(seed, scenario.OwnYaml, scenario.Experiment), cancellation).ConfigureAwait(false) : null);
+        (IJob<SeedRun>? job, string error) = _draw(seed);
+        return new Attempt(seed, job is null ? null : await _runner.RunAsync(job, cancellation).ConfigureAwait(false), error);
     }
+
+    private static Draw DrawOf(ulong seed, ScenarioReading scenario) => scenario.IsValid
+        ? new Draw(new SeedJob(seed, scenario.OwnYaml, scenario.Experiment))
+        : new Draw(null, scenario.Errors[0].ToString());
 
     private bool HasTime(TimeSpan limit) => limit < TimeSpan.Zero || _watch.Elapsed < limit;
 
@@ -97,7 +114,10 @@ public sealed class Campaign(Func<ulong, ScenarioReading> scenarioOf, IJobRunner
         [.. _failures.Values.Select(f => new Failure(f.Values[0], [.. f.Keys])).OrderByDescending(f => f.Seeds.Count)],
         _skipped.Count, _skipped.Values.FirstOrDefault());
 
-    private sealed record Attempt(ulong Seed, ScenarioReading Scenario, SeedRun? Run);
+    /// <summary>The job of a seed, or why it has none.</summary>
+    private sealed record Draw(IJob<SeedRun>? Job, string Error = "");
+
+    private sealed record Attempt(ulong Seed, SeedRun? Run, string Error);
 }
 
 /// <summary>The result of a campaign so far.</summary>

@@ -8,7 +8,7 @@ public static class CampaignDocument
 {
     /// <summary>Returns the document as text, with a final newline.</summary>
     /// <param name="result">The result.</param>
-    /// <param name="capsules">The file of each failure.</param>
+    /// <param name="capsules">The file of each failure; empty if none were written.</param>
     public static string Text(CampaignResult result, IReadOnlyList<string> capsules)
     {
         var document = new JsonObject
@@ -17,13 +17,13 @@ public static class CampaignDocument
             ["skipped"] = result.Skipped,
             ["seconds"] = Math.Round(result.Seconds, 3),
             ["virtualSeconds"] = Math.Round(result.VirtualSeconds, 3),
-            ["failures"] = new JsonArray([.. result.Failures.Zip(capsules, Of)]),
+            ["failures"] = new JsonArray([.. result.Failures.Select((f, i) => Of(f, capsules.ElementAtOrDefault(i)))]),
             ["coverage"] = new JsonObject(result.Coverage.Counts.Select(c => KeyValuePair.Create(c.Key, (JsonNode?)c.Value))),
         };
         return JsonText.Of(document);
     }
 
-    private static JsonObject Of(Failure failure, string capsule) => new()
+    private static JsonObject Of(Failure failure, string? capsule) => new()
     {
         ["property"] = failure.First.Finding!.Property,
         ["message"] = failure.First.Finding.Message,

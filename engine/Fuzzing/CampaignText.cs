@@ -20,8 +20,8 @@ public static class CampaignText
         int failed = result.Failures.Sum(f => f.Seeds.Count);
         string verdict = failed == 0 ? "none failed" : $"{failed} failed in {Counted.Of(result.Failures.Count, "way")}";
         yield return $"{Counted.Of(result.Seeds, "seed")}: {verdict}.";
-        yield return string.Create(CultureInfo.InvariantCulture, $"  speed     {result.Seeds / result.Seconds:0.0} seeds per second, ") +
-            string.Create(CultureInfo.InvariantCulture, $"{result.VirtualSeconds:#,0} s of virtual time in {result.Seconds:#,0} s");
+        string simulated = result.VirtualSeconds > 0 ? $", {result.VirtualSeconds:#,0} s of virtual time in {result.Seconds:#,0} s" : "";
+        yield return $"  speed     {result.Seeds / result.Seconds:0.0} seeds per second{simulated}";
         if (result.Skipped > 0)
             yield return $"  skipped   {Counted.Of(result.Skipped, "seed")} without a valid scenario, such as {result.SkipReason}";
         foreach (string line in Covered(result))

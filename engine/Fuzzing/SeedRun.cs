@@ -7,7 +7,7 @@ namespace Aurigraph.Fuzzing;
 
 /// <summary>The run of one seed.</summary>
 /// <param name="Seed">The seed.</param>
-/// <param name="Scenario">The scenario with all drawn choices written out.</param>
+/// <param name="Scenario">The scenario with all drawn choices written out; empty for a schedule of cores.</param>
 /// <param name="Finding">What went wrong; null if nothing did.</param>
 /// <param name="Coverage">The rare events of the run.</param>
 /// <param name="VirtualSeconds">The length of the run in virtual time.</param>

@@ -11,10 +11,10 @@ public sealed class CampaignTests
     [Trait("Category", "slow")]
     public void Random_scenarios_with_random_faults_break_no_property_and_recover()
     {
-        CampaignResult result = new Campaign(RandomScenario.Read, Environment.ProcessorCount).Run(1, 400, Unlimited);
+        CampaignResult result = new Campaign(RandomScenario.Read, Environment.ProcessorCount).Run(1, 1_000, Unlimited);
 
         Assert.Equal([], result.Failures.Select(f => $"seed {f.First.Seed}: {f.First.Finding!.Message}"));
-        Assert.Equal(400, result.Seeds);
+        Assert.Equal(1_000, result.Seeds);
         string[] reached = ["leader elected", "log truncated", "log replaced by snapshot", "members adopted", "new disk generation",
             "snapshot restored"];
         Assert.All(reached, name => Assert.True(result.Coverage.Counts.GetValueOrDefault(name) > 0, $"No run reached: {name}."));

@@ -21,21 +21,21 @@ internal static class ResultEndpoints
         [".svg"] = "image/svg+xml",
     };
 
-    public static void Map(IEndpointRouteBuilder server, ResultShelf shelf)
+    public static void Map(IEndpointRouteBuilder server, ResultIndex index)
     {
-        server.MapGet("/api/results", () => shelf.List())
+        server.MapGet("/api/results", () => index.List())
             .WithName("ListResults").WithDescription("All results in the folder, the newest first.");
-        server.MapGet("/api/tags", () => Tags(shelf))
+        server.MapGet("/api/tags", () => Tags(index))
             .WithName("ListTags").WithDescription("The tags of results in the history of the folder, by result ID.");
-        server.MapGet("/files/{**path}", (string path, HttpContext context) => Serve(shelf, path, context))
+        server.MapGet("/files/{**path}", (string path, HttpContext context) => Serve(index, path, context))
             .WithName("ReadFile").WithDescription("A file of a result: its report, figures, tables and charts.");
     }
 
-    private static Results<Ok<Dictionary<string, IReadOnlyList<string>>>, Conflict<Refusal>> Tags(ResultShelf shelf)
+    private static Results<Ok<Dictionary<string, IReadOnlyList<string>>>, Conflict<Refusal>> Tags(ResultIndex index)
     {
         try
         {
-            return TypedResults.Ok(ResultTags.Read(shelf));
+            return TypedResults.Ok(ResultTags.Read(index));
         }
         catch (HistoryException problem)
         {
@@ -43,9 +43,9 @@ internal static class ResultEndpoints
         }
     }
 
-    private static Results<PhysicalFileHttpResult, NotFound> Serve(ResultShelf shelf, string path, HttpContext context)
+    private static Results<PhysicalFileHttpResult, NotFound> Serve(ResultIndex index, string path, HttpContext context)
     {
-        if (shelf.Locate(path) is not { } file || !Types.TryGetValue(Path.GetExtension(file), out string? type))
+        if (index.Locate(path) is not { } file || !Types.TryGetValue(Path.GetExtension(file), out string? type))
             return TypedResults.NotFound();
         // A result may come from somebody else. Its scripts run, but cannot use the explorer in the user's name.
         context.Response.Headers.ContentSecurityPolicy = "sandbox allow-scripts allow-popups";

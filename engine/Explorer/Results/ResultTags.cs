@@ -10,12 +10,12 @@ internal static class ResultTags
     /// <summary>Returns the tags by result ID. A folder holds only the last result that was written there, so only its tags
     /// count.</summary>
     /// <exception cref="HistoryException">The history cannot be read.</exception>
-    public static Dictionary<string, IReadOnlyList<string>> Read(ResultShelf shelf)
+    public static Dictionary<string, IReadOnlyList<string>> Read(ResultIndex index)
     {
-        if (shelf.Locate("history.db") is not { } file)
+        if (index.Locate("history.db") is not { } file)
             return [];
         using var history = ResultHistory.Open(HistoryLocation.Parse(file), creates: false);
         return history.List(RecordsMax).Where(r => r.Facts.Folder.Length > 0).OrderByDescending(r => r.Id)
-            .Select(r => (Id: shelf.IdOf(r.Facts.Folder), r.Tags)).DistinctBy(r => r.Id).Where(r => r.Tags.Count > 0).ToDictionary();
+            .Select(r => (Id: index.IdOf(r.Facts.Folder), r.Tags)).DistinctBy(r => r.Id).Where(r => r.Tags.Count > 0).ToDictionary();
     }
 }

@@ -21,6 +21,11 @@ internal sealed class FuzzArguments
         HelpName = "N",
     };
 
+    private readonly Option<bool> _core = new("--core")
+    {
+        Description = "Runs only consensus cores, on random schedules of messages, writes and crashes. Much faster; checks safety only.",
+    };
+
     /// <summary>The scenario; null for random ones.</summary>
     public Argument<string?> File { get; } = new("FILE")
     {
@@ -36,7 +41,7 @@ internal sealed class FuzzArguments
     public Option<bool> Json { get; } = new("--json") { Description = "Prints the result as JSON." };
 
     /// <summary>All options, in the order of the help.</summary>
-    public IEnumerable<Option> All => [_seeds, _minutes, Output, Json];
+    public IEnumerable<Option> All => [_seeds, _minutes, _core, Output, Json];
 
     /// <summary>Reads the options.</summary>
     /// <param name="command">The parsed command line.</param>
@@ -50,7 +55,8 @@ internal sealed class FuzzArguments
         if (reading.Text(_minutes) is not null && minutes == 0)
             reading.Add(_minutes, "no seed runs in this time; write at least 1");
         (ulong first, ulong last) = Seeds(reading, minutes > 0 ? ulong.MaxValue : 100);
-        request = new FuzzRequest(first, last, minutes > 0 ? TimeSpan.FromMinutes(minutes) : Timeout.InfiniteTimeSpan);
+        bool isCore = command.GetResult(_core) is { Implicit: false } core && core.Tokens is not [{ Value: "false" }];
+        request = new FuzzRequest(first, last, minutes > 0 ? TimeSpan.FromMinutes(minutes) : Timeout.InfiniteTimeSpan, isCore);
         return reading.Errors;
     }
 
@@ -71,4 +77,5 @@ internal sealed class FuzzArguments
 /// <param name="First">The first seed.</param>
 /// <param name="Last">The last seed.</param>
 /// <param name="Limit">No seed starts after this time; negative for no limit.</param>
-internal sealed record FuzzRequest(ulong First, ulong Last, TimeSpan Limit);
+/// <param name="IsCore">Whether to run consensus cores instead of whole networks.</param>
+internal sealed record FuzzRequest(ulong First, ulong Last, TimeSpan Limit, bool IsCore);

@@ -42,6 +42,8 @@ internal static class FuzzCommand
         Func<ulong, ScenarioReading> scenarioOf = RandomScenario.Read;
         if (file is not null)
         {
+            if (request.IsCore)
+                return Terminal.Refuse($"aurigraph-sim: --core runs no scenario; leave out either {file} or --core.");
             if (ScenarioLoading.Load(file, []) is not { } scenario)
                 return ExitCode.Usage;
             var disturbed = new DisturbedScenario(scenario);
@@ -55,8 +57,8 @@ internal static class FuzzCommand
         CampaignResult result;
         using (IProgressTask task = place.Display.Begin("fuzz"))
         {
-            result = place.Run(runner =>
-                new Campaign(scenarioOf, runner).Run(request.First, request.Last, request.Limit, Show, interrupt.Token));
+            result = place.Run(runner => (request.IsCore ? Campaign.OfCores(runner) : new Campaign(scenarioOf, runner))
+                .Run(request.First, request.Last, request.Limit, Show, interrupt.Token));
 
             void Show(CampaignResult soFar) =>
                 task.Show(soFar.ShareOf(request.First, request.Last, request.Limit), CampaignText.Progress(soFar));
@@ -64,7 +66,7 @@ internal static class FuzzCommand
         IReadOnlyList<string> capsules;
         try
         {
-            capsules = [.. result.Failures.Select(f => Keep(f.First, folder))];
+            capsules = request.IsCore ? [] : [.. result.Failures.Select(f => Keep(f.First, folder))];
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {

@@ -6,6 +6,16 @@ namespace Aurigraph.CommandLine.Tests.Commands;
 public class FuzzCommandTests
 {
     [Fact]
+    public async Task Cores_are_fuzzed_without_a_scenario()
+    {
+        using var folder = ScenarioFolder.WithSmall();
+        CommandOutcome outcome = await folder.RunAsync("fuzz", "--core", "--seeds", "1..20");
+        outcome.Exits(0);
+        Assert.Matches("(?s)^20 seeds: none failed.*core input.*log truncated", outcome.Output);
+        (await folder.RunAsync("fuzz", "--core", "small.yaml")).Exits(2);
+    }
+
+    [Fact]
     public async Task A_folder_that_cannot_be_written_is_an_error_before_the_first_seed()
     {
         using var folder = ScenarioFolder.WithSmall();

@@ -10,7 +10,7 @@ using Aurigraph.Scenarios;
 namespace Aurigraph.Explorer.Runs;
 
 /// <summary>Simulates what browsers request, one run at a time, and writes the results to a folder.</summary>
-internal sealed class RunDesk : IAsyncDisposable
+internal sealed class RunQueue : IAsyncDisposable
 {
     /// <summary>Most runs that wait.</summary>
     public const int WaitingMax = 20;
@@ -28,7 +28,7 @@ internal sealed class RunDesk : IAsyncDisposable
 
     /// <summary>Starts to wait for requests.</summary>
     /// <param name="folder">Where the results go.</param>
-    public RunDesk(string folder)
+    public RunQueue(string folder)
     {
         _folder = folder;
         _worker = Task.Factory.StartNew(Work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);

@@ -6,7 +6,7 @@ namespace Aurigraph.Explorer.Results;
 
 /// <summary>Finds results in a folder, and the files in them. Whatever is asked for, it reads nothing outside the folder.</summary>
 /// <param name="folder">The folder. It must exist.</param>
-internal sealed class ResultShelf(string folder)
+internal sealed class ResultIndex(string folder)
 {
     private const int DepthMax = 4;
     private const int ResultsMax = 20_000;
@@ -22,11 +22,11 @@ internal sealed class ResultShelf(string folder)
     private readonly string _root = Path.GetFullPath(folder);
 
     // Summaries are large, and their folders are replaced as a whole, so the time of a file identifies its content.
-    private readonly ConcurrentDictionary<(string Path, DateTime Written), ShelvedResult?> _read = new();
+    private readonly ConcurrentDictionary<(string Path, DateTime Written), ListedResult?> _read = new();
 
     /// <summary>Lists the results, the newest first. Files that are no results are left out.</summary>
-    public IReadOnlyList<ShelvedResult> List() =>
-        [.. Find(_root, 0).Take(ResultsMax).Select(Read).OfType<ShelvedResult>().OrderByDescending(r => r.Written)];
+    public IReadOnlyList<ListedResult> List() =>
+        [.. Find(_root, 0).Take(ResultsMax).Select(Read).OfType<ListedResult>().OrderByDescending(r => r.Written)];
 
     /// <summary>Returns the full path of a file in the folder. Null if there is none, or if the path leads outside or through
     /// links. Empty files count as missing, because pipes and devices look like them.</summary>
@@ -78,7 +78,7 @@ internal sealed class ResultShelf(string folder)
             yield return found;
     }
 
-    private ShelvedResult? Read(string path)
+    private ListedResult? Read(string path)
     {
         if (_read.Count > 2 * ResultsMax)
             _read.Clear(); // Most entries belong to results that were replaced.
@@ -98,7 +98,7 @@ internal sealed class ResultShelf(string folder)
         });
     }
 
-    private ShelvedResult Of(JsonElement root, string path, DateTimeOffset written)
+    private ListedResult Of(JsonElement root, string path, DateTimeOffset written)
     {
         string inside = Path.GetDirectoryName(path)!;
         string id = IdOf(inside);
@@ -106,14 +106,14 @@ internal sealed class ResultShelf(string folder)
         string version = Text(root, "version") ?? "";
         string? reportPath = report is null ? null : id == "." ? report : $"{id}/{report}";
         if (Path.GetFileName(path) == "sweep.json")
-            return new ShelvedResult(id, "sweep", Text(root, "name") ?? "", written, version, reportPath);
+            return new ListedResult(id, "sweep", Text(root, "name") ?? "", written, version, reportPath);
         if (root.TryGetProperty("scenarios", out JsonElement scenarios))
         {
             string names = string.Join(", ", scenarios.EnumerateArray().Select(s => Text(s, "scenario")));
-            return new ShelvedResult(id, "capacity", names, written, version, reportPath);
+            return new ListedResult(id, "capacity", names, written, version, reportPath);
         }
         JsonElement throughput = root.GetProperty("throughput"), finality = root.GetProperty("finality");
-        return new ShelvedResult(id, "run", Text(root, "scenario") ?? "", written, version, reportPath)
+        return new ListedResult(id, "run", Text(root, "scenario") ?? "", written, version, reportPath)
         {
             Mode = Text(root, "mode"),
             Seed = root.TryGetProperty("seed", out JsonElement seed) ? seed.GetUInt64() : null,

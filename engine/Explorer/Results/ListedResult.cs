@@ -7,7 +7,7 @@ namespace Aurigraph.Explorer.Results;
 /// <param name="Written">When it was written.</param>
 /// <param name="Version">Version of the program that wrote it.</param>
 /// <param name="Report">Path of its report below <c>/files/</c>; null if there is none.</param>
-internal sealed record ShelvedResult(string Id, string Kind, string Scenario, DateTimeOffset Written, string Version, string? Report)
+internal sealed record ListedResult(string Id, string Kind, string Scenario, DateTimeOffset Written, string Version, string? Report)
 {
     /// <summary><c>simulation</c> or <c>live</c>.</summary>
     public string? Mode { get; init; }

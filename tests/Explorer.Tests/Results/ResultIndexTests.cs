@@ -5,7 +5,7 @@ using Aurigraph.Scenarios.Tests;
 
 namespace Aurigraph.Explorer.Tests.Results;
 
-public sealed class ResultFolderTests(ExplorerFixture explorer) : IClassFixture<ExplorerFixture>
+public sealed class ResultIndexTests(ExplorerFixture explorer) : IClassFixture<ExplorerFixture>
 {
     [Theory]
     [InlineData("{}")]
@@ -16,7 +16,7 @@ public sealed class ResultFolderTests(ExplorerFixture explorer) : IClassFixture<
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder["summary.json"], text);
 
-        Assert.Empty(new ResultShelf(folder[""]).List());
+        Assert.Empty(new ResultIndex(folder[""]).List());
     }
 
     [Fact]
@@ -25,13 +25,13 @@ public sealed class ResultFolderTests(ExplorerFixture explorer) : IClassFixture<
         using var folder = new TemporaryFolder();
         File.CreateSymbolicLink(folder["summary.json"], Path.Combine(explorer.Folder, "one", "summary.json"));
 
-        Assert.Empty(new ResultShelf(folder[""]).List());
+        Assert.Empty(new ResultIndex(folder[""]).List());
     }
 
     [Fact]
     public void The_scenario_of_a_result_can_be_changed_but_cannot_read_files()
     {
-        var scenarios = new ScenarioSource(new ResultShelf(explorer.Folder));
+        var scenarios = new ScenarioSource(new ResultIndex(explorer.Folder));
 
         Assert.Contains("one/scenario.yaml", scenarios.List().Select(s => s.Name));
         Assert.Equal(7UL, scenarios.Read("one/scenario.yaml", ["seed=7"]).Experiment!.Seed);
@@ -50,6 +50,6 @@ public sealed class ResultFolderTests(ExplorerFixture explorer) : IClassFixture<
                 history.Tag(history.Add(result, DateTimeOffset.UnixEpoch), tag, moves: false);
         }
 
-        Assert.Equal(["current"], ResultTags.Read(new ResultShelf(explorer.Folder))["one"]);
+        Assert.Equal(["current"], ResultTags.Read(new ResultIndex(explorer.Folder))["one"]);
     }
 }
