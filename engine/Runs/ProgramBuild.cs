@@ -29,7 +29,8 @@ public static class ProgramBuild
         {
             if (!libraries.TryAdd(library.GetName().Name!, library.ManifestModule.ModuleVersionId))
                 continue;
-            foreach (AssemblyName name in library.GetReferencedAssemblies().Where(n => n.Name!.StartsWith(Prefix, StringComparison.Ordinal)))
+            foreach (AssemblyName name in library.GetReferencedAssemblies().Where(n =>
+                n.Name!.StartsWith(Prefix, StringComparison.Ordinal)))
                 next.Enqueue(Assembly.Load(name));
         }
         string all = string.Join('\n', libraries.Select(l => $"{l.Key} {l.Value:N}"));

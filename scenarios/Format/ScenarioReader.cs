@@ -21,7 +21,8 @@ public static class ScenarioReader
     public static ScenarioReading Read(string path, IReadOnlyList<string>? overrides = null, Catalog? catalog = null) =>
         Read(path, (node, context) => Overridden(node, overrides, context), catalog ?? Catalog.BuiltIn);
 
-    /// <summary>Reads a file, or a scenario from the catalog if there is no such file, and changes its tree before it is resolved.</summary>
+    /// <summary>Reads a file, or a scenario from the catalog if there is no such file, and changes its tree before it is
+    /// resolved.</summary>
     internal static ScenarioReading Read(string path, Func<SourceNode, ReadContext, SourceNode> change, Catalog catalog)
     {
         if (!File.Exists(path) && catalog.Scenario(path) is { } found)

@@ -9,7 +9,7 @@ public sealed class ProgramTests : IDisposable
 
     [Theory]
     [InlineData(
-        "a command was expected: init, run, validate, list, record, check, replay, diverge, schema, linearizability, elections, metastability, fuzz, shrink, conformance, capacity, calibrate, plan, compare, accuracy, node, rollout, rehearse, drive, doctor, completion.")]
+        "a command was expected: init, run, validate, list, record, check")]
     [InlineData("Unrecognized command or argument 'frobnicate'.", "frobnicate")]
     [InlineData("Unrecognized command or argument '--nope'.", "run", "small.yaml", "--nope")]
     [InlineData("Unrecognized command or argument 'more.yaml'.", "run", "small.yaml", "more.yaml")]

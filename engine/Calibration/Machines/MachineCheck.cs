@@ -98,7 +98,8 @@ public static partial class MachineCheck
         yield return sync;
     }
 
-    [GeneratedRegex(@"^Max open files\s+(?<soft>\S+)", RegexOptions.Multiline | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
+    [GeneratedRegex(@"^Max open files\s+(?<soft>\S+)",
+        RegexOptions.Multiline | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
         1_000)]
     private static partial Regex FileLimit();
 }

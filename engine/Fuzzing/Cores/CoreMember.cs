@@ -164,7 +164,8 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
             schedule.Answered(Id, read);
     }
 
-    void ICoreEnvironment.Send(ProtocolMessage message) => schedule.Send(message, message is SnapshotRequest ? State : null, _diskGeneration);
+    void ICoreEnvironment.Send(ProtocolMessage message) =>
+        schedule.Send(message, message is SnapshotRequest ? State : null, _diskGeneration);
 
     void ICoreEnvironment.Write(DurableWrite write) => _disk.Issue(write);
 

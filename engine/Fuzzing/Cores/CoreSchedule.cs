@@ -11,8 +11,8 @@ namespace Aurigraph.Fuzzing.Cores;
 
 /// <summary>A random schedule of several cores. Messages are lost, repeated and reordered, disks lag, and power fails. Meanwhile the cores
 /// change members, compact logs, send snapshots, transfer leadership and answer reads. The safety checkers watch.</summary>
-/// <remarks>This file sets the schedule up and keeps its records. CoreSchedule.Events.cs has the single events, CoreSchedule.Sequences.cs rare sequences
-/// of several steps, and CoreSchedule.Disks.cs lost disks.</remarks>
+/// <remarks>This file sets the schedule up and keeps its records. CoreSchedule.Events.cs has the single events, CoreSchedule.Sequences.cs
+/// rare sequences of several steps, and CoreSchedule.Disks.cs lost disks.</remarks>
 public sealed partial class CoreSchedule
 {
     private const int InTransitMax = 400;

@@ -30,8 +30,8 @@ public sealed class ResourceRecorder
         _rowsMax = Math.Max(RowsMin, AllRowsMax / Math.Max(1, containers.Count) / 2 * 2);
     }
 
-    /// <summary>Adds a row for the time since the last one. A rest of less than a second is joined to the row before it, because shares of so
-    /// short a time would be misleading.</summary>
+    /// <summary>Adds a row for the time since the last one. A rest of less than a second is joined to the row before it, because shares of
+    /// so short a time would be misleading.</summary>
     /// <param name="now">The current time.</param>
     /// <param name="hardware">Completes a row with what the hardware of a container did; takes the index of the container. Null if that is
     /// not known yet.</param>

@@ -53,7 +53,8 @@ internal sealed class RunArguments
     public void AddTo(Command command)
     {
         command.Add(_file);
-        foreach (Option option in (Option[])[_output, _seed, _set, _json, _stream, _junit, _force, _live, _inProcess, _keep, _compare, _costs])
+        foreach (Option option in (Option[])[_output, _seed, _set, _json, _stream, _junit, _force, _live, _inProcess, _keep, _compare,
+            _costs])
             command.Add(option);
         command.Validators.Add(Validate);
     }

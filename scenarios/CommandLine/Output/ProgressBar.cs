@@ -34,7 +34,8 @@ internal sealed class ProgressBar(IAnsiConsole terminal, string name) : IProgres
     }
 
     /// <inheritdoc/>
-    public void Note(string line) => terminal.Write(new WholeLine(Cut(PrintableText.Of(line), terminal.Profile.Width - 1), new Style(Color.Yellow)));
+    public void Note(string line) =>
+        terminal.Write(new WholeLine(Cut(PrintableText.Of(line), terminal.Profile.Width - 1), new Style(Color.Yellow)));
 
     /// <inheritdoc/>
     public void Dispose()

@@ -16,8 +16,8 @@ internal static class Terminal
             Console.Out.WriteLine(PrintableText.Of(line));
     }
 
-    /// <summary>Prints a summary to standard output: a verdict, then lines that begin with a label. On a terminal, the verdict has a colour,
-    /// and lines are wrapped between words.</summary>
+    /// <summary>Prints a summary to standard output: a verdict, then lines that begin with a label. On a terminal, the verdict has a
+    /// colour, and lines are wrapped between words.</summary>
     /// <param name="lines">The lines.</param>
     /// <param name="isGood">Whether the verdict is good news.</param>
     public static void PrintSummary(IReadOnlyList<string> lines, bool isGood)
@@ -32,7 +32,8 @@ internal static class Terminal
             string text = PrintableText.Of(line);
             int indent = Indent(text);
             Style style = index > 0 ? Style.Plain : new Style(isGood ? Color.Green : Color.Red);
-            IReadOnlyList<string> wrapped = Reports.Text.Paragraph.Wrap(text[indent..], Math.Max(WidthMin, AnsiConsole.Profile.Width - 1) - indent);
+            IReadOnlyList<string> wrapped =
+                Reports.Text.Paragraph.Wrap(text[indent..], Math.Max(WidthMin, AnsiConsole.Profile.Width - 1) - indent);
             foreach ((int row, string part) in wrapped.Index())
                 AnsiConsole.Write(new Text((row == 0 ? text[..indent] : new string(' ', indent)) + part + "\n", style));
         }

@@ -17,8 +17,9 @@ public static partial class ComposeFile
     /// <summary>Software that runs beside a ledger, by a part of the image's name.</summary>
     private static readonly string[] Infrastructure =
     [
-        "postgres", "mysql", "mariadb", "redis", "valkey", "mongo", "memcached", "kafka", "zookeeper", "rabbitmq", "nats", "nginx", "traefik",
-        "haproxy", "caddy", "envoy", "prometheus", "grafana", "loki", "jaeger", "otel", "minio", "elasticsearch", "kibana", "vault", "consul",
+        "postgres", "mysql", "mariadb", "redis", "valkey", "mongo", "memcached", "kafka", "zookeeper", "rabbitmq", "nats", "nginx",
+        "traefik", "haproxy", "caddy", "envoy", "prometheus", "grafana", "loki", "jaeger", "otel", "minio", "elasticsearch", "kibana",
+        "vault", "consul",
         "etcd", "adminer",
     ];
 
@@ -76,7 +77,8 @@ public static partial class ComposeFile
         foreach (NodeRole needed in (NodeRole[])[NodeRole.Validator, NodeRole.Business])
         {
             if (!containers.Exists(c => c.Role == needed))
-                containers.Add(new(needed, needed == NodeRole.Validator ? 4 : 1, CoresUnstated, MemoryUnstated, "added: a network needs them"));
+                containers.Add(new(needed, needed == NodeRole.Validator ? 4 : 1, CoresUnstated, MemoryUnstated,
+                    "added: a network needs them"));
         }
         List<string> remarks = [$"Made from {Path.GetFileName(path)}. Check the roles, and every number that is called a guess."];
         if (beside.Length > 0)

@@ -10,7 +10,8 @@ public sealed class InitCommandTests : IDisposable
     [Fact]
     public async Task A_new_scenario_runs_and_holds_its_thresholds()
     {
-        CommandOutcome written = (await _folder.RunAsync("init", "mine.yaml", "--validators", "3", "--cores", "4", "--rate", "500")).Exits(0);
+        CommandOutcome written =
+            (await _folder.RunAsync("init", "mine.yaml", "--validators", "3", "--cores", "4", "--rate", "500")).Exits(0);
 
         Assert.Contains("aurigraph-sim run mine.yaml", written.Output, StringComparison.Ordinal);
         Assert.Contains("# Find its limit:", await File.ReadAllTextAsync(_folder["mine.yaml"]), StringComparison.Ordinal);
@@ -25,7 +26,8 @@ public sealed class InitCommandTests : IDisposable
 
         (await _folder.RunAsync("init", "--compose", "compose.yml")).Exits(0);
 
-        Assert.Contains("count: 5, cores: 2, memory: 1073MB", await File.ReadAllTextAsync(_folder["scenario.yaml"]), StringComparison.Ordinal);
+        Assert.Contains("count: 5, cores: 2, memory: 1073MB", await File.ReadAllTextAsync(_folder["scenario.yaml"]),
+            StringComparison.Ordinal);
     }
 
     [Fact]

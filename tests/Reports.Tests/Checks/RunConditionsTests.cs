@@ -10,7 +10,8 @@ public sealed class RunConditionsTests
     {
         RunResult result = SampleResult.Result with
         {
-            Thresholds = [new("finality.p95 < 200ms", 143.2, true, false), new("electionsPerHour < 1", 120, false, true) { Remark = "Run longer." }],
+            Thresholds = [new("finality.p95 < 200ms", 143.2, true, false),
+                new("electionsPerHour < 1", 120, false, true) { Remark = "Run longer." }],
         };
 
         IReadOnlyList<CheckedCondition> conditions = RunConditions.Of(result);
@@ -26,7 +27,8 @@ public sealed class RunConditionsTests
     {
         RunResult result = SampleResult.Result;
 
-        CheckedCondition safety = RunConditions.Of(result with { Safety = result.Safety with { Violations = ["Two leaders in term 3."] } })[0];
+        CheckedCondition safety =
+            RunConditions.Of(result with { Safety = result.Safety with { Violations = ["Two leaders in term 3."] } })[0];
 
         Assert.Equal((false, "Two leaders in term 3."), (safety.Holds, safety.Finding));
     }

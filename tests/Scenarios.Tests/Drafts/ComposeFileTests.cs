@@ -41,7 +41,8 @@ public sealed class ComposeFileTests
         ScenarioDraft draft = Read("services: { a: { image: mine }, b: { image: mine } }");
 
         ContainerDraft validators = draft.Containers[0];
-        Assert.Equal((NodeRole.Validator, 2, "a, b; role and cores and memory guessed"), (validators.Role, validators.Count, validators.Origin));
+        Assert.Equal((NodeRole.Validator, 2, "a, b; role and cores and memory guessed"),
+            (validators.Role, validators.Count, validators.Origin));
         Assert.Equal((NodeRole.Business, "added: a network needs them"), (draft.Containers[1].Role, draft.Containers[1].Origin));
     }
 
