@@ -9,7 +9,9 @@ public sealed class ProgramTests : IDisposable
 
     [Theory]
     [InlineData(
-        "a command was expected: init, run, validate, list, record, check")]
+        "a command was expected: init, run, validate, list, record, check, replay, diverge, schema, linearizability, elections, " +
+        "metastability, fuzz, shrink, conformance, capacity, calibrate, plan, sweep, worker, compare, history, " +
+        "accuracy, node, rollout, rehearse, drive, serve, doctor, completion.")]
     [InlineData("Unrecognized command or argument 'frobnicate'.", "frobnicate")]
     [InlineData("Unrecognized command or argument '--nope'.", "run", "small.yaml", "--nope")]
     [InlineData("Unrecognized command or argument 'more.yaml'.", "run", "small.yaml", "more.yaml")]
