@@ -4,5 +4,13 @@ namespace Aurigraph.Reports.Text;
 public static class PrintableText
 {
     /// <summary>Replaces each control character by a space.</summary>
-    public static string Of(string text) => string.Concat(text.Select(c => char.IsControl(c) ? ' ' : c));
+    public static string Of(string text)
+    {
+        foreach (char character in text)
+        {
+            if (char.IsControl(character))
+                return string.Concat(text.Select(c => char.IsControl(c) ? ' ' : c));
+        }
+        return text;
+    }
 }

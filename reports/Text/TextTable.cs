@@ -1,3 +1,4 @@
+using System.Text;
 using Spectre.Console;
 
 namespace Aurigraph.Reports.Text;
@@ -7,7 +8,6 @@ namespace Aurigraph.Reports.Text;
 public static class TextTable
 {
     private const int Gap = 2;
-    private const int WidthMax = 100_000;
 
     /// <summary>Returns the lines, without line feeds.</summary>
     /// <param name="columns">One character per column: <c>l</c> aligns it to the left, <c>r</c> to the right.</param>
@@ -17,28 +17,28 @@ public static class TextTable
     {
         ArgumentNullException.ThrowIfNull(columns);
         ArgumentNullException.ThrowIfNull(rows);
-        Table table = new Table().NoBorder().HideHeaders();
-        foreach (char alignment in columns)
-            table.AddColumn(new TableColumn("")
-            {
-                Alignment = alignment == 'r' ? Justify.Right : Justify.Left,
-                NoWrap = true,
-                Padding = new Padding(0, 0, Gap, 0),
-            });
-        foreach (IReadOnlyList<string> row in rows)
-            table.AddRow(row.Select(cell => new Spectre.Console.Text(PrintableText.Of(cell))));
-        if (table.Rows.Count == 0)
-            return [];
-        using var text = new StringWriter { NewLine = "\n" };
-        IAnsiConsole console = AnsiConsole.Create(new AnsiConsoleSettings
+        // Not Spectre's table: it takes more than a second for 10,000 rows.
+        List<string[]> table = [.. rows.Select(row => row.Select(PrintableText.Of).ToArray())];
+        int[] widths = new int[columns.Length];
+        foreach (string[] row in table)
         {
-            Ansi = AnsiSupport.No,
-            ColorSystem = ColorSystemSupport.NoColors,
-            Interactive = InteractionSupport.No,
-            Out = new AnsiConsoleOutput(text),
-        });
-        console.Profile.Width = WidthMax;
-        console.Write(table);
-        return [.. text.ToString().TrimEnd('\n').Split('\n').Select(line => new string(' ', indent) + line.TrimEnd())];
+            for (int i = 0; i < row.Length; i++)
+                widths[i] = Math.Max(widths[i], Width(row[i]));
+        }
+        List<string> lines = [];
+        StringBuilder line = new();
+        foreach (string[] row in table)
+        {
+            line.Clear().Append(' ', indent);
+            for (int i = 0; i < row.Length; i++)
+            {
+                int spare = widths[i] - Width(row[i]), before = columns[i] == 'r' ? spare : 0;
+                line.Append(' ', before).Append(row[i]).Append(' ', spare - before + Gap);
+            }
+            lines.Add(line.ToString().TrimEnd());
+        }
+        return lines;
     }
+
+    private static int Width(string cell) => Ascii.IsValid(cell) ? cell.Length : cell.GetCellWidth();
 }

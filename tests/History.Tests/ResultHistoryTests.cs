@@ -153,7 +153,8 @@ public sealed class ResultHistoryTests(PostgresServer server) : IClassFixture<Po
     {
         string right = New(store).Connection!;
 
-        Assert.DoesNotContain("guessed", Refused("password", () => ResultHistory.Probe(HistoryLocation.Parse($"{right};Password=guessed"))));
+        Assert.DoesNotContain("guessed",
+            Refused("password", () => ResultHistory.Probe(HistoryLocation.Parse($"{right};Password=guessed"))));
         Refused("no such database", () => ResultHistory.Probe(HistoryLocation.Parse($"{right};Database=missing")));
         Refused("permission CREATE", () => ResultHistory.Probe(HistoryLocation.Parse($"{right};Options=-c role=pg_read_all_data")));
     }

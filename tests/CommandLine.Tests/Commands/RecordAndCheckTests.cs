@@ -32,7 +32,8 @@ public sealed class RecordAndCheckTests(RecordAndCheckTests.OneRecording one) : 
         JsonElement golden = JsonDocument.Parse(File.ReadAllText(one.Folder[GoldenName])).RootElement;
         JsonElement block = golden.GetProperty("blocks")[0];
 
-        Assert.Equal([GoldenName, "small.yaml"], one.Folder.Entries);
+        // Checks of other tests may have recorded their results.
+        Assert.Equal([GoldenName, "small.yaml"], one.Folder.Entries.Except(["results", "results/history.db"]));
         Assert.Matches("^[0-9a-f]{16}$", golden.GetProperty("traceHash").GetString());
         Assert.Equal(golden.GetProperty("traceHash").GetString(), block.GetProperty("hash").GetString());
         Assert.True(block.GetProperty("at").GetInt64() > 1_200_000_000);

@@ -32,7 +32,7 @@ public sealed class RunCommandTests(RunCommandTests.OneRun one) : IClassFixture<
             ((string[])
             [
                 "results", "results/small", "results/small/charts", "results/small/elections.csv", "results/small/finality.csv",
-                "results/small/nodes.csv",
+                "results/small/nodes.csv", "results/history.db",
                 "results/small/report.html", "results/small/resources.csv", "results/small/scenario.yaml", "results/small/summary.json",
                 "results/small/timeline.csv", "small.yaml",
                 .. charts.SelectMany(c => (string[])[$"results/small/charts/{c}.png", $"results/small/charts/{c}.svg"]),
