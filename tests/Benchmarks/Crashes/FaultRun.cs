@@ -25,6 +25,7 @@ internal sealed record FaultRun(string Folder, int ExitCode, string Output)
         File.WriteAllText(file, scenario);
         var start = new ProcessStartInfo(program, ["run", file, "--quiet", "--out", results, .. options])
         {
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
