@@ -37,8 +37,9 @@ internal sealed class InitArguments
     /// <summary>Whether the user gave none of the options.</summary>
     public bool AreAbsent(ParseResult parsed) => All.All(o => parsed.GetResult(o) is null or { Implicit: true });
 
-    /// <summary>The load.</summary>
-    public double Rate(ParseResult parsed) => parsed.GetValue(_rate);
+    /// <summary>The first given option that describes containers; null if there is none.</summary>
+    public string? ContainerOption(ParseResult parsed) =>
+        All.Except([_rate, _network]).FirstOrDefault(o => parsed.GetResult(o) is { Implicit: false })?.Name;
 
     /// <summary>Makes a scenario from the options.</summary>
     public ScenarioDraft Read(ParseResult parsed, string name) => Draft(name, parsed.GetValue(_validators), parsed.GetValue(_business),

@@ -42,18 +42,25 @@ internal static class InitCommand
                 return Terminal.Refuse($"aurigraph-sim: {path} exists; name another file. Nothing was written.");
             string name = ScenarioDraft.NameFor(path);
             if (parsed.GetValue(compose) is { } source)
-                return FromCompose(source, path, name, arguments.Rate(parsed), parsed.GetValue(json));
+            {
+                return arguments.ContainerOption(parsed) is { } other
+                    ? Terminal.Refuse($"aurigraph-sim: --compose gives the containers; leave out {other}. Nothing was written.")
+                    : FromCompose(source, path, arguments.Read(parsed, name), parsed.GetValue(json));
+            }
             bool asks = arguments.AreAbsent(parsed) && !parsed.GetValue(json) && !Console.IsInputRedirected && !Console.IsOutputRedirected;
             return Write(path, asks ? InitArguments.Ask(AnsiConsole.Console, name) : arguments.Read(parsed, name), parsed.GetValue(json));
         });
         return command;
     }
 
-    private static int FromCompose(string source, string path, string name, double rate, bool json)
+    private static int FromCompose(string source, string path, ScenarioDraft given, bool json)
     {
-        ScenarioDraft? draft = ComposeFile.Read(InputFile.ReadText(source, ComposeBytesMax), source, name, rate,
+        ScenarioDraft? draft = ComposeFile.Read(InputFile.ReadText(source, ComposeBytesMax), source, given.Name, given.Rate,
             out IReadOnlyList<ScenarioError> errors);
-        return draft is null ? Terminal.Refuse([.. errors.Select(e => e.ToString()), "Nothing was written."]) : Write(path, draft, json);
+        if (draft is null)
+            return Terminal.Refuse([.. errors.Select(e => e.ToString()), "Nothing was written."]);
+        Terminal.Warn(draft.Remarks);
+        return Write(path, draft with { Network = given.Network }, json);
     }
 
     private static int Write(string path, ScenarioDraft draft, bool json)

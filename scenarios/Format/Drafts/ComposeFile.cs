@@ -14,13 +14,12 @@ public static partial class ComposeFile
 
     private static readonly ByteCount MemoryUnstated = new(2_000_000_000);
 
-    /// <summary>Software that runs beside a ledger, by a part of the image's name.</summary>
+    /// <summary>Software that runs beside a ledger, by a word of the image's name.</summary>
     private static readonly string[] Infrastructure =
     [
         "postgres", "mysql", "mariadb", "redis", "valkey", "mongo", "memcached", "kafka", "zookeeper", "rabbitmq", "nats", "nginx",
         "traefik", "haproxy", "caddy", "envoy", "prometheus", "grafana", "loki", "jaeger", "otel", "minio", "elasticsearch", "kibana",
-        "vault", "consul",
-        "etcd", "adminer",
+        "vault", "consul", "etcd", "adminer", "exporter", "alertmanager", "cadvisor", "postgresql", "mongodb", "jaegertracing",
     ];
 
     private static readonly (NodeRole Role, string[] Words)[] Roles =
@@ -42,14 +41,17 @@ public static partial class ComposeFile
         List<ScenarioError> found = [];
         errors = found;
         YamlStream stream = [];
+        var parser = new Parser(new StringReader(text));
         try
         {
-            // Compose files share settings with anchors and `<<`, which scenarios do not support.
-            stream.Load(new MergingParser(new Parser(new StringReader(text))));
+            stream.Load(parser);
         }
-        catch (YamlException problem)
+        catch (Exception problem) when (problem is YamlException or InvalidOperationException)
         {
-            found.Add(new ScenarioError(path, (int)problem.Start.Line, (int)problem.Start.Column, "", $"no YAML: {problem.Message}"));
+            // The library throws the second kind for some unclosed brackets.
+            Mark at = (problem as YamlException)?.Start ?? parser.Current?.End ?? Mark.Empty;
+            string cause = problem is YamlException ? problem.Message : "a bracket is not closed";
+            found.Add(new ScenarioError(path, (int)at.Line, (int)at.Column, "", $"no YAML: {cause}"));
             return null;
         }
         if (Inner((stream.Documents.FirstOrDefault()?.RootNode) as YamlMappingNode, "services") is not { Children.Count: > 0 } all)
@@ -57,8 +59,14 @@ public static partial class ComposeFile
             found.Add(new ScenarioError(path, 0, 0, "services", "no services were found; a Docker Compose file was expected"));
             return null;
         }
-        List<Service> services =
-            [.. all.Children.Select(e => Read(((YamlScalarNode)e.Key).Value ?? "", e.Value as YamlMappingNode, Refuse))];
+        List<Service> services = [];
+        foreach ((YamlNode key, YamlNode service) in all.Children)
+        {
+            if (key is YamlScalarNode { Value: { } serviceName and not "<<" })
+                services.Add(Read(serviceName, service as YamlMappingNode, Refuse));
+            else
+                Refuse(key, "services", "the name of a service was expected; use the output of `docker compose config`");
+        }
         return found.Count > 0 ? null : Draft(services, path, name, rate);
 
         void Refuse(YamlNode at, string key, string message) =>
@@ -68,11 +76,11 @@ public static partial class ComposeFile
     private static ScenarioDraft Draft(List<Service> services, string path, string name, double rate)
     {
         string[] beside = [.. services.Where(s => s.IsInfrastructure).Select(s => s.Name)];
-        List<Service> nodes = services.FindAll(s => !s.IsInfrastructure);
+        List<Service> nodes = services.FindAll(s => !s.IsInfrastructure && s.Replicas != 0);
         // Without any name that tells, the services are the machines that somebody wants to order transactions.
         NodeRole otherwise = nodes.Exists(s => RoleOf(s.Name) == NodeRole.Validator) ? NodeRole.Business : NodeRole.Validator;
         List<ContainerDraft> containers = [.. nodes.GroupBy(s => (Role: RoleOf(s.Name) ?? otherwise, s.Cores, s.Memory)).Select(g =>
-            new ContainerDraft(g.Key.Role, Math.Min(ReplicasMax, g.Sum(s => s.Replicas)), g.Key.Cores ?? CoresUnstated,
+            new ContainerDraft(g.Key.Role, Math.Min(ReplicasMax, g.Sum(s => s.Replicas ?? 1)), g.Key.Cores ?? CoresUnstated,
                 g.Key.Memory ?? MemoryUnstated, Origin([.. g])))];
         foreach (NodeRole needed in (NodeRole[])[NodeRole.Validator, NodeRole.Business])
         {
@@ -83,6 +91,8 @@ public static partial class ComposeFile
         List<string> remarks = [$"Made from {Path.GetFileName(path)}. Check the roles, and every number that is called a guess."];
         if (beside.Length > 0)
             remarks.Add($"Left out, because they run beside the ledger: {string.Join(", ", beside)}.");
+        if (services.FindAll(s => !s.IsInfrastructure && s.Replicas == 0) is { Count: > 0 } idle)
+            remarks.Add($"Left out, because they do not start by default: {string.Join(", ", idle.Select(s => s.Name))}.");
         return new ScenarioDraft(name, [.. containers.OrderBy(c => c.Role)], rate) { Remarks = remarks };
     }
 
@@ -93,6 +103,7 @@ public static partial class ComposeFile
         string[] guesses =
         [
             .. services.Any(s => RoleOf(s.Name) is null) ? ["role"] : Array.Empty<string>(),
+            .. services.Any(s => s.Replicas is null) ? ["count"] : Array.Empty<string>(),
             .. services[0].Cores is null ? ["cores"] : Array.Empty<string>(),
             .. services[0].Memory is null ? ["memory"] : Array.Empty<string>(),
         ];
@@ -116,38 +127,48 @@ public static partial class ComposeFile
         YamlMappingNode? limits = Inner(Inner(Inner(service, "deploy"), "resources"), "limits");
         string image = Scalar(service, "image")?.Value ?? name;
         YamlScalarNode? replicas = Scalar(Inner(service, "deploy"), "replicas") ?? Scalar(service, "scale");
-        return new Service(
-            name,
-            (int)(Number(replicas, $"{path}.deploy.replicas", 1, ReplicasMax, refuse) ?? 1),
-            Number(Scalar(limits, "cpus") ?? Scalar(service, "cpus"), $"{path}.cpus", 0.01, 4_096, refuse),
-            Memory(Scalar(limits, "memory") ?? Scalar(service, "mem_limit"), path, refuse),
-            Infrastructure.Any(i => image.Contains(i, StringComparison.OrdinalIgnoreCase)));
+        int? count = replicas is null ? 1 : (int?)Number(replicas, $"{path}.deploy.replicas", ReplicasMax, refuse);
+        double? cores = Number(Scalar(limits, "cpus") ?? Scalar(service, "cpus"), $"{path}.cpus", 4_096, refuse);
+        ByteCount? memory = Memory(Scalar(limits, "memory") ?? Scalar(service, "mem_limit"), path, refuse);
+        bool isOptional = Child(service, "profiles") is not null && RoleOf(name) is null;
+        bool isInfrastructure = image.ToLowerInvariant().Split('/', ':', '@', '-', '_').Intersect(Infrastructure).Any();
+        // A limit of zero means no limit.
+        return new Service(name, isOptional ? 0 : count, cores > 0 ? cores : null, memory?.Bytes > 0 ? memory : null, isInfrastructure);
     }
 
     private static YamlMappingNode? Inner(YamlMappingNode? map, string key) => Child(map, key) as YamlMappingNode;
 
     private static YamlScalarNode? Scalar(YamlMappingNode? map, string key) => Child(map, key) as YamlScalarNode;
 
-    private static YamlNode? Child(YamlMappingNode? map, string key) =>
-        map is not null && map.Children.TryGetValue(new YamlScalarNode(key), out YamlNode? found) ? found : null;
-
-    private static double? Number(YamlScalarNode? node, string path, double min, double max, Action<YamlNode, string, string> refuse)
+    /// <summary>Looks a key up in a map, then in the maps that it merges with <c>&lt;&lt;</c>. The first one wins.</summary>
+    private static YamlNode? Child(YamlMappingNode? map, string key, HashSet<object>? seen = null)
     {
-        if (node is null || IsVariable(node))
+        seen ??= new(ReferenceEqualityComparer.Instance);
+        if (map is null || !seen.Add(map))
             return null;
-        if (double.TryParse(node.Value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double value)
-            && value >= min && value <= max)
+        if (map.Children.TryGetValue(key, out YamlNode? found) || !map.Children.TryGetValue("<<", out YamlNode? merged))
+            return found;
+        IList<YamlNode> sources = merged is YamlSequenceNode list ? list.Children : [merged];
+        return sources.Select(source => Child(source as YamlMappingNode, key, seen)).FirstOrDefault(child => child is not null);
+    }
+
+    private static double? Number(YamlScalarNode? node, string path, double max, Action<YamlNode, string, string> refuse)
+    {
+        if (node is null || ValueOf(node) is not { } text)
+            return null;
+        if (double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double value)
+            && value >= 0 && value <= max)
             return value;
-        refuse(node, path, string.Create(CultureInfo.InvariantCulture, $"a number from {min} to {max} was expected"));
+        refuse(node, path, string.Create(CultureInfo.InvariantCulture, $"a number from 0 to {max} was expected"));
         return null;
     }
 
     /// <summary>Reads a size of Docker Compose: a number and b, k, m or g, in powers of 1024.</summary>
     private static ByteCount? Memory(YamlScalarNode? node, string path, Action<YamlNode, string, string> refuse)
     {
-        if (node is null || IsVariable(node))
+        if (node is null || ValueOf(node) is not { } text)
             return null;
-        Match size = Size().Match(node.Value ?? "");
+        Match size = Size().Match(text);
         if (!size.Success)
         {
             refuse(node, $"{path}.memory", "a size such as 512m or 2g was expected");
@@ -157,15 +178,19 @@ public static partial class ComposeFile
         return new ByteCount((long)(double.Parse(size.Groups["number"].ValueSpan, CultureInfo.InvariantCulture) * factor));
     }
 
-    /// <summary>Whether a value is set outside the file.</summary>
-    private static bool IsVariable(YamlScalarNode node) => node.Value?.Contains("${", StringComparison.Ordinal) ?? true;
+    /// <summary>The text of a value, with the defaults of its variables. Null if it is set only outside the file.</summary>
+    private static string? ValueOf(YamlScalarNode node) =>
+        VariableWithDefault().Replace(node.Value ?? "", "${default}") is var text && !text.Contains('$') ? text : null;
 
-    [GeneratedRegex(@"^\s*(?<number>[0-9]{1,15}(\.[0-9]{1,9})?)\s*(?<unit>[kmg]?)b?\s*$",
+    [GeneratedRegex(@"\$\{\w+:?-(?<default>[^}]*)\}", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]
+    private static partial Regex VariableWithDefault();
+
+    [GeneratedRegex(@"^\s*(?<number>[0-9]{1,15}(\.[0-9]{1,9})?)\s*(?<unit>[kmg]?)i?b?\s*$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]
     private static partial Regex Size();
 
     [GeneratedRegex("[^A-Za-z0-9._-]", RegexOptions.CultureInvariant, 1_000)]
     private static partial Regex PrintableName();
 
-    private sealed record Service(string Name, int Replicas, double? Cores, ByteCount? Memory, bool IsInfrastructure);
+    private sealed record Service(string Name, int? Replicas, double? Cores, ByteCount? Memory, bool IsInfrastructure);
 }

@@ -47,12 +47,27 @@ public sealed class ComposeFileTests
     }
 
     [Theory]
+    [InlineData("{ <<: *node, cpus: 8 }", 3, 8)]
+    [InlineData("{ <<: [{ cpus: 6 }, *node] }", 3, 6)]
+    [InlineData("{ scale: '${N:-7}', cpus: $CPUS, mem_limit: 2GiB }", 7, 2)]
+    [InlineData("{ image: acme-consulting/node, scale: 5, cpus: 0 }", 5, 2)]
+    public void Values_mean_what_they_mean_to_compose(string service, int count, double cores)
+    {
+        ScenarioDraft draft = Read($"x: &node {{ cpus: 4, scale: 3 }}\nservices: {{ validator: {service}, raft-spare: {{ scale: 0 }} }}");
+
+        Assert.Equal([(count, cores)], draft.Containers.Where(c => c.Role == NodeRole.Validator).Select(c => (c.Count, c.Cores)));
+    }
+
+    [Theory]
+    [InlineData("services: { a: { <<: *missing } }", "no YAML")]
+    [InlineData("services:\n  a:\n    ports: [1\n  b: {}\n", "no YAML")]
+    [InlineData("services:\n  {{ name }}: {}", "the name of a service was expected")]
     [InlineData("services: {}", "no services were found")]
     [InlineData("- 1", "no services were found")]
     [InlineData("services: [", "no YAML")]
-    [InlineData("services: { a: { cpus: many } }", "services.a.cpus: a number from 0.01 to 4096 was expected")]
+    [InlineData("services: { a: { cpus: many } }", "services.a.cpus: a number from 0 to 4096 was expected")]
     [InlineData("services: { a: { mem_limit: much } }", "services.a.memory: a size such as 512m or 2g was expected")]
-    [InlineData("services: { a: { deploy: { replicas: 0 } } }", "services.a.deploy.replicas: a number from 1 to 1000 was expected")]
+    [InlineData("services: { a: { deploy: { replicas: -1 } } }", "services.a.deploy.replicas: a number from 0 to 1000 was expected")]
     public void Errors_name_the_place_and_what_was_expected(string text, string message)
     {
         Assert.Null(ComposeFile.Read(text, "compose.yml", "mine", 100, out IReadOnlyList<ScenarioError> errors));
