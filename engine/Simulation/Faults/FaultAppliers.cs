@@ -58,7 +58,7 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     public Action For(PauseFault fault) => () => driver.OnTarget(fault, fault.Target, nodes =>
     {
         driver.Note(fault, nodes);
-        driver.After(fault.For, driver.Frozen.Begin(nodes));
+        driver.Pause(nodes, fault.For);
     });
 
     /// <inheritdoc/>

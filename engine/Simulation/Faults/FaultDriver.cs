@@ -14,9 +14,10 @@ internal sealed class FaultDriver
 {
     private readonly Kernel _kernel;
     private readonly SimulatedWorld _world;
+    private readonly FrozenProcesses _frozen = new();
     private readonly FaultRecords _records = new();
     private readonly Queue<(Fault Fault, Action<NodeId> Inject)> _awaitingLeader = new();
-    private readonly Dictionary<NodeId, VirtualTime> _upAt = [];
+    private readonly Dictionary<NodeId, (VirtualTime UpAt, VirtualTime FrozenUntil)> _starting = [];
     private readonly MemberPlan _members;
 
     public FaultDriver(Kernel kernel, SimulatedWorld world)
@@ -33,9 +34,6 @@ internal sealed class FaultDriver
 
     /// <summary>The nodes that faults slow down.</summary>
     public Slowdowns Slowdowns { get; } = new();
-
-    /// <summary>The processes that faults have frozen.</summary>
-    public FrozenProcesses Frozen { get; } = new();
 
     /// <summary>The faults that had an effect. Those still in force end at the given instant.</summary>
     public IReadOnlyList<FaultSpan> Spans(VirtualTime end) =>
@@ -71,7 +69,9 @@ internal sealed class FaultDriver
     /// <param name="nodes">Its target; empty if it has no particular one.</param>
     public void Note(Fault fault, IReadOnlyList<SimulatedNode> nodes)
     {
-        FaultBegan began = _records.Add(fault, _kernel.Now, [.. nodes.Select(n => n.Id)], n => HasProcess(_world.Find(n)));
+        bool hitsProcess = fault is CrashFault or RestartFault or PauseFault;
+        FaultBegan began = _records.Add(fault, _kernel.Now, [.. nodes.Select(n => n.Id)],
+            n => _world.Find(n).IsUp || (hitsProcess && _starting.ContainsKey(n)));
         _world.Recorder.On(began);
         if (began.End > _kernel.Now && began.End < VirtualTime.Never)
             At(began.End, () => _world.Recorder.On(new FaultEnded(began.Node, began.What)));
@@ -81,7 +81,7 @@ internal sealed class FaultDriver
     public void After(Duration time, Action action) => At(_kernel.Now + time, action);
 
     /// <summary>Whether a node is up, or its process is starting.</summary>
-    public bool HasProcess(SimulatedNode node) => node.IsUp || _upAt.ContainsKey(node.Id);
+    public bool HasProcess(SimulatedNode node) => node.IsUp || _starting.ContainsKey(node.Id);
 
     /// <summary>Starts the processes of nodes. The nodes are up after the startup time.</summary>
     public void Start(IReadOnlyList<SimulatedNode> nodes)
@@ -91,8 +91,23 @@ internal sealed class FaultDriver
         {
             if (upAt == _kernel.Now)
                 BringUp(node);
-            else if (!node.IsUp && _upAt.TryAdd(node.Id, upAt))
+            else if (!node.IsUp && _starting.TryAdd(node.Id, (upAt, _kernel.Now)))
                 At(upAt, () => FinishStartup(node));
+        }
+    }
+
+    /// <summary>Freezes the processes of nodes. One that is starting is up later by the time for which it was frozen.</summary>
+    public void Pause(IReadOnlyList<SimulatedNode> nodes, Duration length)
+    {
+        After(length, _frozen.Begin(nodes));
+        VirtualTime end = _kernel.Now + length;
+        foreach (SimulatedNode node in nodes)
+        {
+            if (!_starting.TryGetValue(node.Id, out (VirtualTime UpAt, VirtualTime FrozenUntil) start) || end <= start.FrozenUntil)
+                continue;
+            VirtualTime upAt = start.UpAt + (end - VirtualTime.Max(_kernel.Now, start.FrozenUntil));
+            _starting[node.Id] = (upAt, end);
+            At(upAt, () => FinishStartup(node));
         }
     }
 
@@ -101,7 +116,7 @@ internal sealed class FaultDriver
     /// <param name="isTorn">Whether some of the writes in progress survive.</param>
     public void Crash(SimulatedNode node, bool isTorn)
     {
-        _upAt.Remove(node.Id);
+        _starting.Remove(node.Id);
         node.Crash(isTorn);
     }
 
@@ -123,9 +138,9 @@ internal sealed class FaultDriver
 
     private void FinishStartup(SimulatedNode node)
     {
-        if (_upAt.GetValueOrDefault(node.Id, VirtualTime.Never) != _kernel.Now)
-            return; // It crashed while it was starting.
-        _upAt.Remove(node.Id);
+        if (!_starting.TryGetValue(node.Id, out (VirtualTime UpAt, VirtualTime) start) || start.UpAt != _kernel.Now)
+            return; // It crashed or was paused while it was starting.
+        _starting.Remove(node.Id);
         BringUp(node);
     }
 
@@ -134,7 +149,7 @@ internal sealed class FaultDriver
     {
         if (node.Container.LacksMemory || _members.NonMembers.Contains(node.Id))
             return;
-        Frozen.OnStart(node);
+        _frozen.OnStart(node);
         node.Start();
         _records.OnStart(node.Id, _kernel.Now);
         if (_members.IsChanged && node.Id.Role == NodeRole.Validator)

@@ -200,6 +200,20 @@ public sealed class FaultEffectTests
     }
 
     [Fact]
+    public void Pauses_delay_a_startup_but_a_cut_during_it_has_no_effect()
+    {
+        RunResult result = Run("""
+            - { at: 2s, crash: business-1, restartAfter: 1s }
+            - { at: 3.2s, isolate: business-1, for: 100ms }
+            - { at: 3.5s, pause: business-1, for: 2s }
+            - { at: 4.5s, pause: business-1, for: 2s }
+            """, "runtime: { startup: 1s }");
+
+        Assert.Equal(5_000, result.Consensus.LongestStandstillMs, 100.0);
+        Assert.Single(result.Warnings, w => w.Code == "faults.no-effect");
+    }
+
+    [Fact]
     public void A_node_that_crashes_while_it_starts_stays_down()
     {
         RunResult result = Run("""
