@@ -11,7 +11,7 @@ public sealed class ProtocolSeamTests
         ("Raft",
         [
             "engine/Conformance/", "engine/Simulation/Elections/", "tests/Benchmarks/CoreBenchmarks.cs", "tests/Consensus.Tests/",
-            "tests/PlantedFaults/",
+            "engine/Fuzzing/Cores/", "tests/PlantedFaults/",
             // These tests need some protocol, and play its other members or write its records.
             "tests/Contracts.Tests/Storage/GivenLog.cs", "tests/Node.Tests/", "tests/Storage.Tests/Crashes/CrashWriter.cs",
         ]),

@@ -118,7 +118,7 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
     /// <summary>Gives the core any input.</summary>
     public void Do(Action<HyperRaft> input) => Input(input);
 
-    public void Read() => Input(core => core.Read(schedule.Asked(Id)));
+    public void Read() => Input(core => core.Read(schedule.Reads.Asked(Id)));
 
     /// <summary>Completes a disk write. A delayed state machine also applies one or two entries.</summary>
     public void Work()
@@ -161,7 +161,7 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
             ReportLog(write);
         schedule.Monitor.LeaderView(Id, _core!.Term, _core.Leader);
         foreach (ReadResult read in output.Reads)
-            schedule.Answered(Id, read);
+            schedule.Reads.Answered(Id, read);
     }
 
     void ICoreEnvironment.Send(ProtocolMessage message) =>
@@ -171,7 +171,7 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
 
     void ICoreEnvironment.Apply(IReadOnlyList<LogEntry> committed)
     {
-        schedule.Committed(Id, Leads, [.. committed]);
+        schedule.Reads.Committed(Id, Leads, [.. committed]);
         foreach (LogEntry entry in committed)
             _toApply.Enqueue(entry);
         if (appliesLater)

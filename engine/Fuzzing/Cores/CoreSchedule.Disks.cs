@@ -3,7 +3,7 @@ using Aurigraph.Consensus.Membership;
 namespace Aurigraph.Fuzzing.Cores;
 
 /// <content>Voters lose their disks one at a time, and the leader adds them back with their new disk generation.</content>
-public sealed partial class CoreSchedule
+internal sealed partial class CoreSchedule
 {
     private long _diskGenerations;
 

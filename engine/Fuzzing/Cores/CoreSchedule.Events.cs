@@ -6,7 +6,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Fuzzing.Cores;
 
 /// <content>The single events and their weights.</content>
-public sealed partial class CoreSchedule
+internal sealed partial class CoreSchedule
 {
     private (int Weight, Action Fire)[] Events(bool storm) =>
     [

@@ -6,7 +6,7 @@ namespace Aurigraph.Fuzzing.Cores;
 
 /// <content>Sequences of several steps that random single events hardly ever produce. For example, a deposed leader that does not know it
 /// yet gets a read, or an absent member returns after the others have compacted their logs.</content>
-public sealed partial class CoreSchedule
+internal sealed partial class CoreSchedule
 {
     private void RunSequence()
     {

@@ -1,10 +1,8 @@
 using Aurigraph.Checkers;
 using Aurigraph.Consensus;
-using Aurigraph.Consensus.Log;
 using Aurigraph.Consensus.Membership;
 using Aurigraph.Consensus.Messages;
 using Aurigraph.Consensus.Raft.Messages;
-using Aurigraph.Consensus.Reads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Fuzzing.Cores;
@@ -13,7 +11,7 @@ namespace Aurigraph.Fuzzing.Cores;
 /// change members, compact logs, send snapshots, transfer leadership and answer reads. The safety checkers watch.</summary>
 /// <remarks>This file sets the schedule up and keeps its records. CoreSchedule.Events.cs has the single events, CoreSchedule.Sequences.cs
 /// rare sequences of several steps, and CoreSchedule.Disks.cs lost disks.</remarks>
-public sealed partial class CoreSchedule
+internal sealed partial class CoreSchedule
 {
     private const int InTransitMax = 400;
 
@@ -21,7 +19,6 @@ public sealed partial class CoreSchedule
     private readonly CoreMember[] _members;
     private readonly List<Envelope> _inTransit = [];
     private readonly Queue<ProtocolMessage> _lost = new();
-    private readonly List<(NodeId Reader, LogIndex Acknowledged)> _asked = [];
     private readonly (int Weight, Action Fire)[] _events;
     private readonly int _totalWeight;
     private readonly NodeId _slow;
@@ -29,10 +26,9 @@ public sealed partial class CoreSchedule
     private readonly bool _hasLeases;
     private NodeId _cutOff;
     private Envelope? _snapshotSent;
-    private LogIndex _committed;
     private int _proposals;
 
-    private CoreSchedule(ulong seed, bool losesDisks)
+    public CoreSchedule(ulong seed, bool losesDisks)
     {
         _draw = new SeededGenerator(seed).Derive(losesDisks ? "lost disks" : "trial");
         bool storm = Below(2) == 0;
@@ -42,6 +38,7 @@ public sealed partial class CoreSchedule
         var configuration = new MemberConfiguration(Enumerable.Range(1, voters).Select(NodeId.Validator),
             Enumerable.Range(voters + 1, learners).Select(NodeId.Validator));
         Monitor = new SafetyMonitor(VotingConfiguration.Of(voters, QuorumRule.Majority));
+        Reads = new ReadChecker(Monitor);
         bool preVote = Below(2) == 0;
         bool checkQuorum = !storm && Below(2) == 0;
         _hasLeases = checkQuorum && Below(2) == 0;
@@ -73,35 +70,33 @@ public sealed partial class CoreSchedule
     }
 
     /// <summary>The safety checkers.</summary>
-    internal SafetyMonitor Monitor { get; }
+    public SafetyMonitor Monitor { get; }
+
+    public ReadChecker Reads { get; }
 
     /// <summary>The rare events so far.</summary>
-    internal Coverage Coverage { get; } = new();
+    public Coverage Coverage { get; } = new();
 
     private CoreMember? Leader => _members.Where(m => m.Leads).MaxBy(m => m.Term);
 
-    /// <summary>Runs the schedule of a seed. With every tenth seed, voters also lose their disks.</summary>
-    /// <returns>The run. It has no scenario and no virtual time: each core has its own clock.</returns>
-    public static SeedRun Run(ulong seed)
+    /// <summary>Runs random steps until a property breaks or the schedule ends, then ends all faults.</summary>
+    public void Run()
     {
-        var schedule = new CoreSchedule(seed, losesDisks: seed % 10 == 0);
-        for (int steps = 300 + schedule.Below(1500); steps > 0 && schedule.Monitor.Violations.Count == 0; steps--)
-            schedule.Step();
-        schedule.Heal();
-        schedule.Coverage.Count("core input", schedule._members.Sum(m => m.Inputs));
-        schedule.Coverage.Count("entry committed", schedule._committed.Value);
-        Finding? finding = schedule.Monitor.Violations is [var first, ..] ? new Finding(first) : null;
-        return new SeedRun(seed, "", finding, schedule.Coverage, 0);
+        for (int steps = 300 + Below(1500); steps > 0 && Monitor.Violations.Count == 0; steps--)
+            Step();
+        Heal();
+        Coverage.Count("core input", _members.Sum(m => m.Inputs));
+        Coverage.Count("entry committed", Reads.CommitIndex.Value);
     }
 
     /// <summary>Draws a number from 0 up to, but not including, a bound.</summary>
-    internal int Below(int bound) => (int)_draw.NextInt64(bound);
+    public int Below(int bound) => (int)_draw.NextInt64(bound);
 
     /// <summary>Sends a message.</summary>
     /// <param name="message">The message.</param>
     /// <param name="content">The state that a snapshot carries.</param>
     /// <param name="diskGeneration">The disk generation of the sender.</param>
-    internal void Send(ProtocolMessage message, MemberState? content = null, long diskGeneration = 0)
+    public void Send(ProtocolMessage message, MemberState? content = null, long diskGeneration = 0)
     {
         if (message is VoteResponse { Granted: true })
             Monitor.Voted(message.From, diskGeneration, message.Term, message.To);
@@ -116,32 +111,6 @@ public sealed partial class CoreSchedule
         _inTransit.Add(envelope);
         if (message is SnapshotRequest)
             _snapshotSent ??= envelope;
-    }
-
-    /// <summary>Reports entries that a member regards as committed. A leader acknowledges them.</summary>
-    internal void Committed(NodeId member, bool leads, IReadOnlyList<LogEntry> entries)
-    {
-        Monitor.Committed(member, leads, entries);
-        if (entries.Count > 0)
-            _committed = LogIndex.Max(_committed, entries[^1].Index);
-    }
-
-    /// <summary>Registers a read, which must see every entry acknowledged so far.</summary>
-    /// <returns>The ID of the read.</returns>
-    internal long Asked(NodeId reader)
-    {
-        _asked.Add((reader, _committed));
-        return _asked.Count - 1;
-    }
-
-    /// <summary>Checks the answer to a read (thesis, section 6.4).</summary>
-    internal void Answered(NodeId member, ReadResult answer)
-    {
-        (NodeId reader, LogIndex acknowledged) = _asked[(int)answer.Read];
-        if (reader != member || answer.Index < acknowledged)
-            Monitor.Note(
-                $"linearizable reads: {member} answers read {answer.Read} of {reader} from index {answer.Index}, " +
-                    $"but {acknowledged} was acknowledged before the read");
     }
 
     /// <summary>Ends all faults and lets the members run, so that differences between them show.</summary>
@@ -165,7 +134,4 @@ public sealed partial class CoreSchedule
                 member.Advance(Duration.FromMilliseconds(9));
         }
     }
-
-    /// <summary>A message in transit, with the state that a snapshot carries.</summary>
-    private sealed record Envelope(ProtocolMessage Message, MemberState? Content, long DiskGeneration);
 }

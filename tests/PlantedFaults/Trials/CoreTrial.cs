@@ -6,5 +6,5 @@ namespace Aurigraph.PlantedFaults.Tests.Trials;
 internal static class CoreTrial
 {
     /// <summary>Runs a seed. Returns the first safety violation, or null.</summary>
-    public static string? Run(ulong seed) => CoreSchedule.Run(seed).Finding?.Message;
+    public static string? Run(ulong seed) => new CoreJob(seed).Run(CancellationToken.None).Finding?.Message;
 }
