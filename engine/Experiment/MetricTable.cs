@@ -153,6 +153,7 @@ public static class MetricTable
         Add(all, MetricScope.Run, "storage", MetricUnit.Bytes, "stateBytes", "archiveBytes");
         Add(all, MetricScope.Run, "health", MetricUnit.Ratio, "passRate");
         Add(all, MetricScope.Run, "health", MetricUnit.Count, "restarts");
+        Add(all, MetricScope.Run, "health", MetricUnit.Milliseconds, "startupMs");
         Add(all, MetricScope.Run, "bottleneck", MetricUnit.Ratio, "utilisation");
         Add(all, MetricScope.Run, "operations", MetricUnit.Count, "invoked", "completed", "failed", "unknown",
             "readsByLeaders", "readsByFollowers");

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, open } from "./browser.mjs";
+import { close, drawn, open } from "./browser.mjs";
 
 after(close);
 
@@ -72,7 +72,8 @@ test("One finger moves the cursor, two fingers zoom", async () => {
   const box = await firstChart(page).boundingBox();
   const touch = await page.context().newCDPSession(page);
   const fingers = (type, ...xs) => touch.send("Input.dispatchTouchEvent",
-    { type, touchPoints: xs.map((x, id) => ({ x: box.x + box.width * x, y: box.y + 40, id })) });
+    { type, touchPoints: xs.map((x, id) => ({ x: box.x + box.width * x, y: box.y + 40, id })) })
+    .then(() => drawn(page)); // The browser delivers moves with the next frame.
   await fingers("touchStart", 0.2);
   await fingers("touchMove", 0.5);
   await fingers("touchMove", 0.6);

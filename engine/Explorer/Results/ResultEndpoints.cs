@@ -17,6 +17,8 @@ internal static class ResultEndpoints
         [".csv"] = "text/csv; charset=utf-8",
         [".yaml"] = "text/plain; charset=utf-8",
         [".txt"] = "text/plain; charset=utf-8",
+        [".md"] = "text/plain; charset=utf-8",
+        [".parquet"] = "application/vnd.apache.parquet",
         [".png"] = "image/png",
         [".svg"] = "image/svg+xml",
     };

@@ -26,9 +26,9 @@ internal static class ValidatorGuard
             {
                 validate(result);
             }
-            catch (InvalidOperationException problem) when (problem.Source == typeof(Command).Namespace)
+            catch (InvalidOperationException problem) when ((result.Parent ?? result).Errors.Any(e => e.Message == problem.Message))
             {
-                result.AddError(problem.Message);
+                // The parser has recorded this error, and the program prints it.
             }
         }));
     }

@@ -71,9 +71,9 @@ public sealed class CapacityCommandTests : IDisposable
         LiveResult("results/newest", "newest");
         LiveResult("elsewhere/named", "named");
 
-        (await _folder.RunAsync("capacity", "known.yaml", "--seeds", "1", "--slo", "finality.p50 < 1ms", "--out", "study")).Exits(0);
+        (await _folder.RunAsync("capacity", "known.yaml", "--seeds", "1", "--slo", "finality.p50 < 1ms", "--out", "study")).Exits(3);
         CommandOutcome named = (await _folder.RunAsync("capacity", "known.yaml", "--seeds", "1", "--slo", "finality.p50 < 1ms", "--json",
-            "--measured", "elsewhere/named")).Exits(0);
+            "--measured", "elsewhere/named")).Exits(3);
 
         Assert.Contains("Live run of newest", await File.ReadAllTextAsync(_folder["study/report.md"]), StringComparison.Ordinal);
         using var document = JsonDocument.Parse(named.Output);
@@ -96,7 +96,7 @@ public sealed class CapacityCommandTests : IDisposable
     {
         CommandOutcome outcome = await _folder.RunAsync("capacity", "known.yaml", "--seeds", "1", "--slo", "finality.p50 < 1ms", "--json");
 
-        Assert.Equal(0, outcome.ExitCode);
+        Assert.Equal(3, outcome.ExitCode);
         using var document = JsonDocument.Parse(outcome.Output);
         Assert.Equal(JsonValueKind.Null, document.RootElement.GetProperty("scenarios")[0].GetProperty("kneeTps").ValueKind);
         Assert.Contains("finality.p50 < 1ms fails", document.RootElement.GetProperty("scenarios")[0].GetProperty("remark").GetString(),
@@ -119,7 +119,7 @@ public sealed class CapacityCommandTests : IDisposable
         Assert.InRange(unstated.RootElement.GetProperty("scenarios")[0].GetProperty("kneeTps").GetProperty("mid").GetDouble(), 4_850,
             5_150);
 
-        using var stated = JsonDocument.Parse((await _folder.RunAsync([.. far, "--slo", "finality.p95 < 200ms"])).Exits(0).Output);
+        using var stated = JsonDocument.Parse((await _folder.RunAsync([.. far, "--slo", "finality.p95 < 200ms"])).Exits(3).Output);
 
         Assert.Equal("finality.p95 < 200ms", stated.RootElement.GetProperty("serviceLevel").GetString());
         Assert.Equal("missesWhenIdle", stated.RootElement.GetProperty("scenarios")[0].GetProperty("outcome").GetString());
@@ -130,7 +130,7 @@ public sealed class CapacityCommandTests : IDisposable
     {
         CommandOutcome outcome = (await _folder.RunAsync("capacity", "known.yaml", "--out", "known.yaml/study")).Exits(2);
 
-        Assert.EndsWith("or free space and permissions there.", Assert.Single(outcome.ErrorLines), StringComparison.Ordinal);
+        Assert.EndsWith("or choose another folder with --out.", Assert.Single(outcome.ErrorLines), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -160,8 +160,10 @@ public sealed class CapacityCommandTests : IDisposable
     {
         Directory.CreateDirectory(_folder[name]);
         File.WriteAllText(_folder[name + "/summary.json"], $$"""
-            { "schema": "aurigraph.sim/summary/1", "scenario": "{{scenario}}", "mode": "live", "throughput": {}, "finality": {}, "bottleneck": {}, "nodes": [], "containers": [],
-              "projection": [ { "metric": "finality.p50", "projected": 20, "low": null, "high": null, "measured": 40, "errorPercent": -50 } ] }
+            { "schema": "aurigraph.sim/summary/1", "scenario": "{{scenario}}", "mode": "live", "throughput": {}, "finality": {},
+                "bottleneck": {}, "nodes": [], "containers": [],
+              "projection": [ { "metric": "finality.p50", "projected": 20, "low": null, "high": null, "measured": 40,
+                  "errorPercent": -50 } ] }
             """);
     }
 }

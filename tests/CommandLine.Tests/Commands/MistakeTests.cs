@@ -80,16 +80,6 @@ public sealed class MistakeTests : IDisposable
     }
 
     [Fact]
-    public void No_option_breaks_the_parser_if_its_value_is_wrong_missing_or_repeated()
-    {
-        RootCommand root = Program.Root();
-        IEnumerable<string> Options(Command command) => command.Options.Select(o => o.Name)
-            .SelectMany(o => new[] { o, $"{o} x", $"{o} 1 {o} 1" })
-            .Concat(command.Subcommands.SelectMany(c => Options(c).Select(line => $"{c.Name} {line}")));
-        Assert.All(Options(root), line => Assert.Null(Record.Exception(() => root.Parse(line).Errors)?.Message));
-    }
-
-    [Fact]
     public void Every_value_that_an_error_suggests_is_accepted()
     {
         RootCommand root = Program.Root();

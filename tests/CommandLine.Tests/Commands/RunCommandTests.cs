@@ -139,7 +139,7 @@ public sealed class RunCommandTests(RunCommandTests.OneRun one) : IClassFixture<
         File.WriteAllText(folder["results/small"], "mine");
         CommandOutcome outcome = (await folder.RunAsync("run", "small.yaml")).Exits(2);
 
-        Assert.Contains("there is a file of this name", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("is a file, not a folder", outcome.Error, StringComparison.Ordinal);
         Assert.Equal("mine", File.ReadAllText(folder["results/small"]));
         Assert.Equal(["results", "results/small", "small.yaml"], folder.Entries);
     }

@@ -124,7 +124,7 @@ public partial class RunPageTests
     {
         Assert.Contains("holds: ≥ 180K TPS", Page, StringComparison.Ordinal);
         Assert.Contains("fails: &lt; 250 ms", Page, StringComparison.Ordinal);
-        Assert.Contains("misses by 18 ms", Page, StringComparison.Ordinal);
+        Assert.Contains("misses by 18\u00a0ms", Page, StringComparison.Ordinal);
         Assert.Contains("holds: = 0", Page, StringComparison.Ordinal);
         Assert.Contains("fails: &lt; 76.0 MB", Page, StringComparison.Ordinal);
     }

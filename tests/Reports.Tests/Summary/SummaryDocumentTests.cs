@@ -36,7 +36,7 @@ public class SummaryDocumentTests
     [InlineData("consensus",
         "elections electionsPerHour leaderChanges finalTerm voters committedEntries leaderlessMs standstillMs longestStandstillMs commitToQuorumMs")]
     [InlineData("storage", "cacheHitRatio readsPerTransaction writeAmplification stallMs writtenBytesPerSecond stateBytes archiveBytes")]
-    [InlineData("health", "passRate restarts")]
+    [InlineData("health", "passRate restarts startupMs")]
     [InlineData("bottleneck", "resource where utilisation")]
     [InlineData("safety", "checked violations")]
     public void Each_part_has_the_documented_fields(string part, string fields) =>

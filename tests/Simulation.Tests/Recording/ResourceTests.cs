@@ -38,10 +38,10 @@ public sealed class ResourceTests
         foreach ((ContainerFigures container, ResourceSeries series) in Result.Containers.Zip(Result.Resources))
         {
             ResourceRow[] window = [.. series.Rows.Where(r => r.Second is >= 1 and < 7)];
-            Assert.Equal(container.CpuUtilisation, window.Average(r => r.Cpu), 3);
-            Assert.Equal(container.DiskUtilisation, window.Average(r => r.Disk), 3);
-            Assert.Equal(container.EgressUtilisation, window.Average(r => r.Egress), 3);
-            Assert.Equal(container.IngressUtilisation, window.Average(r => r.Ingress), 3);
+            Assert.Equal(container.CpuUtilisation, window.Average(r => r.Cpu), tolerance: 0.0005);
+            Assert.Equal(container.DiskUtilisation, window.Average(r => r.Disk), tolerance: 0.0005);
+            Assert.Equal(container.EgressUtilisation, window.Average(r => r.Egress), tolerance: 0.0005);
+            Assert.Equal(container.IngressUtilisation, window.Average(r => r.Ingress), tolerance: 0.0005);
             Assert.Equal(container.MemoryPeak, series.Rows.Max(r => r.Memory.Total));
         }
     }

@@ -35,7 +35,8 @@ public sealed class LiveReportTests
     {
         string page = CapacityPage.Render(View), twin = CapacityMarkdown.Render(View);
         Assert.Contains(
-            "Last known error of a projection: throughput was projected 0.8 % too low; the largest error is that of finality.p99, 96.3 % too low",
+            "Last known error of a projection: throughput was projected 0.8\u00a0% too low; " +
+            "the largest error is that of finality.p99, 96.3\u00a0% too low",
             page, StringComparison.Ordinal);
         Assert.Contains(
             "Live run of live-4-validators, 30 Nov 2026, on 2 cores, some &lt;processor&gt;, Linux, .NET 10.0, not the machine of this study; errors in percent of the measured value",
