@@ -39,6 +39,7 @@ public static class HistoryDocument
         ["folder"] = result.Facts.Folder.Length > 0 ? result.Facts.Folder : null,
         ["committedTps"] = result.Figures.CommittedTps,
         ["finalityP95Ms"] = result.Figures.FinalityP95,
+        ["finalityP95IsAtLeast"] = result.Figures.FinalityP95IsAtLeast,
         ["kneeTps"] = result.Figures.KneeTps,
         ["tags"] = new JsonArray([.. result.Tags.Select(t => JsonValue.Create(t))]),
     };

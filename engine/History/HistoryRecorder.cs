@@ -42,11 +42,12 @@ public sealed class HistoryRecorder(HistoryLocation? location, Action<string> wa
     {
         ArgumentNullException.ThrowIfNull(result);
         ArgumentNullException.ThrowIfNull(scenario);
-        string resolved = scenario.Reading.ResolvedYaml;
+        string resolved = ForAnySeed(scenario);
         Add(folder, () => new NewResult(
             new ResultFacts(command, result.Scenario, HashOf(resolved), result.Mode, result.Version, ProgramBuild.Id, result.Seed, exitCode,
                 FullPath(folder)),
-            new KeyFigures(result.Throughput.CommittedTps, result.Finality.P95, null), SummaryDocument.Text(result), resolved));
+            new KeyFigures(result.Throughput.CommittedTps, result.Finality.P95, null, result.Finality.AtLeast.Contains("p95")),
+            SummaryDocument.Text(result), resolved));
     }
 
     /// <summary>Records a capacity study.</summary>
@@ -60,7 +61,7 @@ public sealed class HistoryRecorder(HistoryLocation? location, Action<string> wa
         ArgumentNullException.ThrowIfNull(scenarios);
         Add(folder, () => new NewResult(
             new ResultFacts("capacity", string.Join(", ", study.Scenarios.Select(s => s.Name)),
-                HashOf(string.Concat(scenarios.Select(s => s.Reading.ResolvedYaml))), "simulation", study.Version, ProgramBuild.Id,
+                HashOf(string.Concat(scenarios.Select(ForAnySeed))), "simulation", study.Version, ProgramBuild.Id,
                 study.Seeds[0], exitCode, FullPath(folder)),
             new KeyFigures(null, null, study.Scenarios is [var only] ? only.Knee?.Mid : null), CapacityDocument.Text(study), ""));
     }
@@ -71,6 +72,8 @@ public sealed class HistoryRecorder(HistoryLocation? location, Action<string> wa
         IEnumerable<string> lines = resolvedYaml.Split('\n').Where(l => !l.StartsWith("seed:", StringComparison.Ordinal));
         return StableHash.Of(string.Join('\n', lines)).ToString("x16", CultureInfo.InvariantCulture);
     }
+
+    private static string ForAnySeed(LoadedScenario scenario) => scenario.Reading.ChaosYaml ?? scenario.Reading.ResolvedYaml;
 
     private static string FullPath(string? folder) => folder is null ? "" : Path.GetFullPath(folder);
 

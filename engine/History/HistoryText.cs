@@ -17,7 +17,7 @@ public static class HistoryText
             .. results.Select(r => new[]
             {
                 r.Id.ToString(CultureInfo.InvariantCulture), Date(r.At), r.Facts.Command, r.Facts.Scenario, r.Facts.Version,
-                Rate(r.Figures.CommittedTps), r.Figures.FinalityP95 is { } p95 ? NumberFormat.Milliseconds(p95) : "",
+                Rate(r.Figures.CommittedTps), P95(r.Figures),
                 Rate(r.Figures.KneeTps), r.Facts.ExitCode.ToString(CultureInfo.InvariantCulture), string.Join(", ", r.Tags),
             }),
         ]);
@@ -40,7 +40,7 @@ public static class HistoryText
             ("version", $"{facts.Version}, build {facts.Build}"),
             ("exit code", facts.ExitCode.ToString(CultureInfo.InvariantCulture)),
             ("committed", Rate(figures.CommittedTps)),
-            ("finality", figures.FinalityP95 is { } p95 ? $"p95 {NumberFormat.Milliseconds(p95)}" : ""),
+            ("finality", figures.FinalityP95 is null ? "" : $"p95 {P95(figures)}"),
             ("knee", Rate(figures.KneeTps)),
             ("folder", facts.Folder),
         ];
@@ -49,6 +49,9 @@ public static class HistoryText
 
     /// <summary>A date in local time.</summary>
     internal static string Date(DateTimeOffset at) => at.ToLocalTime().ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
+
+    private static string P95(KeyFigures figures) =>
+        figures.FinalityP95 is { } p95 ? (figures.FinalityP95IsAtLeast ? "≥ " : "") + NumberFormat.Milliseconds(p95) : "";
 
     private static string Rate(double? tps) => tps is { } rate ? $"{NumberFormat.Short(rate)} TPS" : "";
 }

@@ -4,4 +4,5 @@ namespace Aurigraph.History;
 /// <param name="CommittedTps">Committed transactions per second.</param>
 /// <param name="FinalityP95">95th percentile of finality, ms.</param>
 /// <param name="KneeTps">Highest sustained load of a capacity study with one scenario, transactions per second.</param>
-public sealed record KeyFigures(double? CommittedTps, double? FinalityP95, double? KneeTps);
+/// <param name="FinalityP95IsAtLeast">Whether that percentile is only a lower bound.</param>
+public sealed record KeyFigures(double? CommittedTps, double? FinalityP95, double? KneeTps, bool FinalityP95IsAtLeast = false);

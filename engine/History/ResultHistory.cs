@@ -17,7 +17,7 @@ public sealed partial class ResultHistory : IDisposable
     public const string Latest = "latest";
 
     private const string Columns = "id, recorded_at_ms, command, scenario, scenario_hash, mode, version, build, seed, exit_code, folder, " +
-        "committed_tps, finality_p95_ms, knee_tps";
+        "committed_tps, finality_p95_ms, knee_tps, finality_p95_is_at_least";
 
     private readonly HistoryLocation _location;
     private readonly HistoryDatabase _database;
@@ -84,10 +84,12 @@ public sealed partial class ResultHistory : IDisposable
             using DbTransaction transaction = _database.BeginWrite(_connection);
             long id = Convert.ToInt64(Command(transaction,
                 $"INSERT INTO aurigraph_results ({Columns[4..]}) " +
-                "VALUES (@at, @command, @scenario, @hash, @mode, @version, @build, @seed, @code, @folder, @tps, @p95, @knee) RETURNING id",
+                "VALUES (@at, @command, @scenario, @hash, @mode, @version, @build, @seed, @code, @folder, @tps, @p95, @knee, @bound) " +
+                "RETURNING id",
                 ("at", at.ToUnixTimeMilliseconds()), ("command", facts.Command), ("scenario", facts.Scenario), ("hash", facts.ScenarioHash),
                 ("mode", facts.Mode), ("version", facts.Version), ("build", facts.Build),
                 ("seed", facts.Seed.ToString(CultureInfo.InvariantCulture)), ("code", facts.ExitCode), ("folder", facts.Folder),
+                ("bound", figures.FinalityP95IsAtLeast),
                 ("tps", figures.CommittedTps), ("p95", figures.FinalityP95), ("knee", figures.KneeTps)).ExecuteScalar(),
                 CultureInfo.InvariantCulture);
             Command(transaction, "INSERT INTO aurigraph_documents VALUES (@id, @document, @scenario)",
@@ -200,7 +202,7 @@ public sealed partial class ResultHistory : IDisposable
             var facts = new ResultFacts(row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5), row.GetString(6),
                 row.GetString(7), ulong.Parse(row.GetString(8), CultureInfo.InvariantCulture), row.GetInt32(9), row.GetString(10));
             results.Add(new RecordedResult(row.GetInt64(0), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)), facts,
-                new KeyFigures(Number(11), Number(12), Number(13)), [.. tags[row.GetInt64(0)]]));
+                new KeyFigures(Number(11), Number(12), Number(13), row.GetBoolean(14)), [.. tags[row.GetInt64(0)]]));
         }
         return results;
     }

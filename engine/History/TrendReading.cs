@@ -44,7 +44,7 @@ public static class TrendReading
             if (document.Figure(metric, scenario) is { } value && (!later.IsSimulated || seen.Add((later.Seed, value))))
             {
                 points.Add(new TrendPoint(result.Id, result.At, result.Facts.Version, result.Facts.Build, result.Facts.ScenarioHash,
-                    result.Facts.Seed, value));
+                    result.Facts.Seed, value, document.IsAtLeast(metric)));
             }
         }
         points.Reverse();

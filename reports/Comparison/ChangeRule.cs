@@ -75,7 +75,7 @@ public sealed partial class ChangeRule
         if (error is not null)
             throw new FormatException($"{Expression}: {error}");
         double factor = Unit == "%" ? 0.01 : Factor(figures.Count > 0 ? figures[0].Metric : Metric);
-        return [.. figures.Select(f => Judge(f, factor))];
+        return [.. figures.Select(f => Judge(f, factor, comparison.IsRepetition))];
     }
 
     private static ChangeRule BeyondNoise(string expression)
@@ -84,7 +84,7 @@ public sealed partial class ChangeRule
         return new ChangeRule(expression, rule.Metric, rule.Direction, rule.Value, rule.Unit) { AllowsNoise = true };
     }
 
-    private ChangeOutcome Judge(ComparedFigure figure, double factor)
+    private ChangeOutcome Judge(ComparedFigure figure, double factor, bool isRepetition)
     {
         if (figure.A is not { } a || figure.B is not { } b)
         {
@@ -96,6 +96,8 @@ public sealed partial class ChangeRule
         double towards = Direction switch { ChangeDirection.Drops => -change, ChangeDirection.Rises => change, _ => Math.Abs(change) };
         // Tolerance for rounding, so that a change of exactly the given size counts.
         bool applies = towards > 0 && towards >= Value * factor * (1 - 1e-12) && !(AllowsNoise && figure.IsWithinNoise);
+        if (!figure.IsExact)
+            return JudgeBounds(figure, applies, isRepetition);
         string relative = figure.IsRatio && Unit == "%" && a != 0 ? $", {NumberFormat.Change(change)} of A" : "";
         string moved = change == 0 ? "did not change"
             : figure.TextA == figure.TextB ? $"stayed near {figure.TextA} ({figure.Change}{relative})"
@@ -103,6 +105,20 @@ public sealed partial class ChangeRule
         string noise = change == 0 || figure.Noise is null ? ""
             : $", {(figure.IsWithinNoise ? "within" : "beyond")} the noise of {figure.NoiseText}";
         return new ChangeOutcome(this, figure, applies, $"{figure.Name} {moved}{noise}.");
+    }
+
+    /// <summary>Passes only if the rule holds for all values above the lower bounds.</summary>
+    private ChangeOutcome JudgeBounds(ComparedFigure figure, bool appliesAtBounds, bool isRepetition)
+    {
+        if (isRepetition && (figure.A, figure.IsAtLeastA) == (figure.B, figure.IsAtLeastB))
+            return new ChangeOutcome(this, figure, false, $"{figure.Name} is {figure.TextA} in both runs, which measured the same.");
+        bool isOpen = (figure.IsAtLeastB && Direction != ChangeDirection.Drops)
+            || (figure.IsAtLeastA && Direction != ChangeDirection.Rises);
+        bool isProven = appliesAtBounds && !(figure.B > figure.A ? figure.IsAtLeastA : figure.IsAtLeastB);
+        bool applies = appliesAtBounds || isOpen;
+        string doubt = applies && !isProven ? " A lower bound cannot rule out this change; a longer `drain` may give the exact value." : "";
+        return new ChangeOutcome(this, figure, applies,
+            $"{figure.Name} went from {figure.TextA} to {figure.TextB} ({figure.Change}).{doubt}");
     }
 
     private double Factor(string path)
@@ -132,6 +148,7 @@ public sealed partial class ChangeRule
 /// <summary>The outcome of a rule for one figure.</summary>
 /// <param name="Rule">The rule.</param>
 /// <param name="Figure">The figure.</param>
-/// <param name="Applies">Whether the change is unacceptable. A figure that only one result has counts as a change.</param>
+/// <param name="Applies">Whether the change is unacceptable. A figure that only one result has counts as a change. So does
+/// a change that lower bounds cannot rule out.</param>
 /// <param name="Text">The finding in one sentence.</param>
 public sealed record ChangeOutcome(ChangeRule Rule, ComparedFigure Figure, bool Applies, string Text);

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
 
@@ -16,6 +17,15 @@ public sealed record ComparedFigure(string Scenario, string Metric, double? A, d
     public double? Relative => A is not { } a || B is not { } b ? null : a == b ? 0 : a == 0 ? double.CopySign(double.PositiveInfinity, b)
         : (b - a) / Math.Abs(a);
 
+    /// <summary>Whether A is only a lower bound.</summary>
+    public bool IsAtLeastA { get; init; }
+
+    /// <summary>Whether B is only a lower bound.</summary>
+    public bool IsAtLeastB { get; init; }
+
+    /// <summary>Whether neither value is a lower bound, so that <see cref="Relative"/> is the true change.</summary>
+    public bool IsExact => !IsAtLeastA && !IsAtLeastB;
+
     /// <summary>How far two results differ by chance, in the unit of the figure; null if that is unknown.</summary>
     public double? Noise { get; init; }
 
@@ -27,10 +37,10 @@ public sealed record ComparedFigure(string Scenario, string Metric, double? A, d
         : $"± {(A is { } a and not 0 ? NumberFormat.Change(noise / Math.Abs(a)).TrimStart('+') : Format(noise))}";
 
     /// <summary>The first value with its unit.</summary>
-    public string TextA => Format(A);
+    public string TextA => Bound.Marked(Format(A), IsAtLeastA);
 
     /// <summary>The second value with its unit.</summary>
-    public string TextB => Format(B);
+    public string TextB => Bound.Marked(Format(B), IsAtLeastB);
 
     /// <summary>The change as text: "−4.9 %", "from 0", "nothing in A". A ratio changes by percentage points: "−19 points".</summary>
     public string Change => (A, B) switch
@@ -38,9 +48,10 @@ public sealed record ComparedFigure(string Scenario, string Metric, double? A, d
         (null, null) => "nothing in either",
         (null, _) => "nothing in A",
         (_, null) => "nothing in B",
+        _ when IsAtLeastA && (IsAtLeastB || A == 0) => "unknown",
         ({ } a, { } b) when IsRatio => Points(b - a),
         _ when Relative is { } r && double.IsInfinity(r) => "from 0",
-        _ => NumberFormat.Change(Relative!.Value),
+        _ => (IsAtLeastA ? "≤ " : IsAtLeastB ? "≥ " : "") + NumberFormat.Change(Relative!.Value),
     };
 
     /// <summary>The metric, preceded by its scenario for a capacity study.</summary>

@@ -24,7 +24,9 @@ public static class ComparisonDocument
                 ["metric"] = f.Metric,
                 ["a"] = Number(f.A),
                 ["b"] = Number(f.B),
-                ["change"] = Number(f.Relative),
+                ["aIsAtLeast"] = f.IsAtLeastA,
+                ["bIsAtLeast"] = f.IsAtLeastB,
+                ["change"] = f.IsExact ? Number(f.Relative) : null,
                 ["noise"] = Number(f.Noise),
             })]),
             ["words"] = new JsonArray(

@@ -74,9 +74,10 @@ public static class ComparisonPage
     private static string Bars(ResultComparison comparison, bool narrow)
     {
         const int RowsMax = 16;
-        List<ComparedFigure> rows = [.. comparison.Figures.Where(f => f.Relative is { } change && change != 0).Take(RowsMax)];
+        List<ComparedFigure> rows = [.. comparison.Figures.Where(f => f.IsExact && f.Relative is { } change && change != 0).Take(RowsMax)];
         if (rows.Count == 0)
-            return narrow ? "" : "<p class=\"muted\">Nothing changed.</p>\n";
+            return narrow ? ""
+                : $"<p class=\"muted\">{(comparison.Figures.All(f => f.IsExact) ? "Nothing" : "No exact figure")} changed.</p>\n";
         int width = narrow ? 368 : 900;
         double left = narrow ? 62 : 330, right = width - 62, step = narrow ? 40 : 24, top = 8, bottom = top + step * rows.Count;
         double most = Math.Clamp(rows.Max(r => Math.Min(1, Math.Abs(r.Relative!.Value))), 0.02, 1), end = Scale.Linear(most, 2)[^1];

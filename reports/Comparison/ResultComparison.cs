@@ -41,7 +41,7 @@ public sealed class ResultComparison
     /// <summary>Notes for the reader, for example about a different scenario, seed or version.</summary>
     public IReadOnlyList<string> Notes { get; }
 
-    /// <summary>The most important figures, then those that differ by at least <see cref="Tolerance"/>.</summary>
+    /// <summary>The most important figures, then those that may differ by at least <see cref="Tolerance"/>.</summary>
     public IReadOnlyList<ComparedFigure> Figures { get; }
 
     /// <summary>Values that are not numbers: bottlenecks and outcomes.</summary>
@@ -52,6 +52,10 @@ public sealed class ResultComparison
 
     /// <summary>Whether the noise of any figure is known.</summary>
     public bool HasNoise => Figures.Any(f => f.Noise is not null);
+
+    /// <summary>Whether two runs have the same figures of throughput and finality, as repetitions of a simulation do.</summary>
+    internal bool IsRepetition => JsonNode.DeepEquals(A.Document["throughput"], B.Document["throughput"])
+        && JsonNode.DeepEquals(A.Document["finality"], B.Document["finality"]);
 
     /// <summary>Compares two results of the same kind.</summary>
     /// <exception cref="ResultFileException">One is the result of a run and the other that of a capacity study.</exception>
@@ -73,7 +77,7 @@ public sealed class ResultComparison
         {
             (MetricValue inA, MetricValue inB) = (MetricLookup.Find(A.Document, metric), MetricLookup.Find(B.Document, metric));
             return (inA.Error ?? inB.Error) is { } error ? ([], error)
-                : ([WithNoise(new ComparedFigure("", inA.Path, inA.Actual, inB.Actual))], null);
+                : ([WithNoise(Figure("", inA.Path, inA, inB))], null);
         }
         if (!Common(A, B).Any())
             return ([], $"{A.Name} and {B.Name} have no scenario in common; compare studies of the same scenario.");
@@ -87,14 +91,14 @@ public sealed class ResultComparison
         };
     }
 
-    private ComparedFigure WithNoise(ComparedFigure figure) => figure with { Noise = SeedNoise.Of(A, B, figure) };
+    private ComparedFigure WithNoise(ComparedFigure figure) => figure.IsExact ? figure with { Noise = SeedNoise.Of(A, B, figure) } : figure;
 
     private static ResultComparison OfRuns(ResultFile a, ResultFile b)
     {
         List<string> paths = [.. MetricLookup.Paths(a.Document).Concat(MetricLookup.Paths(b.Document)).Distinct(StringComparer.Ordinal)
             .Where(p => !RunIgnored.Any(i => p == i || (i[^1] == '.' && p.StartsWith(i, StringComparison.Ordinal))))];
         ComparedFigure OfMetric(string metric) =>
-            new("", metric, MetricLookup.Find(a.Document, metric).Actual, MetricLookup.Find(b.Document, metric).Actual);
+            Figure("", metric, MetricLookup.Find(a.Document, metric), MetricLookup.Find(b.Document, metric));
         List<ComparedFigure> always = [.. RunAlways.Select(OfMetric)],
             others =
             [
@@ -131,12 +135,18 @@ public sealed class ResultComparison
     }
 
     private static ComparedFigure Figure(string scenario, string path, JsonObject a, JsonObject b) =>
-        new(scenario, path, MetricLookup.At(a, path).Actual, MetricLookup.At(b, path).Actual);
+        Figure(scenario, path, MetricLookup.At(a, path), MetricLookup.At(b, path));
+
+    private static ComparedFigure Figure(string scenario, string path, MetricValue a, MetricValue b) =>
+        new(scenario, path, a.Actual, b.Actual) { IsAtLeastA = a.IsAtLeast, IsAtLeastB = b.IsAtLeast };
 
     private static ResultComparison Build(ResultFile a, ResultFile b, List<string> notes, List<ComparedFigure> always,
         List<ComparedFigure> others, IReadOnlyList<(string, string, string)> words)
     {
-        List<ComparedFigure> differ = [.. others.Where(f => f.A is null != f.B is null || Math.Abs(f.Relative ?? 0) >= Tolerance)];
+        List<ComparedFigure> differ =
+            [.. others.Where(f => !f.IsExact || f.A is null != f.B is null || Math.Abs(f.Relative ?? 0) >= Tolerance)];
+        if (always.Concat(differ).Any(f => !f.IsExact))
+            notes.Add("≥ marks a lower bound: some measurements had not ended when the run did.");
         return new ResultComparison(a, b, notes, [.. always.Concat(differ).OrderBy(f => f.Scenario, StringComparer.Ordinal)], words,
             others.Count - differ.Count);
     }

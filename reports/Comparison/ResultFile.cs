@@ -69,6 +69,9 @@ public sealed class ResultFile
             ? MetricLookup.At(found, metric).Actual : null;
     }
 
+    /// <summary>Whether a figure of a run is only a lower bound.</summary>
+    public bool IsAtLeast(string metric) => MetricLookup.Find(Document, metric).IsAtLeast;
+
     /// <summary>The text of a node; null when it is not a string.</summary>
     internal static string? Text(JsonNode? node) => node is JsonValue value && value.GetValueKind() == JsonValueKind.String
         ? value.GetValue<string>() : null;

@@ -10,6 +10,9 @@ internal static class Bound
     public static string Milliseconds(double? value, bool isAtLeast) => isAtLeast ? $"at least {NumberFormat.Milliseconds(value)}"
         : NumberFormat.Milliseconds(value);
 
+    /// <summary>The short form for tables: "≥ 16.2 s".</summary>
+    public static string Marked(string value, bool isAtLeast) => isAtLeast ? $"≥ {value}" : value;
+
     /// <summary>A percentile of a distribution, by its name.</summary>
     public static string Of(Distribution distribution, string name) =>
         Milliseconds(distribution.Of(name), distribution.IsAtLeast(Distribution.PercentileOf(name)!.Value));

@@ -1,3 +1,4 @@
+using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
 using MathNet.Numerics.Statistics;
@@ -19,7 +20,9 @@ public sealed class Trend
         double[] values = [.. points.Select(p => p.Value)];
         int[] edits = [.. Enumerable.Range(1, points.Count - 1).Where(i => Origin(points[i]) != Origin(points[i - 1]))];
         int[] starts = [0, .. ChangePoints.Find(values, edits), values.Length];
-        Levels = [.. starts.Zip(starts.Skip(1), (from, to) => new TrendLevel(from, to - from, values[from..to].Median()))];
+        double[] highest = [.. points.Select(p => p.IsAtLeast ? double.MaxValue : p.Value)];
+        Levels = [.. starts.Zip(starts.Skip(1), (from, to) =>
+            new TrendLevel(from, to - from, values[from..to].Median(), highest[from..to].Median() > values[from..to].Median()))];
     }
 
     /// <summary>Name of the scenario.</summary>
@@ -40,6 +43,10 @@ public sealed class Trend
     /// <summary>Formats a value of the figure.</summary>
     public string Format(double value) => MetricText.Format(Metric, value);
 
+    internal string Format(TrendPoint point) => Bound.Marked(Format(point.Value), point.IsAtLeast);
+
+    internal string Format(TrendLevel level) => Bound.Marked(Format(level.Median), level.IsAtLeast);
+
     private static (string, string, string) Origin(TrendPoint point) => (point.Version, point.Build, point.ScenarioHash);
 
     private string Describe(TrendLevel before, TrendLevel after)
@@ -53,7 +60,9 @@ public sealed class Trend
         ];
         string cause = changed.Length > 0 ? $"There, {string.Join(" and ", changed)}."
             : "Neither the program nor the scenario changed there, so look at the seeds or the machine.";
-        string change = before.Median == 0 ? "" : $" ({NumberFormat.Change((after.Median - before.Median) / Math.Abs(before.Median))})";
-        return $"{Metric} changed at result {first.Id}, from {Format(before.Median)} to {Format(after.Median)}{change}. {cause}";
+        string change = before.Median == 0 || before.IsAtLeast || after.IsAtLeast ? ""
+            : $" ({NumberFormat.Change((after.Median - before.Median) / Math.Abs(before.Median))})";
+        string verb = (before.Median < after.Median ? before : after).IsAtLeast ? "may have changed" : "changed";
+        return $"{Metric} {verb} at result {first.Id}, from {Format(before)} to {Format(after)}{change}. {cause}";
     }
 }

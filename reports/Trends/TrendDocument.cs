@@ -24,10 +24,11 @@ public static class TrendDocument
                 ["build"] = p.Build,
                 ["seed"] = p.Seed,
                 ["value"] = p.Value,
+                ["isAtLeast"] = p.IsAtLeast,
             })]),
             ["levels"] = new JsonArray([.. trend.Levels.Select(l => new JsonObject
             {
-                ["firstId"] = trend.Points[l.First].Id, ["results"] = l.Count, ["median"] = l.Median,
+                ["firstId"] = trend.Points[l.First].Id, ["results"] = l.Count, ["median"] = l.Median, ["isAtLeast"] = l.IsAtLeast,
             })]),
             ["changes"] = new JsonArray([.. trend.Changes.Select(c => JsonValue.Create(c))]),
         });

@@ -4,4 +4,5 @@ namespace Aurigraph.Reports.Trends;
 /// <param name="First">Index of its first point.</param>
 /// <param name="Count">Number of its points.</param>
 /// <param name="Median">Median of the figure.</param>
-public sealed record TrendLevel(int First, int Count, double Median);
+/// <param name="IsAtLeast">Whether the median is only a lower bound.</param>
+public sealed record TrendLevel(int First, int Count, double Median, bool IsAtLeast = false);

@@ -37,15 +37,15 @@ public static class TrendPage
     }
 
     private static string Sentence(Trend trend) => trend.Levels.Count == 1
-        ? $"{trend.Metric} is {trend.Format(trend.Levels[0].Median)}, " +
+        ? $"{trend.Metric} is {trend.Format(trend.Levels[0])}, " +
             $"with no clear change in {NumberFormat.Plural(trend.Points.Count, "result")}."
-        : $"{trend.Metric} is now {trend.Format(trend.Levels[^1].Median)}, and was {trend.Format(trend.Levels[^2].Median)}.";
+        : $"{trend.Metric} is now {trend.Format(trend.Levels[^1])}, and was {trend.Format(trend.Levels[^2])}.";
 
     private static ReportTable Table(Trend trend) => new("results", NumberFormat.Plural(trend.Points.Count, "result"), "The newest first",
         [new("ID", ColumnKind.Head), new("Date"), new("Version"), new("Build", ColumnKind.Code), new("Seed", ColumnKind.Number),
             new(trend.Metric, ColumnKind.Strong)],
         [.. trend.Points.Reverse().Select(p => new[] { p.Id.ToString(CultureInfo.InvariantCulture), TrendText.Date(p), p.Version, p.Build,
-            p.Seed.ToString(CultureInfo.InvariantCulture), trend.Format(p.Value) })]);
+            p.Seed.ToString(CultureInfo.InvariantCulture), trend.Format(p) })]);
 
     private static string Draw(Trend trend, bool narrow)
     {
@@ -87,6 +87,8 @@ public static class TrendPage
             for (int i = 0; i < points.Count && points.Count <= width / 8; i++)
                 canvas.Circle("mark", X(i), Y(points[i].Value), 4);
         });
+        foreach (int i in Enumerable.Range(0, points.Count).Where(i => points[i].IsAtLeast))
+            canvas.Text("small mid halo", X(i), Y(points[i].Value) - 8, "≥");
         foreach (TrendLevel level in trend.Levels.Skip(1))
             canvas.Line("slo", (X(level.First - 1) + X(level.First)) / 2, Top, (X(level.First - 1) + X(level.First)) / 2, Bottom);
         return canvas.ToString();

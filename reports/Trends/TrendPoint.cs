@@ -8,5 +8,6 @@ namespace Aurigraph.Reports.Trends;
 /// <param name="ScenarioHash">Hash of the scenario without its seed.</param>
 /// <param name="Seed">The seed.</param>
 /// <param name="Value">The figure, in the unit of the result's document.</param>
+/// <param name="IsAtLeast">Whether the value is only a lower bound.</param>
 public sealed record TrendPoint(
-    long Id, DateTimeOffset At, string Version, string Build, string ScenarioHash, ulong Seed, double Value);
+    long Id, DateTimeOffset At, string Version, string Build, string ScenarioHash, ulong Seed, double Value, bool IsAtLeast = false);

@@ -29,7 +29,7 @@ public static class TrendText
                 ["ID", "date", "version", "build", "value", scale],
                 .. trend.Points.Skip(hidden).Select(p => new[]
                 {
-                    p.Id.ToString(CultureInfo.InvariantCulture), Date(p), p.Version, p.Build, trend.Format(p.Value), Mark(p.Value),
+                    p.Id.ToString(CultureInfo.InvariantCulture), Date(p), p.Version, p.Build, trend.Format(p), Mark(p.Value),
                 }),
             ], indent: 2),
             .. trend.Changes.Select(c => $"CHANGED  {c}"),

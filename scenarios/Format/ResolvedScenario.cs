@@ -13,6 +13,9 @@ namespace Aurigraph.Scenarios;
 /// <summary>A valid scenario: the values of all keys, and the experiment built from them.</summary>
 internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Experiment)
 {
+    /// <summary>The values before <c>chaos</c> was replaced by faults; null without that key.</summary>
+    public KeyValues? WithChaos { get; private init; }
+
     /// <summary>Resolves a tree with its overrides applied. Adds errors and returns null if it is invalid.</summary>
     public static ResolvedScenario? Of(SourceNode tree, ReadContext context)
     {
@@ -21,7 +24,7 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Exp
             // Drawing faults needs the rest of the scenario, whose inputs and warnings must not be counted twice.
             ReadContext first = context with { Inputs = new InputList(), Warnings = new WarningList() };
             return Resolve(tree, first) is { } scenario && ChaosPlan.Apply(map, scenario, context) is { } drawn
-                ? Resolve(drawn, context) : null;
+                && Resolve(drawn, context) is { } resolved ? resolved with { WithChaos = scenario.Root } : null;
         }
         return Resolve(tree, context);
     }

@@ -85,15 +85,18 @@ public static class ScenarioReader
         if (errors.Count > 0)
             return Failed(errors.ToList());
         root.Remove(ScenarioKeys.Capsule);
+        resolved.WithChaos?.Remove(ScenarioKeys.Capsule);
         IReadOnlyList<DrawnInput> inputs = [.. context.Inputs.Inputs.Select(i => InputOwner.Named(i, root)),
             .. CostInputs.Of(root, experiment.Costs, context.Inputs)];
+        string Written(KeyValues values) => YamlText.Write(StatementsInOutput.Put((OutputMapping)ScenarioKeys.Root.Write(values), inputs));
         return new ScenarioReading
         {
             Experiment = experiment,
             Errors = [],
             Warnings = [.. ScenarioWarnings.Of(experiment, root), .. context.Warnings.Warnings],
             ContainerGroups = DeploymentBuilder.GroupSizes(root),
-            ResolvedYaml = YamlText.Write(StatementsInOutput.Put((OutputMapping)ScenarioKeys.Root.Write(root), inputs)),
+            ResolvedYaml = Written(root),
+            ChaosYaml = resolved.WithChaos is { } withChaos ? Written(withChaos) : null,
             OwnYaml = SourceText.Write(Capsule.Open((MappingNode)root.Node)),
             Draws = new ScenarioDraws(node, inputs, context.Parts),
         };

@@ -20,6 +20,10 @@ public sealed record ScenarioReading
     /// Empty if there are errors.</summary>
     public required string ResolvedYaml { get; init; }
 
+    /// <summary>Like <see cref="ResolvedYaml"/>, but with <c>chaos</c> instead of the drawn faults, so that another seed draws others.
+    /// Null without that key.</summary>
+    public string? ChaosYaml { get; init; }
+
     /// <summary>The scenario with only the keys that the file or an override sets. If the file has <c>chaos</c>, the drawn faults are
     /// listed instead. Empty if there are errors.</summary>
     public string OwnYaml { get; init; } = "";

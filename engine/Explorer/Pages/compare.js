@@ -55,7 +55,9 @@ document.querySelector("#figures").append(element("thead", head), element("tbody
   element("tr", [element("th", name), ...runs.flatMap(({ summary }, i) => {
     const value = read(summary), bound = atLeast?.(summary) ? "≥ " : "";
     const cells = [element("td", `${bound}${format(value)} ${value == null ? "" : unit}`.trim(), { class: "num" })];
-    return i ? [...cells, element("td", change(read(runs[0].summary), value, format === percent), { class: "num muted change" })] : cells;
+    const first = runs[0].summary;
+    const moved = bound || atLeast?.(first) ? "unknown" : change(read(first), value, format === percent);
+    return i ? [...cells, element("td", moved, { class: "num muted change" })] : cells;
   })]))));
 
 const charts = document.querySelector("#charts");

@@ -80,7 +80,8 @@ internal static class HistoryTables
                 folder TEXT NOT NULL,
                 committed_tps DOUBLE PRECISION,
                 finality_p95_ms DOUBLE PRECISION,
-                knee_tps DOUBLE PRECISION);
+                knee_tps DOUBLE PRECISION,
+                finality_p95_is_at_least BOOLEAN NOT NULL);
             CREATE TABLE aurigraph_documents (
                 result_id BIGINT PRIMARY KEY REFERENCES aurigraph_results (id),
                 document {database.Bytes} NOT NULL,

@@ -61,6 +61,7 @@ internal static class CapacityCommand
         try
         {
             CapacityReport.EnsureWritable(folder);
+            place.EnsureCacheOutside(folder);
             history.EnsureUsable(folder);
             JUnitFile.EnsureWritable(wanted.JUnit);
             LiveComparison? live = LastLiveRun.Find(wanted.Measured, folder);

@@ -48,6 +48,7 @@ internal static class SweepCommand
         try
         {
             SweepReport.EnsureWritable(folder);
+            place.EnsureCacheOutside(folder);
             result = place.Run(runner => SweepExecution.RunAsync(plan, runner, place.Display, interrupt.Token).GetAwaiter().GetResult());
             if (result.Runs.Count == 0)
             {

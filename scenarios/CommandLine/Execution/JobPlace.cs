@@ -1,5 +1,6 @@
 using System.Net;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Reports.Output;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Workers;
 using Aurigraph.Units;
@@ -14,6 +15,18 @@ namespace Aurigraph.CommandLine.Execution;
 /// <param name="Display">Shows both the progress and the workers that come and go.</param>
 internal sealed record JobPlace(int Slots, string? Cache, IPEndPoint Listen, ClusterSettings? Cluster, ProgressDisplay Display)
 {
+    /// <summary>Checks that the cache survives a report that replaces a folder.</summary>
+    /// <exception cref="ReportFolderException">The cache is that folder, or inside it.</exception>
+    public void EnsureCacheOutside(string folder)
+    {
+        static string Full(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)) + Path.DirectorySeparatorChar;
+        if (Cache is not null && Full(Cache).StartsWith(Full(folder), StringComparison.Ordinal))
+        {
+            throw new ReportFolderException(folder, $"it replaces this folder, and would delete the cache {Cache}.",
+                "Name a folder outside it with --cache.");
+        }
+    }
+
     /// <summary>Does work with a runner, which ends with it.</summary>
     public T Run<T>(Func<IJobRunner, T> work)
     {

@@ -49,6 +49,28 @@ public sealed class CompareCommandTests : IDisposable
     }
 
     [Theory]
+    [InlineData(false, 80, true, "rises", 3, "to ≥ 80 ms (≥ −20 %). A lower bound cannot")]
+    [InlineData(false, 120, true, "drops", 0, "(≥ +20 %)")]
+    [InlineData(true, 80, false, "rises", 0, "(≤ −20 %)")]
+    [InlineData(true, 120, false, "drops", 3, "cannot rule out")]
+    [InlineData(false, 100, true, "changes", 3, "cannot rule out")]
+    [InlineData(true, 99, true, "rises", 3, "(unknown)")]
+    [InlineData(true, 100, true, "changes", 0, "measured the same")]
+    public async Task A_rule_passes_only_if_lower_bounds_clear_it(bool boundA, int b, bool boundB, string verb, int code, string text)
+    {
+        foreach ((string file, int p95, bool isBound) in ((string, int, bool)[])[("a.json", 100, boundA), ("b.json", b, boundB)])
+        {
+            JsonObject summary = SummaryDocument.Build(SmallRun.Run.Result);
+            summary["finality"]!["p95"] = p95;
+            summary["finality"]!["isAtLeast"] = new JsonArray(JsonValue.Create(isBound ? "p95" : "max"));
+            await File.WriteAllTextAsync(_folder[file], summary.ToJsonString());
+        }
+        CommandOutcome outcome = await _folder.RunAsync("compare", "a.json", "b.json", "--fail-on", $"finality.p95 {verb} 10%");
+
+        Assert.Contains(text, outcome.Exits(code).Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("before", "nowhere", "finality.p95 rises 5%", "nowhere: there is no such file or folder.")]
     [InlineData("before", "before", "finality.p59 rises 5%",
         "--fail-on finality.p59 rises 5%: `finality.p59` is not a metric; did you mean `finality.p50`?")]

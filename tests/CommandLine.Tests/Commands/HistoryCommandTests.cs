@@ -28,6 +28,29 @@ public sealed class HistoryCommandTests : IDisposable
         Assert.Contains("was not changed", (await RunAsync("history trend lost --html results/small/report.html", 2)).Error);
     }
 
+    [Fact]
+    public async Task Lower_bounds_are_marked()
+    {
+        await _folder.RunAsync("run", "small.yaml", "--set", "duration=3s",
+            "--set", "faults=[{at: 2s, crash: validator-1}, {at: 2s, crash: validator-2}]");
+
+        foreach (string command in (string[])["history list", "history show 1", "history trend finality.p95"])
+            Assert.Contains("≥ ", (await RunAsync(command)).Output);
+        Assert.True((bool)(await JsonAsync("history trend finality.p95"))["levels"]![0]!["isAtLeast"]!);
+    }
+
+    [Fact]
+    public async Task The_seeds_of_a_scenario_with_chaos_are_repeats_that_draw_their_own_faults()
+    {
+        const string Run = "run small.yaml --set chaos.every=200ms --set chaos.longest=50ms --set chaos.kinds=[pause] --seed";
+        await RunAsync($"{Run} 1");
+        string simulated = (await RunAsync("compare 1 1 --seeds 2")).Output;
+        await RunAsync($"{Run} 2");
+
+        Assert.Contains("runs of A: 2", simulated);
+        Assert.Equal(simulated, (await RunAsync("compare 1 1 --seeds 1")).Output);
+    }
+
     [Theory]
     [InlineData("small.yaml", "it is not a SQLite file")]
     [InlineData(".", "it is a folder")]

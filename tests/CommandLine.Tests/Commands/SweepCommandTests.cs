@@ -21,6 +21,9 @@ public sealed class SweepCommandTests : IDisposable
 
     [Theory]
     [InlineData("sweep empty.yaml", "nothing varies")]
+    [InlineData("sweep sweep.yaml --cache results/delays/jobs", "would delete the cache")]
+    [InlineData("sweep sweep.yaml --cache ./results/delays/", "would delete the cache")]
+    [InlineData("capacity small.yaml --out study --cache study/capacity/jobs", "would delete the cache")]
     [InlineData("sweep sweep.yaml --jobs 0", "from 1 to 256")]
     [InlineData("sweep sweep.yaml --listen 127.0.0.1:7500", "add --cluster")]
     [InlineData("sweep sweep.yaml --cluster --jobs 2", "only workers simulate")]
