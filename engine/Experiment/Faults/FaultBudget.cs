@@ -15,6 +15,7 @@ public sealed class FaultBudget(Deployment deployment, ConsensusSettings consens
     private readonly List<(Duration From, Duration To, HashSet<NodeId> Validators, int Leaders)> _spent = [];
     private readonly HashSet<NodeId> _emptied = [];
     private readonly Dictionary<NodeId, Duration> _gone = [];
+    private readonly List<MemoryFault> _pressures = [];
     private int _emptiedLeaders;
 
     /// <summary>Spends the budget on a fault, unless it exceeds the budget or comes too late to have an effect.</summary>
@@ -44,6 +45,8 @@ public sealed class FaultBudget(Deployment deployment, ConsensusSettings consens
     {
         (NodeId[] nodes, HashSet<NodeId> validators, int leaders) = DisturbedBy(fault);
         _spent.Add((fault.At, EndOf(fault), validators, leaders));
+        if (fault is MemoryFault pressure)
+            _pressures.Add(pressure);
         foreach (NodeId node in nodes.Where(_ => fault.Length is null))
             _gone.TryAdd(node, fault.At);
         if (fault.LosesData)
@@ -62,8 +65,19 @@ public sealed class FaultBudget(Deployment deployment, ConsensusSettings consens
 
     private Duration EndOf(Fault fault)
     {
-        if (fault.Length is not { } length || (fault.Every is not null && fault.Until is null))
+        if (fault.Length is not { } length || (fault.Every is not null && fault.Until is null) || MayKill(fault))
             return new Duration(long.MaxValue);
         return Duration.Max(fault.At, fault.Until ?? Duration.Zero) + length + recovery;
+    }
+
+    /// <summary>Whether a fault may kill a container for its memory, after which it stays down. What the nodes need under load is not
+    /// known in advance, so half of the free memory is reserved for them.</summary>
+    private bool MayKill(Fault fault)
+    {
+        if (fault is not MemoryFault pressure)
+            return false;
+        long taken = pressure.Bytes.Bytes + _pressures.Where(p => p.Every is not null || fault.At <= p.At + p.For).Sum(p => p.Bytes.Bytes);
+        IEnumerable<NodeId> nodes = pressure.Target == "leader" ? deployment.Nodes(NodeRole.Validator) : DisturbedBy(fault).Nodes;
+        return nodes.Select(deployment.ContainerOf).Any(c => 2 * taken > c.Memory.Bytes - c.FixedMemory.Bytes);
     }
 }

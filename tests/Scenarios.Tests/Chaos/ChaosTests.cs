@@ -50,6 +50,17 @@ public sealed class ChaosTests
     }
 
     [Fact]
+    public void Validators_that_memory_pressure_may_kill_count_as_down_for_the_rest_of_the_run()
+    {
+        IEnumerable<string> Paused(string size) => Faults("chaos.kinds=[pause]",
+            $"faults=[{{ at: 1s, memory: validator-1, take: {size}, for: 1ms }}, {{ at: 1s, crash: validator-2 }}]")
+            .OfType<PauseFault>().Select(f => f.Target).Intersect(["leader", "validator-3", "validator-4", "validator-5"]);
+
+        Assert.Empty(Paused("100GB"));
+        Assert.NotEmpty(Paused("1MB"));
+    }
+
+    [Fact]
     public void Written_faults_are_kept_and_use_up_the_budget()
     {
         string[] crashes = ["faults=[{ at: 1s, crash: validator-1 }, { at: 1s, crash: validator-2 }]", "chaos.kinds=[crash]"];
