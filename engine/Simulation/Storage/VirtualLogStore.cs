@@ -26,6 +26,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
     private readonly Queue<Action> _inProgress = new();
     private ProtocolState? _state;
     private bool _hasRun;
+    private bool _isClosed;
     private long _incarnation;
 
     /// <inheritdoc/>
@@ -104,11 +105,16 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
         Write(bytes, () => Store(write), replyTo, completion);
     }
 
-    /// <summary>Ends the writes in progress when the node crashes.</summary>
+    /// <summary>Accepts requests again when the node starts.</summary>
+    public void Open() => _isClosed = false;
+
+    /// <summary>Ends the writes in progress when the node crashes. Ignores requests until <see cref="Open"/>: the node's actors may still
+    /// handle messages of this instant, and a write after a lost one would leave a gap in the log.</summary>
     /// <param name="torn">Decides how many of the first ones survive; null: none. Each is one record, of which a crash leaves all or
     /// nothing.</param>
-    public void EndWrites(SeededGenerator? torn)
+    public void Close(SeededGenerator? torn)
     {
+        _isClosed = true;
         for (long left = torn?.NextInt64(_inProgress.Count + 1) ?? 0; left > 0; left--)
             _inProgress.Dequeue()();
         _inProgress.Clear();
@@ -167,6 +173,8 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
     /// <inheritdoc/>
     public void ReadBodies(IReadOnlyList<BatchReference> references, IActorRef replyTo, Func<IReadOnlyList<BatchBody>, object> completion)
     {
+        if (_isClosed)
+            return;
         if (Errors.Contains(DiskRequests.Reads))
         {
             DiskFailed?.Invoke();
@@ -191,6 +199,8 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
     /// <param name="completion">Sent when the record is durable.</param>
     private void Write(long bytes, Action keep, IActorRef replyTo, object completion)
     {
+        if (_isClosed)
+            return;
         if (Errors.Contains(DiskRequests.Writes))
         {
             DiskFailed?.Invoke();

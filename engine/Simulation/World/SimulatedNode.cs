@@ -136,6 +136,7 @@ internal sealed class SimulatedNode : IOperationTarget
         _starts++;
         if (_starts > 1)
             _recorder.On(new Restarted(Id, _state.Recover() ?? LedgerState.Empty));
+        Log.Open();
         _state.Open();
         Container.Memory.ResetLimitReport();
         IMemoryPort memory = Container.Memory.Open(Index);
@@ -173,7 +174,7 @@ internal sealed class SimulatedNode : IOperationTarget
     {
         if (_actor is null)
             return;
-        Log.EndWrites(isTorn ? _generator.Derive("torn write", _starts) : null);
+        Log.Close(isTorn ? _generator.Derive("torn write", _starts) : null);
         _network.Disconnect(Id);
         _gate!.IsCut = true;
         Container.Cores.Cancel(Index);

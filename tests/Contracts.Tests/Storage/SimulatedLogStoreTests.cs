@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Disk;
 using Aurigraph.Simulation.Storage;
@@ -23,6 +24,20 @@ public sealed class SimulatedLogStoreTests : LogStoreContract
     protected override ILogStore Store => _store;
 
     protected override bool KeepsContent => false;
+
+    [Fact]
+    public void A_crashed_node_cannot_write_until_it_starts_again()
+    {
+        _store.Close(torn: null);
+        _store.RaiseIncarnation(7, ActorRefs.Nobody, "stored");
+        Run();
+        Assert.Equal(0, _store.Recover().Incarnation);
+
+        _store.Open();
+        _store.RaiseIncarnation(8, ActorRefs.Nobody, "stored");
+        Run();
+        Assert.Equal(8, _store.Recover().Incarnation);
+    }
 
     protected override void Restart() => _disk.Cancel(0);
 
