@@ -36,8 +36,9 @@ function row([path, value]) {
     showChanges();
   });
   const suggestions = values.length ? [element("datalist", values.map(v => element("option", null, { value: v })), { id: list })] : [];
+  const key = path.split(/(?=\.)/).flatMap(part => [element("wbr"), part]);
   const meaning = text.split("`").map((part, i) => i % 2 ? element("code", part) : part);
-  return element("tr", [element("td", element("code", path)), element("td", [input, ...suggestions]), element("td", meaning)]);
+  return element("tr", [element("td", element("code", key)), element("td", [input, ...suggestions]), element("td", meaning)]);
 }
 
 function showKeys() {

@@ -34,7 +34,7 @@ internal static class LoadFinalityDrawing
         int lanes = 1 + labels.Max(l => l.Lane);
         top = 24 + 15 * lanes;
         bottom = top + (narrow ? 208 : 196);
-        SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 38, Finding(view, curves));
+        SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 50, Finding(view, curves));
         canvas.Text("small", 0, 10, $"{view.Level.Percentile} finality, ms");
         if (view.Level.LimitMs is { } level)
             canvas.Rectangle("band", left, top, right - left, Math.Max(0, Y(level) - top));
@@ -51,7 +51,7 @@ internal static class LoadFinalityDrawing
         }
         foreach (double tick in axis.Ticks)
             canvas.Text("small mid", Math.Min(X(tick), width - 14), bottom + 16, NumberFormat.Short(tick));
-        canvas.Text("small end", right, bottom + 34, axis.IsLogarithmic ? "offered load, TPS, logarithmic" : "offered load, TPS");
+        canvas.Text("small end", right, bottom + 46, axis.IsLogarithmic ? "offered load, TPS, logarithmic" : "offered load, TPS");
         Planned(canvas, view, X, left, right, bottom);
         for (int i = 0; i < curves.Count; i++)
         {
@@ -106,8 +106,8 @@ internal static class LoadFinalityDrawing
             return;
         canvas.Line("axis", at, bottom, at, bottom - 12);
         string text = $"planned {NumberFormat.Short(needs[0])}";
-        bool fits = at + 6 + SvgCanvas.TextWidth(text, 11) < right;
-        canvas.Text(fits ? "small halo" : "small halo end", fits ? at + 4 : at - 4, bottom - 5, text);
+        double half = SvgCanvas.TextWidth(text, 11) / 2;
+        canvas.Text("small mid", Math.Clamp(at, half, right - half), bottom + 31, text); // Below the axis, where no curve crosses it.
     }
 
     private static string Finding(StudyView view, IReadOnlyList<LoadCurve> curves)

@@ -72,10 +72,11 @@ internal static class CapacityCommand
                 Console.Error.WriteLine("aurigraph-sim: cancelled before any scenario was finished; nothing was written.");
                 return ExitCode.Cancelled;
             }
+            bool isGood = !study.Partial && StudyConditions.Of(study, wanted.Requirements).All(c => c.Holds);
             if (wanted.Json)
                 Console.Out.Write(CapacityDocument.Text(study, live));
             else
-                Terminal.Print(CapacityText.Lines(study, Path.Combine(folder, "report.html")));
+                Terminal.PrintSummary([.. CapacityText.Lines(study, Path.Combine(folder, "report.html"))], isGood);
             CapacityReport.Write(study, folder,
                 CapacityReportOptions.Default with { Date = DateOnly.FromDateTime(DateTime.Now), CostTable = CostTableOf(study),
                 MachineFactors = MachineOf(study), Live = live });
