@@ -66,6 +66,7 @@ public sealed class SafetyMonitor
         observed.LeadingTerm = Term.Zero;
         observed.Committed = LogIndex.Zero;
         observed.Applied = applied;
+        _leaders.Restored(observed, applied);
         _exactlyOnce.Restarted(node, marks);
     }
 

@@ -41,6 +41,18 @@ public sealed class SafetyMonitorTests
         Assert.Empty(_monitor.Violations);
     }
 
+    [Theory]
+    [InlineData(13, 0)]
+    [InlineData(14, 1)]
+    public void A_restarted_node_needs_a_quorum_of_the_voters_in_its_checkpoint(long checkpoint, int violations)
+    {
+        _monitor.ConfigurationAdopted(One, new LogIndex(14), VotingConfiguration.Of(4, QuorumRule.Majority));
+        _monitor.Restarted(One, new LogIndex(checkpoint), []);
+        _monitor.Voted(Three, 0, new Term(5), One);
+        _monitor.LeaderView(One, new Term(5), One);
+        Assert.Equal(violations, _monitor.Violations.Count);
+    }
+
     [Fact]
     public void A_follower_that_removes_committed_entries_is_found() => Finds("state machine safety: validator-1 removed", () =>
     {

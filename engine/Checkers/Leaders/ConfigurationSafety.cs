@@ -44,7 +44,7 @@ internal sealed class ConfigurationSafety(VotingConfiguration initial)
                 "which is neither a single-server nor a joint change";
     }
 
-    /// <summary>Notes that a node adopts the configuration of a snapshot that includes an index.</summary>
+    /// <summary>Notes that a node adopts the configuration of a snapshot or checkpoint that includes an index.</summary>
     public void Restored(ObservedNode node, LogIndex index)
     {
         int place = _adopted.FindLastIndex(t => t.Index <= index);

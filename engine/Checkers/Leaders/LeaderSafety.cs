@@ -36,7 +36,7 @@ internal sealed class LeaderSafety(VotingConfiguration initial, int most, Func<L
     public string? Took(ObservedNode node, LogIndex index, VotingConfiguration configuration) =>
         _configurations.Adopted(node, index, configuration);
 
-    /// <summary>Notes that a node adopts the configuration of a snapshot that includes an index.</summary>
+    /// <summary>Notes that a node adopts the configuration of a snapshot or checkpoint that includes an index.</summary>
     public void Restored(ObservedNode node, LogIndex index) => _configurations.Restored(node, index);
 
     /// <summary>Checks a node that leads from now on. Returns one result for each property: the violation, or null.</summary>
