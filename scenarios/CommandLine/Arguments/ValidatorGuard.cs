@@ -26,9 +26,9 @@ internal static class ValidatorGuard
             {
                 validate(result);
             }
-            catch (InvalidOperationException problem) when ((result.Parent ?? result).Errors.Any(e => e.Message == problem.Message))
+            catch (InvalidOperationException problem)
             {
-                // The parser has recorded this error, and the program prints it.
+                result.AddError(problem.Message);
             }
         }));
     }

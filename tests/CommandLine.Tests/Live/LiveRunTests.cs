@@ -15,7 +15,7 @@ public sealed class LiveRunTests
     {
         using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);
         CommandOutcome outcome = (await folder.RunAsProcessAsync("run", "live.yaml", "--live", "--in-process")).Exits(0);
-        Assert.Matches("(?m)^live: +[0-9]+ %  [0-9.]+ s of 5 s of load$", outcome.Error);
+        Assert.Matches("(?m)^progress task=live percent=[0-9]+ seconds=[0-9.]+ of=5", outcome.Error);
         Assert.Contains("<code>aurigraph-sim run live.yaml --seed 42 --live --in-process</code>",
             await File.ReadAllTextAsync(folder["results/live/report.html"]), StringComparison.Ordinal);
         JsonElement summary = LiveScenario.Summary(folder);
