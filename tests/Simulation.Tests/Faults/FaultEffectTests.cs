@@ -209,7 +209,7 @@ public sealed class FaultEffectTests
             - { at: 4.5s, pause: business-1, for: 2s }
             """, "runtime: { startup: 1s }");
 
-        Assert.Equal(5_000, result.Consensus.LongestStandstillMs, 100.0);
+        Assert.InRange(result.Consensus.LongestStandstillMs, 5_000, 5_500); // Down from 2 s to 7 s, then the first commit.
         Assert.Single(result.Warnings, w => w.Code == "faults.no-effect");
     }
 
