@@ -41,6 +41,18 @@ public sealed class SafetyMonitorTests
         Assert.Empty(_monitor.Violations);
     }
 
+    [Fact]
+    public void A_restarted_node_keeps_the_disk_generations_of_the_founders()
+    {
+        _monitor.DiskGenerationBegan(Two, 9);
+        _monitor.ConfigurationAdopted(One, LogIndex.Zero,
+            new VotingConfiguration([One, Two, Three], QuorumRule.Majority, diskGenerations: n => n == Two ? 9 : 0));
+        _monitor.Restarted(One, new LogIndex(7), []);
+        _monitor.Voted(Two, 9, new Term(1), One);
+        _monitor.LeaderView(One, new Term(1), One);
+        Assert.Empty(_monitor.Violations);
+    }
+
     [Theory]
     [InlineData(13, 0)]
     [InlineData(14, 1)]

@@ -10,6 +10,8 @@ internal sealed class ConfigurationSafety(VotingConfiguration initial)
 {
     private const int ConfigurationsMax = 256;
 
+    private readonly VotingConfiguration _planned = initial;
+
     // The latest configurations that nodes adopted, with the index of the entry that brought each, rising. Never empty.
     private readonly List<(LogIndex Index, VotingConfiguration Configuration)> _adopted = [(LogIndex.Zero, initial)];
 
@@ -25,9 +27,12 @@ internal sealed class ConfigurationSafety(VotingConfiguration initial)
         (LogIndex at, VotingConfiguration known) = _adopted[place];
         if (at == index)
         {
-            return known.Matches(configuration)
-                ? null
-                : $"configuration safety: {node} adopted {configuration} at index {index}, where another node adopted {known}";
+            if (!known.Matches(configuration))
+                return $"configuration safety: {node} adopted {configuration} at index {index}, where another node adopted {known}";
+            // The scenario names the first voters, but only the founders know their disk generations.
+            if (known == _planned && known.Voters.Contains(node.Id))
+                _adopted[place] = (at, configuration);
+            return null;
         }
         (LogIndex newestAt, VotingConfiguration newest) = Newest;
         if (newestAt > index)
