@@ -22,12 +22,12 @@ internal sealed class AcknowledgedDurability
     /// <summary>Checks a batch that was acknowledged as final. Returns the violation, if any.</summary>
     public string? Acknowledged(NodeId origin, long incarnation, long sequence, ulong content)
     {
-        string batch = $"{origin}/{incarnation}/{sequence}";
+        string Batch() => $"{origin}/{incarnation}/{sequence}";
         if (!_origins.TryGetValue(origin, out Origin? known) || !known.HasApplied(incarnation, sequence))
-            return $"acknowledged is committed: {origin} was told that batch {batch} is final, but no validator has applied it";
+            return $"acknowledged is committed: {origin} was told that batch {Batch()} is final, but no validator has applied it";
         return known.Acknowledged(sequence, content)
             ? null
-            : $"acknowledged is committed: {origin} was told that batch {batch} is final, but validators applied different content";
+            : $"acknowledged is committed: {origin} was told that batch {Batch()} is final, but validators applied different content";
     }
 
     // What validators applied of one origin.

@@ -7,8 +7,7 @@ namespace Aurigraph.Checkers;
 /// <remarks>Remembers the bodies of batches that are not applied yet.</remarks>
 internal sealed class BodyBeforeEntry
 {
-    // By validator and origin.
-    private readonly Dictionary<NodePair, DurableBodies> _bodies = [];
+    private readonly OriginTable<DurableBodies> _bodies = new();
 
     /// <summary>Notes that a body is on a validator's disk.</summary>
     public void Durable(NodeId node, NodeId origin, long incarnation, long sequence, ulong content)
@@ -23,11 +22,7 @@ internal sealed class BodyBeforeEntry
         Of(node, origin).Durable.Remove((incarnation, sequence));
 
     /// <summary>Notes that a validator's disk was emptied.</summary>
-    public void DiskWiped(NodeId node)
-    {
-        foreach (NodePair key in _bodies.Keys.Where(k => k.Node == node).ToArray())
-            _bodies.Remove(key);
-    }
+    public void DiskWiped(NodeId node) => _bodies.Forget(node);
 
     /// <summary>Checks an entry that references a batch and entered a validator's log. Returns the violation, if any.</summary>
     public string? Appended(NodeId node, Term term, LogIndex index, NodeId origin, long incarnation, long sequence, ulong content)
@@ -62,13 +57,7 @@ internal sealed class BodyBeforeEntry
     public void CoveredBySnapshot(NodeId node, NodeId origin, long incarnation, long sequence) =>
         Of(node, origin).Pass(incarnation, sequence);
 
-    private DurableBodies Of(NodeId node, NodeId origin)
-    {
-        var key = new NodePair(node, origin);
-        if (!_bodies.TryGetValue(key, out DurableBodies? bodies))
-            _bodies.Add(key, bodies = new DurableBodies());
-        return bodies;
-    }
+    private DurableBodies Of(NodeId node, NodeId origin) => _bodies.At(node, origin) ??= new DurableBodies();
 
     // The bodies of one origin on one validator.
     private sealed class DurableBodies

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Aurigraph.Units;
 
 namespace Aurigraph.Checkers;
@@ -7,13 +6,12 @@ namespace Aurigraph.Checkers;
 internal sealed class ExactlyOnce
 {
     // The last batch that each node applied of each origin.
-    private readonly Dictionary<NodePair, (long Incarnation, long Sequence)> _marks = [];
+    private readonly OriginTable<(long Incarnation, long Sequence)> _marks = new();
 
     /// <summary>Checks a batch that a node applied. Returns the violation, if any.</summary>
     public string? Applied(NodeId node, NodeId origin, long incarnation, long sequence)
     {
-        ref (long Incarnation, long Sequence) kept =
-            ref CollectionsMarshal.GetValueRefOrAddDefault(_marks, new NodePair(node, origin), out _);
+        ref (long Incarnation, long Sequence) kept = ref _marks.At(node, origin);
         (long Incarnation, long Sequence) mark = kept;
         kept = (incarnation, sequence);
         if (incarnation < mark.Incarnation || (incarnation == mark.Incarnation && sequence <= mark.Sequence))
@@ -29,10 +27,9 @@ internal sealed class ExactlyOnce
     /// <param name="marks">The last batch of each origin in the checkpoint.</param>
     public void Restarted(NodeId node, IEnumerable<(NodeId Origin, long Incarnation, long Sequence)> marks)
     {
-        foreach (NodePair key in _marks.Keys.Where(k => k.Node == node).ToArray())
-            _marks.Remove(key);
+        _marks.Forget(node);
         foreach ((NodeId origin, long incarnation, long sequence) in marks)
-            _marks[new NodePair(node, origin)] = (incarnation, sequence);
+            _marks.At(node, origin) = (incarnation, sequence);
     }
 
     /// <summary>Checks the snapshot that replaces a node's state. If it ends before a batch that the node has applied, the node would apply
@@ -43,13 +40,14 @@ internal sealed class ExactlyOnce
     {
         (NodeId Origin, long Incarnation, long Sequence)[] held = [.. marks];
         string? broken = null;
-        foreach (NodePair key in _marks.Keys.Where(k => k.Node == node).OrderBy(k => k.Origin))
+        foreach (NodeId origin in _marks.Origins)
         {
-            (_, long incarnation, long sequence) = held.FirstOrDefault(m => m.Origin == key.Origin);
-            if ((incarnation, sequence).CompareTo(_marks[key]) < 0)
+            (_, long incarnation, long sequence) = held.FirstOrDefault(m => m.Origin == origin);
+            (long Incarnation, long Sequence) applied = _marks.At(node, origin);
+            if ((incarnation, sequence).CompareTo(applied) < 0)
             {
                 broken ??= $"applied exactly once: {node} restored a snapshot that ends with batch " +
-                    $"{key.Origin}/{incarnation}/{sequence}, but had already applied {_marks[key].Incarnation}/{_marks[key].Sequence}";
+                    $"{origin}/{incarnation}/{sequence}, but had already applied {applied.Incarnation}/{applied.Sequence}";
             }
         }
         Restarted(node, held);

@@ -17,7 +17,7 @@ public sealed class SafetyMonitor
 
     private const int ViolationsMax = 100;
 
-    private readonly Dictionary<NodeId, ObservedNode> _nodes = [];
+    private readonly NodeMap<ObservedNode> _nodes = new();
     private readonly List<string> _violations = [];
     private readonly VotingConfiguration _initial;
     private readonly bool _hasSeparateBodies;
@@ -55,6 +55,9 @@ public sealed class SafetyMonitor
 
     /// <summary>The violations found, one sentence each; at most 100 are kept.</summary>
     public IReadOnlyList<string> Violations => _violations;
+
+    /// <summary>Whether there is a violation.</summary>
+    public bool IsViolated => _violations.Count > 0;
 
     /// <summary>A node restarts from its disk. It applies everything after its last checkpoint again.</summary>
     /// <param name="node">The node.</param>
@@ -297,18 +300,13 @@ public sealed class SafetyMonitor
             $"although it had counted those up to {node.Committed} as committed"
         : null;
 
-    private ObservedNode Find(NodeId node)
-    {
-        if (!_nodes.TryGetValue(node, out ObservedNode? observed))
-            _nodes.Add(node, observed = new ObservedNode(node, _initial));
-        return observed;
-    }
+    private ObservedNode Find(NodeId node) => _nodes.At(node) ??= new ObservedNode(node, _initial);
 
     /// <summary>The lowest index that a node may still report. Called only when a window is full.</summary>
     private LogIndex LowestNeeded()
     {
         LogIndex lowest = new(long.MaxValue - 1);
-        foreach (ObservedNode node in _nodes.Values)
+        foreach (ObservedNode node in _nodes.Values())
             lowest = LogIndex.Min(lowest, node.Applied);
         return lowest.Next;
     }

@@ -1,28 +1,24 @@
 using Aurigraph.Units;
-using HdrHistogram;
-using HdrHistogram.Iteration;
 
 namespace Aurigraph.Measurement;
 
-/// <summary>Latencies of many transactions in bounded memory (about 260 KB). Counts latencies in buckets with three significant digits, and
+/// <summary>Latencies of many transactions in bounded memory (1 to 260 KB). Counts latencies in buckets with three significant digits, and
 /// keeps the exact count, sum and maximum. Mean and maximum are therefore exact. A percentile is at most 0.1 % above the recorded value,
 /// and never above the maximum. Not thread-safe.</summary>
 /// <remarks>Buckets reach up to <see cref="Range"/>. Longer latencies count in the last bucket, so a percentile there means "at least 36
 /// minutes"; <see cref="AboveRange"/> is their number. The buckets are those of HdrHistogram (G. Tene).</remarks>
 public sealed class LatencyHistogram
 {
-    private const int SignificantDigits = 3;
-
     /// <summary>Largest number of omitted requests that are added for one latency. More would only refine the same tail.</summary>
     private const int OmittedMax = 10_000;
 
     private static readonly double[] CurvePercentiles = BuildCurvePercentiles();
 
-    private readonly LongHistogram _buckets = new(Range.Nanoseconds, SignificantDigits);
+    private readonly LatencyBuckets _buckets = new(Range.Nanoseconds);
     private Int128 _sum;
     private long _max;
 
-    /// <summary>The longest latency with a bucket of its own: 36 minutes. Above 2^41 ns, the library's bucket widths overflow.</summary>
+    /// <summary>The longest latency with a bucket of its own: 36 minutes.</summary>
     public static Duration Range { get; } = Duration.FromSeconds(2_160);
 
     /// <summary>Number of recorded latencies.</summary>
@@ -54,9 +50,9 @@ public sealed class LatencyHistogram
             bucketed = Range.Nanoseconds;
             AboveRange += count;
         }
-        _buckets.RecordValueWithCount(bucketed, count);
+        _buckets.Add(bucketed, count);
         Count += count;
-        _sum += (Int128)nanoseconds * count;
+        _sum += Math.BigMul(nanoseconds, count);
         if (nanoseconds > _max)
             _max = nanoseconds;
     }
@@ -85,18 +81,18 @@ public sealed class LatencyHistogram
         var corrected = new LatencyHistogram();
         corrected.Add(this);
         long step = Math.Max(interval.Nanoseconds, _max / OmittedMax);
-        foreach (HistogramIterationValue bucket in _buckets.RecordedValues())
+        foreach ((long upTo, long count) in _buckets.Occupied())
         {
-            for (long latency = Math.Min(bucket.ValueIteratedTo, _max) - step; latency >= step; latency -= step)
-                corrected.Record(new Duration(latency), bucket.CountAddedInThisIterationStep);
+            for (long latency = Math.Min(upTo, _max) - step; latency >= step; latency -= step)
+                corrected.Record(new Duration(latency), count);
         }
         return corrected;
     }
 
-    /// <summary>Removes all latencies, but keeps the memory for the next use.</summary>
+    /// <summary>Removes all latencies.</summary>
     public void Reset()
     {
-        _buckets.Reset();
+        _buckets.Clear();
         Count = 0;
         AboveRange = 0;
         _sum = 0;
@@ -116,7 +112,7 @@ public sealed class LatencyHistogram
         if (percentile >= 100)
             return new Duration(_max);
         // The upper end of the sample's bucket, which no sample of that rank exceeds.
-        return new Duration(Math.Min(_buckets.GetValueAtPercentile(percentile), _max));
+        return new Duration(Math.Min(_buckets.AtRank(Math.Max(1, (long)((percentile / 100 * Count) + 0.5))), _max));
     }
 
     /// <summary>The statistics for summary.json, in milliseconds.</summary>

@@ -63,6 +63,7 @@ public static class SimulationRun
         SimulatedWorld world, Action<RunProgress>? progress, CancellationToken cancellation)
     {
         bool complete = Load(world, progress, cancellation) && Drain(world, cancellation);
+        world.Conservation.CheckAll();
         OperationFigures? operations = JudgeOperations(world);
         if (complete && world.Experiment.MustRecover)
             world.Recorder.Safety.Note(RecoveryJudge.Violation(world));
@@ -132,7 +133,7 @@ public static class SimulationRun
             reached = false; // The kernel stopped between two events, so the measurements are consistent.
         }
         world.ThrowIfFailed();
-        world.Conservation.CheckAll();
+        world.Conservation.CheckIfDue();
         return reached && world.Recorder.Safety.Violations.Count == 0;
     }
 }

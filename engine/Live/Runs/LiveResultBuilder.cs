@@ -20,8 +20,7 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
         CensoredLatencies finality = _recorder.Transactions.Finality(run.End);
         var figures = new RecordedFigures(_recorder);
         ContainerFigures[] containers = Containers();
-        (LogIndex, ulong Hash) state = _recorder.Commits.AppliedByNode.Values
-            .OrderByDescending(a => a.Index).FirstOrDefault((LogIndex.Zero, StableHash.Empty));
+        (LogIndex, ulong Hash) state = experiment.Deployment.AllNodes.Select(_recorder.Commits.AppliedBy).MaxBy(a => a.Index);
         return new RunResult
         {
             Scenario = experiment.Name,
@@ -77,7 +76,7 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
             Container container = experiment.Deployment.ContainerOf(node);
             UsageLog usage = run.Usage.GetValueOrDefault(node) ?? new UsageLog();
             UsageSample used = usage.Between(run.Window.Start, run.Window.End);
-            (LogIndex index, ulong hash) = _recorder.Commits.AppliedByNode.GetValueOrDefault(node, (LogIndex.Zero, StableHash.Empty));
+            (LogIndex index, ulong hash) = _recorder.Commits.AppliedBy(node);
             bool applies = (container.Follow != StreamContent.None || container.Role != NodeRole.Slim) && _recorder.Members.Counts(node);
             Distribution lag = applies ? _recorder.Commits.Lag(node, run.End).ToDistribution() : Distribution.Empty;
             MemoryByAccount memory = Memory(usage);

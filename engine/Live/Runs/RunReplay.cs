@@ -171,7 +171,7 @@ internal sealed class RunReplay
             {
                 _probes++;
                 bool follows = container.Follow != StreamContent.None || container.Role != NodeRole.Slim;
-                bool caughtUp = !follows || Recorder.Commits.AppliedByNode.GetValueOrDefault(node).Index >= _committedBefore;
+                bool caughtUp = !follows || Recorder.Commits.AppliedBy(node).Index >= _committedBefore;
                 if (_up.Contains(node) && caughtUp && Recorder.Leadership.CanCommit)
                     _passes++;
             }

@@ -3,12 +3,13 @@ namespace Aurigraph.Node.Admission;
 /// <summary>Enforces the limits of a node's mempool. A transaction counts from submission until it is final. Pure.</summary>
 internal sealed class Mempool(OriginSettings settings)
 {
+    private readonly long _capacity = Math.Min(settings.MempoolTransactions, settings.MempoolBytes.Bytes / settings.TransactionBytes);
+
     /// <summary>The number of transactions held.</summary>
     public long Transactions { get; private set; }
 
     /// <summary>How many more transactions fit.</summary>
-    public long FreeTransactions => Math.Min(
-        settings.MempoolTransactions - Transactions, (settings.MempoolBytes.Bytes / settings.TransactionBytes) - Transactions);
+    public long FreeTransactions => _capacity - Transactions;
 
     /// <summary>Whether no transaction fits. New ones are then refused at once.</summary>
     public bool IsFull => FreeTransactions <= 0;

@@ -12,6 +12,7 @@ namespace Aurigraph.Node.Dissemination;
 /// validator can stop the node. Pure.</para></remarks>
 internal sealed class OriginWindow
 {
+    private const int ForgetMin = 64;
     private static readonly Duration BlockTimeoutMin = Duration.FromMilliseconds(100);
     private static readonly Duration ProbationMin = Duration.FromSeconds(5);
     private static readonly Duration ProbationMax = Duration.FromSeconds(60);
@@ -20,7 +21,6 @@ internal sealed class OriginWindow
     private readonly int _quorum;
     private readonly bool _sendsToAll;
     private readonly long[] _creditedSequences;
-    private readonly long[] _scratch;
     private readonly Receiver[] _receivers;
     private readonly Queue<OpenBatch> _unreleased = new();
 
@@ -42,7 +42,6 @@ internal sealed class OriginWindow
         _limit = limit.Bytes;
         _quorum = quorum;
         _creditedSequences = new long[validators];
-        _scratch = new long[validators];
         _receivers = new Receiver[validators];
     }
 
@@ -109,15 +108,13 @@ internal sealed class OriginWindow
             receiver.CreditedBytes = _cumulative[(int)(sequence - _firstSequence)];
         if (_total - receiver.CreditedBytes <= _limit / 2)
             receiver.IsLaggard = false;
-        Array.Copy(_creditedSequences, _scratch, _scratch.Length);
-        Array.Sort(_scratch);
-        Release(_scratch[_scratch.Length - _quorum], now);
+        Release(now);
         ForgetCredited();
     }
 
-    private void Release(long sequence, VirtualTime now)
+    private void Release(VirtualTime now)
     {
-        while (_unreleased.TryPeek(out OpenBatch first) && first.Sequence <= sequence)
+        while (_unreleased.TryPeek(out OpenBatch first) && IsCreditedByQuorum(first.Sequence))
         {
             _unreleased.Dequeue();
             _released = first.Cumulative;
@@ -125,10 +122,20 @@ internal sealed class OriginWindow
         }
     }
 
+    private bool IsCreditedByQuorum(long sequence)
+    {
+        int validators = 0;
+        foreach (long credited in _creditedSequences)
+            validators += credited >= sequence ? 1 : 0;
+        return validators >= _quorum;
+    }
+
     /// <summary>Drops cumulative sums that are no longer needed: those before the last sequence that all validators except laggards have
     /// credited.</summary>
     private void ForgetCredited()
     {
+        if (_cumulative.Count <= ForgetMin)
+            return;
         long least = long.MaxValue;
         for (int i = 0; i < _receivers.Length; i++)
         {
@@ -138,7 +145,7 @@ internal sealed class OriginWindow
         if (least == long.MaxValue)
             return;
         int count = (int)Math.Min(least - _firstSequence, _cumulative.Count - 1);
-        if (count < 64)
+        if (count < ForgetMin)
             return;
         _cumulative.RemoveRange(0, count);
         _firstSequence += count;

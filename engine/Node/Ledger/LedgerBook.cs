@@ -9,7 +9,7 @@ namespace Aurigraph.Node.Ledger;
 internal sealed class LedgerBook
 {
     private readonly NodeId _self;
-    private readonly Dictionary<NodeId, OriginMark> _marks = [];
+    private readonly NodeMap<OriginMark> _marks = new();
     private readonly MemberConfiguration? _initial;
     private readonly KeyValueStore _store;
     private readonly RecentTransfers _recent;
@@ -27,7 +27,7 @@ internal sealed class LedgerBook
         _store = new KeyValueStore(state.Store);
         _recent = new RecentTransfers(state.Recent);
         foreach (OriginMark mark in state.Marks)
-            _marks[mark.Origin] = mark;
+            _marks.At(mark.Origin) = mark;
     }
 
     /// <summary>The last applied index.</summary>
@@ -37,7 +37,7 @@ internal sealed class LedgerBook
     public ulong Hash { get; private set; }
 
     /// <summary>Returns whether a batch comes after the last applied one of its origin, so that applying it has an effect.</summary>
-    public bool IsNew(BatchId id) => !_marks.TryGetValue(id.Origin, out OriginMark mark)
+    public bool IsNew(BatchId id) => _marks[id.Origin] is not { Origin.IsNone: false } mark
         || id.Incarnation > mark.Incarnation || (id.Incarnation == mark.Incarnation && id.Sequence > mark.Sequence);
 
     /// <summary>Leaves transactions that were already executed out of a new batch.</summary>
@@ -83,11 +83,12 @@ internal sealed class LedgerBook
         if (reference is null || !IsNew(reference.Id))
             return false;
         BatchId id = reference.Id;
-        long expected = _marks.TryGetValue(id.Origin, out OriginMark mark) && mark.Incarnation == id.Incarnation ? mark.Sequence + 1 : 1;
+        ref OriginMark mark = ref _marks.At(id.Origin);
+        long expected = mark.Incarnation == id.Incarnation ? mark.Sequence + 1 : 1;
         if (id.Sequence != expected)
             throw new InvariantException(
                 _self, $"batch {id} at index {index} does not follow sequence number {expected - 1} of its origin");
-        _marks[id.Origin] = new OriginMark(id.Origin, id.Incarnation, id.Sequence);
+        mark = new OriginMark(id.Origin, id.Incarnation, id.Sequence);
         // Leaves out the incarnation: live runs derive it from a clock (decision 32). A sequence that restarts at 1 shows a new incarnation
         // as well.
         ulong hash = StableHash.Mix(Hash, index.Value);
@@ -99,7 +100,7 @@ internal sealed class LedgerBook
     }
 
     /// <summary>Returns the current state.</summary>
-    public LedgerState State() => new(Applied, Hash, [.. _marks.Values.OrderBy(m => m.Origin)])
+    public LedgerState State() => new(Applied, Hash, _marks.Values())
     {
         Term = _term,
         Configuration = _configuration,

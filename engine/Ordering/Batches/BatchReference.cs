@@ -26,6 +26,8 @@ public sealed class BatchReference
         Digest = digest;
         Count = count;
         Bytes = bytes;
+        TraceHash = StableHash.Mix(
+            StableHash.Mix(StableHash.Mix(StableHash.Mix(StableHash.Empty, id.Origin.Key), id.Incarnation), id.Sequence), digest.A);
     }
 
     /// <summary>The ID of the batch.</summary>
@@ -41,9 +43,7 @@ public sealed class BatchReference
     public long Bytes { get; }
 
     /// <summary>A hash of the ID and digest, the same in every process.</summary>
-    public ulong TraceHash =>
-        StableHash.Mix(
-            StableHash.Mix(StableHash.Mix(StableHash.Mix(StableHash.Empty, Id.Origin.Key), Id.Incarnation), Id.Sequence), Digest.A);
+    public ulong TraceHash { get; }
 
     /// <inheritdoc/>
     public override string ToString() => $"{Id} ({Count} transactions, {Bytes} bytes)";

@@ -12,7 +12,7 @@ internal sealed class BodyTable(IBodyMemory memory)
     private readonly Queue<HeldBody> _arrivals = new();
 
     // The next body that each origin may still push.
-    private readonly Dictionary<NodeId, (long Incarnation, long Sequence)> _nextPush = [];
+    private readonly NodeMap<(long Incarnation, long Sequence)> _nextPush = new();
 
     // The last run of bodies that each origin skipped.
     private readonly Dictionary<NodeId, (long Incarnation, long First, long Last)> _skipped = [];
@@ -65,7 +65,7 @@ internal sealed class BodyTable(IBodyMemory memory)
     }
 
     /// <summary>Returns the body if it is in memory, else null.</summary>
-    public HeldBody? Find(BatchId id) => _held.GetValueOrDefault(id);
+    public HeldBody? Find(BatchId id) => _held.TryGetValue(id, out HeldBody? held) ? held : null;
 
     /// <summary>Whether a body is durable on this node.</summary>
     public bool IsDurable(BatchId id) => _durable.Contains(id);
@@ -79,8 +79,7 @@ internal sealed class BodyTable(IBodyMemory memory)
 
     /// <summary>Whether a body will not arrive unless it is pulled: its origin has already sent or skipped it.</summary>
     public bool NeedsPull(BatchId id) =>
-        (_nextPush.TryGetValue(id.Origin, out (long Incarnation, long Sequence) next)
-            && (id.Incarnation, id.Sequence).CompareTo(next) < 0) ||
+        (id.Incarnation, id.Sequence).CompareTo(_nextPush[id.Origin]) < 0 ||
         (_skipped.TryGetValue(id.Origin, out (long Incarnation, long First, long Last) run) && id.Incarnation == run.Incarnation
             && id.Sequence >= run.First && id.Sequence <= run.Last);
 
@@ -97,8 +96,9 @@ internal sealed class BodyTable(IBodyMemory memory)
     public void MarkPushed(BatchId id)
     {
         (long, long) next = (id.Incarnation, id.Sequence + 1);
-        if (!_nextPush.TryGetValue(id.Origin, out (long Incarnation, long Sequence) known) || next.CompareTo(known) > 0)
-            _nextPush[id.Origin] = next;
+        ref (long, long) known = ref _nextPush.At(id.Origin);
+        if (next.CompareTo(known) > 0)
+            known = next;
     }
 
     /// <summary>Records that a body is durable.</summary>

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
@@ -7,44 +8,49 @@ namespace Aurigraph.Ordering.Bodies;
 /// the few sequences beyond it. Its size does not grow with the log. Pure.</summary>
 internal sealed class DurableSequences
 {
-    private readonly Dictionary<(NodeId Origin, long Incarnation), Range> _ranges = [];
+    // The mark of the first incarnation seen of each origin. Most origins never have another one.
+    private readonly NodeMap<(bool IsUsed, long Incarnation, long Mark)> _marks = new();
+    private readonly Dictionary<(NodeId Origin, long Incarnation), long> _otherMarks = [];
+    private readonly HashSet<BatchId> _beyond = [];
 
     /// <summary>Whether a body is durable here.</summary>
-    public bool Contains(BatchId id) =>
-        _ranges.TryGetValue((id.Origin, id.Incarnation), out Range? range)
-        && (id.Sequence <= range.Mark || range.Beyond.Contains(id.Sequence));
+    public bool Contains(BatchId id)
+    {
+        (_, long incarnation, long mark) = _marks[id.Origin];
+        if (incarnation != id.Incarnation)
+            _otherMarks.TryGetValue((id.Origin, id.Incarnation), out mark);
+        return id.Sequence <= mark || (_beyond.Count > 0 && _beyond.Contains(id));
+    }
 
     /// <summary>Records that a body is durable.</summary>
     public void Add(BatchId id)
     {
-        if (!_ranges.TryGetValue((id.Origin, id.Incarnation), out Range? range))
-            _ranges.Add((id.Origin, id.Incarnation), range = new Range());
-        if (id.Sequence <= range.Mark)
+        ref long mark = ref MarkOf(id);
+        if (id.Sequence > mark + 1)
+            _beyond.Add(id);
+        if (id.Sequence != mark + 1)
             return;
-        range.Beyond.Add(id.Sequence);
-        while (range.Beyond.Remove(range.Mark + 1))
-            range.Mark++;
+        do
+            mark++;
+        while (_beyond.Count > 0 && _beyond.Remove(id with { Sequence = mark + 1 }));
     }
 
     /// <summary>Records that a body without a reference was dropped.</summary>
     public void Remove(BatchId id)
     {
-        if (!_ranges.TryGetValue((id.Origin, id.Incarnation), out Range? range))
-            return;
-        if (id.Sequence > range.Mark)
-        {
-            range.Beyond.Remove(id.Sequence);
-            return;
-        }
-        for (long sequence = id.Sequence + 1; sequence <= range.Mark; sequence++)
-            range.Beyond.Add(sequence);
-        range.Mark = id.Sequence - 1;
+        ref long mark = ref MarkOf(id);
+        for (; mark >= Math.Max(1, id.Sequence); mark--)
+            _beyond.Add(id with { Sequence = mark });
+        _beyond.Remove(id);
     }
 
-    private sealed class Range
+    private ref long MarkOf(BatchId id)
     {
-        public long Mark { get; set; }
-
-        public HashSet<long> Beyond { get; } = [];
+        ref (bool IsUsed, long Incarnation, long Mark) first = ref _marks.At(id.Origin);
+        if (!first.IsUsed)
+            first = (true, id.Incarnation, 0);
+        if (first.Incarnation == id.Incarnation)
+            return ref first.Mark;
+        return ref CollectionsMarshal.GetValueRefOrAddDefault(_otherMarks, (id.Origin, id.Incarnation), out _);
     }
 }

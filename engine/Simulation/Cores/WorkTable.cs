@@ -3,7 +3,7 @@ namespace Aurigraph.Simulation.Cores;
 /// <summary>All work of a pool in one array. Slots are reused, so new work allocates nothing.</summary>
 internal sealed class WorkTable
 {
-    private Work[] _slots = new Work[64];
+    private Work[] _slots = new Work[4];
     private int _used;
     private int _firstUnused = -1;
     private long _serial;

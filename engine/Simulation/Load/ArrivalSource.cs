@@ -59,7 +59,7 @@ internal sealed class ArrivalSource : IKernelEvent
             _next = _clock.Next();
         }
         while (span > Duration.Zero && _next != VirtualTime.Never && _next - first <= span);
-        _due = new TransactionGroup([.. _gathered]);
+        _due = new TransactionGroup(_gathered.ToArray());
         _gathered.Clear();
         _kernel.PostAt(last + _clientLatency, this);
     }

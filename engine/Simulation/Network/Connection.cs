@@ -24,11 +24,11 @@ internal sealed partial class Connection : IKernelEvent
     private readonly NodeIncarnation _to;
     private readonly NetworkPath _path;
     private readonly TrafficClass _class;
-    private readonly MessageQueue _messages = new();
     private readonly SendWindow _window;
     private readonly LaneFlow _egress;
     private readonly LaneFlow? _link;
     private readonly LaneFlow? _ingress;
+    private MessageQueue _messages = new();
     private bool _senderClosed;
     private bool _receiverClosed;
 

@@ -5,19 +5,20 @@ namespace Aurigraph.Simulation.Network;
 
 /// <summary>Credits on their way back to a sender, in order of arrival. The sender collects them when it needs them, so they cost no event
 /// unless it is waiting.</summary>
-internal sealed class CreditQueue
+/// <remarks>A struct, so that it lies inside its window. Never copy it.</remarks>
+internal struct CreditQueue()
 {
-    private Credit[] _credits = new Credit[4];
+    private Credit[] _credits = new Credit[1];
     private long _head;
     private long _tail;
 
     /// <summary>When the first credit arrives; <see cref="VirtualTime.Never"/> when there is none.</summary>
-    internal VirtualTime FirstAt => _head == _tail ? VirtualTime.Never : this[_head].At;
+    internal readonly VirtualTime FirstAt => _head == _tail ? VirtualTime.Never : this[_head].At;
 
     /// <summary>Bytes of all credits in the queue.</summary>
     internal long Bytes { get; private set; }
 
-    private ref Credit this[long number] => ref _credits[number & (_credits.Length - 1)];
+    private readonly ref Credit this[long number] => ref _credits[number & (_credits.Length - 1)];
 
     /// <summary>Adds a credit. It arrives no earlier than the credits before it.</summary>
     internal VirtualTime Add(VirtualTime at, long bytes, NetworkMessage? released)
@@ -45,7 +46,7 @@ internal sealed class CreditQueue
 
     /// <summary>When enough credits for <paramref name="bytes"/> have arrived; <see cref="VirtualTime.Never"/> when those on their way do
     /// not suffice.</summary>
-    internal VirtualTime WhenReturned(long bytes)
+    internal readonly VirtualTime WhenReturned(long bytes)
     {
         for (long number = _head; number < _tail; number++)
         {

@@ -5,9 +5,10 @@ namespace Aurigraph.Simulation.Network;
 
 /// <summary>The messages of a connection, numbered from 0 over its life, in a ring buffer that grows with the number of messages in
 /// transit. A number identifies the slot, so events carry only numbers, and messages need no allocation.</summary>
-internal sealed class MessageQueue
+/// <remarks>A struct, so that it lies inside its connection. Never copy it.</remarks>
+internal struct MessageQueue()
 {
-    private MessageSlot[] _slots = new MessageSlot[4];
+    private MessageSlot[] _slots = new MessageSlot[1];
 
     /// <summary>The number of the oldest message that is still needed.</summary>
     internal long Head { get; private set; }
@@ -26,7 +27,7 @@ internal sealed class MessageQueue
 
     /// <summary>The slot of a message from <see cref="Head"/> up to <see cref="Tail"/>, exclusive. The reference is valid until the next
     /// <see cref="Append"/>.</summary>
-    internal ref MessageSlot this[long number] => ref _slots[number & (_slots.Length - 1)];
+    internal readonly ref MessageSlot this[long number] => ref _slots[number & (_slots.Length - 1)];
 
     /// <summary>Appends a message.</summary>
     /// <param name="message">The message.</param>

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using Aurigraph.Node.Ports;
 
 namespace Aurigraph.Simulation.Network;
@@ -15,9 +17,10 @@ internal sealed class NetworkMemory(IMemoryPort port)
     /// <summary>Counts a message for one more peer. False when there is no memory for it.</summary>
     internal bool TryHold(NetworkMessage message, long size)
     {
-        if (_holders.TryGetValue(message, out int peers))
+        ref int peers = ref CollectionsMarshal.GetValueRefOrNullRef(_holders, message);
+        if (!Unsafe.IsNullRef(ref peers))
         {
-            _holders[message] = peers + 1;
+            peers++;
             return true;
         }
         if (!TryTake(size))
@@ -37,12 +40,8 @@ internal sealed class NetworkMemory(IMemoryPort port)
                 Release(inner);
             return;
         }
-        int peers = _holders[message] - 1;
-        if (peers > 0)
-        {
-            _holders[message] = peers;
+        if (--CollectionsMarshal.GetValueRefOrNullRef(_holders, message) > 0)
             return;
-        }
         _holders.Remove(message);
         Return(message.WireSize);
     }

@@ -5,8 +5,6 @@ namespace Aurigraph.Simulation.Network;
 /// <summary>A node on the network, over all its incarnations.</summary>
 public sealed class NetworkNode
 {
-    private NetworkPath?[] _paths = [];
-
     internal NetworkNode(NodeId id, int index, NetworkContainer container, int indexInContainer, string? region)
     {
         (Id, Index, Container, IndexInContainer, Region) = (id, index, container, indexInContainer, region);
@@ -59,15 +57,11 @@ public sealed class NetworkNode
     /// <summary>Running totals. This is a field so that they can be updated in place.</summary>
     internal MessageCounts Counts;
 
-    /// <summary>The path to a peer; null before the first message or fault on it.</summary>
-    internal NetworkPath? PathTo(int peer) => peer < _paths.Length ? _paths[peer] : null;
+    /// <summary>The paths to those peers for which there was a message or a fault.</summary>
+    internal NodeMap<NetworkPath> Paths { get; } = new();
 
-    internal void SetPathTo(int peer, NetworkPath path)
-    {
-        if (peer >= _paths.Length)
-            Array.Resize(ref _paths, Math.Max(peer + 1, _paths.Length * 2));
-        _paths[peer] = path;
-    }
+    /// <summary>The paths, in the order in which their peers were added.</summary>
+    internal IEnumerable<NetworkPath> PathsInOrder => Paths.Values().OrderBy(p => p.To.Index);
 
     /// <inheritdoc/>
     public override string ToString() => Name;

@@ -10,9 +10,11 @@ internal sealed class NetworkPath
 {
     private readonly LatencyModel _latency;
     private readonly double _loss;
-    private readonly SeededGenerator[] _generators;
-    private readonly List<LinkDegradation> _degradations = [];
-    private readonly WaitClock[] _windowWaits = new WaitClock[2];
+    private readonly SeededGenerator _controlDraws;
+    private readonly SeededGenerator _bulkDraws;
+    private List<LinkDegradation>? _degradations;
+    private WaitClock _controlWait;
+    private WaitClock _bulkWait;
     private VirtualTime _lossEnds = VirtualTime.Never;
     private Bandwidth? _bandwidth;
 
@@ -21,7 +23,8 @@ internal sealed class NetworkPath
         (From, To, _latency, _loss, Link) = (from, to, latency, loss, link);
         (Latency, Loss) = (latency, loss);
         long pair = ((long)from.Id.Key << 32) | (uint)to.Id.Key;
-        _generators = [generator.Derive("control path", pair), generator.Derive("bulk path", pair)];
+        (_controlDraws, _bulkDraws) = (generator.Derive("control path", pair), generator.Derive("bulk path", pair));
+        IsLocal = from.Container.Host == to.Container.Host;
     }
 
     internal NetworkNode From { get; }
@@ -29,7 +32,7 @@ internal sealed class NetworkPath
     internal NetworkNode To { get; }
 
     /// <summary>Whether both nodes are on one host, or in one container.</summary>
-    internal bool IsLocal => From.Container.Host == To.Container.Host;
+    internal bool IsLocal { get; }
 
     /// <summary>The link's own bandwidth, shared with other paths; null when only the NICs limit the path.</summary>
     internal Lane? Link { get; }
@@ -59,7 +62,7 @@ internal sealed class NetworkPath
     internal VirtualTime LimitEnds { get; private set; } = VirtualTime.Never;
 
     /// <summary>Draws the latency of a message.</summary>
-    internal Duration DrawLatency(TrafficClass trafficClass) => Latency.Draw(_generators[(int)trafficClass]);
+    internal Duration DrawLatency(TrafficClass trafficClass) => Latency.Draw(Draws(trafficClass));
 
     /// <summary>Draws the delay caused by lost packets in a message's last piece. Losses in earlier pieces are repaired while later ones
     /// are sent; <see cref="ConnectionLimit"/> covers their effect on throughput.</summary>
@@ -70,24 +73,25 @@ internal sealed class NetworkPath
     {
         if (Loss == 0)
             return Duration.Zero;
-        Duration delay = RetransmissionModel.Tcp.DelayFor(new ByteCount(lastPiece), Loss, RoundTrip, _generators[(int)trafficClass]);
+        Duration delay = RetransmissionModel.Tcp.DelayFor(new ByteCount(lastPiece), Loss, RoundTrip, Draws(trafficClass));
         return now + delay > _lossEnds ? Duration.Min(delay, RetransmissionModel.Tcp.DelayUntil(_lossEnds - now, RoundTrip)) : delay;
     }
 
     /// <summary>Measures how long connections of a class wait for credits.</summary>
-    internal ref WaitClock WindowWait(TrafficClass trafficClass) => ref _windowWaits[(int)trafficClass];
+    internal ref WaitClock WindowWait(TrafficClass trafficClass) =>
+        ref trafficClass == TrafficClass.Control ? ref _controlWait : ref _bulkWait;
 
     /// <summary>Adds a fault. For each property, the newest fault that sets it applies.</summary>
     internal void Add(LinkDegradation degradation)
     {
-        _degradations.Add(degradation);
+        (_degradations ??= []).Add(degradation);
         ApplyDegradations();
     }
 
     /// <summary>Removes a fault.</summary>
     internal void Remove(LinkDegradation degradation)
     {
-        _degradations.Remove(degradation);
+        _degradations?.Remove(degradation);
         ApplyDegradations();
     }
 
@@ -100,10 +104,12 @@ internal sealed class NetworkPath
         ConnectionLimit = _bandwidth is { } reduced && reduced.BytesPerSecond < limit.BytesPerSecond ? reduced : limit;
     }
 
+    private SeededGenerator Draws(TrafficClass trafficClass) => trafficClass == TrafficClass.Control ? _controlDraws : _bulkDraws;
+
     private void ApplyDegradations()
     {
         (Latency, Loss, _lossEnds, _bandwidth, LimitEnds) = (_latency, _loss, VirtualTime.Never, null, VirtualTime.Never);
-        foreach (LinkDegradation degradation in _degradations)
+        foreach (LinkDegradation degradation in _degradations ?? [])
         {
             Latency = degradation.Latency ?? Latency;
             if (degradation.Loss is { } loss)

@@ -9,7 +9,8 @@ internal sealed class NodeIncarnation(
     VirtualNetwork network, NetworkNode node, INetworkReceiver receiver, IMemoryPort? memory) : INetworkPort
 {
     private readonly List<Connection> _draining = [];
-    private Connection?[] _outgoing = [];
+    private readonly List<Connection> _open = [];
+    private readonly NodeMap<(Connection? Control, Connection? Bulk)> _outgoing = new();
 
     internal NetworkNode Node { get; } = node;
 
@@ -21,8 +22,8 @@ internal sealed class NodeIncarnation(
     /// <summary>Whether the incarnation has ended.</summary>
     internal bool IsClosed { get; private set; }
 
-    /// <summary>Connections from dead peers whose last messages are still in transit to this node.</summary>
-    internal IReadOnlyList<Connection> Draining => _draining;
+    /// <summary>The connections to peers, and those from dead peers whose last messages are still in transit to this node.</summary>
+    internal IEnumerable<Connection> Connections => _draining.Count == 0 ? _open : _open.Concat(_draining);
 
     /// <inheritdoc/>
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass)
@@ -35,38 +36,28 @@ internal sealed class NodeIncarnation(
             Node.Counts.DroppedMessages++;
             return SendResult.Accepted;
         }
-        NetworkNode peer = network.Find(to);
-        if (peer.Incarnation is { } incarnation)
-            return ConnectionTo(peer, incarnation, trafficClass).Buffer.Enqueue(message);
+        ref (Connection? Control, Connection? Bulk) both = ref _outgoing.At(to);
+        ref Connection? connection = ref trafficClass == TrafficClass.Control ? ref both.Control : ref both.Bulk;
+        if ((connection ??= Open(network.Find(to), trafficClass)) is { } open)
+            return open.Buffer.Enqueue(message);
         Node.Counts.Sent(message.WireSize);
         Node.Counts.Lost(message.WireSize);
         return SendResult.Accepted;
     }
 
-    /// <summary>The connection to a peer; null when there is none.</summary>
-    internal Connection? OutgoingTo(int peer, TrafficClass trafficClass)
-    {
-        int place = (peer * 2) + (int)trafficClass;
-        return place < _outgoing.Length ? _outgoing[place] : null;
-    }
-
     /// <summary>The peer died: closes its connections. The next message opens a new one.</summary>
-    internal void ForgetPeer(int peer)
+    internal void ForgetPeer(NodeId peer)
     {
-        int place = peer * 2;
-        if (place >= _outgoing.Length)
-            return;
-        _outgoing[place]?.CloseReceiver();
-        _outgoing[place + 1]?.CloseReceiver();
-        (_outgoing[place], _outgoing[place + 1]) = (null, null);
+        Forget(ref _outgoing.At(peer).Control);
+        Forget(ref _outgoing.At(peer).Bulk);
     }
 
     /// <summary>The node died: queued messages are lost, those that have left the NIC are delivered.</summary>
     internal void Close()
     {
         IsClosed = true;
-        foreach (Connection? connection in _outgoing)
-            connection?.CloseSender();
+        foreach (Connection connection in _open)
+            connection.CloseSender();
         foreach (Connection connection in _draining)
             connection.CloseReceiver();
         Memory?.Close();
@@ -80,11 +71,21 @@ internal sealed class NodeIncarnation(
         _draining.Add(connection);
     }
 
-    private Connection ConnectionTo(NetworkNode peer, NodeIncarnation incarnation, TrafficClass trafficClass)
+    private void Forget(ref Connection? connection)
     {
-        int place = (peer.Index * 2) + (int)trafficClass;
-        if (place >= _outgoing.Length)
-            Array.Resize(ref _outgoing, Math.Max(network.NodeCount * 2, place + 1));
-        return _outgoing[place] ??= new Connection(network, this, incarnation, network.PathBetween(Node, peer), trafficClass);
+        if (connection is not { } closing)
+            return;
+        connection = null;
+        _open.Remove(closing);
+        closing.CloseReceiver();
+    }
+
+    /// <summary>Opens a connection; null if the peer is down.</summary>
+    private Connection? Open(NetworkNode peer, TrafficClass trafficClass)
+    {
+        if (peer.Incarnation is not { } incarnation)
+            return null;
+        _open.Add(new Connection(network, this, incarnation, network.PathBetween(Node, peer), trafficClass));
+        return _open[^1];
     }
 }

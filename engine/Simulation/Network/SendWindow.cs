@@ -11,7 +11,7 @@ internal sealed class SendWindow(
     Connection connection, VirtualNetwork network, NodeIncarnation sender, NetworkPath path, TrafficClass trafficClass)
 {
     private readonly Kernel _kernel = network.Kernel;
-    private readonly CreditQueue _credits = new();
+    private CreditQueue _credits = new();
     private long _waitingPiece;
     private int _releasesReturning;
     private bool _releasePosted;
@@ -83,6 +83,8 @@ internal sealed class SendWindow(
     /// <summary>Ends a wait for credits.</summary>
     internal void StopWaiting()
     {
+        if (_waitingPiece == 0)
+            return;
         _waitingPiece = 0;
         path.WindowWait(trafficClass).Stop(_kernel.Now);
     }

@@ -1,4 +1,3 @@
-using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Network;
@@ -45,21 +44,5 @@ public sealed partial class VirtualNetwork
     internal (long Messages, long Bytes) CountOnTheirWay() =>
         (Connections().Sum(c => c.InTransit.Messages), Connections().Sum(c => c.InTransit.Bytes));
 
-    private IEnumerable<Connection> Connections()
-    {
-        foreach (NetworkNode node in _nodes)
-        {
-            if (node.Incarnation is not { } incarnation)
-                continue;
-            foreach (Connection draining in incarnation.Draining)
-                yield return draining;
-            foreach (NetworkNode peer in _nodes)
-            {
-                if (incarnation.OutgoingTo(peer.Index, TrafficClass.Control) is { } control)
-                    yield return control;
-                if (incarnation.OutgoingTo(peer.Index, TrafficClass.Bulk) is { } bulk)
-                    yield return bulk;
-            }
-        }
-    }
+    private IEnumerable<Connection> Connections() => _nodes.SelectMany(n => n.Incarnation?.Connections ?? []);
 }

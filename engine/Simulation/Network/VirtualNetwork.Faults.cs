@@ -11,6 +11,9 @@ namespace Aurigraph.Simulation.Network;
 /// </summary>
 public sealed partial class VirtualNetwork
 {
+    // The active cuts. Paths are created on first use, so a cut costs nothing for nodes that never talk to each other.
+    private readonly List<Func<NetworkNode, NetworkNode, bool>> _cuts = [];
+
     /// <summary>Cuts the paths in both directions between nodes that are in groups but share none. A node in several groups is a bridge. A
     /// node in no group reaches all others.</summary>
     /// <param name="groups">At least one group. "rest" must already be resolved to nodes.</param>
@@ -54,8 +57,8 @@ public sealed partial class VirtualNetwork
     public void Reset(NodeId one, NodeId other)
     {
         (NetworkNode first, NetworkNode second) = (Find(one), Find(other));
-        first.Incarnation?.ForgetPeer(second.Index);
-        second.Incarnation?.ForgetPeer(first.Index);
+        first.Incarnation?.ForgetPeer(other);
+        second.Incarnation?.ForgetPeer(one);
     }
 
     /// <summary>Delivers some control messages to a node twice. The newest such fault applies.</summary>
@@ -103,21 +106,18 @@ public sealed partial class VirtualNetwork
 
     private NetworkFault Cut(string description, Func<NetworkNode, NetworkNode, bool> isCut)
     {
-        var paths = new List<NetworkPath>();
-        foreach (NetworkNode from in _nodes)
-        {
-            foreach (NetworkNode to in _nodes)
-            {
-                if (from != to && isCut(from, to))
-                    paths.Add(PathBetween(from, to));
-            }
-        }
-        foreach (NetworkPath path in paths)
-            path.Cuts++;
+        _cuts.Add(isCut);
+        Count(1);
         return new NetworkFault(description, () =>
         {
-            foreach (NetworkPath path in paths)
-                path.Cuts--;
+            _cuts.Remove(isCut);
+            Count(-1);
         });
+
+        void Count(int change)
+        {
+            foreach (NetworkPath path in _nodes.SelectMany(n => n.Paths.Values()).Where(p => isCut(p.From, p.To)))
+                path.Cuts += change;
+        }
     }
 }

@@ -8,12 +8,17 @@ public sealed partial class VirtualNetwork
     /// <summary>The path from one node to another. On first use it is created together with the opposite direction.</summary>
     internal NetworkPath PathBetween(NetworkNode from, NetworkNode to)
     {
-        if (from.PathTo(to.Index) is { } known)
+        if (from.Paths[to.Id] is { } known)
             return known;
         NetworkPath path = MakePath(from, to);
         NetworkPath back = MakePath(to, from);
-        from.SetPathTo(to.Index, path);
-        to.SetPathTo(from.Index, back);
+        from.Paths.At(to.Id) = path;
+        to.Paths.At(from.Id) = back;
+        foreach (Func<NetworkNode, NetworkNode, bool> isCut in _cuts)
+        {
+            path.Cuts += isCut(from, to) ? 1 : 0;
+            back.Cuts += isCut(to, from) ? 1 : 0;
+        }
         path.MeasureRoundTrip(back);
         back.MeasureRoundTrip(path);
         return path;

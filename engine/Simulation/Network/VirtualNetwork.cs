@@ -68,8 +68,6 @@ public sealed partial class VirtualNetwork
     /// <summary>Whether message batching is on.</summary>
     internal bool GathersMessages { get; }
 
-    internal int NodeCount => _nodes.Count;
-
     /// <summary>Adds a host whose containers share a NIC.</summary>
     /// <param name="id">The host's name.</param>
     /// <param name="nic">Bandwidth of the NIC in each direction; null for that of the network model.</param>
@@ -139,8 +137,8 @@ public sealed partial class VirtualNetwork
             return;
         place.Incarnation = null;
         incarnation.Close();
-        foreach (NetworkNode peer in _nodes)
-            peer.Incarnation?.ForgetPeer(place.Index);
+        foreach (NetworkPath path in place.PathsInOrder)
+            path.To.Incarnation?.ForgetPeer(node);
     }
 
     /// <summary>Finds a node by its ID.</summary>
@@ -158,15 +156,13 @@ public sealed partial class VirtualNetwork
     {
         foreach (NetworkNode from in _nodes)
         {
-            foreach (NetworkNode to in _nodes)
+            foreach (NetworkPath path in from.PathsInOrder)
             {
-                if (from.PathTo(to.Index) is not { } path)
-                    continue;
                 for (TrafficClass trafficClass = TrafficClass.Control; trafficClass <= TrafficClass.Bulk; trafficClass++)
                 {
                     Duration waited = path.WindowWait(trafficClass).Total(Kernel.Now);
                     if (waited > Duration.Zero)
-                        yield return new WindowWait(from.Id, to.Id, trafficClass, waited);
+                        yield return new WindowWait(from.Id, path.To.Id, trafficClass, waited);
                 }
             }
         }

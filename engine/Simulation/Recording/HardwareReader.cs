@@ -67,7 +67,7 @@ internal sealed class HardwareReader
         if (container.Definition.Role != NodeRole.Validator)
             return null;
         long busiest = 0;
-        for (int i = 0; i < _world.Nodes.Count; i++)
+        for (int i = 0; i < _world.Nodes.Count && _world.Nodes[i].Id.Role == NodeRole.Validator; i++)
         {
             if (_world.Nodes[i].Container == container)
                 busiest = Math.Max(busiest, (now.Nodes[i].Apply - _last.Nodes[i].Apply).Nanoseconds);

@@ -39,7 +39,7 @@ internal sealed class HealthRecorder : IKernelEvent
             foreach (SimulatedNode node in _world.Nodes.Where(n => recorder.Members.Counts(n.Id)))
             {
                 _probes++;
-                bool caughtUp = !node.Follows || recorder.Commits.AppliedByNode.GetValueOrDefault(node.Id).Index >= _committedBefore;
+                bool caughtUp = !node.Follows || recorder.Commits.AppliedBy(node.Id).Index >= _committedBefore;
                 if (node.IsUp && caughtUp && recorder.Leadership.CanCommit)
                     _passes++;
             }

@@ -23,7 +23,7 @@ internal static class RecoveryJudge
         if (world.Operations is { IsQuiet: false })
             problems.Add("operations of clients are unanswered");
         problems.AddRange(world.Lagging.Take(3).Select(n => $"{n.Id} has applied entries up to " +
-            $"{world.Recorder.Commits.AppliedByNode.GetValueOrDefault(n.Id).Index} of {world.Recorder.Commits.Committed}"));
+            $"{world.Recorder.Commits.AppliedBy(n.Id).Index} of {world.Recorder.Commits.Committed}"));
         return $"{Property}: {world.Kernel.Now - world.Window.End} after the end of the load, {string.Join("; ", problems)}";
     }
 }

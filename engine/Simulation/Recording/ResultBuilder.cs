@@ -76,12 +76,13 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
     {
         UsageSnapshot start = world.Usage.Start;
         UsageSnapshot end = world.Usage.End;
+        var places = world.Containers.Index().ToDictionary(c => c.Item, c => c.Index);
         var figures = new NodeFigures[world.Nodes.Count];
         for (int i = 0; i < figures.Length; i++)
         {
             SimulatedNode node = world.Nodes[i];
-            int container = world.Containers.ToList().IndexOf(node.Container);
-            (LogIndex index, ulong hash) = _recorder.Commits.AppliedByNode.GetValueOrDefault(node.Id, (LogIndex.Zero, StableHash.Empty));
+            int container = places[node.Container];
+            (LogIndex index, ulong hash) = _recorder.Commits.AppliedBy(node.Id);
             bool applies = node.Follows && _recorder.Members.Counts(node.Id);
             Distribution lag = applies ? _recorder.Commits.Lag(node.Id, _end).ToDistribution() : Distribution.Empty;
             MemoryByAccount peak = node.Container.PeakMemoryOf(node.Index);

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using Akka.Actor;
 using Aurigraph.Consensus.Durability;
 using Aurigraph.Consensus.Log;
@@ -144,8 +146,8 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
         int gone = (int)Math.Clamp(upTo.Index - BeginIndex, 0, _entries.Count);
         for (int i = 0; i < gone; i++)
         {
-            if (BodyOf(_entries[i]) is { } body && --body.Names == 0)
-                _bodies.Remove(body.Reference.Id);
+            if (CountName(_entries[i], -1) is { } unnamed)
+                _bodies.Remove(unnamed.Id);
         }
         _entries.RemoveRange(0, gone);
         _checksums.RemoveRange(0, gone);
@@ -187,7 +189,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
     /// <inheritdoc/>
     public void DropBody(BatchId id)
     {
-        if (_bodies.TryGetValue(id, out StoredBody? body) && body.Names == 0)
+        if (_bodies.TryGetValue(id, out StoredBody body) && body.Names == 0)
             _bodies.Remove(id);
         BodyDropped?.Invoke(id);
     }
@@ -214,9 +216,11 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
     {
         // A body that is already stored is kept, because log entries may refer to it.
         if (_bodies.TryAdd(body.Id, new StoredBody(body)))
-            Cache?.Add(() => _bodies.Remove(body.Id));
+            Cache?.Add(Undo(body.Id));
         BodyStored?.Invoke(body);
     }
+
+    private Action Undo(BatchId stored) => () => _bodies.Remove(stored);
 
     private void Store(DurableWrite write)
     {
@@ -248,8 +252,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
         _checksums.Add(checksum);
         if (entry.Payload is BatchPayload { Body: { } carried })
             _bodies.TryAdd(carried.Reference.Id, new StoredBody(carried.Reference));
-        if (BodyOf(entry) is { } body)
-            body.Names++;
+        CountName(entry, 1);
     }
 
     /// <summary>Returns what restores the log as it is now, before a write that changes the entries from an index on. Compactions are not
@@ -273,22 +276,28 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
         };
     }
 
-    private StoredBody? BodyOf(LogEntry entry) =>
-        entry.Payload is BatchPayload batch ? _bodies.GetValueOrDefault(batch.Reference.Id) : null;
+    /// <summary>Changes the number of entries that refer to the body of an entry. Returns the body if it has lost the last one.</summary>
+    private BatchReference? CountName(LogEntry entry, int change)
+    {
+        if (entry.Payload is not BatchPayload batch)
+            return null;
+        ref StoredBody body = ref CollectionsMarshal.GetValueRefOrNullRef(_bodies, batch.Reference.Id);
+        if (Unsafe.IsNullRef(ref body) || body.Names + change < 0)
+            return null;
+        body.Names += change;
+        return body.Names == 0 ? body.Reference : null;
+    }
 
     /// <summary>Removes all entries from a position on. Their bodies stay until they expire.</summary>
     private void RemoveFrom(int from)
     {
         for (int i = _entries.Count - 1; i >= from; i--)
-        {
-            if (BodyOf(_entries[i]) is { Names: > 0 } body)
-                body.Names--;
-        }
+            CountName(_entries[i], -1);
         _checksums.RemoveRange(from, _entries.Count - from);
         _entries.RemoveRange(from, _entries.Count - from);
     }
 
-    private sealed class StoredBody(BatchReference reference)
+    private struct StoredBody(BatchReference reference)
     {
         public BatchReference Reference { get; } = reference;
 

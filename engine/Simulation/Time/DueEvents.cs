@@ -23,15 +23,16 @@ internal sealed class DueEvents
     }
 
     /// <summary>Removes the first event. The ring must not be empty.</summary>
-    public void Take(out IKernelEvent kernelEvent, out long argument)
+    public IKernelEvent Take(out long argument)
     {
         Entry[] entries = _entries;
         ref Entry entry = ref entries[_head];
-        kernelEvent = entry.KernelEvent!;
+        IKernelEvent kernelEvent = entry.KernelEvent!;
         argument = entry.Argument;
         entry.KernelEvent = null;
         _head = (_head + 1) & (entries.Length - 1);
         Count--;
+        return kernelEvent;
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]

@@ -18,7 +18,7 @@ public sealed class Kernel
     private const long PollMask = 4096 - 1;
 
     private readonly DueEvents _due = new();
-    private readonly LaterEvents _later = new();
+    private readonly EventCalendar _later = new();
     private long _now;
     private long _eventCount;
     private int _ownerThread = Environment.CurrentManagedThreadId;
@@ -176,14 +176,15 @@ public sealed class Kernel
         {
             IKernelEvent kernelEvent;
             long argument;
-            // Heap events for the current time were posted before the clock reached it, so they precede the events in the ring.
+            // Calendar events for the current time were posted before the clock reached it, so they come first.
             if (_later.NextTime <= _now || (_due.Count == 0 && _later.NextTime <= last))
             {
-                _later.Take(out _now, out kernelEvent, out argument);
+                _now = _later.NextTime;
+                kernelEvent = _later.Take(out argument);
             }
             else if (_due.Count > 0)
             {
-                _due.Take(out kernelEvent, out argument);
+                kernelEvent = _due.Take(out argument);
             }
             else
             {
@@ -191,9 +192,10 @@ public sealed class Kernel
                     _now = end;
                 return true;
             }
-            if ((++_eventCount & PollMask) == 0)
-                Poll(cancellation);
+            _eventCount++;
             kernelEvent.Fire(argument);
+            if ((_eventCount & PollMask) == 0)
+                Poll(cancellation);
         }
         return false;
     }

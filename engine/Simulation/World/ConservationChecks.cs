@@ -7,8 +7,11 @@ namespace Aurigraph.Simulation.World;
 /// component is out, waiting, in service or dropped.</summary>
 internal sealed class ConservationChecks
 {
+    private const int EventsPerComponent = 1_000;
+
     private readonly Kernel _kernel;
     private readonly (string Component, Action Check)[] _checks;
+    private long _checkedAt;
 
     public ConservationChecks(SimulatedWorld world)
     {
@@ -24,11 +27,20 @@ internal sealed class ConservationChecks
         ];
     }
 
+    /// <summary>Checks all components if so many events have fired since the last check that its cost is small beside theirs. The counters
+    /// cover the whole run, so a later check still finds a loss.</summary>
+    public void CheckIfDue()
+    {
+        if (_kernel.EventCount - _checkedAt >= (long)EventsPerComponent * _checks.Length)
+            CheckAll();
+    }
+
     /// <summary>Checks all components. Call this between two events of the kernel.</summary>
     /// <exception cref="InvariantException">A component lost or invented something. This is a bug in the program, not a result of the
     /// run.</exception>
     public void CheckAll()
     {
+        _checkedAt = _kernel.EventCount;
         foreach ((string component, Action check) in _checks)
         {
             try

@@ -155,7 +155,7 @@ internal sealed class SimulatedNode : IOperationTarget
                 _experiment.Costs,
                 Apply,
                 _state.Reader,
-                _experiment.FirstMembers.Count(v => v != Id)),
+                _settings.IsOrigin ? _settings.Validators.Except(_settings.Joining).Count(v => v != Id) : 0),
             Memory = memory,
             Clock = Clock,
             Generator = _generator.Derive("incarnation", _starts),

@@ -115,7 +115,7 @@ internal sealed class SimulatedWorld : IDisposable
 
     /// <summary>The running nodes that follow the log and have not applied all committed entries.</summary>
     public IEnumerable<SimulatedNode> Lagging => Nodes.Where(n => n.IsUp && n.Follows
-        && Recorder.Commits.AppliedByNode.GetValueOrDefault(n.Id).Index < Recorder.Commits.Committed);
+        && Recorder.Commits.AppliedBy(n.Id).Index < Recorder.Commits.Committed);
 
     /// <summary>Finds a node by its ID.</summary>
     public SimulatedNode Find(NodeId id) => _byId[id];

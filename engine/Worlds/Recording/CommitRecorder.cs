@@ -15,10 +15,7 @@ public sealed class CommitRecorder(
     private readonly List<IndexRecord> _indices = [];
     private readonly Dictionary<BatchId, OriginBatch> _awaitingQuorum = [];
     private readonly Dictionary<BatchId, VirtualTime> _appliedOnQuorum = [];
-    private readonly Dictionary<NodeId, LogIndex> _known = [];
-    private readonly Dictionary<NodeId, LogIndex> _everApplied = [];
-    private readonly SortedDictionary<NodeId, LatencyHistogram> _lags = [];
-    private readonly Dictionary<NodeId, (LogIndex Index, ulong Hash)> _applied = [];
+    private readonly NodeMap<NodeRecord> _nodes = new();
 
     /// <summary>Time from the leader's append to its commit, per transaction.</summary>
     public LatencyHistogram ProposeToCommit { get; } = new();
@@ -32,8 +29,9 @@ public sealed class CommitRecorder(
     /// <summary>The highest committed index.</summary>
     public LogIndex Committed { get; private set; }
 
-    /// <summary>The last applied index of each node, and the hash of its state there.</summary>
-    public IReadOnlyDictionary<NodeId, (LogIndex Index, ulong Hash)> AppliedByNode => _applied;
+    /// <summary>The last applied index of a node, and the hash of its state there.</summary>
+    public (LogIndex Index, ulong Hash) AppliedBy(NodeId node) =>
+        _nodes[node].Applied is { Index.Value: > 0 } applied ? applied : (LogIndex.Zero, StableHash.Empty);
 
     /// <summary>A leader appended an entry.</summary>
     public void OnProposed(LogIndex index, VirtualTime now) => At(index).ProposedAt = now;
@@ -41,8 +39,10 @@ public sealed class CommitRecorder(
     /// <summary>A validator learned that entries are committed.</summary>
     public void OnCommitted(NodeId node, bool isLeader, IReadOnlyList<LogEntry> entries, VirtualTime now)
     {
-        foreach (LogEntry entry in entries)
+        ref LogIndex known = ref _nodes.At(node).Known;
+        for (int i = 0; i < entries.Count; i++)
         {
+            LogEntry entry = entries[i];
             IndexRecord record = At(entry.Index);
             if (isLeader && record.CommittedAt == VirtualTime.Never)
             {
@@ -55,7 +55,7 @@ public sealed class CommitRecorder(
                 if (entry.Payload is BatchPayload batch && record.ProposedAt != VirtualTime.Never && window.Contains(now))
                     ProposeToCommit.Record(now - record.ProposedAt, batch.Reference.Count);
             }
-            if (!IsFirst(_known, node, entry.Index))
+            if (!IsFirst(ref known, entry.Index))
                 continue;
             record.Known++;
             if (record.Known == record.Quorum && record.CommittedAt != VirtualTime.Never && window.Contains(now))
@@ -66,11 +66,12 @@ public sealed class CommitRecorder(
     /// <summary>A node applied an entry.</summary>
     public void OnApplied(NodeId node, LogIndex index, BatchReference? reference, ulong stateHash, VirtualTime now)
     {
-        _applied[node] = (index, stateHash);
+        ref NodeRecord reached = ref _nodes.At(node);
+        reached.Applied = (index, stateHash);
         IndexRecord record = At(index);
         if (record.CommittedAt != VirtualTime.Never && window.Contains(record.CommittedAt))
-            Lag(node).Record(now - record.CommittedAt);
-        if (node.Role != NodeRole.Validator || !IsFirst(_everApplied, node, index) || ++record.Applied != record.Quorum
+            (reached.Lag ??= new LatencyHistogram()).Record(now - record.CommittedAt);
+        if (node.Role != NodeRole.Validator || !IsFirst(ref reached.EverApplied, index) || ++record.Applied != record.Quorum
             || reference is null)
             return;
         if (_awaitingQuorum.Remove(reference.Id, out OriginBatch? batch))
@@ -82,9 +83,10 @@ public sealed class CommitRecorder(
     /// <summary>A node replaced its state with a snapshot. It skips the entries up to that index.</summary>
     public void OnRestored(NodeId node, LogIndex index, ulong stateHash)
     {
-        _applied[node] = (index, stateHash);
-        _known[node] = LogIndex.Max(_known.GetValueOrDefault(node), index);
-        _everApplied[node] = LogIndex.Max(_everApplied.GetValueOrDefault(node), index);
+        ref NodeRecord reached = ref _nodes.At(node);
+        reached.Applied = (index, stateHash);
+        reached.Known = LogIndex.Max(reached.Known, index);
+        reached.EverApplied = LogIndex.Max(reached.EverApplied, index);
     }
 
     /// <summary>The origin of a batch learned that it is final.</summary>
@@ -104,20 +106,13 @@ public sealed class CommitRecorder(
     public CensoredLatencies Lag(NodeId node, VirtualTime end)
     {
         List<Waiting> waiting = [];
-        for (int i = (int)_applied.GetValueOrDefault(node).Index.Value + 1; i < _indices.Count; i++)
+        for (int i = (int)AppliedBy(node).Index.Value + 1; i < _indices.Count; i++)
         {
             VirtualTime committed = _indices[i].CommittedAt;
             if (committed != VirtualTime.Never && window.Contains(committed))
                 waiting.Add(new Waiting(end - committed, 1));
         }
-        return new CensoredLatencies(Lag(node), waiting);
-    }
-
-    private LatencyHistogram Lag(NodeId node)
-    {
-        if (!_lags.TryGetValue(node, out LatencyHistogram? lag))
-            _lags.Add(node, lag = new LatencyHistogram());
-        return lag;
+        return new CensoredLatencies(_nodes[node].Lag ?? new LatencyHistogram(), waiting);
     }
 
     /// <summary>Returns when the leader committed an index, or <see cref="VirtualTime.Never"/> if it did not.</summary>
@@ -125,11 +120,11 @@ public sealed class CommitRecorder(
         index.Value < _indices.Count ? _indices[(int)index.Value].CommittedAt : VirtualTime.Never;
 
     /// <summary>Returns whether a node reaches an index for the first time. After a restart, a node passes some indices again.</summary>
-    private static bool IsFirst(Dictionary<NodeId, LogIndex> reached, NodeId node, LogIndex index)
+    private static bool IsFirst(ref LogIndex reached, LogIndex index)
     {
-        if (reached.GetValueOrDefault(node) >= index)
+        if (reached >= index)
             return false;
-        reached[node] = index;
+        reached = index;
         return true;
     }
 
@@ -138,6 +133,14 @@ public sealed class CommitRecorder(
         while (_indices.Count <= index.Value)
             _indices.Add(new IndexRecord(members.Quorum));
         return _indices[(int)index.Value];
+    }
+
+    private struct NodeRecord
+    {
+        public (LogIndex Index, ulong Hash) Applied;
+        public LogIndex Known;
+        public LogIndex EverApplied;
+        public LatencyHistogram? Lag;
     }
 
     private sealed class IndexRecord(int quorum)

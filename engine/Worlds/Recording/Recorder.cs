@@ -75,16 +75,19 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)
     {
-        Log?.Add(clock.Now, nodeEvent);
+        VirtualTime now = clock.Now;
+        Log?.Add(now, nodeEvent);
         if (nodeEvent is MessageSent)
             return; // Raised only for logs, so nothing else may depend on it.
-        _tail.Add(clock.Now, nodeEvent);
+        _tail.Add(now, nodeEvent);
         if (nodeEvent is MessageReceived)
             return; // The most frequent event explains the others; no figure or check depends on it.
-        Record(nodeEvent);
+        if (RecordLoad(nodeEvent, now))
+            return;
+        Record(nodeEvent, now);
         if (_checks)
             (_safety ??= new SafetyProbe(Safety)).On(nodeEvent);
-        if (_beforeViolation is null && Safety.Violations.Count > 0)
+        if (_beforeViolation is null && Safety.IsViolated)
             _beforeViolation = _tail.Events();
     }
 
@@ -101,22 +104,34 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         return endsInStandstill ? _tail.AroundStandstill() : [];
     }
 
-    private void Record(NodeEvent nodeEvent)
+    /// <summary>Records the arrival of transactions, on which no safety check depends. Returns false for other events.</summary>
+    private bool RecordLoad(NodeEvent nodeEvent, VirtualTime now)
     {
-        VirtualTime now = clock.Now;
         switch (nodeEvent)
         {
             case Submitted submitted:
                 Transactions.OnSubmitted(submitted.Group);
-                break;
+                return true;
             case Admitted admitted:
                 if (!Standstills.IsWaiting)
                     _tail.MayStandStill();
                 Transactions.OnAdmitted(admitted.Node, admitted.Transactions, now);
-                break;
+                return true;
             case Rejected rejected:
                 Transactions.OnRejected(rejected, now);
                 Clients?.OnRejected(rejected.Node, rejected.Group, rejected.Transactions);
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    private void Record(NodeEvent nodeEvent, VirtualTime now)
+    {
+        switch (nodeEvent)
+        {
+            case Applied applied:
+                Commits.OnApplied(applied.Node, applied.Index, applied.Reference, applied.StateHash, now);
                 break;
             case BatchClosed closed:
                 Batches.OnClosed(closed.Batch, closed.Cause, now);
@@ -134,9 +149,6 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
             case Committed committed:
                 Commits.OnCommitted(committed.Node, committed.IsLeader, committed.Entries, now);
                 Acknowledgements.OnCommitted(committed.Entries);
-                break;
-            case Applied applied:
-                Commits.OnApplied(applied.Node, applied.Index, applied.Reference, applied.StateHash, now);
                 break;
             case WindowBlocked window:
                 Clock(Windows, window.Node).Set(window.IsBlocked, now);

@@ -9,7 +9,7 @@ namespace Aurigraph.Worlds.Recording;
 public sealed class ResourceRecorder
 {
     private const int AllRowsMax = 30_000;
-    private const int RowsMin = 60;
+    private const int RowsMin = 2;
 
     private readonly Recorder _recorder;
     private readonly IReadOnlyList<Container> _containers;

@@ -14,8 +14,8 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
 {
     private readonly OutstandingSeries _outstanding = new();
     private readonly SecondSeries _seconds = new();
-    private readonly SortedDictionary<RejectionReason, long> _rejections = [];
-    private readonly Dictionary<NodeId, long> _unsettled = [];
+    private readonly long[] _rejections = new long[Enum.GetValues<RejectionReason>().Length];
+    private readonly NodeMap<long> _unsettled = new();
     private long _offeredInWindow;
     private long _admittedInWindow;
     private long _finalInWindow;
@@ -57,7 +57,7 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     public long InFlight => Admitted - Final - Abandoned;
 
     /// <summary>Number of transactions that a node admitted and that are neither final nor abandoned.</summary>
-    public long InFlightOf(NodeId node) => _unsettled.GetValueOrDefault(node);
+    public long InFlightOf(NodeId node) => _unsettled[node];
 
     /// <summary>Transactions due in the measurement window, per second of the window that the run reached.</summary>
     /// <param name="end">The end of the run.</param>
@@ -102,8 +102,8 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
         (int)now.Seconds - 1, InFlight, _outstanding.WithinSoFar(now - Duration.FromSeconds(1), now, now));
 
     /// <summary>Number of rejected transactions by reason, with the names of the result file.</summary>
-    public IReadOnlyDictionary<string, long> Rejections =>
-        _rejections.ToImmutableSortedDictionary(r => r.Key.ToString().ToLowerInvariant(), r => r.Value, StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, long> Rejections => Enum.GetValues<RejectionReason>().Where(r => _rejections[(int)r] > 0)
+        .ToImmutableSortedDictionary(r => r.ToString().ToLowerInvariant(), r => _rejections[(int)r], StringComparer.Ordinal);
 
     /// <summary>Transactions were submitted.</summary>
     public void OnSubmitted(TransactionGroup group)
@@ -118,7 +118,7 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     public void OnAdmitted(NodeId node, long transactions, VirtualTime now)
     {
         Admitted += transactions;
-        _unsettled[node] = _unsettled.GetValueOrDefault(node) + transactions;
+        _unsettled.At(node) += transactions;
         if (window.Contains(now))
             _admittedInWindow += transactions;
         _seconds.Admitted(now, transactions);
@@ -133,7 +133,7 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
         Entries.OnRejected(rejected.Node, reason, transactions);
         _outstanding.Settled(rejected.Group.Scheduled[^transactions..]);
         Rejected += transactions;
-        _rejections[reason] = _rejections.GetValueOrDefault(reason) + transactions;
+        _rejections[(int)reason] += transactions;
         _seconds.Rejected(now, transactions);
         if (reason == RejectionReason.Unreachable)
             standstills.OnWork(waits: true, now); // Clients wait, although no node has admitted anything.
@@ -143,7 +143,8 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     /// <returns>Number of abandoned transactions.</returns>
     public long OnDied(NodeId node, VirtualTime now)
     {
-        _unsettled.Remove(node, out long lost);
+        long lost = _unsettled[node];
+        _unsettled.At(node) = 0;
         Abandoned += lost;
         standstills.OnWork(InFlight > 0, now);
         return lost;
@@ -153,7 +154,7 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     public void OnFinal(NodeId node, OriginBatch batch, FinalityStamp stamp, VirtualTime now)
     {
         Final += batch.Count;
-        _unsettled[node] -= batch.Count;
+        _unsettled.At(node) -= batch.Count;
         if (window.Contains(now))
             _finalInWindow += batch.Count;
         _seconds.Committed(now, batch.Count);
@@ -170,7 +171,8 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
             if (counted == 0)
                 continue;
             var mean = new VirtualTime(sum / counted);
-            Divide(mean, group, batch, stamp, now, phases);
+            if (counted < group.Count)
+                Divide(mean, group, batch, stamp, now, phases);
             for (int i = 0; i < phases.Length; i++)
                 Phases[i].Record(phases[i], counted);
             SubmitToCommit.Record(now - mean - phases[^1], counted);

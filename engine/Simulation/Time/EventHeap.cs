@@ -1,19 +1,18 @@
 namespace Aurigraph.Simulation.Time;
 
 /// <summary>
-/// Events of later instants: a 4-ary heap ordered by (time, sequence of posting). The heap moves only 16-byte keys without references: four
+/// A 4-ary heap of events, ordered by (time, sequence of posting). The heap moves only 16-byte keys without references: four
 /// fit into a cache line, and copying them needs no write barrier. The event itself stays in the slot that its key names.
 /// </summary>
-internal sealed class LaterEvents
+internal sealed class EventHeap
 {
     private const int SlotBits = 24;
     private const long SlotMask = (1L << SlotBits) - 1;
 
-    private Key[] _keys = new Key[1024];
-    private Slot[] _slots = new Slot[1024];
+    private Key[] _keys = new Key[256];
+    private Slot[] _slots = new Slot[256];
     private int _usedSlots;
     private int _firstUnused = -1;
-    private long _sequence;
 
     /// <summary>Events in the heap.</summary>
     public int Count { get; private set; }
@@ -21,9 +20,12 @@ internal sealed class LaterEvents
     /// <summary>The time of the first event; <see cref="long.MaxValue"/> when the heap is empty.</summary>
     public long NextTime { get; private set; } = long.MaxValue;
 
-    /// <summary>Adds an event.</summary>
+    /// <summary>The sequence number of the first event. The heap must not be empty.</summary>
+    public long NextSequence => _keys[0].Order >> SlotBits;
+
+    /// <summary>Adds an event. Sequence numbers must rise from call to call.</summary>
     /// <exception cref="InvalidOperationException">16 million events are pending already.</exception>
-    public void Add(long time, IKernelEvent kernelEvent, long argument)
+    public void Add(long time, long sequence, IKernelEvent kernelEvent, long argument)
     {
         if (Count == _keys.Length)
             Grow();
@@ -39,31 +41,27 @@ internal sealed class LaterEvents
             keys[hole] = keys[parent];
             hole = parent;
         }
-        // 40 bits for the sequence number: 10^12 events.
-        keys[hole] = new Key(time, checked(_sequence++ * (SlotMask + 1)) | (uint)slot);
+        // 39 bits for the sequence number: 5 x 10^11 events.
+        keys[hole] = new Key(time, checked(sequence * (SlotMask + 1)) | (uint)slot);
         NextTime = keys[0].Time;
     }
 
     /// <summary>Removes the first event. The heap must not be empty.</summary>
-    public void Take(out long time, out IKernelEvent kernelEvent, out long argument)
+    public IKernelEvent Take(out long argument)
     {
         Key[] keys = _keys;
-        time = keys[0].Time;
         int slot = (int)(keys[0].Order & SlotMask);
         ref Slot taken = ref _slots[slot];
-        kernelEvent = taken.KernelEvent!;
+        IKernelEvent kernelEvent = taken.KernelEvent!;
         argument = taken.Argument;
         taken.KernelEvent = null;
         taken.Argument = _firstUnused;
         _firstUnused = slot;
         int count = --Count;
-        if (count == 0)
-        {
-            NextTime = long.MaxValue;
-            return;
-        }
-        SiftDown(keys.AsSpan(0, count), keys[count]);
-        NextTime = keys[0].Time;
+        if (count > 0)
+            SiftDown(keys.AsSpan(0, count), keys[count]);
+        NextTime = count > 0 ? keys[0].Time : long.MaxValue;
+        return kernelEvent;
     }
 
     private static void SiftDown(Span<Key> keys, Key last)

@@ -1,0 +1,131 @@
+using System.Numerics;
+
+namespace Aurigraph.Simulation.Time;
+
+/// <summary>
+/// Events of later instants, ordered by (time, sequence of posting): a calendar queue (R. Brown, 1988) with buckets of a fixed width.
+/// <para>Most events are due within milliseconds. They go into a ring of short sorted lists, at constant cost. A heap takes the rest: far
+/// timers, and events whose list is crowded. The worst case is thus that of a heap. Events never move between the two.</para>
+/// </summary>
+internal sealed class EventCalendar
+{
+    // 16,384 buckets of 512 ns reach 8 ms ahead.
+    private const int WidthBits = 9;
+    private const int Buckets = 1 << 14;
+    private const int ListMax = 12;
+
+    // Slot 0 ends every list. Its time is later than any event.
+    private const int End = 0;
+
+    private readonly EventHeap _overflow = new();
+    private readonly int[] _heads = new int[Buckets];
+    private readonly ulong[] _occupied = new ulong[Buckets / 64];
+    private Slot[] _slots = new Slot[256];
+    private int _usedSlots = 1;
+    private int _firstUnused = End;
+    private int _inRing;
+    private long _ringTime = long.MaxValue;
+    private long _takenTime;
+    private long _sequence;
+
+    /// <summary>Creates an empty calendar at time zero.</summary>
+    public EventCalendar() => _slots[End].Time = long.MaxValue;
+
+    /// <summary>The number of events.</summary>
+    public int Count => _inRing + _overflow.Count;
+
+    /// <summary>The time of the first event; <see cref="long.MaxValue"/> when there is none.</summary>
+    public long NextTime { get; private set; } = long.MaxValue;
+
+    /// <summary>Adds an event, not before the last one taken and before <see cref="long.MaxValue"/>.</summary>
+    /// <exception cref="InvalidOperationException">16 million events are pending already.</exception>
+    public void Add(long time, IKernelEvent kernelEvent, long argument)
+    {
+        NextTime = Math.Min(NextTime, time);
+        _sequence++;
+        if ((time >> WidthBits) - (_takenTime >> WidthBits) >= Buckets || !TryList(time, kernelEvent, argument))
+            _overflow.Add(time, _sequence, kernelEvent, argument);
+    }
+
+    /// <summary>Removes the first event. There must be one.</summary>
+    public IKernelEvent Take(out long argument)
+    {
+        IKernelEvent kernelEvent;
+        _takenTime = NextTime;
+        int bucket = BucketOf(_ringTime);
+        if (_ringTime < _overflow.NextTime || (_ringTime == _overflow.NextTime && _slots[_heads[bucket]].Sequence < _overflow.NextSequence))
+            kernelEvent = Unlist(bucket, out argument);
+        else
+            kernelEvent = _overflow.Take(out argument);
+        NextTime = Math.Min(_ringTime, _overflow.NextTime);
+        return kernelEvent;
+    }
+
+    private static int BucketOf(long time) => (int)(time >> WidthBits) & (Buckets - 1);
+
+    private bool TryList(long time, IKernelEvent kernelEvent, long argument)
+    {
+        if (_usedSlots == _slots.Length)
+            Array.Resize(ref _slots, _usedSlots * 2);
+        Slot[] slots = _slots;
+        int bucket = BucketOf(time);
+        ref int link = ref _heads[bucket];
+        for (int passed = 0; slots[link].Time <= time; passed++)
+        {
+            if (passed == ListMax)
+                return false;
+            link = ref slots[link].Next;
+        }
+        int number = _firstUnused == End ? _usedSlots++ : _firstUnused;
+        ref Slot slot = ref slots[number];
+        _firstUnused = slot.Next;
+        (slot.Time, slot.Sequence, slot.KernelEvent, slot.Argument, slot.Next) = (time, _sequence, kernelEvent, argument, link);
+        link = number;
+        _occupied[bucket >> 6] |= 1UL << bucket;
+        _ringTime = Math.Min(_ringTime, time);
+        _inRing++;
+        return true;
+    }
+
+    private IKernelEvent Unlist(int bucket, out long argument)
+    {
+        int number = _heads[bucket];
+        ref Slot slot = ref _slots[number];
+        IKernelEvent kernelEvent = slot.KernelEvent!;
+        argument = slot.Argument;
+        int next = _heads[bucket] = slot.Next;
+        (slot.KernelEvent, slot.Next, _firstUnused) = (null, _firstUnused, number);
+        _inRing--;
+        if (next == End)
+        {
+            _occupied[bucket >> 6] &= ~(1UL << bucket);
+            if (_inRing > 0)
+                next = _heads[NextOccupied(bucket)];
+        }
+        _ringTime = _slots[next].Time;
+        return kernelEvent;
+    }
+
+    private int NextOccupied(int from)
+    {
+        int word = from >> 6;
+        ulong bits = _occupied[word] & (ulong.MaxValue << from);
+        while (bits == 0)
+        {
+            word = (word + 1) & ((Buckets / 64) - 1);
+            bits = _occupied[word];
+        }
+        return (word << 6) + BitOperations.TrailingZeroCount(bits);
+    }
+
+    private struct Slot
+    {
+        public long Time;
+        public long Sequence;
+        public IKernelEvent? KernelEvent;
+        public long Argument;
+
+        // The next event of the bucket, or the next unused slot.
+        public int Next;
+    }
+}
