@@ -39,6 +39,9 @@ public sealed record ExperimentDefinition
     /// <summary>When a batch closes.</summary>
     public required BatchingSettings Batching { get; init; }
 
+    /// <summary>How the committed stream reaches slim nodes.</summary>
+    public ObserverSettings Observers { get; init; } = ObserverSettings.Direct;
+
     /// <summary>Limits on what a node admits.</summary>
     public required MempoolSettings Mempool { get; init; }
 

@@ -25,6 +25,11 @@ public static class LoadWindows
         return Within(share, BodyWindowMin, experiment);
     }
 
+    /// <summary>How long a validator collects credits that are less than a quarter of the window: 50 ms for every full 16 origins, from 50
+    /// to 500 ms. With a fixed time, the number of credits would grow with origins times validators.</summary>
+    /// <param name="origins">The number of nodes that admit transactions.</param>
+    public static Duration CreditDelay(int origins) => Duration.FromMilliseconds(50 * Math.Clamp(origins / 16, 1, 10));
+
     /// <summary>Bytes of the committed stream that a business node or slim node may have in flight: half of what its container has left
     /// beside the mempools, divided among its nodes. At most the connection window, at least 256 KB.</summary>
     /// <param name="experiment">The experiment.</param>

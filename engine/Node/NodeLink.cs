@@ -13,9 +13,9 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
 {
     private readonly Lock _gate = new();
     private readonly NodeId _self = settings.Self;
-    private readonly HashSet<NodeId> _validators = [.. settings.Validators];
-    private readonly HashSet<NodeId> _origins = [.. settings.Origins];
-    private readonly HashSet<NodeId> _subscribers = [.. settings.Subscribers];
+    private readonly NodeList _validators = settings.Validators;
+    private readonly NodeList _origins = settings.Origins;
+    private readonly NodeList _subscribers = settings.Subscribers;
 
     private IReadOnlyList<NodeId>? _requestedVoters;
 
@@ -84,7 +84,7 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
         var received = new Received(from, message);
         switch (message)
         {
-            case ConsensusMessage or BodyPush or BodySkipped or Proposal or StreamSubscribe or StreamCredit:
+            case ConsensusMessage or BodyPush or BodySkipped or Proposal:
                 Replica.Tell(received);
                 break;
             case BodyPull:
@@ -96,7 +96,7 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
             case StreamBatch or StreamRefused:
                 StreamSubscriber.Tell(received);
                 break;
-            case SnapshotChunk:
+            case SnapshotChunk or StreamSubscribe or StreamCredit:
                 (Replica.IsNobody() ? StreamSubscriber : Replica).Tell(received);
                 break;
             case SnapshotProgress:
@@ -124,17 +124,20 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
             Origin.Tell(drained);
         if (!Replica.IsNobody())
             Replica.Tell(drained);
+        if (settings.Children.Contains(peer))
+            StreamSubscriber.Tell(drained);
     }
 
     /// <summary>Whether a node may send a message: consensus comes from validators, bodies and references from their origin or from
-    /// validators, and subscriptions from business and slim nodes.</summary>
+    /// validators, subscriptions from business and slim nodes, and the committed stream from validators or this node's parent.</summary>
     private bool MaySend(NodeId from, NetworkMessage message) => message switch
     {
         ConsensusMessage consensus => consensus.Message.From == from && _validators.Contains(from),
         BodyPush push => IsOriginOf(from, push.Body.Reference.Id) || (push.Pulled && _validators.Contains(from)),
         BodySkipped skipped => IsOriginOf(from, skipped.Id),
         Proposal proposal => IsOfOneOrigin(proposal) && (IsOriginOf(from, proposal.References[0].Id) || _validators.Contains(from)),
-        StreamSubscribe or StreamCredit => _subscribers.Contains(from),
+        StreamSubscribe or StreamCredit => (settings.IsValidator ? _subscribers : settings.Children).Contains(from),
+        StreamBatch or StreamRefused => (from == settings.Parent && !from.IsNone) || _validators.Contains(from),
         SnapshotProgress => _subscribers.Contains(from) || _validators.Contains(from),
         _ => _validators.Contains(from),
     };

@@ -1,5 +1,6 @@
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
+using Aurigraph.Node.Streaming;
 using Aurigraph.Ordering;
 using Aurigraph.Units;
 
@@ -12,7 +13,7 @@ public sealed record NodeSettings
     public required NodeId Self { get; init; }
 
     /// <summary>All validators, in order.</summary>
-    public required IReadOnlyList<NodeId> Validators { get; init; }
+    public required NodeList Validators { get; init; }
 
     /// <summary>The container of each validator, numbered from 0, in the order of <see cref="Validators"/>.</summary>
     public required IReadOnlyList<int> ValidatorContainers { get; init; }
@@ -21,10 +22,22 @@ public sealed record NodeSettings
     public IReadOnlyList<NodeId> Joining { get; init; } = [];
 
     /// <summary>Nodes that admit client transactions, in order.</summary>
-    public required IReadOnlyList<NodeId> Origins { get; init; }
+    public required NodeList Origins { get; init; }
 
     /// <summary>Nodes that follow the committed stream, in order.</summary>
-    public required IReadOnlyList<NodeId> Subscribers { get; init; }
+    public required NodeList Subscribers { get; init; }
+
+    /// <summary>Those of <see cref="Subscribers"/> that have no parent; by default all.</summary>
+    public NodeList DirectSubscribers { get => field ?? Subscribers; init; }
+
+    /// <summary>The observer that relays the committed stream to this node; none if a validator sends it.</summary>
+    public NodeId Parent { get; init; }
+
+    /// <summary>The observers to which this node relays the committed stream.</summary>
+    public NodeList Children { get; init; } = [];
+
+    /// <summary>How long a validator collects entries for one message to an observer.</summary>
+    public Duration ObserverDelay { get; init; } = StreamPublisher.CollectTime;
 
     /// <summary>Settings for consensus.</summary>
     public required ReplicaSettings Replica { get; init; }
@@ -90,6 +103,7 @@ public sealed record NodeSettings
         Origins = Origins,
         Dissemination = Replica.Dissemination,
         Window = Origin.Window,
+        CreditDelay = Origin.CreditDelay,
         BodyBudget = Replica.BodyBudget,
         MaxParkedAppends = Replica.MaxInflightAppends,
         MaxInFlight = Replica.MaxInFlight,
@@ -184,6 +198,9 @@ public sealed record OriginSettings
     /// <summary>Bytes disseminated and not yet released by a quorum. Also limits the bytes sent to one validator that it has not
     /// credited.</summary>
     public required ByteCount Window { get; init; }
+
+    /// <summary>How long validators collect credits that are less than a quarter of the window.</summary>
+    public Duration CreditDelay { get; init; } = OrderingSettings.UsualCreditDelay;
 
     /// <summary>How many cores may receive the requests of one group, or check its signatures, in parallel.</summary>
     public required int VerifyParallelism { get; init; }

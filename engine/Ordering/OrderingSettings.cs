@@ -21,6 +21,12 @@ public sealed record OrderingSettings
     /// validator requests at once.</summary>
     public required ByteCount Window { get; init; }
 
+    /// <summary>The <see cref="CreditDelay"/> of a network with few origins.</summary>
+    public static Duration UsualCreditDelay { get; } = Duration.FromMilliseconds(50);
+
+    /// <summary>How long to collect credits that are less than a quarter of the window.</summary>
+    public Duration CreditDelay { get; init; } = UsualCreditDelay;
+
     /// <summary>Bytes of bodies that this validator may hold before it stops requesting more.</summary>
     public required ByteCount BodyBudget { get; init; }
 

@@ -8,11 +8,14 @@ namespace Aurigraph.Worlds;
 public sealed class NodeSettingsBuilder
 {
     private readonly ExperimentDefinition _experiment;
-    private readonly NodeId[] _validators;
+    private readonly NodeList _validators;
     private readonly int[] _validatorContainers;
     private readonly NodeId[] _joining;
-    private readonly NodeId[] _origins;
-    private readonly NodeId[] _subscribers;
+    private readonly NodeList _origins;
+    private readonly NodeList _subscribers;
+    private readonly NodeList _direct;
+    private readonly Dictionary<NodeId, NodeId> _parents;
+    private readonly ILookup<NodeId, NodeId> _children;
     private readonly ByteCount _window;
 
     /// <summary>Prepares the settings for one experiment.</summary>
@@ -34,6 +37,10 @@ public sealed class NodeSettingsBuilder
                 .SelectMany(c => c.Nodes)
                 .Order(),
         ];
+        (NodeId Parent, NodeId Child)[] edges = [.. experiment.Observers.Edges(deployment)];
+        _parents = edges.ToDictionary(e => e.Child, e => e.Parent);
+        _children = edges.ToLookup(e => e.Parent, e => e.Child);
+        _direct = [.. _subscribers.Where(s => !_parents.ContainsKey(s))];
         _window = LoadWindows.OfBodies(experiment);
     }
 
@@ -46,6 +53,10 @@ public sealed class NodeSettingsBuilder
         Joining = _joining,
         Origins = _origins,
         Subscribers = _subscribers,
+        DirectSubscribers = _direct,
+        Parent = _parents.GetValueOrDefault(container.Nodes[index]),
+        Children = [.. _children[container.Nodes[index]]],
+        ObserverDelay = _experiment.Observers.MaxDelay,
         ApplyParallelism = _experiment.ApplyParallelism,
         Follow = container.Role == NodeRole.Slim ? container.Follow : StreamContent.Full,
         StateBuffer = new ByteCount((container.WriteBuffer * container.WriteBuffers).Bytes * container.Processes / container.Nodes.Count),
@@ -60,7 +71,7 @@ public sealed class NodeSettingsBuilder
     {
         MaxInflightBytes = _experiment.Network.Window,
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Leader ? _experiment.Mempool.MaxInFlight : 0,
-        BodyBudget = _window * Math.Max(1, _origins.Length),
+        BodyBudget = _window * Math.Max(1, _origins.Count),
         Verify = _experiment.Crypto.Verify,
         ContainerSlot = index,
         ContainerSlots = container.Nodes.Count,
@@ -84,8 +95,9 @@ public sealed class NodeSettingsBuilder
         BatchDelay = _experiment.Batching.MaxDelay,
         BatchesUnderWay = _experiment.Batching.Policy == BatchingPolicy.Waiting ? _experiment.Batching.UnderWay : 0,
         RequestsCost = _experiment.Costs.RequestPerTransactionNs > 0,
-        HasSerialSection = _experiment.Costs.SerialNs(_validators.Length) > 0,
+        HasSerialSection = _experiment.Costs.SerialNs(_validators.Count) > 0,
         Window = _window,
+        CreditDelay = LoadWindows.CreditDelay(_origins.Count),
         VerifyParallelism = Math.Min(_experiment.Deployment.CoresAtOnce(container), container.Threads),
     };
 }

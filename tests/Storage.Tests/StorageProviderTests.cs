@@ -139,7 +139,7 @@ public sealed class StorageProviderTests : IDisposable
     private void Store(NodeStorage storage, params int[] indices)
     {
         foreach (int index in indices)
-            storage.Archive.Store(GivenLog.BatchWithBody(1, index, index), 1_000, _answers, index);
+            storage.Archive.Store([GivenLog.BatchWithBody(1, index, index)], 1_000, _answers, index);
         foreach (int index in indices)
             Assert.Equal(index, _answers.Next());
     }

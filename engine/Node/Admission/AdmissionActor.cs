@@ -33,7 +33,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
                 break;
             case LockReleased released:
                 _isLocked = false;
-                Deliver(released.Group);
+                batching.Tell(released.Group);
                 AcquireLock();
                 break;
             case BatchSettled settled:
@@ -78,13 +78,13 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         // With a real signature check, transactions count as admitted only once they are found valid.
         if (check is null)
             ports.Probe.On(new Admitted(settings.Self, taken));
-        if (_settings.Signed)
-            ports.Compute.Run(
-                new ComputeJob(
-                    ComputeKind.VerifySignatures, taken, bytes, _settings.VerifyParallelism, check is null ? null : check.Run),
-                Self, new SignaturesChecked(admitted, check));
-        else
+        var job = new ComputeJob(ComputeKind.VerifySignatures, taken, bytes, _settings.VerifyParallelism, check is null ? null : check.Run);
+        if (!_settings.Signed)
             Forward(admitted);
+        else if (check is null && !_settings.HasSerialSection)
+            ports.Compute.Run(job, batching, admitted); // Nothing is left to decide here.
+        else
+            ports.Compute.Run(job, Self, new SignaturesChecked(admitted, check));
     }
 
     private void Forward(SignaturesChecked done)
@@ -119,7 +119,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
     {
         if (!_settings.HasSerialSection)
         {
-            Deliver(group);
+            batching.Tell(group);
             return;
         }
         _waitingForLock.Enqueue(group);
@@ -134,12 +134,6 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         ports.Compute.Run(
             new ComputeJob(ComputeKind.SerialSection, next.Count, next.Count * _settings.TransactionBytes, 1),
             Self, new LockReleased(next));
-    }
-
-    private void Deliver(TransactionGroup group)
-    {
-        group.AdmittedAt = ports.Clock.Now;
-        batching.Tell(group);
     }
 
     private void Free(int count, long bytes)

@@ -17,12 +17,16 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     private List<TransactionGroup> _groups = [];
     private int _count;
     private int _underWay;
-    private long _generation;
     private long _closed;
+
+    // When the open batch is old enough, and when the timer fires; Never if none is armed.
+    private VirtualTime _closesAt;
+    private VirtualTime _timerAt = VirtualTime.Never;
 
     private bool ClosesByAge => _settings.BatchesUnderWay == 0;
 
-    private long Limit => Math.Min(_settings.BatchTransactions, Math.Max(1, _settings.BatchBytes.Bytes / _settings.TransactionBytes));
+    private long Limit { get; } =
+        Math.Min(settings.Origin.BatchTransactions, Math.Max(1, settings.Origin.BatchBytes.Bytes / settings.Origin.TransactionBytes));
 
     /// <inheritdoc/>
     protected override void OnReceive(object message)
@@ -30,6 +34,7 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
         switch (message)
         {
             case TransactionGroup group:
+                group.AdmittedAt = ports.Clock.Now;
                 Add(group);
                 break;
             case BatchSettled:
@@ -37,8 +42,9 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
                 CloseWaiting();
                 break;
             case BatchAged aged:
-                if (aged.Generation == _generation && _count > 0)
-                    Close(BatchCloseReason.Delay);
+                // Ignore stale timers.
+                if (aged.Due == _timerAt)
+                    OnTimer(aged.Due);
                 break;
             case BatchDigested digested:
                 digested.Batch.ClosedAt = ports.Clock.Now;
@@ -122,11 +128,30 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     /// handed over when its last one was due, one span later.</summary>
     private void StartAgeing(TransactionGroup first)
     {
-        Duration left = _settings.BatchDelay - first.Span;
+        _closesAt = ports.Clock.Now + (_settings.BatchDelay - first.Span);
+        if (_closesAt < _timerAt)
+            ArmTimer();
+    }
+
+    /// <summary>One timer serves all batches: a batch that closes because it is full leaves it to the next one.</summary>
+    private void OnTimer(VirtualTime due)
+    {
+        _timerAt = VirtualTime.Never;
+        if (_count > 0 && _closesAt <= due)
+            Close(BatchCloseReason.Delay);
+        else if (_count > 0)
+            ArmTimer();
+    }
+
+    private void ArmTimer()
+    {
+        _timerAt = _closesAt;
+        // The clock may have jumped back.
+        var left = Duration.Min(_closesAt - ports.Clock.Now, _settings.BatchDelay);
         if (left <= Duration.Zero)
-            Self.Tell(new BatchAged(_generation));
+            Self.Tell(new BatchAged(_timerAt));
         else
-            Context.System.Scheduler.ScheduleTellOnce(left.ToTimeSpan(), Self, new BatchAged(_generation), Self);
+            Context.System.Scheduler.ScheduleTellOnce(left.ToTimeSpan(), Self, new BatchAged(_timerAt), Self);
     }
 
     private void Close(BatchCloseReason cause)
@@ -134,14 +159,13 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
         var batch = new OriginBatch(_groups, _count, _count * _settings.TransactionBytes);
         _groups = [];
         _count = 0;
-        _generation++;
         ports.Compute.Run(
             new ComputeJob(
                 ComputeKind.CloseBatch, batch.Count, batch.Bytes, 1, batch.IsMaterialised ? (_, _) => batch.Assemble() : null),
             Self, new BatchDigested(batch, cause));
     }
 
-    private sealed record BatchAged(long Generation);
+    private sealed record BatchAged(VirtualTime Due);
 
     private sealed record BatchDigested(OriginBatch Batch, BatchCloseReason Cause);
 }

@@ -31,9 +31,8 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     private readonly StateTransfer _states;
     private readonly FinalityNotices _finality;
     private readonly StreamPublisher _stream;
-    private readonly IActorRef _ledger;
+    private readonly LedgerApplier _ledger;
     private readonly ActorTimer _checkTimer;
-    private readonly ActorTimer _feedTimer;
 
     // While it runs, the core's output waits for more references.
     private readonly ActorTimer _gathering;
@@ -51,7 +50,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     public ReplicaActor(NodeSettings settings, NodePorts ports, NodeLink link)
     {
         (_settings, _ports, _link) = (settings, ports, link);
-        _ledger = Context.ActorOf(Actors.Of(() => new LedgerActor(settings, ports)), "ledger");
+        _ledger = new LedgerApplier(settings, ports, Self);
         RecoveredLog recovered = ports.Log.Recover();
         LedgerState state = ports.State.Recover() ?? LedgerState.Empty;
         RestoredState restored = recovered.State ?? RestoredState.None;
@@ -69,9 +68,8 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         _log = new ReplicaLog(settings, ports, _core, _ordering, Self, _driver.Complete);
         _states = new StateTransfer(settings, ports, link, _core, Context, _ledger);
         _finality = new FinalityNotices(settings.Self, _core, link);
-        _stream = new StreamPublisher(settings, ports, link, _core, state.Applied, _states.SendStateTo);
+        _stream = new StreamPublisher(settings, ports, link, _core, Context, state.Applied, _states.SendStateTo);
         _checkTimer = new ActorTimer(Context, CheckTimeouts);
-        _feedTimer = new ActorTimer(Context, _stream.Flush);
         _gathering = new ActorTimer(Context, () => { });
         _endOfInbox = new Continuation(() => _isEndQueued = false);
         _log.Recover(restored, state);
@@ -80,17 +78,29 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
 
     protected override void PreStart()
     {
+        _ledger.Start();
         _checkTimer.Set(CheckInterval);
         _driver.ProcessOutput();
         _members.Announce();
+        HandleReports();
     }
 
     protected override void PostStop() => _states.Stop();
 
-    /// <summary>Stops the whole node when a child actor fails; nothing is restarted in place.</summary>
-    protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(_ => Directive.Escalate);
-
     protected override void OnReceive(object message)
+    {
+        if (!_ledger.Receive(message))
+            Handle(message);
+        HandleReports();
+    }
+
+    private void HandleReports()
+    {
+        while (_ledger.TakeReport() is { } report)
+            Handle(report);
+    }
+
+    private void Handle(object message)
     {
         VirtualTime now = _ports.Clock.Now;
         _driver.AdvanceTo(now);
@@ -182,9 +192,6 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
             _members.ConfigurationChanged(before);
         }
         _stream.OnApplied(applied);
-        // Delay the committed stream briefly, to send several applied entries together.
-        if (_stream.IsCollecting)
-            _feedTimer.Set(StreamPublisher.CollectTime);
         _operations.Answer(applied);
         _ordering.EntryApplied(entry, now);
         _finality.Applied(applied);
@@ -215,12 +222,12 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     {
         if (output.Write is { Entries.IsEmpty: false } gained)
             _log.Report(gained.Entries);
-        foreach (string note in output.Notes)
-            _ports.Probe.On(new ProtocolNoted(_settings.Self, note));
+        for (int i = 0; i < output.Notes.Count; i++)
+            _ports.Probe.On(new ProtocolNoted(_settings.Self, output.Notes[i]));
         if (output.Reads.Count > 0)
         {
             foreach (ReadValue look in _operations.Settle(output.Reads))
-                _ledger.Tell(look, Self);
+                _ledger.Read(look);
         }
         if ((_core.Term, _core.Leader) != (_view.Term, _view.Leader))
             OnLeaderChanged();
@@ -260,7 +267,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
                 _finality.Committed(entries[i].Index, now);
             entries[i] = _ordering.WithBody(entries[i]);
         }
-        _ledger.Tell(new Commit(entries, now));
+        _ledger.Commit(entries, now);
     }
 
     /// <summary>Restores the snapshot with which the core replaced its log.</summary>
@@ -271,7 +278,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         _ordering.StateReplaced(state.Applied, state.Term, state.LastBatches);
         _log.BeginRestore(state.Applied, state.Term);
         _stream.Skip(state.Applied);
-        _ledger.Tell(restore);
+        _ledger.Restore(restore);
     }
 
     private void OnLeaderChanged()
@@ -283,7 +290,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         {
             _finality.Clear();
             _ordering.LeadershipGained();
-            foreach (NodeId node in _settings.Origins.Union(_settings.Subscribers))
+            foreach (NodeId node in _settings.Origins.Union(_settings.DirectSubscribers))
                 _link.Send(node, new LeaderAnnouncement(_view.Term), TrafficClass.Control);
             _stream.Close(_view.Term, _settings.Self);
             if (_members.HasWork)

@@ -25,7 +25,6 @@ internal sealed class OriginActor : UntypedActor
 
     // Batches that are sent and not final, in sequence.
     private readonly Queue<OriginBatch> _open = new();
-    private readonly Dictionary<NodeId, int> _validatorIndices;
     private readonly RetransmissionTimer _retransmission;
     private long _incarnation;
     private bool _incarnationDurable;
@@ -48,9 +47,10 @@ internal sealed class OriginActor : UntypedActor
             settings.Origin.Window,
             settings.Validators.Count,
             settings.Replica.Quorum.Size(settings.Validators.Count - settings.Joining.Count),
-            sendsToAll: settings.Replica.Dissemination == DisseminationMode.Parallel);
-        _validatorIndices = settings.Validators.Select((validator, place) => (validator, place))
-            .ToDictionary(v => v.validator, v => v.place);
+            sendsToAll: settings.Replica.Dissemination == DisseminationMode.Parallel)
+        {
+            CreditDelay = settings.Origin.CreditDelay,
+        };
         _retransmission = new RetransmissionTimer(Duration.Min(Duration.FromSeconds(1), settings.Replica.ElectionTimeoutMin));
     }
 
@@ -73,7 +73,7 @@ internal sealed class OriginActor : UntypedActor
             case Received { Message: BodyCredit credit } received:
                 if (credit.Incarnation == _incarnation)
                 {
-                    _window.Credit(_validatorIndices[received.From], credit.Sequence, _ports.Clock.Now);
+                    _window.Credit(_settings.Validators.IndexOf(received.From), credit.Sequence, _ports.Clock.Now);
                     SendWaiting();
                 }
                 break;

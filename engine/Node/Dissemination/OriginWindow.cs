@@ -45,11 +45,14 @@ internal sealed class OriginWindow
         _receivers = new Receiver[validators];
     }
 
+    /// <summary>How long validators collect small credits. Nobody counts as silent within three times as long.</summary>
+    public Duration CreditDelay { get; init; }
+
     /// <summary>Bytes not yet released by a quorum.</summary>
     public long InFlight => _total - _released;
 
-    /// <summary>How long one validator may block the node: twice the usual time to release, at least 100 ms because validators collect
-    /// credits for half of that. A validator below its limit that credits nothing has three times as long.</summary>
+    /// <summary>How long one validator may block the node: twice the usual time to release, at least 100 ms. A validator below its
+    /// limit that credits nothing has three times as long.</summary>
     public Duration BlockTimeout => Duration.Max(BlockTimeoutMin, new Duration((long)(_releaseNanoseconds * 2)));
 
     /// <summary>Whether a validator is sent bodies. Laggards are not.</summary>
@@ -64,6 +67,7 @@ internal sealed class OriginWindow
         if (!_sendsToAll)
             return true;
         bool admits = true;
+        Duration silence = Duration.Max(BlockTimeout, CreditDelay) * 3;
         for (int i = 0; i < _receivers.Length; i++)
         {
             ref Receiver receiver = ref _receivers[i];
@@ -74,7 +78,7 @@ internal sealed class OriginWindow
             if (receiver.IsLaggard || owed == 0)
                 continue;
             bool isSlow = receiver.IsBehind && (now < receiver.ProbationEnds || receiver.BehindFor >= BlockTimeout);
-            bool isSilent = receiver.CreditedBytes < _released && now - receiver.OwesSince >= BlockTimeout * 3;
+            bool isSilent = receiver.CreditedBytes < _released && now - receiver.OwesSince >= silence;
             if (isSlow || isSilent)
                 receiver.FallBehind(now);
             else if (blocks)

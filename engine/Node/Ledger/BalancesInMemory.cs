@@ -10,7 +10,7 @@ namespace Aurigraph.Node.Ledger;
 /// <param name="accounts">The balances.</param>
 /// <param name="store">Receives the checkpoints.</param>
 /// <param name="transactionSize">Size of a transaction in bytes.</param>
-/// <param name="ledger">The ledger actor.</param>
+/// <param name="ledger">The actor that runs the ledger.</param>
 internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IStateStore store, int transactionSize, IActorRef ledger)
     : ILedgerBalances
 {
@@ -46,6 +46,6 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     }
 
     /// <inheritdoc/>
-    public void Capture(LedgerState state, NodeId taker, IActorRef owner) =>
-        owner.Tell(new StateCaptured(state, taker) { Content = LedgerStateCodec.Write(state, accounts) });
+    public void Capture(LedgerState state, NodeId taker) =>
+        ledger.Tell(new StateCaptured(state, taker) { Content = LedgerStateCodec.Write(state, accounts) });
 }

@@ -9,7 +9,7 @@ namespace Aurigraph.Node.Ledger;
 /// checkpoint. Memory use depends on the batches in progress, not on the number of accounts.</summary>
 /// <param name="settings">The settings of the node.</param>
 /// <param name="store">The balances on disk.</param>
-/// <param name="ledger">The ledger actor.</param>
+/// <param name="ledger">The actor that runs the ledger.</param>
 internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store, IActorRef ledger) : ILedgerBalances
 {
     private readonly WorkingBalances _working = new(settings.Accounts!, store.Hash);
@@ -71,8 +71,8 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
     public void OnCheckpointDurable(BalanceChanges changes) => _durable.Enqueue(changes);
 
     /// <summary>Returns the last written state instead of the current one. The log still has all entries after it.</summary>
-    public void Capture(LedgerState state, NodeId taker, IActorRef owner) =>
-        store.TakeImage(owner, image => new StateCaptured(image?.State ?? LedgerState.Empty, taker) { Image = image });
+    public void Capture(LedgerState state, NodeId taker) =>
+        store.TakeImage(ledger, image => new StateCaptured(image?.State ?? LedgerState.Empty, taker) { Image = image });
 
     private void Settle()
     {

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
@@ -36,8 +35,7 @@ internal interface ILedgerBalances
     /// <summary>Sends the state to the owner of the ledger, as a <see cref="StateCaptured"/>.</summary>
     /// <param name="state">The current state.</param>
     /// <param name="taker">The node that requested it.</param>
-    /// <param name="owner">The owner of the ledger.</param>
-    void Capture(LedgerState state, NodeId taker, IActorRef owner);
+    void Capture(LedgerState state, NodeId taker);
 }
 
 /// <summary>The balances of a look-up have arrived.</summary>

@@ -10,13 +10,13 @@ internal sealed class LedgerBook
 {
     private readonly NodeId _self;
     private readonly NodeMap<OriginMark> _marks = new();
-    private readonly MemberConfiguration? _initial;
+    private readonly Func<MemberConfiguration>? _initial;
     private readonly KeyValueStore _store;
     private readonly RecentTransfers _recent;
     private MemberConfiguration? _configuration;
     private Term _term;
 
-    public LedgerBook(NodeId self, LedgerState state, MemberConfiguration? initial = null)
+    public LedgerBook(NodeId self, LedgerState state, Func<MemberConfiguration>? initial = null)
     {
         _self = self;
         _initial = initial;
@@ -65,7 +65,7 @@ internal sealed class LedgerBook
             applied = true;
         }
         _term = entry.Term;
-        if (entry.Payload is ConfigurationChange change && (_configuration ?? _initial) is { } configuration)
+        if (entry.Payload is ConfigurationChange change && (_configuration ?? _initial?.Invoke()) is { } configuration)
             _configuration = ConfigurationChanger.Apply(configuration, change).Configuration;
         return applied;
     }

@@ -44,6 +44,8 @@ public sealed class RecentTransfers
     /// <summary>Marks the transfers added so far as part of an applied entry.</summary>
     public void Commit()
     {
+        if (_uncommitted == 0)
+            return;
         _forgotten.Clear();
         _uncommitted = 0;
     }

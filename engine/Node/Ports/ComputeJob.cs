@@ -13,6 +13,9 @@ public readonly record struct ComputeJob(ComputeKind Kind, long Items, long Byte
 {
     /// <summary>The entry to apply; 0 for other kinds.</summary>
     public LogIndex Entry { get; init; }
+
+    /// <summary>The number of bodies whose digests it computes.</summary>
+    public int Bodies { get; init; } = 1;
 }
 
 /// <summary>The kind of a compute job.</summary>
@@ -30,7 +33,7 @@ public enum ComputeKind
     /// <summary>Assemble a batch of Items transactions and Bytes, and compute its digest.</summary>
     CloseBatch,
 
-    /// <summary>Compute the digest of a received body of Bytes and compare it with the reference.</summary>
+    /// <summary>Compute the digests of received bodies, of Bytes in all, and compare them with the references.</summary>
     CheckDigest,
 
     /// <summary>Apply Items transactions to the state.</summary>

@@ -18,13 +18,14 @@ internal sealed class StateTransfer
     private readonly NodeLink _link;
     private readonly IOrderingCore _core;
     private readonly IActorRef _self;
-    private readonly IActorRef _ledger;
+    private readonly LedgerApplier _ledger;
     private readonly SnapshotCourier<SnapshotSource> _courier;
     private readonly IncomingSnapshot _incoming;
     private readonly ActorTimer _timer;
     private RestoreState? _arrived;
 
-    public StateTransfer(NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, IActorContext context, IActorRef ledger)
+    public StateTransfer(
+        NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, IActorContext context, LedgerApplier ledger)
     {
         (_settings, _clock, _probe, _link) = (settings, ports.Clock, ports.Probe, link);
         (_core, _self, _ledger) = (core, context.Self, ledger);
@@ -43,7 +44,7 @@ internal sealed class StateTransfer
     public void SendStateTo(NodeId node)
     {
         if (!_courier.IsSendingTo(node))
-            _ledger.Tell(new CaptureState(node));
+            _ledger.Capture(node);
     }
 
     /// <summary>Begins to send a state that the ledger gave.</summary>

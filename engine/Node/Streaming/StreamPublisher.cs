@@ -10,19 +10,21 @@ namespace Aurigraph.Node.Streaming;
 /// <summary>Sends the committed stream from a validator to its subscribers, within their credit. Collects entries briefly and sends them
 /// together. Subscribers that fall behind are served from disk, one window at a time.</summary>
 internal sealed class StreamPublisher(
-    NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, LogIndex applied, Action<NodeId> sendState)
+    NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, IActorContext context, LogIndex applied,
+    Action<NodeId> sendState)
 {
-    /// <summary>How long entries are collected for one message.</summary>
+    /// <summary>How long entries are collected for one message to a business node.</summary>
     public static readonly Duration CollectTime = Duration.FromMilliseconds(5);
 
-    private const long CollectBytes = 256_000;
+    /// <summary>A message is sent at once when it has this many bytes.</summary>
+    public const long CollectBytes = 256_000;
+
     private static readonly Duration KeepAliveInterval = Duration.FromMilliseconds(500);
 
     private readonly SortedList<NodeId, Subscriber> _subscribers = [];
     private LogIndex _applied = applied;
-
-    /// <summary>Whether collected entries wait to be sent.</summary>
-    public bool IsCollecting { get; private set; }
+    private ActorTimer? _usualTimer;
+    private ActorTimer? _observerTimer;
 
     /// <summary>Sends keep-alives to subscribers that heard nothing for a while. Also sends missing entries, in case a notice of room or
     /// credit was lost.</summary>
@@ -59,9 +61,6 @@ internal sealed class StreamPublisher(
             CatchUp(subscriber);
     }
 
-    /// <summary>Whether there are subscribers.</summary>
-    public bool HasSubscribers => _subscribers.Count > 0;
-
     /// <summary>Takes in a message. Returns false if it is not from a subscriber.</summary>
     public bool Receive(NodeId from, NetworkMessage message)
     {
@@ -77,6 +76,11 @@ internal sealed class StreamPublisher(
     /// <summary>Handles a subscription. A leader refuses it unless it is the only validator.</summary>
     public void OnSubscribe(NodeId node, StreamSubscribe subscribe)
     {
+        if (subscribe.Content == StreamContent.None)
+        {
+            _subscribers.Remove(node);
+            return;
+        }
         if (core.IsLeading && settings.Validators.Count > 1)
         {
             link.Send(node, new StreamRefused(core.Term, settings.Self), TrafficClass.Control);
@@ -103,8 +107,10 @@ internal sealed class StreamPublisher(
     public void OnApplied(EntryApplied applied)
     {
         _applied = applied.Entry.Index;
-        foreach (Subscriber subscriber in _subscribers.Values)
+        LogEntry? header = null;
+        for (int i = 0; i < _subscribers.Count; i++)
         {
+            Subscriber subscriber = _subscribers.GetValueAtIndex(i);
             if (subscriber.Next != applied.Entry.Index || subscriber.Reading
                 || !subscriber.HasCredit(StreamBatch.BytesOf(applied.Entry, subscriber.Content)))
                 continue;
@@ -114,21 +120,25 @@ internal sealed class StreamPublisher(
                     CatchUp(subscriber);
                 continue;
             }
-            subscriber.Add(applied.Entry, applied.CommittedAt);
+            LogEntry entry = subscriber.Content == StreamContent.Full ? applied.Entry : header ??= BatchPayload.WithoutBody(applied.Entry);
+            subscriber.Add(entry, applied.CommittedAt);
             if (subscriber.PendingBytes >= CollectBytes)
                 Send(subscriber);
+            else if (HasOwnDelay(subscriber))
+                (_observerTimer ??= new ActorTimer(context, () => Flush(withOwnDelay: true))).Set(settings.ObserverDelay);
             else
-                IsCollecting = true;
+                (_usualTimer ??= new ActorTimer(context, () => Flush(withOwnDelay: false))).Set(CollectTime);
         }
     }
 
+    private bool HasOwnDelay(Subscriber subscriber) => subscriber.Node.Role == NodeRole.Slim && settings.ObserverDelay != CollectTime;
+
     /// <summary>Sends the collected entries.</summary>
-    public void Flush()
+    private void Flush(bool withOwnDelay)
     {
-        IsCollecting = false;
         foreach (Subscriber subscriber in _subscribers.Values)
         {
-            if (!subscriber.Reading)
+            if (!subscriber.Reading && HasOwnDelay(subscriber) == withOwnDelay)
                 Send(subscriber);
         }
     }
@@ -167,7 +177,7 @@ internal sealed class StreamPublisher(
     private void CatchUp(Subscriber subscriber)
     {
         var end = LogIndex.Min(_applied, core.CommitIndex);
-        if (subscriber.Reading || subscriber.Next > end || subscriber.Pending.Count > 0)
+        if (subscriber.Reading || subscriber.Next > end || subscriber.HasPending)
             return;
         if (subscriber.Next < core.FirstIndex)
         {
@@ -186,7 +196,7 @@ internal sealed class StreamPublisher(
             if (subscriber.Content == StreamContent.Full && entry.Payload is BatchPayload { Body: null } batch)
                 missing.Add(batch.Reference);
         }
-        if (subscriber.Pending.Count == 0)
+        if (!subscriber.HasPending)
             return;
         if (missing.Count > 0)
         {
@@ -201,7 +211,7 @@ internal sealed class StreamPublisher(
 
     private bool Send(Subscriber subscriber)
     {
-        if (subscriber.Pending.Count == 0)
+        if (!subscriber.HasPending)
             return true;
         StreamBatch batch = subscriber.Take(_applied, ports.Clock.Now);
         if (link.Send(subscriber.Node, batch, TrafficClass.Bulk) == SendResult.Accepted)

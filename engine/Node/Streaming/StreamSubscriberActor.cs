@@ -10,89 +10,110 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Streaming;
 
-/// <summary>Follows the committed stream and applies it, on business and slim nodes. They are spread round robin over the validators that
-/// do not lead (see <see cref="PublisherOrder"/>). When its validator falls silent or becomes the leader, the node continues with another
-/// one from its last applied index.</summary>
+/// <summary>Follows the committed stream on a business or slim node: checks its bodies, applies or archives it, relays it to the node's
+/// children, and returns credit. <see cref="Subscription"/> decides where the stream comes from.</summary>
 internal sealed class StreamSubscriberActor : UntypedActor
 {
     private static readonly Duration CheckInterval = Duration.FromMilliseconds(500);
-    private static readonly Duration Silence = Duration.FromMilliseconds(1500);
-    private static readonly Duration Standstill = Duration.FromMilliseconds(6000);
 
     private readonly NodeSettings _settings;
     private readonly NodePorts _ports;
     private readonly NodeLink _link;
-    private readonly IActorRef _ledger;
-    private readonly int _index;
-    private readonly Queue<Incoming> _incoming = new();
+    private readonly Subscription _subscription;
+    private readonly LedgerApplier _ledger;
+    private readonly StreamRelay? _relay;
+    private readonly Queue<StreamPart> _incoming = new();
     private readonly IncomingSnapshot _snapshot;
+    private readonly ActorTimer _checkTimer;
     private bool _restoring;
-    private int _detour;
-    private Term _term;
-    private NodeId _leader;
-    private NodeId _publisher;
-    private LogIndex _received;
     private LogIndex _applied;
     private LogIndex _completed;
-    private LogIndex _publisherApplied;
-    private VirtualTime _heardAt;
-    private VirtualTime _progressAt;
     private long _uncreditedBytes;
 
     public StreamSubscriberActor(NodeSettings settings, NodePorts ports, NodeLink link)
     {
-        _settings = settings;
-        _ports = ports;
-        _link = link;
-        _snapshot = new IncomingSnapshot(settings.KeepsAccounts ? settings.Accounts : null, ports.State.Balances);
-        _index = settings.Subscribers.ToList().IndexOf(settings.Self);
+        (_settings, _ports, _link) = (settings, ports, link);
         _applied = ports.State.Recover()?.Applied ?? LogIndex.Zero;
-        _received = _applied;
-        _ledger = Context.ActorOf(Actors.Of(() => new LedgerActor(settings, ports)), "ledger");
+        _subscription = new Subscription(settings, ports.Clock, link, _applied);
+        _ledger = new LedgerApplier(settings, ports, Self);
+        _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
+        _snapshot = new IncomingSnapshot(settings.KeepsAccounts ? settings.Accounts : null, ports.State.Balances);
+        _checkTimer = new ActorTimer(Context, OnCheck);
     }
 
     protected override void PreStart()
     {
-        _heardAt = _ports.Clock.Now;
-        ArmTimer();
+        _ledger.Start();
+        if (!_settings.Parent.IsNone)
+            _subscription.Subscribe();
+        _checkTimer.Set(CheckInterval);
     }
-
-    /// <summary>Stops the whole node when a child actor fails; nothing is restarted in place.</summary>
-    protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(_ => Directive.Escalate);
 
     protected override void OnReceive(object message)
     {
+        for (object? next = message; next is not null; next = _ledger.TakeReport())
+            Handle(next);
+    }
+
+    private void Handle(object message)
+    {
         switch (message)
         {
-            case Received { Message: StreamBatch batch } received:
-                OnBatch(received.From, batch);
+            case Received received:
+                OnReceived(received.From, received.Message);
                 break;
-            case Received { Message: StreamRefused refused }:
-                OnLeader(refused.Term, refused.Leader);
+            case StreamPart checkedPart:
+                checkedPart.IsChecked = true;
+                if (checkedPart.IsInvalid)
+                    DropInvalid(checkedPart);
+                ApplyChecked();
                 break;
-            case Received { Message: LeaderAnnouncement announcement } received:
-                OnLeader(announcement.Term, received.From);
+            case Archived { Part: var part }:
+                Complete(part.Last, part.Bytes, part.BodyBytes);
                 break;
-            case Received { Message: SnapshotChunk chunk } received:
-                OnSnapshotChunk(received.From, chunk);
+            case EntryApplied applied:
+                OnExecuted(applied.Entry, applied.CommittedAt);
+                break;
+            case Continuation next:
+                next.Run();
                 break;
             case StateRestored restored:
                 OnStateRestored(restored);
                 break;
-            case EntryApplied applied:
-                OnApplied(applied);
+            case Drained:
+                _relay?.ServeAll();
                 break;
-            case DigestChecked done:
-                done.Incoming.IsChecked = true;
-                if (done.Incoming.IsInvalid)
-                    DropInvalid(done.Incoming);
-                ApplyChecked();
+            case StateDurable:
+                break; // There is no log to compact.
+            default:
+                if (!_ledger.Receive(message))
+                    Unhandled(message);
                 break;
-            case Archived archived:
-                Complete(archived.Entry);
+        }
+    }
+
+    private void OnReceived(NodeId from, NetworkMessage message)
+    {
+        switch (message)
+        {
+            case StreamBatch batch:
+                if (!_restoring && _subscription.Hear(from, batch.Applied))
+                    OnBatch(batch);
                 break;
-            case CheckTick:
-                OnCheck();
+            case StreamCredit credit:
+                _relay?.OnCredit(from, credit.Applied);
+                break;
+            case StreamSubscribe subscribe:
+                _relay?.OnSubscribe(from, subscribe, _subscription.IsFed);
+                break;
+            case StreamRefused refused:
+                _subscription.OnRefused(from, refused);
+                break;
+            case LeaderAnnouncement announcement:
+                _subscription.OnLeader(announcement.Term, from);
+                break;
+            case SnapshotChunk chunk:
+                OnSnapshotChunk(from, chunk);
                 break;
             default:
                 Unhandled(message);
@@ -100,135 +121,112 @@ internal sealed class StreamSubscriberActor : UntypedActor
         }
     }
 
-    private void OnLeader(Term term, NodeId leader)
+    private void OnBatch(StreamBatch batch)
     {
-        if (term < _term || !term.IsWithinReachOf(_term))
-            return;
-        _term = term;
-        _leader = leader;
-        if (_publisher.IsNone || _publisher == leader)
-            Subscribe();
-    }
-
-    /// <summary>Subscribes to the validator at this node's place in the round robin, shifted by one for each validator that failed
-    /// it.</summary>
-    private void Subscribe()
-    {
-        IReadOnlyList<NodeId> candidates = PublisherOrder.For(_settings, _leader);
-        _publisher = candidates[(_index + _detour) % candidates.Count];
-        _heardAt = _ports.Clock.Now;
-        _progressAt = _heardAt;
-        _publisherApplied = _received;
-        _link.Send(_publisher, new StreamSubscribe(_received, _settings.Follow, _settings.StreamWindow), TrafficClass.Control);
-    }
-
-    private void OnBatch(NodeId from, StreamBatch batch)
-    {
-        if (from != _publisher || _restoring)
-            return;
-        _heardAt = _ports.Clock.Now;
-        _publisherApplied = batch.Applied;
-        foreach (LogEntry entry in batch.Entries)
+        for (int next = 0, count = batch.Entries.Count; next < count;)
         {
-            if (entry.Index <= _received)
+            if (batch.Entries[next].Index <= _subscription.Received)
+            {
+                next++;
                 continue;
-            _progressAt = _heardAt;
-            if (!IsNext(entry) || !Take(entry, batch))
+            }
+            _subscription.OnProgress();
+            var part = new StreamPart(batch, next);
+            // A gap means that a message was lost with its connection.
+            if (part.First != _subscription.Received.Next || !Take(part))
+            {
+                _subscription.Interrupt();
                 break;
+            }
+            next += part.Entries.Length;
         }
         ApplyChecked();
     }
 
-    /// <summary>Whether an entry is the next one. If not, an earlier one was lost with a connection, and the next check subscribes
-    /// again.</summary>
-    private bool IsNext(LogEntry entry)
+    /// <summary>Has a part checked. Credit limits what waits here. Returns false if the container has no memory left.</summary>
+    private bool Take(StreamPart part)
     {
-        if (entry.Index == _received.Next)
-            return true;
-        _publisher = NodeId.None;
-        return false;
-    }
-
-    /// <summary>Whether the stream is stuck: the validator reports more entries but sends none, although everything is applied and
-    /// credited. A message was lost.</summary>
-    private bool IsStalled => _publisherApplied > _received && _applied == _received && _ports.Clock.Now - _progressAt >= Standstill;
-
-    private bool Take(LogEntry entry, StreamBatch batch)
-    {
-        var incoming = new Incoming(entry, batch.CommittedAt);
-        if (entry.Payload is BatchPayload payload && batch.Content == StreamContent.Full)
-        {
-            BatchReference reference = payload.Reference;
-            // Credit limits what waits here. If the container has no memory left, the next check subscribes again.
-            if (!_ports.Memory.TryTake(MemoryAccount.Bodies, reference.Bytes))
-            {
-                _publisher = NodeId.None;
-                return false;
-            }
-            Action<int, int>? work = payload.Body is { IsMaterialised: true } body
-                ? (_, _) => incoming.IsInvalid = !body.MatchesDigest
-                : null;
-            _ports.Compute.Run(
-                new ComputeJob(ComputeKind.CheckDigest, reference.Count, reference.Bytes, 1, work), Self, new DigestChecked(incoming));
-        }
+        if (part.Bodies == 0)
+            part.IsChecked = true;
+        else if (_ports.Memory.TryTake(MemoryAccount.Bodies, part.BodyBytes))
+            _ports.Compute.Run(part.Check, Self, part);
         else
-        {
-            incoming.IsChecked = true;
-        }
-        _received = entry.Index;
-        _incoming.Enqueue(incoming);
+            return false;
+        _subscription.Received = part.Last;
+        _incoming.Enqueue(part);
         return true;
     }
 
-    /// <summary>Passes checked entries to the ledger in log order. Their bodies are checked in parallel and may finish in any
-    /// order.</summary>
+    /// <summary>Passes on checked parts in log order. They are checked in parallel and may finish in any order.</summary>
     private void ApplyChecked()
     {
-        while (_incoming.TryPeek(out Incoming? next) && next.IsChecked)
+        while (_incoming.TryPeek(out StreamPart? next) && next.IsChecked)
         {
             _incoming.Dequeue();
-            _ledger.Tell(new Commit([next.Entry], next.CommittedAt));
+            _relay?.Add(next);
+            if (_settings.Executes)
+                _ledger.Commit(next.Entries, next.Message.CommittedAt);
+            else
+                Archive(next);
         }
     }
 
-    /// <summary>Drops an entry whose body does not match its reference, and all later ones. Requests them again from another
-    /// validator.</summary>
-    private void DropInvalid(Incoming refuted)
+    /// <summary>Drops a part with a body that does not match its reference, and all later ones. Requests them again elsewhere.</summary>
+    private void DropInvalid(StreamPart invalid)
     {
-        if (!_incoming.Contains(refuted))
+        if (!_incoming.Contains(invalid))
             return;
-        Incoming[] kept = [.. _incoming.TakeWhile(i => i != refuted)];
-        foreach (Incoming dropped in _incoming.Skip(kept.Length))
-            ReleaseBody(dropped.Entry);
-        _incoming.Clear();
-        foreach (Incoming incoming in kept)
-            _incoming.Enqueue(incoming);
-        _received = refuted.Entry.Index.Previous;
-        _detour++;
-        Subscribe();
+        DropFrom(invalid.First);
+        _subscription.Received = invalid.First.Previous;
+        _subscription.Distrust();
     }
 
-    /// <summary>Releases an applied entry. A node that only archives releases it once it is on disk.</summary>
-    private void OnApplied(EntryApplied applied)
+    private void DropFrom(LogIndex first)
     {
-        _applied = applied.Entry.Index;
-        _progressAt = _ports.Clock.Now;
-        var batch = applied.Entry.Payload as BatchPayload;
-        if (batch is null && applied.Entry.Payload is not OperationPayload)
-            return;
-        if (_settings.Follow == StreamContent.Full && !_settings.Executes)
-            _ports.Archive.Store(applied.Entry, batch?.Reference.Bytes ?? applied.Entry.Size, Self, new Archived(applied.Entry));
+        for (int left = _incoming.Count; left > 0; left--)
+        {
+            StreamPart part = _incoming.Dequeue();
+            if (part.First < first)
+                _incoming.Enqueue(part);
+            else
+                Release(part.BodyBytes);
+        }
+    }
+
+    /// <summary>Applies a part on a slim node, and releases it once it is on disk.</summary>
+    private void Archive(StreamPart part)
+    {
+        _ledger.Follow(part.Entries);
+        OnApplied(part.Entries, part.Message.CommittedAt);
+        if (_settings.Follow == StreamContent.Full)
+            _ports.Archive.Store(part.Entries, part.BodyBytes + part.OperationBytes, Self, new Archived(part));
         else
-            Complete(applied.Entry);
-        if (batch is not null && batch.Reference.Id.Origin == _settings.Self)
-            _link.Origin.Tell(new AppliedLocally(batch.Reference.Id, applied.CommittedAt));
+            Complete(part.Last, part.Bytes, part.BodyBytes);
+    }
+
+    private void OnExecuted(LogEntry entry, VirtualTime committedAt)
+    {
+        if (entry.Payload is BatchPayload or OperationPayload)
+            Complete(entry.Index, StreamBatch.BytesOf(entry, _settings.Follow), BodyBytesOf(entry));
+        OnApplied([entry], committedAt);
+    }
+
+    private void OnApplied(ReadOnlySpan<LogEntry> entries, VirtualTime committedAt)
+    {
+        _applied = entries[^1].Index;
+        _subscription.OnProgress();
+        foreach (LogEntry entry in entries)
+        {
+            if (entry.Payload is BatchPayload { Reference.Id: var id } && id.Origin == _settings.Self)
+                _link.Origin.Tell(new AppliedLocally(id, committedAt));
+        }
     }
 
     /// <summary>Takes in a chunk of a snapshot. The validator sends one when its log no longer has the entries that this node
     /// needs.</summary>
     private void OnSnapshotChunk(NodeId from, SnapshotChunk chunk)
     {
-        if (from != _publisher || _restoring)
+        if (from != _subscription.Publisher || _restoring)
             return;
         if (chunk.Mark.Index <= _applied)
         {
@@ -236,84 +234,60 @@ internal sealed class StreamSubscriberActor : UntypedActor
             _link.Send(from, new SnapshotProgress(chunk.Mark.Index, chunk.Mark.Term, chunk.Total), TrafficClass.Control);
             return;
         }
-        _heardAt = _ports.Clock.Now;
-        _progressAt = _heardAt;
+        _subscription.Hear(from, LogIndex.Max(_subscription.Reported, chunk.Mark.Index));
+        _subscription.OnProgress();
         SnapshotProgress progress = _snapshot.Take(chunk);
         _link.Send(from, progress, TrafficClass.Control);
         if (progress.Received < chunk.Total)
             return;
-        RestoreState restore = _snapshot.Complete(chunk);
         _restoring = true;
-        foreach (Incoming waiting in _incoming)
-            ReleaseBody(waiting.Entry);
-        _incoming.Clear();
-        _ledger.Tell(restore);
+        DropFrom(LogIndex.Zero);
+        _ledger.Restore(_snapshot.Complete(chunk));
     }
 
     private void OnStateRestored(StateRestored restored)
     {
         _restoring = false;
-        foreach (LogEntry entry in restored.Dropped)
-            ReleaseBody(entry);
-        _applied = _received = _completed = restored.State.Applied;
+        Release(restored.Dropped.Sum(BodyBytesOf));
+        _applied = _subscription.Received = _completed = restored.State.Applied;
         _uncreditedBytes = 0;
-        Subscribe();
+        _relay?.Skip(_applied);
+        _subscription.Subscribe();
     }
 
-    private void ReleaseBody(LogEntry entry)
+    private static long BodyBytesOf(LogEntry entry) => entry.Payload is BatchPayload { Body: not null } batch ? batch.Reference.Bytes : 0;
+
+    private void Release(long bodyBytes)
     {
-        if (_settings.Follow == StreamContent.Full && entry.Payload is BatchPayload batch)
-            _ports.Memory.Release(MemoryAccount.Bodies, batch.Reference.Bytes);
+        if (bodyBytes > 0)
+            _ports.Memory.Release(MemoryAccount.Bodies, bodyBytes);
     }
 
-    private void Complete(LogEntry entry)
+    private void Complete(LogIndex last, long bytes, long bodyBytes)
     {
-        ReleaseBody(entry);
-        _completed = entry.Index;
-        _uncreditedBytes += StreamBatch.BytesOf(entry, _settings.Follow);
+        Release(bodyBytes);
+        _completed = LogIndex.Max(_completed, last);
+        _uncreditedBytes += bytes;
         if (_uncreditedBytes * 4 >= _settings.StreamWindow.Bytes)
             SendCredit();
     }
 
     private void SendCredit()
     {
-        if (_uncreditedBytes == 0 || _publisher.IsNone)
+        if (_uncreditedBytes == 0 || _subscription.Publisher.IsNone)
             return;
         _uncreditedBytes = 0;
-        _link.Send(_publisher, new StreamCredit(_completed), TrafficClass.Control);
+        _link.Send(_subscription.Publisher, new StreamCredit(_completed), TrafficClass.Control);
     }
 
     private void OnCheck()
     {
         SendCredit();
-        if (_ports.Clock.Now - _heardAt >= Silence || _publisher.IsNone || IsStalled)
-        {
-            if (!_publisher.IsNone)
-                _detour++;
-            Subscribe();
-        }
-        ArmTimer();
+        _subscription.Check(_applied);
+        if (_subscription.IsFed)
+            _relay?.KeepAlive(_subscription.Reported);
+        _checkTimer.Set(CheckInterval);
     }
 
-    private void ArmTimer() => Context.System.Scheduler.ScheduleTellOnce(CheckInterval.ToTimeSpan(), Self, CheckTick.Instance, Self);
-
-    private sealed class Incoming(LogEntry entry, VirtualTime committedAt)
-    {
-        public LogEntry Entry { get; } = entry;
-
-        public VirtualTime CommittedAt { get; } = committedAt;
-
-        public bool IsChecked { get; set; }
-
-        public bool IsInvalid { get; set; }
-    }
-
-    private sealed record Archived(LogEntry Entry);
-
-    private sealed record DigestChecked(Incoming Incoming);
-
-    private sealed class CheckTick
-    {
-        public static readonly CheckTick Instance = new();
-    }
+    private sealed record Archived(StreamPart Part);
 }

@@ -7,11 +7,8 @@ namespace Aurigraph.Node.Streaming;
 /// <summary>A subscriber of the committed stream: its position and its remaining credit. Pure.</summary>
 internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, VirtualTime now)
 {
-    private readonly Queue<(LogIndex Index, long Bytes)> _uncredited = new();
+    private readonly StreamWindow _window = new(subscription.Window);
     private readonly List<LogEntry> _pending = [];
-
-    // Bytes of the entries in _uncredited.
-    private long _bytes;
 
     /// <summary>The node.</summary>
     public NodeId Node { get; } = node;
@@ -28,8 +25,8 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
     /// <summary>Whether bodies are being read from disk for it.</summary>
     public bool Reading { get; set; }
 
-    /// <summary>Entries collected for the next message.</summary>
-    public IReadOnlyList<LogEntry> Pending => _pending;
+    /// <summary>Whether entries are collected for the next message.</summary>
+    public bool HasPending => PendingBytes > 0;
 
     /// <summary>Bytes collected for the next message.</summary>
     public long PendingBytes { get; private set; }
@@ -38,7 +35,7 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
     public VirtualTime PendingSince { get; private set; }
 
     /// <summary>Whether credit allows an entry of this size. It always does when nothing is uncredited.</summary>
-    public bool HasCredit(long bytes) => _bytes == 0 || _bytes + bytes <= subscription.Window.Bytes;
+    public bool HasCredit(long bytes) => _window.Allows(bytes);
 
     /// <summary>Adds an entry to the next message.</summary>
     public void Add(LogEntry entry, VirtualTime committedAt)
@@ -48,8 +45,7 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
         long bytes = StreamBatch.BytesOf(entry, Content);
         _pending.Add(Content == StreamContent.Full ? entry : BatchPayload.WithoutBody(entry));
         PendingBytes += bytes;
-        _bytes += bytes;
-        _uncredited.Enqueue((entry.Index, bytes));
+        _window.Enter(entry.Index, bytes);
         Next = entry.Index.Next;
     }
 
@@ -79,18 +75,9 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
     public void Restore(StreamBatch batch)
     {
         Next = batch.Entries[0].Index;
-        foreach (LogEntry entry in batch.Entries)
-            _bytes -= StreamBatch.BytesOf(entry, Content);
-        (LogIndex Index, long Bytes)[] kept = [.. _uncredited.Where(u => u.Index < Next)];
-        _uncredited.Clear();
-        foreach ((LogIndex Index, long Bytes) credit in kept)
-            _uncredited.Enqueue(credit);
+        _window.Revert(Next);
     }
 
     /// <summary>Releases the credit of entries up to an applied index.</summary>
-    public void Credit(LogIndex applied)
-    {
-        while (_uncredited.TryPeek(out (LogIndex Index, long Bytes) first) && first.Index <= applied)
-            _bytes -= _uncredited.Dequeue().Bytes;
-    }
+    public void Credit(LogIndex applied) => _window.Credit(applied);
 }

@@ -16,8 +16,9 @@ public sealed class StreamBatch : NetworkMessage
         Content = content;
         CommittedAt = committedAt;
         long bytes = WireFormat.Frame + 17;
-        foreach (LogEntry entry in entries)
+        for (int i = 0; i < entries.Count; i++)
         {
+            LogEntry entry = entries[i];
             if (content == StreamContent.Full && BatchPayload.LacksBody(entry))
                 throw new InvariantException($"entry {entry} of a stream with bodies has no body");
             bytes += BytesOf(entry, content);

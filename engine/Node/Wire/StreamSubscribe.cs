@@ -3,13 +3,13 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Wire;
 
-/// <summary>A business or slim node subscribes to the committed stream of a validator.</summary>
+/// <summary>A business or slim node subscribes to the committed stream of a validator or of its parent.</summary>
 public sealed class StreamSubscribe(LogIndex after, StreamContent content, ByteCount window) : NetworkMessage
 {
     /// <summary>The subscriber's last index. The stream starts after it.</summary>
     public LogIndex After { get; } = after;
 
-    /// <summary>The requested content.</summary>
+    /// <summary>The requested content. None ends the subscription; a parent then answers with its last index.</summary>
     public StreamContent Content { get; } = content;
 
     /// <summary>Maximum number of bytes that may be sent and not yet credited.</summary>

@@ -11,12 +11,12 @@ namespace Aurigraph.Ordering.Bodies;
 /// serves requests of other nodes, credits origins, and drops bodies that nothing refers to.</summary>
 internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, VirtualTime startedAt, Action<OrderingOutput> output)
 {
-    private static readonly Duration CreditDelay = Duration.FromMilliseconds(50);
     private static readonly Duration UnreferencedRetention = Duration.FromSeconds(30);
 
     private readonly PushDelay _lateness = new(Duration.Max(settings.Heartbeat, Duration.FromMilliseconds(10)));
     private readonly CreditTracker _credits = new(settings.Origins, settings.Window);
     private readonly PullTracker _pulls = new(settings.Window);
+    private readonly SetTimer _creditLater = new(OrderingTimer.Credits, settings.CreditDelay);
     private VirtualTime _sweptAt = startedAt;
 
     /// <summary>Takes in a body, unless it is already here or there is no memory for it.</summary>
@@ -210,7 +210,7 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
         if (_credits.Add(reference))
             SendCredit(reference.Id.Origin);
         else
-            output(new SetTimer(OrderingTimer.Credits, CreditDelay));
+            output(_creditLater);
     }
 
     /// <summary>Sends the credits that are due.</summary>

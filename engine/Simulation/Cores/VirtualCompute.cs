@@ -26,7 +26,8 @@ internal sealed class VirtualCompute(
 
     private void Apply(ComputeJob job, IActorRef replyTo, object completion)
     {
-        if (state.IsReady(job.Entry, job.Items, new AccountsReady(this, job, replyTo, completion), out Duration wait))
+        if (!state.ReadsAccounts
+            || state.IsReady(job.Entry, job.Items, new AccountsReady(this, job, replyTo, completion), out Duration wait))
             Execute(CostOf(job), job, replyTo, completion);
         else
             apply.Start(kernel.Now, wait);
@@ -65,7 +66,7 @@ internal sealed class VirtualCompute(
             ComputeKind.ReceiveRequests => costs.RequestPerTransactionNs * job.Items,
             ComputeKind.SerialSection => costs.SerialNs(copies) * job.Items,
             ComputeKind.CloseBatch => (costs.BatchPerTransactionNs * job.Items) + costs.HashConstantNs + (costs.HashPerByteNs * job.Bytes),
-            ComputeKind.CheckDigest => costs.HashConstantNs + (costs.HashPerByteNs * job.Bytes),
+            ComputeKind.CheckDigest => (costs.HashConstantNs * job.Bodies) + (costs.HashPerByteNs * job.Bytes),
             ComputeKind.Apply => costs.ApplyPerTransactionNs * job.Items,
             _ => throw new ArgumentOutOfRangeException(nameof(job), job.Kind, "No cost is known for this kind of job."),
         };

@@ -23,6 +23,9 @@ internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cor
     private VirtualTime _threadsFree;
     private double _owed;
 
+    /// <summary>Whether transactions need accounts from the store at all.</summary>
+    public bool ReadsAccounts { get; } = shape.Model.ReadsPerTransaction > 0;
+
     /// <summary>Accounts read so far.</summary>
     public double Reads { get; private set; }
 
@@ -37,7 +40,7 @@ internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cor
     /// <param name="transactions">The number of transactions in the batch.</param>
     public void Begin(LogIndex entry, long transactions)
     {
-        if (shape.Model.ReadsPerTransaction == 0 || entry <= _last)
+        if (!ReadsAccounts || entry <= _last)
             return;
         _last = entry;
         _begun.Enqueue(LookUp(entry, transactions));

@@ -13,7 +13,7 @@ internal sealed class VirtualArchive(VirtualDisk disk, int node) : IArchive
     public long Bytes { get; private set; }
 
     /// <inheritdoc/>
-    public void Store(LogEntry entry, long bytes, IActorRef replyTo, object completion)
+    public void Store(IReadOnlyList<LogEntry> entries, long bytes, IActorRef replyTo, object completion)
     {
         Bytes += bytes;
         disk.WriteBehind(node, bytes, new TellEvent(replyTo, completion));

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Logs;
@@ -36,14 +37,20 @@ internal sealed class DurableArchive : IArchive, IDisposable
     }
 
     /// <inheritdoc/>
-    public void Store(LogEntry entry, long bytes, IActorRef replyTo, object completion) =>
-        _writer.Enqueue(new QueuedWrite(() => Write(entry), RecordBytes + bytes, replyTo, completion));
+    public void Store(IReadOnlyList<LogEntry> entries, long bytes, IActorRef replyTo, object completion) =>
+        _writer.Enqueue(new QueuedWrite(() => Write(entries), (RecordBytes * entries.Count) + bytes, replyTo, completion));
 
     /// <summary>Completes queued writes and closes the files.</summary>
     public void Dispose()
     {
         _writer.Dispose();
         _log?.Dispose();
+    }
+
+    private void Write(IReadOnlyList<LogEntry> entries)
+    {
+        foreach (LogEntry entry in entries.Where(e => e.Payload is BatchPayload or OperationPayload))
+            Write(entry);
     }
 
     private void Write(LogEntry entry)

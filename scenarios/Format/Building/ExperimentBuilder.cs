@@ -35,6 +35,7 @@ internal static class ExperimentBuilder
                 Policy = batching.Get(NodeKeys.BatchPolicy),
                 UnderWay = batching.Get(NodeKeys.BatchUnderWay),
             },
+            Observers = ObserverKeys.Settings(root.GetOr(ScenarioKeys.Observers, null)),
             Mempool = new MempoolSettings(mempool.Get(NodeKeys.MempoolMaxTransactions), mempool.Get(NodeKeys.MempoolMaxBytes))
             {
                 MaxInFlight = mempool.Get(NodeKeys.MaxInFlight),

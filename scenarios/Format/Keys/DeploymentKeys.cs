@@ -8,7 +8,7 @@ namespace Aurigraph.Scenarios.Keys;
 internal static class DeploymentKeys
 {
     /// <summary>Most nodes in a deployment.</summary>
-    public const int MaxNodes = 2_000;
+    public const int MaxNodes = 0xFF_FFFF;
 
     public static readonly ChoiceShape<NodeRole> Roles = new(("validator", NodeRole.Validator), ("business", NodeRole.Business),
         ("slim", NodeRole.Slim));

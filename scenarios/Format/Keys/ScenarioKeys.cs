@@ -37,6 +37,8 @@ internal static class ScenarioKeys
     public static readonly Key<KeyValues> Consensus = new("consensus", ConsensusKeys.Group,
         "Settings of the consensus protocol.") { Default = "{}" };
     public static readonly Key<KeyValues> Batching = new("batching", NodeKeys.Batching, "When a node closes a batch.") { Default = "{}" };
+    public static readonly Key<KeyValues> Observers = new("observers", ObserverKeys.Group,
+        "How the committed stream reaches observers: the slim nodes that follow it.") { DefaultNote = "validators serve them directly" };
     public static readonly Key<KeyValues> Mempool = new("mempool", NodeKeys.Mempool,
         "How many transactions a node holds at a time.") { Default = "{}" };
     public static readonly Key<KeyValues> Node = new("node", NodeKeys.Node,
@@ -73,6 +75,6 @@ internal static class ScenarioKeys
         "Settings of live runs: addresses, certificates and share of the cores.") { DefaultNote = "a cluster on this machine" };
 
     public static readonly GroupShape Root = new("a scenario", Schema, Name, Description, Seed, Warmup, Duration, Drain, Deployment,
-        Network, Consensus, Batching, Mempool, Node, Runtime, Storage, Crypto, Costs, Machine, Workload, Faults, Chaos, Thresholds, Safety,
-        Live, Capsule);
+        Network, Consensus, Batching, Observers, Mempool, Node, Runtime, Storage, Crypto, Costs, Machine, Workload, Faults, Chaos,
+        Thresholds, Safety, Live, Capsule);
 }

@@ -6,7 +6,7 @@ using Aurigraph.Ordering.Batches;
 namespace Aurigraph.Node.Tests.Ledger;
 
 /// <summary>The ledger of validator-2. validator-1 leads.</summary>
-public sealed class LedgerActorTests
+public sealed class LedgerApplierTests
 {
     [Fact]
     public void Entries_are_applied_one_by_one_in_log_order()

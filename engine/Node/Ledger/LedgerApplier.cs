@@ -8,17 +8,20 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ledger;
 
-/// <summary>Applies committed entries in log order, one at a time, and reports them to its parent. Changes the state in memory and writes
+/// <summary>Applies committed entries in log order, one at a time, and reports them to its owner. Changes the state in memory and writes
 /// checkpoints in the background: one at a time, at most one per <see cref="NodeSettings.CheckpointInterval"/> unless the write buffers
 /// fill up. Stops applying while the write buffers are full of changes that are not on disk yet.</summary>
-internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : UntypedActor
+/// <remarks>Runs on the actor that owns it, which receives the completions of disk and CPU. Reports wait in a queue, so a call never
+/// re-enters the owner.</remarks>
+internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IActorRef owner)
 {
     /// <summary>Number of batches whose balances are looked up in advance. Enough to keep the disk busy while a batch is applied.</summary>
     private const int BatchesAhead = 2;
 
-    private LedgerBook _book = new(settings.Self, ports.State.Recover() ?? LedgerState.Empty, settings.Configuration);
+    private LedgerBook _book = new(settings.Self, ports.State.Recover() ?? LedgerState.Empty, () => settings.Configuration);
     private ILedgerBalances? _balances;
     private readonly Queue<CommittedEntry> _backlog = new();
+    private readonly Queue<object> _reports = new();
     private readonly List<ReadValue> _reads = [];
     private readonly List<NodeId> _captureRequests = [];
     private LogIndex _applying;
@@ -30,14 +33,14 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
     private long _writingBytes;
     private bool _stalled;
 
-    /// <inheritdoc/>
-    protected override void PreStart()
+    /// <summary>Opens the balances, if the node keeps any. Call it before anything else.</summary>
+    public void Start()
     {
         if (!settings.KeepsAccounts)
             return;
         if (ports.State.Balances is { } stored)
         {
-            _balances = new BalancesOnDisk(settings, stored, Self);
+            _balances = new BalancesOnDisk(settings, stored, owner);
             return;
         }
         var accounts = new AccountBook(settings.Accounts!);
@@ -45,72 +48,94 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
         _balances = InMemory(accounts);
     }
 
-    /// <inheritdoc/>
-    protected override void OnReceive(object message)
+    /// <summary>Takes the next report; null if there is none. The owner takes all of them at the end of each message.</summary>
+    public object? TakeReport() => _reports.TryDequeue(out object? report) ? report : null;
+
+    /// <summary>Applies committed entries. An <see cref="EntryApplied"/> follows for each.</summary>
+    /// <param name="entries">The entries, in log order.</param>
+    /// <param name="at">When the node learned that they are committed.</param>
+    public void Commit(ReadOnlySpan<LogEntry> entries, VirtualTime at)
+    {
+        foreach (LogEntry entry in entries)
+        {
+            if (entry.Index > _book.Applied)
+                _backlog.Enqueue(new CommittedEntry(entry, at));
+        }
+        Work();
+    }
+
+    /// <summary>Applies the next entries at once and without reports, on a node that does not execute transactions.</summary>
+    public void Follow(ReadOnlySpan<LogEntry> entries)
+    {
+        foreach (LogEntry entry in entries)
+            Apply(entry);
+        CheckpointIfDue();
+    }
+
+    /// <summary>Requests the state for a node. A <see cref="StateCaptured"/> follows.</summary>
+    public void Capture(NodeId node)
+    {
+        _captureRequests.Add(node);
+        SendState();
+    }
+
+    /// <summary>Requests a value. A <see cref="ValueRead"/> follows.</summary>
+    public void Read(ReadValue read)
+    {
+        _reads.Add(read);
+        AnswerReads();
+    }
+
+    /// <summary>Takes in a message of the owner. Returns false if it completes none of the ledger's requests.</summary>
+    public bool Receive(object message)
     {
         switch (message)
         {
-            case Commit commit:
-                foreach (LogEntry entry in commit.Entries)
-                {
-                    if (entry.Index > _book.Applied)
-                        _backlog.Enqueue(new CommittedEntry(entry, commit.At));
-                }
-                Work();
-                break;
+            case BatchApplied applied:
+                // Ignore a batch that a snapshot has overtaken; the snapshot includes it.
+                if (applied.Index == _applying)
+                    OnExecuted(applied);
+                return true;
             case CheckpointDurable kept:
                 _writingBytes = 0;
                 if (kept.Changes is { } changes)
                     kept.Balances!.OnCheckpointDurable(changes);
-                Context.Parent.Tell(new StateDurable(kept.State.Applied));
+                _reports.Enqueue(new StateDurable(kept.State.Applied));
                 if (_changedBytes >= settings.StateBuffer.Bytes / 2)
                     Checkpoint();
                 Work();
-                break;
-            case BatchApplied applied:
-                // Ignore a batch that a snapshot has overtaken; the snapshot includes it.
-                if (applied.Index != _applying)
-                    break;
-                _applying = LogIndex.Zero;
-                _applyingBody = null;
-                _computing = false;
-                if (applied.Execution is { } execution)
-                    ports.Probe.On(new Executed(settings.Self, applied.Index, execution.Content, execution.Size, execution.Repeated));
-                Finish(_backlog.Dequeue().Carrying(applied.Execution?.Body));
-                SendState();
-                Work();
-                break;
+                return true;
             case BodyFetched fetched:
                 if (fetched.Index == _applying)
                     Execute(fetched.Index, fetched.Body);
-                break;
+                return true;
             case BalancesFetched fetched:
                 fetched.Lookup.IsDone = true;
                 if (fetched.Index == _applying && _applyingBody is { } body && !_computing)
                     Execute(fetched.Index, body);
-                break;
-            case CaptureState take:
-                _captureRequests.Add(take.For);
-                SendState();
-                break;
-            case ReadValue look:
-                _reads.Add(look);
-                AnswerReads();
-                break;
-            case RestoreState restore:
-                Restore(restore);
-                break;
+                return true;
             case SnapshotDurable kept:
                 if (_restoring)
-                    _balances = new BalancesOnDisk(settings, ports.State.Balances!, Self);
+                    _balances = new BalancesOnDisk(settings, ports.State.Balances!, owner);
                 _restoring = false;
-                Context.Parent.Tell(new StateRestored(kept.State, kept.Dropped));
+                _reports.Enqueue(new StateRestored(kept.State, kept.Dropped));
                 Work();
-                break;
+                return true;
             default:
-                Unhandled(message);
-                break;
+                return false;
         }
+    }
+
+    private void OnExecuted(BatchApplied applied)
+    {
+        _applying = LogIndex.Zero;
+        _applyingBody = null;
+        _computing = false;
+        if (applied.Execution is { } execution)
+            ports.Probe.On(new Executed(settings.Self, applied.Index, execution.Content, execution.Size, execution.Repeated));
+        Finish(_backlog.Dequeue().Carrying(applied.Execution?.Body));
+        SendState();
+        Work();
     }
 
     private void Work()
@@ -126,7 +151,7 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
                 if (next.Entry.Payload is not BatchPayload batch)
                     ports.Compute.Run(
                         new ComputeJob(ComputeKind.Apply, count, bytes, settings.ApplyParallelism) { Entry = _applying },
-                        Self, new BatchApplied(_applying));
+                        owner, new BatchApplied(_applying));
                 else if (batch.Body is { } body)
                     Execute(_applying, body);
                 else
@@ -141,7 +166,7 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
 
     /// <summary>Reads a body from the log. Bodies written before a restart are no longer in memory.</summary>
     private void Fetch(LogIndex index, BatchReference reference) =>
-        ports.Log.ReadBodies([reference], Self, bodies => new BodyFetched(
+        ports.Log.ReadBodies([reference], owner, bodies => new BodyFetched(
             index,
             bodies.Count > 0
                 ? bodies[0]
@@ -161,26 +186,28 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
         {
             _applyingBody = body;
             bool isAtHand = balances.Fetch(index, body);
-            FetchNext(balances);
+            if (_backlog.Count > 1)
+                FetchNext(balances);
             if (!isAtHand)
                 return;
             _computing = true;
-            job = job with { Parallelism = 1, Work = (_, _) => balances.Apply(index, execution.New) };
+            job = job with { Parallelism = 1, Work = Applying(balances, index, execution) };
         }
         _book.Prepare(execution);
-        ports.Compute.Run(job, Self, new BatchApplied(index) { Execution = execution });
+        ports.Compute.Run(job, owner, new BatchApplied(index) { Execution = execution });
         // Only now, because batches must be announced in the order of the log.
         if (_balances is null)
             PrefetchNext();
     }
 
-    // The entries after the current one. Usually there are none, and then this costs nothing.
-    private IEnumerable<CommittedEntry> Upcoming => _backlog.Count > 1 ? _backlog.Skip(1).Take(BatchesAhead) : [];
+    // A lambda in the caller would allocate its closure on every call, also where there are no balances.
+    private static Action<int, int> Applying(ILedgerBalances balances, LogIndex index, Execution execution) =>
+        (_, _) => balances.Apply(index, execution.New);
 
     /// <summary>Looks up the balances of the next batches while the current one is applied.</summary>
     private void FetchNext(ILedgerBalances balances)
     {
-        foreach (CommittedEntry next in Upcoming)
+        foreach (CommittedEntry next in _backlog.Skip(1).Take(BatchesAhead))
         {
             if (next.Entry.Payload is not BatchPayload batch)
                 continue;
@@ -193,10 +220,13 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
     /// <summary>Announces the next batches to a store that only models accounts.</summary>
     private void PrefetchNext()
     {
-        foreach (CommittedEntry next in Upcoming)
+        int place = 0;
+        foreach (CommittedEntry next in _backlog)
         {
-            if (WorkOf(next.Entry).Count is > 0 and var count)
+            if (place > 0 && WorkOf(next.Entry).Count is > 0 and var count)
                 ports.State.Prefetch(next.Entry.Index, count);
+            if (++place > BatchesAhead)
+                break;
         }
     }
 
@@ -209,9 +239,9 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
         {
             LedgerState state = _book.State();
             if (_balances is null)
-                Context.Parent.Tell(new StateCaptured(state, taker));
+                _reports.Enqueue(new StateCaptured(state, taker));
             else
-                _balances.Capture(state, taker, Context.Parent);
+                _balances.Capture(state, taker);
         }
         _captureRequests.Clear();
     }
@@ -237,16 +267,25 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
 
     private void Finish(CommittedEntry next)
     {
-        BatchReference? reference = (next.Entry.Payload as BatchPayload)?.Reference;
-        bool applied = _book.Apply(next.Entry, out StoreResult? result);
-        _balances?.CompleteEntry(next.Entry.Index);
-        if (_balances is not null && applied)
-            ports.Probe.On(new BalancesChanged(settings.Self, next.Entry.Index, _balances.Hash));
-        ports.Probe.On(new Applied(settings.Self, next.Entry.Index, reference, !applied, _book.Hash));
-        if (applied)
-            _changedBytes += StateBytesOf(next.Entry);
-        Context.Parent.Tell(new EntryApplied(next.Entry, next.At) { Result = result });
+        _reports.Enqueue(new EntryApplied(next.Entry, next.At) { Result = Apply(next.Entry) });
         AnswerReads();
+        CheckpointIfDue();
+    }
+
+    private StoreResult? Apply(LogEntry entry)
+    {
+        bool applied = _book.Apply(entry, out StoreResult? result);
+        _balances?.CompleteEntry(entry.Index);
+        if (_balances is not null && applied)
+            ports.Probe.On(new BalancesChanged(settings.Self, entry.Index, _balances.Hash));
+        ports.Probe.On(new Applied(settings.Self, entry.Index, (entry.Payload as BatchPayload)?.Reference, !applied, _book.Hash));
+        if (applied)
+            _changedBytes += StateBytesOf(entry);
+        return result;
+    }
+
+    private void CheckpointIfDue()
+    {
         if (ports.Clock.Now - _checkpointAt >= settings.CheckpointInterval || _changedBytes >= settings.StateBuffer.Bytes / 2)
             Checkpoint();
     }
@@ -257,7 +296,7 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
         if (_reads.Count == 0)
             return;
         foreach (ReadValue look in _reads.Where(l => l.Index <= _book.Applied))
-            Context.Parent.Tell(new ValueRead(look.Read, _book.Read(look.Key)));
+            _reports.Enqueue(new ValueRead(look.Read, _book.Read(look.Key)));
         _reads.RemoveAll(l => l.Index <= _book.Applied);
     }
 
@@ -284,15 +323,15 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
         _changedBytes = 0;
         LedgerState state = _book.State();
         if (_balances is null)
-            ports.State.Checkpoint(state, null, _writingBytes, Self, new CheckpointDurable(state));
+            ports.State.Checkpoint(state, null, _writingBytes, owner, new CheckpointDurable(state));
         else
             _balances.Checkpoint(state, _writingBytes);
     }
 
     /// <summary>Replaces the state with a snapshot, and drops waiting entries that the snapshot includes.</summary>
-    private void Restore(RestoreState restore)
+    public void Restore(RestoreState restore)
     {
-        _book = new LedgerBook(settings.Self, restore.State, settings.Configuration);
+        _book = new LedgerBook(settings.Self, restore.State, () => settings.Configuration);
         ports.Probe.On(new SnapshotRestored(settings.Self, restore.State));
         _applying = LogIndex.Zero;
         _applyingBody = null;
@@ -307,16 +346,16 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
         {
             // The balances on disk belong to the old state. Look up nothing until the staged ones have replaced them.
             _restoring = true;
-            ports.State.Balances!.Restore(restore.State, Self, kept);
+            ports.State.Balances!.Restore(restore.State, owner, kept);
             return;
         }
         if (restore.Accounts is { } accounts)
             _balances = InMemory(accounts);
-        ports.State.Restore(restore.State, restore.Accounts, restore.Bytes, Self, kept);
+        ports.State.Restore(restore.State, restore.Accounts, restore.Bytes, owner, kept);
     }
 
     private BalancesInMemory InMemory(AccountBook accounts) =>
-        new(settings.Self, accounts, ports.State, (int)settings.Origin.TransactionBytes, Self);
+        new(settings.Self, accounts, ports.State, (int)settings.Origin.TransactionBytes, owner);
 
     private readonly record struct CommittedEntry(LogEntry Entry, VirtualTime At)
     {
@@ -332,11 +371,6 @@ internal sealed class LedgerActor(NodeSettings settings, NodePorts ports) : Unty
 
     private sealed record BodyFetched(LogIndex Index, BatchBody Body);
 }
-
-/// <summary>Tells the ledger to apply committed entries.</summary>
-/// <param name="Entries">The entries, in log order.</param>
-/// <param name="At">When the node learned that they are committed.</param>
-internal sealed record Commit(IReadOnlyList<LogEntry> Entries, VirtualTime At);
 
 /// <summary>An entry has been applied.</summary>
 /// <param name="Entry">The entry.</param>
@@ -358,11 +392,7 @@ internal sealed record ReadValue(long Read, string Key, LogIndex Index);
 /// <param name="Result">The value of the key.</param>
 internal sealed record ValueRead(long Read, StoreResult Result);
 
-/// <summary>Requests the current state.</summary>
-/// <param name="For">The node that needs it.</param>
-internal sealed record CaptureState(NodeId For);
-
-/// <summary>The answer to a <see cref="CaptureState"/>. Sent after every <see cref="EntryApplied"/> up to this state.</summary>
+/// <summary>The answer to <see cref="LedgerApplier.Capture"/>. Follows every <see cref="EntryApplied"/> up to this state.</summary>
 /// <param name="State">The state.</param>
 /// <param name="For">The node that needs it.</param>
 internal sealed record StateCaptured(LedgerState State, NodeId For)

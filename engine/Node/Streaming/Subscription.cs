@@ -1,0 +1,138 @@
+using Aurigraph.Node.Ports;
+using Aurigraph.Node.Wire;
+using Aurigraph.Units;
+
+namespace Aurigraph.Node.Streaming;
+
+/// <summary>Decides from whom a node takes the committed stream. An observer in a tree takes it from its parent. Other nodes are spread
+/// round robin over the validators that do not lead (see <see cref="PublisherOrder"/>).</summary>
+/// <remarks>When the publisher falls silent, gets stuck or refuses, the node continues with a validator from its last index. An observer
+/// keeps its own children meanwhile, and returns once both it and its parent have caught up.</remarks>
+internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink link, LogIndex received)
+{
+    private static readonly Duration Silence = Duration.FromMilliseconds(1500);
+    private static readonly Duration Standstill = Duration.FromMilliseconds(6000);
+
+    private bool _followsParent = !settings.Parent.IsNone;
+    private bool _trustsParent = !settings.Parent.IsNone;
+    private int _detour;
+    private Term _term;
+    private NodeId _leader;
+    private VirtualTime _subscribedAt = clock.Now;
+    private VirtualTime _heardAt = clock.Now;
+    private VirtualTime _progressAt;
+
+    // What the publisher had reported at the last check; null if it had not answered yet.
+    private LogIndex? _reportedBefore;
+
+    // The index that the parent must have for this node to return; null unless the parent was asked.
+    private LogIndex? _returnsAt;
+
+    /// <summary>The node that sends the stream; none if the next check must subscribe.</summary>
+    public NodeId Publisher { get; private set; }
+
+    /// <summary>The last index that this node has taken from the stream.</summary>
+    public LogIndex Received { get; set; } = received;
+
+    /// <summary>The last index that the publisher reported.</summary>
+    public LogIndex Reported { get; private set; }
+
+    /// <summary>Whether a publisher was heard recently. It stays true for as long as a change of publisher takes.</summary>
+    public bool IsFed => clock.Now - _heardAt < Silence * 2;
+
+    /// <summary>Asks for the stream after <see cref="Received"/>. The validator is the one at this node's place in the round robin, shifted
+    /// by one for each validator that failed it.</summary>
+    public void Subscribe()
+    {
+        IReadOnlyList<NodeId> candidates = _followsParent ? [settings.Parent] : PublisherOrder.For(settings, _leader);
+        Publisher = candidates[(settings.Subscribers.IndexOf(settings.Self) + _detour) % candidates.Count];
+        _subscribedAt = _progressAt = clock.Now;
+        (Reported, _reportedBefore, _returnsAt) = (Received, null, null);
+        Request(Publisher, settings.Follow);
+    }
+
+    /// <summary>Ignores the stream until the next check subscribes again.</summary>
+    public void Interrupt() => Publisher = NodeId.None;
+
+    /// <summary>Leaves a publisher that sent a damaged body. The node does not return to such a parent.</summary>
+    public void Distrust()
+    {
+        _trustsParent &= !_followsParent;
+        MoveOn();
+    }
+
+    /// <summary>Takes note of a message of the stream. Returns whether it is from the publisher.</summary>
+    public bool Hear(NodeId from, LogIndex reported)
+    {
+        if (from == Publisher)
+        {
+            (_heardAt, Reported) = (clock.Now, reported);
+            return true;
+        }
+        if (from == settings.Parent && !Publisher.IsNone && reported >= _returnsAt)
+        {
+            Request(Publisher, StreamContent.None);
+            _followsParent = true;
+            Subscribe();
+        }
+        return false;
+    }
+
+    /// <summary>Notes that the node received or applied something new.</summary>
+    public void OnProgress() => _progressAt = clock.Now;
+
+    /// <summary>Handles a refusal by a validator or by the parent.</summary>
+    public void OnRefused(NodeId from, StreamRefused refused)
+    {
+        if (from != settings.Parent)
+            OnLeader(refused.Term, refused.Leader);
+        else if (_followsParent)
+            MoveOn();
+    }
+
+    /// <summary>Leaves a validator that has become the leader.</summary>
+    public void OnLeader(Term term, NodeId leader)
+    {
+        if (term < _term || !term.IsWithinReachOf(_term))
+            return;
+        (_term, _leader) = (term, leader);
+        if (Publisher.IsNone || Publisher == leader)
+            Subscribe();
+    }
+
+    /// <summary>Checks the time-outs. The stream is stuck if the publisher reports more entries but sends none, although everything is
+    /// applied and credited.</summary>
+    /// <param name="applied">The last index that this node has applied.</param>
+    public void Check(LogIndex applied)
+    {
+        bool isStuck = Reported > Received && applied == Received && clock.Now - _progressAt >= Standstill;
+        if (Publisher.IsNone)
+            Subscribe();
+        else if (isStuck || clock.Now - VirtualTime.Max(_heardAt, _subscribedAt) >= Silence)
+            MoveOn();
+        else if (_trustsParent && !_followsParent && _heardAt >= _subscribedAt)
+            AskParent();
+    }
+
+    /// <summary>Asks for the parent's index once this node has caught up. The validator keeps sending until the parent answers.</summary>
+    private void AskParent()
+    {
+        _returnsAt = Received >= _reportedBefore ? _reportedBefore : null;
+        _reportedBefore = Reported;
+        if (_returnsAt is not null)
+            Request(settings.Parent, StreamContent.None);
+    }
+
+    private void MoveOn()
+    {
+        if (_followsParent)
+            Request(settings.Parent, StreamContent.None);
+        else
+            _detour++;
+        _followsParent = false;
+        Subscribe();
+    }
+
+    private void Request(NodeId publisher, StreamContent content) =>
+        link.Send(publisher, new StreamSubscribe(Received, content, settings.StreamWindow), TrafficClass.Control);
+}
