@@ -75,7 +75,12 @@ public sealed class RandomScenario
             """;
     }
 
-    private string Observers() => Chance(0.3) ? $"\n    - {{ role: slim, count: {Pick(1, 2)}, cores: 1, memory: 1GB }}" : "";
+    private string Observers()
+    {
+        int count = Chance(0.3) ? Pick(1, 1, 2, 2, 4, 7) : 0;
+        string tree = count > 2 ? "\nobservers: { dissemination: tree, fanOut: 2, maxDelay: 20ms }" : "";
+        return count > 0 ? $"\n    - {{ role: slim, count: {count}, cores: 1, memory: 1GB }}{tree}" : "";
+    }
 
     private string Network()
     {

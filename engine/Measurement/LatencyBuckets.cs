@@ -20,6 +20,9 @@ internal sealed class LatencyBuckets(long highest)
         Page(index >> PageBits)[index & PageMask] += count;
     }
 
+    /// <summary>The lowest value that shares a bucket with this one.</summary>
+    public static long LowestWith(long value) => value & (-1L << BitOperations.Log2((ulong)value >> OctaveBits));
+
     /// <summary>Adds all counts of buckets with the same range.</summary>
     public void Add(LatencyBuckets other)
     {

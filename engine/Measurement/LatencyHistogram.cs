@@ -57,6 +57,25 @@ public sealed class LatencyHistogram
             _max = nanoseconds;
     }
 
+    /// <summary>Records the latencies of transactions that end together. Faster than one by one, with the same result.</summary>
+    /// <param name="starts">Their start times in nanoseconds, ascending.</param>
+    /// <param name="end">When they end; not before the last start.</param>
+    /// <exception cref="ArgumentOutOfRangeException">A latency is negative.</exception>
+    public void Record(ReadOnlySpan<long> starts, VirtualTime end)
+    {
+        while (!starts.IsEmpty)
+        {
+            long longest = end.Nanoseconds - starts[0];
+            long spread = longest > Range.Nanoseconds ? 0 : longest - LatencyBuckets.LowestWith(longest);
+            (int count, long shorter) = (1, 0);
+            for (; count < starts.Length && (ulong)(starts[count] - starts[0]) <= (ulong)spread; count++)
+                shorter += starts[count] - starts[0];
+            Record(new Duration(longest), count);
+            _sum -= shorter;
+            starts = starts[count..];
+        }
+    }
+
     /// <summary>Adds all latencies of another histogram, which does not change.</summary>
     public void Add(LatencyHistogram other)
     {

@@ -133,7 +133,11 @@ public sealed record MachineEnvironment(string Os, string Cpu, int Cores, string
 /// <param name="Events">Number of simulated events.</param>
 /// <param name="EventsPerSecond">Simulated events per real second.</param>
 /// <param name="VirtualSeconds">Virtual time, seconds.</param>
-public sealed record WallClock(double? Seconds, long? Events, double? EventsPerSecond, double? VirtualSeconds);
+public sealed record WallClock(double? Seconds, long? Events, double? EventsPerSecond, double? VirtualSeconds)
+{
+    /// <summary>Batches that a simulation committed in the whole run; 0 for a live run.</summary>
+    public long CommittedBatches { get; init; }
+}
 
 /// <summary>Rates in the measurement window, and counts of the whole run.</summary>
 public sealed record Throughput

@@ -7,7 +7,7 @@ using Aurigraph.Worlds;
 
 namespace Aurigraph.Runs;
 
-/// <summary>Estimates how long a simulation takes on this machine.</summary>
+/// <summary>Estimates the time and the memory that a run takes on this machine.</summary>
 public static class RunEstimate
 {
     /// <summary>Work of a node in a virtual second without load, as a number of transactions that take the same time to
@@ -17,7 +17,22 @@ public static class RunEstimate
     /// <summary>A slow machine simulates at least this much work per second. Shorter runs need no sample.</summary>
     private const double SlowestPace = 200_000;
 
+    /// <summary>The least that the process of a live node takes, in bytes.</summary>
+    private const double LiveNodeBytes = 100e6;
+
     private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(3);
+
+    /// <summary>Says how much memory a run needs if that is more than there is; otherwise null.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="isLive">Whether its nodes run live on this machine.</param>
+    /// <param name="available">Bytes of memory.</param>
+    public static string? MemoryShortage(ExperimentDefinition experiment, bool isLive, long available)
+    {
+        ArgumentNullException.ThrowIfNull(experiment);
+        double needed = isLive ? LiveNodeBytes * experiment.Deployment.AllNodes.Count() : SimulationMemory.Peak(experiment);
+        return needed <= available ? null
+            : $"this run may need about {needed / 1e9:N1} GB of memory, and this machine allows {available / 1e9:N1} GB";
+    }
 
     /// <summary>Returns the work up to a time, in transactions that take the same time to simulate.</summary>
     /// <param name="experiment">The scenario.</param>

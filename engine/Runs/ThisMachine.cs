@@ -15,6 +15,9 @@ public static class ThisMachine
     public static MachineEnvironment Environment { get; } =
         new(RuntimeInformation.OSDescription, Processor(), System.Environment.ProcessorCount, RuntimeInformation.FrameworkDescription);
 
+    /// <summary>Bytes of memory that this process may use: those of the machine, or the limit of its container.</summary>
+    public static long Memory => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+
     private static string Processor()
     {
         const string Information = "/proc/cpuinfo";

@@ -1,10 +1,11 @@
-using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace Aurigraph.Units;
 
 /// <summary>A value for each node, where a look-up happens for every message or entry. Keys and values lie side by side in one array, so a
 /// look-up costs one cache miss. Enumerates in the order of the nodes. Entries are never removed. Not thread-safe.</summary>
-/// <remarks>Open addressing with Fibonacci hashing (Knuth, TAOCP 3, section 6.4), which spreads consecutive numbers evenly.</remarks>
+/// <remarks>Open addressing with double hashing (Knuth, TAOCP 3, section 6.4). The first place is the node's number, so neighbours lie
+/// side by side, and the nodes of one role rarely collide.</remarks>
 /// <typeparam name="T">The value. A node without an entry has the default value.</typeparam>
 public sealed class NodeMap<T>
 {
@@ -40,11 +41,12 @@ public sealed class NodeMap<T>
         return values;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ref (NodeId Node, T? Value) Find((NodeId Node, T? Value)[] slots, NodeId node)
     {
-        int place = (int)(((uint)node.Key * GoldenRatio) >> (BitOperations.LeadingZeroCount((uint)slots.Length) + 1));
+        int place = node.Key & (slots.Length - 1);
         while (slots[place].Node.Key != node.Key && !slots[place].Node.IsNone)
-            place = (place + 1) & (slots.Length - 1);
+            place = (place + (int)((((uint)node.Key * GoldenRatio) >> 8) | 1)) & (slots.Length - 1);
         return ref slots[place];
     }
 

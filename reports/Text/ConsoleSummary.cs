@@ -119,8 +119,11 @@ public static class ConsoleSummary
         string memory = peakMemory is { } bytes ? $"; peak memory {NumberFormat.Count(bytes / 1_000_000)} MB" : "";
         if (wall is not { Seconds: { } real, VirtualSeconds: { } simulated })
             return $"  run         {result.Mode}, seed {result.Seed}{memory}";
-        string ratio = real > 0 ? $", {NumberFormat.Short(simulated / real)} virtual seconds per second" : "";
+        string ratio = real <= 0 ? ""
+            : $", {(simulated < real ? $"{simulated / real:0.0##}" : NumberFormat.Short(simulated / real))} virtual seconds per second";
         string events = wall.EventsPerSecond is { } perSecond ? $"; {NumberFormat.Short(perSecond)} events/s" : "";
+        if (wall is { Events: { } all, CommittedBatches: > 0 })
+            events += $", {NumberFormat.Count(all / wall.CommittedBatches)} events per committed batch";
         return $"  run         {NumberFormat.Seconds(simulated)} in {NumberFormat.Seconds(real)}{ratio}{events}{memory}; trace "
             + $"{result.TraceHash}";
     }

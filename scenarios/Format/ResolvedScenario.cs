@@ -46,7 +46,7 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Exp
             WorkloadBuilder.Complete(workload, context);
         if (root.TryGet(ScenarioKeys.Storage, out KeyValues? storage))
             StorageBuilder.Complete(storage, context);
-        Deployment? deployment = DeploymentBuilder.Build(root);
+        Deployment? deployment = DeploymentChecks.Fits(root, context) ? DeploymentBuilder.Build(root) : null;
         IReadOnlyList<Threshold> thresholds = ScenarioChecks.Run(root, deployment, context);
         return context.Errors.Count > 0 || deployment is null
             ? null : new ResolvedScenario(root, ExperimentBuilder.Build(root, deployment, thresholds));

@@ -9,7 +9,7 @@ internal static class ProjectRules
     {
         ["engine/Units"] = new(true, [], []),
         ["engine/Consensus"] = new(true, ["engine/Units"], []),
-        ["engine/Measurement"] = new(true, ["engine/Units"], ["HdrHistogram"]),
+        ["engine/Measurement"] = new(true, ["engine/Units"], []),
         ["engine/Ordering"] = new(true, ["engine/Consensus", "engine/Units"], []),
         ["engine/Node"] = new(true, ["engine/Consensus", "engine/Measurement", "engine/Ordering"], ["Akka"]),
         ["engine/Checkers"] = new(true, ["engine/Consensus", "engine/Measurement"], []),
@@ -32,7 +32,7 @@ internal static class ProjectRules
         ["engine/Fuzzing"] = new(false, ["engine/Runs"], []),
         ["engine/History"] = new(false, ["engine/Runs"], ["Microsoft.Data.Sqlite", "Npgsql"]),
         ["engine/Testing"] = new(false, ["engine/Simulation", "reports", "scenarios/Format"],
-            ["Akka", "HdrHistogram", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit", "YamlDotNet"]),
+            ["Akka", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit", "YamlDotNet"]),
         ["engine/Regression"] = new(false, ["engine/Runs"], []),
         ["engine/Rehearsal"] = new(false, ["engine/Runs", "engine/Rollout"], []),
         ["engine/Studies"] = new(false, ["engine/Runs"], []),

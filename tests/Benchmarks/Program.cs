@@ -1,8 +1,10 @@
 // Benchmarks. Start them with: dotnet run --project tests/Benchmarks -c Release -- ARGUMENTS
 //
-// Without arguments: kernel events, deliveries to actors and steps of the consensus core, each with a baseline; about a minute.
+// Without arguments: event queues, deliveries to actors and steps of the consensus core, each with a baseline; about a minute.
 //   --filter '*Core*'
 //       only steps of the consensus core, with the bytes they allocate
+//   scale FOLDER
+//       cost of whole simulations against nodes and against load, with charts in FOLDER; under a minute
 //   lane
 //       throughput of a lane between two nodes over loopback
 //   consensus FOLDER [--rounds N] [--seconds S] [--loads NAME,...] [--sides NAME,...]
@@ -26,11 +28,11 @@
 //   wipes PROGRAM FOLDER [--losses N] [--each N] [--spacing S] [--seed S] [--live]
 //       wipes the disk of a validator and crashes another one at random times
 using System.Globalization;
-using Aurigraph.Benchmarks;
 using Aurigraph.Benchmarks.Crashes;
 using Aurigraph.Benchmarks.Network;
 using Aurigraph.Benchmarks.Projection;
 using Aurigraph.Benchmarks.Replication;
+using Aurigraph.Benchmarks.Speed;
 using Aurigraph.Benchmarks.Stores;
 using BenchmarkDotNet.Columns;
 using BenchmarkDotNet.Configs;
@@ -56,6 +58,11 @@ if (args is ["consensus-member", var side, var number, var ports, var home, var 
 {
     await MemberHost.RunAsync(side, int.Parse(number, CultureInfo.InvariantCulture),
         [.. ports.Split(',').Select(p => int.Parse(p, CultureInfo.InvariantCulture))], home, Load.Of(load)).ConfigureAwait(false);
+    return 0;
+}
+if (args is ["scale", var charts])
+{
+    ScaleStudy.Run(charts);
     return 0;
 }
 if (args is ["history", var history])
@@ -87,5 +94,5 @@ Job job = Job.Default
     .WithWarmupCount(2)
     .WithIterationCount(7);
 ManualConfig config = DefaultConfig.Instance.AddJob(job).HideColumns(Column.Error, Column.RatioSD);
-BenchmarkSwitcher.FromAssembly(typeof(EventBenchmarks).Assembly).Run(args.Length > 0 ? args : ["--filter", "*"], config);
+BenchmarkSwitcher.FromAssembly(typeof(QueueBenchmarks).Assembly).Run(args.Length > 0 ? args : ["--filter", "*"], config);
 return 0;

@@ -33,12 +33,15 @@ public sealed partial class HyperRaft
             Replicate();
         }
 
-        (_output.MessageList, _messages) = (_messages, _output.MessageList);
-        _messages.Clear();
-        (_output.ReadList, _reads) = (_reads, _output.ReadList);
-        _reads.Clear();
-        (_output.NoteList, _notes) = (_notes, _output.NoteList);
-        _notes.Clear();
+        _output.MessageList.Clear();
+        _output.ReadList.Clear();
+        _output.NoteList.Clear();
+        if (_messages.Count > 0)
+            (_output.MessageList, _messages) = (_messages, _output.MessageList);
+        if (_reads.Count > 0)
+            (_output.ReadList, _reads) = (_reads, _output.ReadList);
+        if (_notes.Count > 0)
+            (_output.NoteList, _notes) = (_notes, _output.NoteList);
         if (!IsWriteDue && _messagesAfterWrite.Count > 0)
             throw InvariantBroken($"{_messagesAfterWrite[0]} waits for a write, but none is due");
         _output.Write = IsWriteDue ? TakeWrite() : null;

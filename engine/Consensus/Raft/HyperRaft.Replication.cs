@@ -60,7 +60,8 @@ public sealed partial class HyperRaft
         }
         else if (follower.Confirm(response.Index, _log.FirstIndex))
         {
-            CommitDurableOnQuorum();
+            if (response.Index > _commit)
+                CommitDurableOnQuorum();
             SendTimeoutNowIfCaughtUp(follower);
         }
     }

@@ -177,7 +177,7 @@ internal sealed class StreamPublisher(
     private void CatchUp(Subscriber subscriber)
     {
         var end = LogIndex.Min(_applied, core.CommitIndex);
-        if (subscriber.Reading || subscriber.Next > end || subscriber.HasPending)
+        if (subscriber.Reading || subscriber.Next > end || subscriber.PendingBytes > 0)
             return;
         if (subscriber.Next < core.FirstIndex)
         {
@@ -196,7 +196,7 @@ internal sealed class StreamPublisher(
             if (subscriber.Content == StreamContent.Full && entry.Payload is BatchPayload { Body: null } batch)
                 missing.Add(batch.Reference);
         }
-        if (!subscriber.HasPending)
+        if (subscriber.PendingBytes == 0)
             return;
         if (missing.Count > 0)
         {
@@ -211,7 +211,7 @@ internal sealed class StreamPublisher(
 
     private bool Send(Subscriber subscriber)
     {
-        if (!subscriber.HasPending)
+        if (subscriber.PendingBytes == 0)
             return true;
         StreamBatch batch = subscriber.Take(_applied, ports.Clock.Now);
         if (link.Send(subscriber.Node, batch, TrafficClass.Bulk) == SendResult.Accepted)

@@ -25,8 +25,8 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
     /// <summary>Whether bodies are being read from disk for it.</summary>
     public bool Reading { get; set; }
 
-    /// <summary>Whether entries are collected for the next message.</summary>
-    public bool HasPending => PendingBytes > 0;
+    /// <summary>Entries collected for the next message.</summary>
+    public IReadOnlyList<LogEntry> Pending => _pending;
 
     /// <summary>Bytes collected for the next message.</summary>
     public long PendingBytes { get; private set; }

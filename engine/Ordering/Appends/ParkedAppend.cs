@@ -11,4 +11,8 @@ internal sealed class ParkedAppend(EntryMessage append, VirtualTime arrived)
 
     /// <summary>When it arrived.</summary>
     public VirtualTime Arrived { get; } = arrived;
+
+    /// <summary>The number of lost bodies when all bodies of this append were last seen here; null if they never were. While no further
+    /// body is lost, nothing needs to be pulled for it.</summary>
+    public long? CompleteAtLosses { get; set; }
 }

@@ -107,12 +107,17 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
         long room = settings.BodyBudget.Bytes - bodies.HeldBytes - _pulls.Bytes;
         foreach (ParkedAppend parked in appends)
         {
+            // Bodies that travel in appends can leave memory before they are durable, which is not counted as a loss.
+            if (parked.CompleteAtLosses == bodies.Losses && settings.WritesBodies)
+                continue;
+            parked.CompleteAtLosses = bodies.Losses;
             bool waited = now - parked.Arrived >= grace;
             for (int i = 0; i < parked.Append.Entries.Count; i++)
             {
                 if (parked.Append.Entries[i].Payload is not BatchPayload { Body: null, Reference: var reference }
                     || bodies.HasBody(reference.Id))
                     continue;
+                parked.CompleteAtLosses = null;
                 if ((!waited && !bodies.NeedsPull(reference.Id)) || _pulls.IsPending(reference.Id, now, _lateness))
                     continue;
                 // The memory for a body that was requested before is already reserved.

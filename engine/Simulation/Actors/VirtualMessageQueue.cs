@@ -94,7 +94,7 @@ public sealed class VirtualMessageQueue : IMessageQueue, IUnboundedMessageQueueS
     /// <summary>Posts an event that runs the mailbox now.</summary>
     internal void Schedule(Mailbox mailbox)
     {
-        _mailbox = mailbox;
+        _mailbox ??= mailbox;
         _kernel.Post(this);
     }
 
@@ -116,8 +116,8 @@ public sealed class VirtualMessageQueue : IMessageQueue, IUnboundedMessageQueueS
         ref Envelope slot = ref _envelopes[_head];
         Envelope envelope = slot;
         slot = default;
-        _head = (_head + 1) & (_envelopes.Length - 1);
-        _count--;
+        // An empty queue starts over, so that it keeps using the same cache line.
+        _head = --_count == 0 ? 0 : (_head + 1) & (_envelopes.Length - 1);
         return envelope;
     }
 

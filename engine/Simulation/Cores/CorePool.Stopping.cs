@@ -10,7 +10,7 @@ public sealed partial class CorePool
     /// <param name="node">Index of the node within the container, from 0.</param>
     public void Cancel(int node)
     {
-        ProcessThreads process = _processes[_settings.ProcessOfNode[node]];
+        ProcessThreads process = _processOfNode[node];
         for (int i = 0; i < _ready.Length; i++)
         {
             int removed = _ready[i].DropNode(node) + process.Held[i].DropNode(node);
@@ -42,6 +42,7 @@ public sealed partial class CorePool
         ProcessThreads paused = _processes[process];
         if (paused.Pauses++ > 0)
             return;
+        _pausedProcesses++;
         for (int i = 0; i < _cores.Length; i++)
         {
             if (IsUnderWay(i) && _settings.ProcessOfNode[_table[_cores[i].Work].Node] == process)
@@ -65,6 +66,7 @@ public sealed partial class CorePool
         ProcessThreads resumed = _processes[process];
         if (!resumed.IsPaused || --resumed.Pauses > 0)
             return;
+        _pausedProcesses--;
         foreach (WorkQueue held in resumed.Held)
         {
             while (held.Count > 0)
@@ -82,13 +84,13 @@ public sealed partial class CorePool
 
     /// <summary>Whether the process of a node is paused.</summary>
     /// <param name="node">Index of the node within the container, from 0.</param>
-    public bool IsPaused(int node) => _processes[_settings.ProcessOfNode[node]].IsPaused;
+    public bool IsPaused(int node) => _processOfNode[node].IsPaused;
 
     /// <summary>Completes work without a cost: now, or when the pause of its process ends.</summary>
     private void Free(int slot)
     {
         ref Work work = ref _table[slot];
-        ProcessThreads process = _processes[_settings.ProcessOfNode[work.Node]];
+        ProcessThreads process = _processOfNode[work.Node];
         if (process.IsPaused)
         {
             // This work holds no thread of its process, so it must not count as a job.

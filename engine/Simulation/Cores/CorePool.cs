@@ -30,6 +30,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     private readonly WorkTable _table = new();
     private readonly WorkQueue[] _ready;
     private readonly ProcessThreads[] _processes;
+    private readonly ProcessThreads[] _processOfNode;
     private readonly Core[] _cores;
     private readonly int[] _idle;
     private readonly double[] _speed;
@@ -37,6 +38,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     private readonly HostCores? _host;
     private readonly CpuQuota? _quota;
     private int _idleCount;
+    private int _pausedProcesses;
 
     /// <summary>Creates a pool of idle cores at full speed.</summary>
     /// <param name="kernel">Provides time and events.</param>
@@ -53,6 +55,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         _quantum = settings.Quantum.Nanoseconds;
         _ready = [new(_table), new(_table), new(_table)];
         _processes = [.. settings.ProcessOfNode.Select(_ => new ProcessThreads(_table))];
+        _processOfNode = [.. settings.ProcessOfNode.Select(p => _processes[p])];
         _cores = new Core[settings.Cores];
         _idle = [.. Enumerable.Range(0, settings.Cores).Reverse()];
         _idleCount = settings.Cores;
@@ -63,7 +66,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         _quota = settings.Quota is { } quota ? new CpuQuota(kernel, quota, () => Interrupt(), Dispatch) : null;
         host?.Add(this);
         foreach (ref Core core in _cores.AsSpan())
-            core.Work = -1;
+            (core.Work, core.Thread) = (-1, -1);
     }
 
     /// <summary>The most cores that its work can use at once.</summary>
@@ -78,7 +81,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     /// <summary>Whether the pool is in its host's queue.</summary>
     internal bool IsQueued { get; set; }
 
-    private int ReadyCount => _ready[0].Count + _ready[1].Count + _ready[2].Count;
+    private int ReadyCount => _waiting.Now == 0 ? 0 : _ready[0].Count + _ready[1].Count + _ready[2].Count;
 
     private bool MayRun => _quota is null || _quota.MayRun();
 
@@ -179,7 +182,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
 
     private void Admit(int slot)
     {
-        ProcessThreads process = _processes[_settings.ProcessOfNode[_table[slot].Node]];
+        ProcessThreads process = _processOfNode[_table[slot].Node];
         if (process.Used >= _settings.ThreadsPerProcess)
         {
             Park(process, slot);
@@ -191,6 +194,12 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
 
     private void Enter(int slot)
     {
+        // The usual case: nothing waits or is paused, and the container has a free core of its own.
+        if (_waiting.Now == 0 && _pausedProcesses == 0 && _idleCount > 0 && _host is null && _quota is null)
+        {
+            Start(_idle[--_idleCount], slot);
+            return;
+        }
         MakeReady(slot);
         Dispatch();
     }
@@ -199,7 +208,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     {
         ref Work work = ref _table[slot];
         work.State = WorkState.Ready;
-        ProcessThreads process = _processes[_settings.ProcessOfNode[work.Node]];
+        ProcessThreads process = _processOfNode[work.Node];
         (process.IsPaused ? process.Held : _ready)[(int)work.Class].Add(slot);
         ChangeWaiting(1);
     }
@@ -316,14 +325,14 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
             if (_ready[i].Count > 0)
                 return true;
         }
-        ProcessThreads process = _processes[_settings.ProcessOfNode[node]];
+        ProcessThreads process = _processOfNode[node];
         return (coreClass == CoreClass.Job && process.Parked.Count > 0) || process.IsPaused || _host is { HasWaiting: true } || !MayRun;
     }
 
     private void GoToBack(int slot)
     {
         ref Work work = ref _table[slot];
-        ProcessThreads process = _processes[_settings.ProcessOfNode[work.Node]];
+        ProcessThreads process = _processOfNode[work.Node];
         if (work.Class != CoreClass.Job || process.Parked.Count == 0)
         {
             MakeReady(slot);
@@ -336,7 +345,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     private void Finish(int index, int slot)
     {
         if (_table[slot].Class == CoreClass.Job)
-            LeaveThread(_processes[_settings.ProcessOfNode[_table[slot].Node]]);
+            LeaveThread(_processOfNode[_table[slot].Node]);
         else
             _messages[_table[slot].Node]--;
         // The core takes new work before the completion fires, so the completion finds the pool in a consistent state.

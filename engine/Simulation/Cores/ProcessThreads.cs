@@ -3,17 +3,20 @@ namespace Aurigraph.Simulation.Cores;
 /// <summary>The threads of one process, and its work that waits for something other than a core.</summary>
 internal sealed class ProcessThreads
 {
+    private readonly WorkTable _table;
+    private WorkQueue[]? _held;
+
     public ProcessThreads(WorkTable table)
     {
         Parked = new WorkQueue(table);
-        Held = [new(table), new(table), new(table)];
+        _table = table;
     }
 
     /// <summary>Jobs that wait for a thread.</summary>
     public WorkQueue Parked { get; }
 
     /// <summary>Work that waits for the end of a pause, by class.</summary>
-    public WorkQueue[] Held { get; }
+    public WorkQueue[] Held => _held ??= [new(_table), new(_table), new(_table)];
 
     /// <summary>Number of pauses that overlap now.</summary>
     public int Pauses { get; set; }
@@ -25,5 +28,5 @@ internal sealed class ProcessThreads
     public int Used { get; set; }
 
     /// <summary>The number of pieces of work in these queues.</summary>
-    public int Waiting => Parked.Count + Held[0].Count + Held[1].Count + Held[2].Count;
+    public int Waiting => Parked.Count + (_held?.Sum(queue => queue.Count) ?? 0);
 }

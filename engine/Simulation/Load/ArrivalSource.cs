@@ -51,14 +51,9 @@ internal sealed class ArrivalSource : IKernelEvent
             return;
         VirtualTime first = _next;
         Duration span = _clock.RateAt(first) > GroupAbovePerSecond ? _span : Duration.Zero;
-        VirtualTime last;
-        do
-        {
-            _gathered.Add(_next.Nanoseconds);
-            last = _next;
-            _next = _clock.Next();
-        }
-        while (span > Duration.Zero && _next != VirtualTime.Never && _next - first <= span);
+        _gathered.Add(first.Nanoseconds);
+        _next = span > Duration.Zero ? _clock.NextAfter(first + span, _gathered) : _clock.Next();
+        var last = new VirtualTime(_gathered[^1]);
         _due = new TransactionGroup(_gathered.ToArray());
         _gathered.Clear();
         _kernel.PostAt(last + _clientLatency, this);

@@ -36,7 +36,7 @@ internal sealed class TransactionLoad : ITransactionClients
     {
         (_kernel, _workload, _submit) = (kernel, experiment.Workload, submit);
         _window = new RunWindow(VirtualTime.Zero + experiment.Warmup, VirtualTime.Zero + experiment.LoadTime);
-        IReadOnlyList<LoadStage> curve = LoadCurve.Of(_workload);
+        LoadStage[] curve = [.. LoadCurve.Of(_workload)];
         // Clients that submit to the leader form one group, whichever node answers them.
         IReadOnlyList<NodeId> doors = _workload.ToLeader ? [origins[0]] : origins;
         double[] shares = NodeShares.Of(doors.Count, _workload.Imbalance);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -7,8 +8,8 @@ namespace Aurigraph.Simulation.Memory;
 /// <summary>Bytes held per memory account, now and at the peak of their total.</summary>
 internal sealed class AccountSheet
 {
-    private readonly long[] _held = new long[Accounts.Length];
-    private readonly long[] _atPeak = new long[Accounts.Length];
+    private ByAccount _held;
+    private ByAccount _atPeak;
     private long _peak;
     private VirtualTime _peakAt;
 
@@ -39,10 +40,10 @@ internal sealed class AccountSheet
             return;
         _peak = Total;
         _peakAt = now;
-        _held.CopyTo(_atPeak, 0);
+        _atPeak = _held;
     }
 
-    private static MemoryByAccount Split(long[] bytes) => new(
+    private static MemoryByAccount Split(in ByAccount bytes) => new(
         Mempool: bytes[(int)MemoryAccount.Mempool],
         Bodies: bytes[(int)MemoryAccount.Bodies],
         Log: bytes[(int)MemoryAccount.Log],
@@ -50,4 +51,10 @@ internal sealed class AccountSheet
         WriteBuffer: bytes[(int)MemoryAccount.WriteBuffer],
         Network: bytes[(int)MemoryAccount.Network],
         Runtime: bytes[(int)MemoryAccount.Runtime]);
+
+    [InlineArray((int)MemoryAccount.Runtime + 1)]
+    private struct ByAccount
+    {
+        private long _bytes;
+    }
 }

@@ -30,8 +30,7 @@ internal sealed class DueEvents
         IKernelEvent kernelEvent = entry.KernelEvent!;
         argument = entry.Argument;
         entry.KernelEvent = null;
-        _head = (_head + 1) & (entries.Length - 1);
-        Count--;
+        _head = --Count == 0 ? 0 : (_head + 1) & (entries.Length - 1);
         return kernelEvent;
     }
 

@@ -4,20 +4,21 @@ namespace Aurigraph.Simulation.Time;
 
 /// <summary>
 /// Events of later instants, ordered by (time, sequence of posting): a calendar queue (R. Brown, 1988) with buckets of a fixed width.
-/// <para>Most events are due within milliseconds. They go into a ring of short sorted lists, at constant cost. A heap takes the rest: far
-/// timers, and events whose list is crowded. The worst case is thus that of a heap. Events never move between the two.</para>
+/// <para>Most events are due within milliseconds. They go into a ring of short sorted lists, at constant cost. A timing wheel takes the
+/// rest: far timers, and events that find their list or the ring crowded. Events never move between the two.</para>
 /// </summary>
 internal sealed class EventCalendar
 {
     // 16,384 buckets of 512 ns reach 8 ms ahead.
     private const int WidthBits = 9;
     private const int Buckets = 1 << 14;
-    private const int ListMax = 12;
+    private const int ListMax = 6;
+    private const int RingMax = 4_096;
 
     // Slot 0 ends every list. Its time is later than any event.
     private const int End = 0;
 
-    private readonly EventHeap _overflow = new();
+    private readonly TimingWheel _overflow = new();
     private readonly int[] _heads = new int[Buckets];
     private readonly ulong[] _occupied = new ulong[Buckets / 64];
     private Slot[] _slots = new Slot[256];
@@ -43,7 +44,7 @@ internal sealed class EventCalendar
     {
         NextTime = Math.Min(NextTime, time);
         _sequence++;
-        if ((time >> WidthBits) - (_takenTime >> WidthBits) >= Buckets || !TryList(time, kernelEvent, argument))
+        if ((time >> WidthBits) - (_takenTime >> WidthBits) >= Buckets || _inRing == RingMax || !TryList(time, kernelEvent, argument))
             _overflow.Add(time, _sequence, kernelEvent, argument);
     }
 
@@ -53,7 +54,8 @@ internal sealed class EventCalendar
         IKernelEvent kernelEvent;
         _takenTime = NextTime;
         int bucket = BucketOf(_ringTime);
-        if (_ringTime < _overflow.NextTime || (_ringTime == _overflow.NextTime && _slots[_heads[bucket]].Sequence < _overflow.NextSequence))
+        if (_ringTime < _overflow.NextTime
+            || (_ringTime == _overflow.NextTime && _slots[_heads[bucket]].Sequence < _overflow.NextSequence()))
             kernelEvent = Unlist(bucket, out argument);
         else
             kernelEvent = _overflow.Take(out argument);

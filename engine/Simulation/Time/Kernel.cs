@@ -17,6 +17,10 @@ public sealed class Kernel
     /// <summary>The cancellation token is checked every 4096 events.</summary>
     private const long PollMask = 4096 - 1;
 
+    // Each post checks its thread. Asking the runtime every time is a call into native code.
+    [ThreadStatic]
+    private static int _thisThread;
+
     private readonly DueEvents _due = new();
     private readonly EventCalendar _later = new();
     private long _now;
@@ -64,7 +68,7 @@ public sealed class Kernel
     /// <exception cref="ForeignThreadException">The kernel belongs to another thread.</exception>
     public void Post(IKernelEvent kernelEvent, long argument = 0)
     {
-        if (Environment.CurrentManagedThreadId != _ownerThread)
+        if (!IsOwner)
             ThrowForeign(kernelEvent);
         _due.Add(kernelEvent, argument);
     }
@@ -77,7 +81,7 @@ public sealed class Kernel
     /// <exception cref="ForeignThreadException">The kernel belongs to another thread.</exception>
     public void PostAt(VirtualTime time, IKernelEvent kernelEvent, long argument = 0)
     {
-        if (Environment.CurrentManagedThreadId != _ownerThread)
+        if (!IsOwner)
             ThrowForeign(kernelEvent);
         long at = time.Nanoseconds;
         if (at > _now)
@@ -91,8 +95,7 @@ public sealed class Kernel
         }
         else
         {
-            throw new ArgumentOutOfRangeException(
-                nameof(time), time, $"{kernelEvent} was posted for {time}, but it is already {Now}: post for now or later.");
+            throw InThePast(time, kernelEvent);
         }
     }
 
@@ -162,12 +165,12 @@ public sealed class Kernel
     /// <param name="what">What the caller was about to enqueue, for the message.</param>
     internal void RequireOwner(object what)
     {
-        if (Environment.CurrentManagedThreadId != _ownerThread)
+        if (!IsOwner)
             ThrowForeign(what);
     }
 
     /// <summary>Whether the calling thread owns the kernel.</summary>
-    internal bool IsOwner => Environment.CurrentManagedThreadId == _ownerThread;
+    internal bool IsOwner => _thisThread == _ownerThread || (_thisThread = Environment.CurrentManagedThreadId) == _ownerThread;
 
     private bool Loop(long end, CancellationToken cancellation)
     {
@@ -199,6 +202,9 @@ public sealed class Kernel
         }
         return false;
     }
+
+    private ArgumentOutOfRangeException InThePast(VirtualTime time, IKernelEvent kernelEvent) =>
+        new(nameof(time), time, $"{kernelEvent} was posted for {time}, but it is already {Now}: post for now or later.");
 
     private void Poll(CancellationToken cancellation)
     {

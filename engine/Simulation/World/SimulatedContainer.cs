@@ -17,11 +17,12 @@ internal sealed class SimulatedContainer : IKernelEvent
     private readonly ByteCount _availableMemory;
 
     public SimulatedContainer(
-        Kernel kernel, Container definition, ExperimentDefinition experiment, VirtualNetwork network, SimulatedHost? host)
+        Kernel kernel, Container definition, ExperimentDefinition experiment, VirtualNetwork network, SimulatedHost? host,
+        double quotaPhase)
     {
         Definition = definition;
         Host = host;
-        Cores = host?.AddCores(definition, experiment.Costs) ?? OwnCores(kernel, definition, experiment);
+        Cores = host?.AddCores(definition, experiment.Costs) ?? OwnCores(kernel, definition, experiment, quotaPhase);
         Disk = host?.Disk ?? new VirtualDisk(kernel, DiskSettings.Of(definition, experiment.Costs, experiment.Storage.Sync));
         Store = StoreModel.Of(experiment, definition);
         _firstOnDisk = host?.AddToDisk(definition) ?? 0;
@@ -101,13 +102,8 @@ internal sealed class SimulatedContainer : IKernelEvent
 
     /// <summary>The cores of a container without a host. Machines of their own begin their quota periods independently, so the periods are
     /// offset evenly.</summary>
-    private static CorePool OwnCores(Kernel kernel, Container definition, ExperimentDefinition experiment)
-    {
-        List<Container> limited = [.. experiment.Deployment.Containers.Where(c => c.Host is null && c.HasQuota)];
-        double phase = definition.HasQuota ? (double)limited.IndexOf(definition) / limited.Count : 0;
-        return new CorePool(kernel,
-            CorePoolSettings.Of(definition, experiment.Costs, threads: null, experiment.Deployment.QuotaPeriod, phase));
-    }
+    private static CorePool OwnCores(Kernel kernel, Container definition, ExperimentDefinition experiment, double phase) =>
+        new(kernel, CorePoolSettings.Of(definition, experiment.Costs, threads: null, experiment.Deployment.QuotaPeriod, phase));
 
     private void Pause(Kernel kernel, RuntimePauses pauses, SeededGenerator generator)
     {

@@ -19,7 +19,7 @@ namespace Aurigraph.Simulation.World;
 internal sealed class SimulatedWorld : IDisposable
 {
     private readonly VirtualActorSystem _actors;
-    private readonly Dictionary<NodeId, SimulatedNode> _byId = [];
+    private readonly NodeMap<SimulatedNode> _byId = new();
 
     public SimulatedWorld(ExperimentDefinition experiment, Trace trace, IEventLog? log = null)
     {
@@ -47,7 +47,7 @@ internal sealed class SimulatedWorld : IDisposable
         };
         Hosts = [.. experiment.Deployment.Hosts.Select(h => new SimulatedHost(Kernel, h, experiment, Network))];
         Containers = BuildContainers();
-        Nodes = [.. _byId.Values.OrderBy(n => n.Id)];
+        Nodes = _byId.Values();
         Usage = new UsageRecorder(this);
         Resources = new HardwareReader(this);
         Health = new HealthRecorder(this);
@@ -118,7 +118,7 @@ internal sealed class SimulatedWorld : IDisposable
         && Recorder.Commits.AppliedBy(n.Id).Index < Recorder.Commits.Committed);
 
     /// <summary>Finds a node by its ID.</summary>
-    public SimulatedNode Find(NodeId id) => _byId[id];
+    public SimulatedNode Find(NodeId id) => _byId[id] ?? throw new KeyNotFoundException($"The deployment has no {id}.");
 
     /// <summary>Throws if an actor threw outside the supervision of its node. This is a bug in the program, not a result of the
     /// run.</summary>
@@ -137,15 +137,19 @@ internal sealed class SimulatedWorld : IDisposable
         var parts = new WorldParts(Kernel, _actors, Network, Experiment, Recorder, () => Operations);
         var settings = new NodeSettingsBuilder(Experiment);
         var containers = new List<SimulatedContainer>();
+        var hosts = Hosts.ToDictionary(h => h.Definition.Id, StringComparer.Ordinal);
+        double quotas = Experiment.Deployment.Containers.Count(c => c is { Host: null, HasQuota: true });
+        int quotasMade = 0;
         foreach (Container definition in Experiment.Deployment.Containers)
         {
-            SimulatedHost? host = Hosts.FirstOrDefault(h => h.Definition.Id == definition.Host);
-            var container = new SimulatedContainer(Kernel, definition, Experiment, Network, host);
+            SimulatedHost? host = definition.Host is { } id ? hosts[id] : null;
+            double quotaPhase = definition is { Host: null, HasQuota: true } ? quotasMade++ / quotas : 0;
+            var container = new SimulatedContainer(Kernel, definition, Experiment, Network, host, quotaPhase);
             for (int i = 0; i < definition.Nodes.Count; i++)
             {
                 var node = new SimulatedNode(settings.Build(definition, i), container, i, parts);
                 container.Nodes.Add(node);
-                _byId.Add(node.Id, node);
+                _byId.At(node.Id) = node;
             }
             containers.Add(container);
         }
@@ -180,21 +184,21 @@ internal sealed class SimulatedWorld : IDisposable
         }
     }
 
-    private void Submit(NodeId id, TransactionGroup group) => _byId[id].Submit(group);
+    private void Submit(NodeId id, TransactionGroup group) => Find(id).Submit(group);
 
     /// <summary>Submits transactions to the current leader. If there is none, they are rejected at the node they were addressed
     /// to.</summary>
     private void SubmitToLeader(NodeId entryNode, TransactionGroup group)
     {
         if (Recorder.Leadership.Leader is { IsNone: false } leader)
-            _byId[leader].Submit(group);
+            Find(leader).Submit(group);
         else
-            _byId[entryNode].Refuse(group);
+            Find(entryNode).Refuse(group);
     }
 
     /// <summary>Crashes a node that broke an invariant. This is an event of its own, because the node may have failed inside a
     /// handler.</summary>
-    private void OnNodeFailed(NodeId id) => Kernel.Post(new NodeFailure(_byId[id]));
+    private void OnNodeFailed(NodeId id) => Kernel.Post(new NodeFailure(Find(id)));
 
     private sealed class NodeFailure(SimulatedNode node) : IKernelEvent
     {

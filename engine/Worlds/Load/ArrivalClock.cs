@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -7,7 +8,7 @@ namespace Aurigraph.Worlds.Load;
 /// the inverse of the integrated offered rate. This is exact for ramps and needs no thinning.</summary>
 public sealed class ArrivalClock
 {
-    private readonly IReadOnlyList<LoadStage> _stages;
+    private readonly LoadStage[] _stages;
     private readonly double _share;
     private readonly ArrivalProcess _process;
     private readonly SeededGenerator _generator;
@@ -29,7 +30,7 @@ public sealed class ArrivalClock
     /// <param name="generator">Source of random gaps.</param>
     public ArrivalClock(IReadOnlyList<LoadStage> stages, double share, ArrivalProcess process, double phase, SeededGenerator generator)
     {
-        _stages = stages;
+        _stages = stages as LoadStage[] ?? [.. stages];
         _share = share;
         _process = process;
         _generator = generator;
@@ -38,9 +39,10 @@ public sealed class ArrivalClock
     }
 
     /// <summary>Returns the next due time, in ascending order, or <see cref="VirtualTime.Never"/> once the load has ended.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public VirtualTime Next()
     {
-        while (_stage < _stages.Count)
+        while (_stage < _stages.Length)
         {
             double wanted = _next - _arrivedBefore;
             if (wanted <= _expected && _expected > 0)
@@ -56,9 +58,19 @@ public sealed class ArrivalClock
         return VirtualTime.Never;
     }
 
+    /// <summary>Adds the next due times up to a limit to a list, in nanoseconds, and returns the first later one.</summary>
+    public VirtualTime NextAfter(VirtualTime limit, List<long> earlier)
+    {
+        ArgumentNullException.ThrowIfNull(earlier);
+        VirtualTime next;
+        while ((next = Next()) <= limit)
+            earlier.Add(next.Nanoseconds);
+        return next;
+    }
+
     private void EnterStage()
     {
-        if (_stage == _stages.Count)
+        if (_stage == _stages.Length)
             return;
         LoadStage stage = _stages[_stage];
         _start = stage.Start.Nanoseconds;
@@ -71,7 +83,7 @@ public sealed class ArrivalClock
     /// <summary>Returns the rate of this node, in transactions per second, at a time not before the last due time.</summary>
     public double RateAt(VirtualTime time)
     {
-        for (int i = _stage; i < _stages.Count; i++)
+        for (int i = _stage; i < _stages.Length; i++)
         {
             LoadStage stage = _stages[i];
             if (time.Nanoseconds < stage.End.Nanoseconds)

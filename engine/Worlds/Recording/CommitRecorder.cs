@@ -26,6 +26,9 @@ public sealed class CommitRecorder(
     /// <summary>Number of entries committed in the measurement window.</summary>
     public long EntriesInWindow { get; private set; }
 
+    /// <summary>Number of batches committed in the whole run.</summary>
+    public long Batches { get; private set; }
+
     /// <summary>The highest committed index.</summary>
     public LogIndex Committed { get; private set; }
 
@@ -48,6 +51,7 @@ public sealed class CommitRecorder(
             {
                 record.CommittedAt = now;
                 Committed = LogIndex.Max(Committed, entry.Index);
+                Batches += entry.Payload is BatchPayload ? 1 : 0;
                 if (entry.Payload is BatchPayload or OperationPayload)
                     standstills.OnCommit(now);
                 if (window.Contains(now))

@@ -34,12 +34,16 @@ public sealed class SecondSeries
     /// <summary>Transactions became final.</summary>
     public void Committed(VirtualTime now, long count) => At(now.Nanoseconds).Committed += count;
 
-    /// <summary>Records the finality of one transaction.</summary>
-    public void Finality(long scheduled, Duration finality)
+    /// <summary>Records the finality of transactions. Takes their due times in nanoseconds, in ascending order.</summary>
+    public void Finality(ReadOnlySpan<long> scheduled, VirtualTime now)
     {
-        Second second = At(scheduled);
-        if (!second.Closed)
-            (second.Finality ??= new LatencyHistogram()).Record(finality);
+        while (!scheduled.IsEmpty)
+        {
+            int count = DueTimes.Before(scheduled, new VirtualTime(((scheduled[0] / Nanoseconds) + 1) * Nanoseconds));
+            if (At(scheduled[0]) is { Closed: false } second)
+                (second.Finality ??= new LatencyHistogram()).Record(scheduled[..count], now);
+            scheduled = scheduled[count..];
+        }
     }
 
     /// <summary>Records the number of transactions in flight at the end of a second.</summary>

@@ -38,8 +38,13 @@ public sealed class SteadinessRecorder(RunWindow window)
         _lastFinal = VirtualTime.Min(now, window.End);
     }
 
-    /// <summary>Records the finality of one transaction that was due in the measurement window.</summary>
-    public void InWindow(long scheduled, Duration finality) => _halves[scheduled < _middle.Nanoseconds ? 0 : 1].Record(finality);
+    /// <summary>Transactions of the measurement window became final. Takes their due times in nanoseconds, in ascending order.</summary>
+    public void InWindow(ReadOnlySpan<long> scheduled, VirtualTime now)
+    {
+        int early = DueTimes.Before(scheduled, _middle);
+        _halves[0].Record(scheduled[..early], now);
+        _halves[1].Record(scheduled[early..], now);
+    }
 
     /// <summary>Records the finality of a group of transactions that were due at about the same time.</summary>
     /// <param name="scheduled">When the first one was due, in nanoseconds.</param>

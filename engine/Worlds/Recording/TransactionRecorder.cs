@@ -109,7 +109,7 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     public void OnSubmitted(TransactionGroup group)
     {
         Submitted += group.Count;
-        _offeredInWindow += CountInWindow(group.Scheduled);
+        _offeredInWindow += DueTimes.Within(group.Scheduled, window).Length;
         _seconds.Offered(group.Scheduled);
         _outstanding.Due(group.Scheduled);
     }
@@ -184,17 +184,8 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     {
         foreach (TransactionGroup group in batch.Groups)
         {
-            int counted = 0;
-            long sum = 0;
-            foreach (long scheduled in group.Scheduled)
-            {
-                if (!window.Contains(scheduled))
-                    continue;
-                counted++;
-                sum += scheduled;
-            }
-            if (counted > 0)
-                SubmitToApplied.Record(at - new VirtualTime(sum / counted), counted);
+            if (DueTimes.Within(group.Scheduled, window) is { IsEmpty: false } counted)
+                SubmitToApplied.Record(at - new VirtualTime(DueTimes.Sum(counted) / counted.Length), counted.Length);
         }
     }
 
@@ -218,38 +209,15 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     /// times, and that of all, in nanoseconds.</summary>
     private (int Counted, long Sum, long All) RecordFinality(TransactionGroup group, VirtualTime now)
     {
-        int counted = 0;
-        long sum = 0;
-        long all = 0;
-        double finalitySum = 0;
-        foreach (long scheduled in group.Scheduled)
-        {
-            var finality = new Duration(now.Nanoseconds - scheduled);
-            finalitySum += finality.Nanoseconds;
-            all += scheduled;
-            _seconds.Finality(scheduled, finality);
-            if (!window.Contains(scheduled))
-                continue;
-            Steadiness.InWindow(scheduled, finality);
-            counted++;
-            sum += scheduled;
-        }
-        Steadiness.OnGroup(group.Scheduled[0], group.Count, finalitySum);
-        return (counted, sum, all);
+        ReadOnlySpan<long> counted = DueTimes.Within(group.Scheduled, window);
+        long all = DueTimes.Sum(group.Scheduled);
+        _seconds.Finality(group.Scheduled, now);
+        Steadiness.InWindow(counted, now);
+        Steadiness.OnGroup(group.Scheduled[0], group.Count, (now.Nanoseconds * group.Count) - all);
+        return (counted.Length, counted.Length == group.Count ? all : DueTimes.Sum(counted), all);
     }
 
     private double Rate(long count, VirtualTime end) => count / Math.Max(1e-9, window.Until(end).Length.Seconds);
-
-    private int CountInWindow(ReadOnlySpan<long> scheduled)
-    {
-        bool first = window.Contains(scheduled[0]);
-        if (first == window.Contains(scheduled[^1]) && scheduled[^1] - scheduled[0] < window.Length.Nanoseconds)
-            return first ? scheduled.Length : 0;
-        int count = 0;
-        foreach (long time in scheduled)
-            count += window.Contains(time) ? 1 : 0;
-        return count;
-    }
 
     private static VirtualTime Between(VirtualTime low, VirtualTime value, VirtualTime high) =>
         VirtualTime.Max(low, VirtualTime.Min(value, high));

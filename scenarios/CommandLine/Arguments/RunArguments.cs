@@ -21,7 +21,7 @@ internal sealed class RunArguments
 
     private readonly Option<bool> _force = new("--force")
     {
-        Description = "Runs without a question, even if the run will take more than 10 minutes.",
+        Description = "Runs without a question, even if the run will take more than 10 minutes or more memory than there is.",
     };
 
     private readonly Option<bool> _live = new("--live")

@@ -54,7 +54,7 @@ internal static class RunCommand
             RunReport.EnsureWritable(folder);
             history.EnsureUsable(folder);
             JUnitFile.EnsureWritable(request.JUnit);
-            if (!request.Force && LongRun.Refusal(scenario, request.Live is not null, interrupt.Token) is { } refusal)
+            if (!request.Force && LargeRun.Refusal(scenario, request.Live is not null, interrupt.Token) is { } refusal)
                 return Terminal.Refuse(refusal);
             // Only now, because this empties an earlier log.
             (EventLogFile? opened, string? problemOfLog) = openLog(scenario.Experiment);

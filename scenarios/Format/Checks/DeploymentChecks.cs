@@ -9,15 +9,36 @@ namespace Aurigraph.Scenarios.Checks;
 /// <summary>Checks the roles, regions and size of a deployment.</summary>
 internal static class DeploymentChecks
 {
+    // A live node reads the whole scenario in a small container, and simulates nothing.
+    private const double AlwaysAllowedBytes = 500e6;
+
+    /// <summary>Checks the number of nodes before any of them is built. Adds an error if they cannot fit into memory.</summary>
+    public static bool Fits(KeyValues root, ReadContext context)
+    {
+        if (!root.TryGet(ScenarioKeys.Deployment, out KeyValues? values)
+            || !values.TryGet(DeploymentKeys.Containers, out IReadOnlyList<ListItem<KeyValues>>? groups))
+            return true;
+        static double NodesOf(ListItem<KeyValues> g) => (double)g.Value.Get(DeploymentKeys.Count) * g.Value.Get(DeploymentKeys.Nodes);
+        double nodes = groups.Sum(NodesOf);
+        double needed = SimulationMemory.Idle(groups.Sum(g => (double)g.Value.Get(DeploymentKeys.Count)), nodes,
+            groups.Where(g => g.Value.Get(DeploymentKeys.Role) == NodeRole.Validator).Sum(NodesOf));
+        long available = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+        bool lacksMemory = needed > Math.Max(available, AlwaysAllowedBytes);
+        if (!lacksMemory && nodes <= DeploymentKeys.MaxNodes)
+            return true;
+        string cause = lacksMemory
+            ? $"even idle they need about {needed / 1e9:N1} GB to simulate, and this machine allows {available / 1e9:N1} GB"
+            : $"node numbers end at {DeploymentKeys.MaxNodes:N0}";
+        context.Errors.Add(values.At(DeploymentKeys.Containers), values.PathOf(DeploymentKeys.Containers),
+            $"the deployment has {nodes:N0} nodes; {cause}: lower `count` or `nodes`");
+        return false;
+    }
+
     /// <summary>Adds an error for each problem.</summary>
     public static void Run(KeyValues root, Deployment deployment, ReadContext context)
     {
         KeyValues values = root.Get(ScenarioKeys.Deployment);
         string path = values.PathOf(DeploymentKeys.Containers);
-        int nodes = deployment.Containers.Sum(c => c.Nodes.Count);
-        if (nodes > DeploymentKeys.MaxNodes)
-            context.Errors.Add(values.At(DeploymentKeys.Containers), path,
-                $"the deployment has {nodes} nodes; at most {DeploymentKeys.MaxNodes} are allowed");
         if (!deployment.Nodes(NodeRole.Validator).Any())
             context.Errors.Add(values.At(DeploymentKeys.Containers), path,
                 "the deployment has no validators; it needs at least 1, and 3 to survive a failure: " +

@@ -7,7 +7,7 @@ namespace Aurigraph.Scenarios.Keys;
 /// <summary>Keys of <c>deployment</c>.</summary>
 internal static class DeploymentKeys
 {
-    /// <summary>Most nodes in a deployment.</summary>
+    /// <summary>The highest number of a node. Memory sets the limit long before.</summary>
     public const int MaxNodes = 0xFF_FFFF;
 
     public static readonly ChoiceShape<NodeRole> Roles = new(("validator", NodeRole.Validator), ("business", NodeRole.Business),

@@ -15,7 +15,7 @@ internal static class OwnSettings
     public static NodeSettings Of(NodeId self, IReadOnlyList<NodeId> validators, NodeId origin, Load load) => new()
     {
         Self = self,
-        Validators = validators,
+        Validators = [.. validators],
         ValidatorContainers = [.. Enumerable.Range(0, validators.Count)],
         Origins = [origin],
         Subscribers = [],

@@ -49,13 +49,31 @@ public sealed class StreamSubscriberActorTests : IDisposable
     public void Bodies_checked_out_of_order_are_applied_in_order()
     {
         _node.Compute.Holding.Add(ComputeKind.CheckDigest);
-        Feed(1, 2);
+        Feed(1);
+        Feed(2);
         _node.Compute.Complete(ComputeKind.CheckDigest, position: 1);
         _node.Settle();
         Assert.Empty(_node.Probe.AppliedEntries);
         _node.Compute.Complete(ComputeKind.CheckDigest);
         _node.Settle();
         Assert.Equal([1L, 2L], _node.Probe.AppliedEntries.Select(a => a.Index.Value));
+    }
+
+    [Fact]
+    public void Bodies_are_checked_together_until_they_have_256_KB()
+    {
+        LogEntry[] entries = [.. Enumerable.Range(1, 5).Select(i => Given.Carrying(1, i, Given.Reference(Given.B1, i, bytes: 100_000)))];
+        _node.Receive(Given.V2, new StreamBatch(entries, new LogIndex(5), StreamContent.Full, default));
+        Assert.Equal([(3, 300_000L), (2, 200_000L)], _node.Compute.Jobs.Select(j => (j.Bodies, j.Bytes)));
+        Assert.Equal(500_000, _node.Archive.Bytes);
+    }
+
+    [Fact]
+    public void Nothing_after_a_gap_within_a_message_is_applied()
+    {
+        Feed(1, 2, 4);
+        Assert.Equal(2, _node.Probe.AppliedEntries.Count);
+        _node.AssertSound();
     }
 
     [Fact]

@@ -63,7 +63,7 @@ public class ConservationTests
         bench.Network.CheckConservation();
         NetworkNode sender = bench.Network.Find(NodeId.Validator(1));
         int receiver = bench.Network.Find(NodeId.Validator(2)).Index;
-        sender.Incarnation!.OutgoingTo(receiver, TrafficClass.Control)!.Buffer.Remove(1);
+        sender.Incarnation!.Connections.First().Buffer.Remove(1);
         InvariantException broken = Assert.Throws<InvariantException>(bench.Network.CheckConservation);
         Assert.StartsWith(
             "Control connection from validator-1 to validator-2: the send buffer counts 999 bytes, but 1000 are unsent",

@@ -146,6 +146,16 @@ public class KernelTests
     }
 
     [Fact]
+    public void A_cancelled_run_loses_no_event()
+    {
+        for (int time = 1; time <= 10_000; time++)
+            Post(time, "event");
+        Assert.ThrowsAny<OperationCanceledException>(() => _kernel.RunUntil(VirtualTime.Never, new CancellationToken(canceled: true)));
+        _kernel.RunUntil(VirtualTime.Never);
+        Assert.Equal(10_000, _seen.Count);
+    }
+
+    [Fact]
     public void An_exception_in_an_event_ends_the_run_and_the_kernel_can_run_again()
     {
         _kernel.PostAt(new VirtualTime(5), new Callback(() => throw new InvalidDataException("broken")));

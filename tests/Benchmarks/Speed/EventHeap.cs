@@ -1,4 +1,6 @@
-namespace Aurigraph.Simulation.Time;
+using Aurigraph.Simulation.Time;
+
+namespace Aurigraph.Benchmarks.Speed;
 
 /// <summary>
 /// A 4-ary heap of events, ordered by (time, sequence of posting). The heap moves only 16-byte keys without references: four
@@ -19,9 +21,6 @@ internal sealed class EventHeap
 
     /// <summary>The time of the first event; <see cref="long.MaxValue"/> when the heap is empty.</summary>
     public long NextTime { get; private set; } = long.MaxValue;
-
-    /// <summary>The sequence number of the first event. The heap must not be empty.</summary>
-    public long NextSequence => _keys[0].Order >> SlotBits;
 
     /// <summary>Adds an event. Sequence numbers must rise from call to call.</summary>
     /// <exception cref="InvalidOperationException">16 million events are pending already.</exception>

@@ -1,0 +1,48 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Experiment;
+
+/// <summary>Estimates the memory that a simulation takes on the machine that runs it. The factors come from measured peaks of the process;
+/// see docs/performance.md.</summary>
+public static class SimulationMemory
+{
+    private const double Program = 150e6;
+    private const double PerNode = 25_000;
+    private const double PerContainer = 10_000;
+    private const double PerValidatorPair = 450;
+    private const double PerOriginAndValidator = 5_000;
+    private const double PerOriginAndNode = 150;
+    private const double PerLoadedNode = 40_000;
+    private const double PerEntryAndValidator = 150;
+    private const double PerEntry = 100;
+    private const double PerWaitingTransaction = 40;
+
+    /// <summary>Bytes that a deployment takes without load.</summary>
+    /// <param name="containers">The number of containers.</param>
+    /// <param name="nodes">The number of all nodes.</param>
+    /// <param name="validators">The number of validators.</param>
+    public static double Idle(double containers, double nodes, double validators) =>
+        Program + (containers * PerContainer) + (nodes * PerNode) + (validators * validators * PerValidatorPair);
+
+    /// <summary>Bytes that a run takes at its peak. Assumes that the mempools fill up.</summary>
+    /// <param name="experiment">The scenario.</param>
+    public static double Peak(ExperimentDefinition experiment)
+    {
+        ArgumentNullException.ThrowIfNull(experiment);
+        (Deployment deployment, Workload load) = (experiment.Deployment, experiment.Workload);
+        BatchingSettings batching = experiment.Batching;
+        double nodes = deployment.AllNodes.Count();
+        double validators = deployment.Nodes(NodeRole.Validator).Count();
+        double origins = load.ToLeader ? 1 : deployment.Nodes(load.SubmitTo).Count();
+        double transactions = load.MeanRate(Duration.Zero, experiment.LoadTime) * experiment.LoadTime.Seconds;
+        double byAge = origins * experiment.LoadTime.Seconds / Math.Max(1e-4, batching.MaxDelay.Seconds);
+        double entries = Math.Min(transactions, Math.Max(byAge, transactions / batching.MaxTransactions));
+        double mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / load.TransactionSize.Bytes);
+        return Idle(deployment.Containers.Count, nodes, validators)
+            + (nodes * PerLoadedNode)
+            + (origins * ((validators * PerOriginAndValidator) + (nodes * PerOriginAndNode)))
+            + (entries * PerEntry)
+            + (Math.Min(entries, experiment.Consensus.RetainedEntries) * validators * PerEntryAndValidator)
+            + (Math.Min(transactions, origins * mempool) * PerWaitingTransaction);
+    }
+}

@@ -1,0 +1,83 @@
+using Aurigraph.Measurement;
+using Aurigraph.Scenarios;
+using Aurigraph.Units;
+
+namespace Aurigraph.Runs.Tests;
+
+public sealed class LargeNetworkTests
+{
+    [Fact]
+    public void Thousands_of_observers_reach_the_state_of_the_validators_across_a_partition()
+    {
+        RunResult result = Run(2_500, "duration=600ms", "faults=[{ at: 100ms, partition: [[slim-40], [rest]], for: 400ms }]");
+        Assert.Equal(2_504, result.Nodes.Count);
+        AssertAgreement(result);
+    }
+
+    [Fact]
+    public void With_a_tree_the_traffic_of_validators_does_not_grow_with_the_observers()
+    {
+        double few = SentByValidators(Run(4));
+        Assert.InRange(SentByValidators(Run(80)), 0.95 * few, 1.05 * few);
+        Assert.True(SentByValidators(Run(80, "observers.dissemination=direct")) > 10 * few);
+    }
+
+    [Fact]
+    public void The_tree_carries_the_stream_again_after_a_relay_has_restarted()
+    {
+        RunResult healed = Run(40, "warmup=7s", "faults=[{ at: 1s, crash: slim-1, restartAfter: 3s }]");
+        AssertAgreement(healed);
+        Assert.InRange(SentByValidators(healed) / SentByValidators(Run(40, "warmup=7s")), 0.9, 1.1);
+    }
+
+    [Fact]
+    public void Observers_below_a_dead_relay_keep_up() => AssertAgreement(Run(40, "faults=[{ at: 1s, crash: slim-1 }]"));
+
+    [Fact]
+    public void Nodes_that_cannot_fit_into_memory_are_refused_with_the_estimate() => Assert.Matches(
+        @"deployment.containers: the deployment has 5,000,002 nodes; even idle they need about [\d,.]+ GB",
+        Assert.Single(Read(1, "deployment.containers[0].count=5000000").Errors).ToString());
+
+    [Theory]
+    [InlineData(false, 400_000_000, true)]
+    [InlineData(false, 4_000_000_000, false)]
+    [InlineData(true, 4_000_000_000, true)]
+    public void The_memory_of_a_run_is_compared_with_that_of_the_machine(bool isLive, long available, bool isShort) =>
+        Assert.Equal(isShort, RunEstimate.MemoryShortage(Read(10_000).Experiment!, isLive, available) is not null);
+
+    private static double SentByValidators(RunResult result) =>
+        result.Nodes.Where(n => n.Id.Role == NodeRole.Validator).Sum(n => (double)n.EgressBytes);
+
+    private static void AssertAgreement(RunResult result)
+    {
+        Assert.Empty(result.Safety.Violations);
+        Assert.True(Assert.Single(result.Nodes.Where(n => n.Up == true).DistinctBy(n => n.StateHash)).AppliedIndex > 5);
+    }
+
+    private static RunResult Run(int observers, params string[] overrides)
+    {
+        ScenarioReading reading = Read(observers, overrides);
+        Assert.Empty(reading.Errors);
+        return Simulator.Run(new LoadedScenario("tree.yaml", [], reading.Experiment!, reading), null, null, CancellationToken.None).Result;
+    }
+
+    private static ScenarioReading Read(int observers, params string[] overrides)
+    {
+        using var folder = ScenarioFolder.With("tree.yaml", $$"""
+            schema: aurigraph.sim/1
+            name: tree
+            warmup: 0s
+            duration: 3s
+            deployment:
+              containers:
+                - { role: validator, count: 3, cores: 2, memory: 1GB }
+                - { role: business, count: 1, cores: 2, memory: 1GB }
+                - { role: slim, count: {{observers}}, cores: 1, memory: 1GB }
+            observers: { dissemination: tree, fanOut: 4 }
+            batching: { maxDelay: 50ms }
+            workload: { stages: [{ rate: 1K/s, for: rest }] }
+            safety: { liveness: on }
+            """);
+        return ScenarioReader.Read(folder["tree.yaml"], overrides);
+    }
+}
