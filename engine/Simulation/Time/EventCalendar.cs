@@ -21,7 +21,7 @@ internal sealed class EventCalendar
     private readonly TimingWheel _overflow = new();
     private readonly int[] _heads = new int[Buckets];
     private readonly ulong[] _occupied = new ulong[Buckets / 64];
-    private Slot[] _slots = new Slot[256];
+    private PendingEvent[] _slots = new PendingEvent[256];
     private int _usedSlots = 1;
     private int _firstUnused = End;
     private int _inRing;
@@ -69,7 +69,7 @@ internal sealed class EventCalendar
     {
         if (_usedSlots == _slots.Length)
             Array.Resize(ref _slots, _usedSlots * 2);
-        Slot[] slots = _slots;
+        PendingEvent[] slots = _slots;
         int bucket = BucketOf(time);
         ref int link = ref _heads[bucket];
         for (int passed = 0; slots[link].Time <= time; passed++)
@@ -79,7 +79,7 @@ internal sealed class EventCalendar
             link = ref slots[link].Next;
         }
         int number = _firstUnused == End ? _usedSlots++ : _firstUnused;
-        ref Slot slot = ref slots[number];
+        ref PendingEvent slot = ref slots[number];
         _firstUnused = slot.Next;
         (slot.Time, slot.Sequence, slot.KernelEvent, slot.Argument, slot.Next) = (time, _sequence, kernelEvent, argument, link);
         link = number;
@@ -92,7 +92,7 @@ internal sealed class EventCalendar
     private IKernelEvent Unlist(int bucket, out long argument)
     {
         int number = _heads[bucket];
-        ref Slot slot = ref _slots[number];
+        ref PendingEvent slot = ref _slots[number];
         IKernelEvent kernelEvent = slot.KernelEvent!;
         argument = slot.Argument;
         int next = _heads[bucket] = slot.Next;
@@ -118,16 +118,5 @@ internal sealed class EventCalendar
             bits = _occupied[word];
         }
         return (word << 6) + BitOperations.TrailingZeroCount(bits);
-    }
-
-    private struct Slot
-    {
-        public long Time;
-        public long Sequence;
-        public IKernelEvent? KernelEvent;
-        public long Argument;
-
-        // The next event of the bucket, or the next unused slot.
-        public int Next;
     }
 }

@@ -62,7 +62,6 @@ public class ConservationTests
         bench.Send(1, 2, 1_000);
         bench.Network.CheckConservation();
         NetworkNode sender = bench.Network.Find(NodeId.Validator(1));
-        int receiver = bench.Network.Find(NodeId.Validator(2)).Index;
         sender.Incarnation!.Connections.First().Buffer.Remove(1);
         InvariantException broken = Assert.Throws<InvariantException>(bench.Network.CheckConservation);
         Assert.StartsWith(
