@@ -27,9 +27,10 @@ internal static class DeploymentKeys
         "Replaces `node.threadStack` for these containers.") { DefaultNote = "from `node`" };
 
     public static readonly Key<NodeRole> Role = new("role", Roles, "Role of all nodes in the containers.") { IsRequired = true };
-    public static readonly Key<int> Count = new("count", Quantities.Integer.Between(1, MaxNodes),
+    public static readonly Key<int> Count = new("count", Quantities.Integer.Between(1, int.MaxValue),
         "Number of identical containers.") { Default = "1" };
-    public static readonly Key<int> Nodes = new("nodes", Quantities.Integer.Between(1, MaxNodes), "Nodes per container.") { Default = "1" };
+    public static readonly Key<int> Nodes = new("nodes", Quantities.Integer.Between(1, int.MaxValue),
+        "Nodes per container.") { Default = "1" };
     public static readonly Key<double> Cores = new("cores", Quantities.Number.Between(0.01, 1_024).DrawnWhole(),
         "Cores per container, shared by its nodes. A fraction is a quota: with 0.5 the container runs on one core for half of each " +
         "`quotaPeriod`, with 2.5 on three cores for 2.5 core seconds per second.") { IsRequired = true };

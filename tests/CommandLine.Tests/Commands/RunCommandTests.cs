@@ -48,7 +48,8 @@ public sealed class RunCommandTests(RunCommandTests.OneRun one) : IClassFixture<
         Assert.InRange(one.Outcome.OutputLines.Count, 5, 15);
         Assert.Contains("committed ", one.Outcome.Output, StringComparison.Ordinal);
         Assert.Contains("both thresholds hold", one.Outcome.Output, StringComparison.Ordinal);
-        Assert.Matches(@"virtual seconds per second; [0-9.]+[KM]? events/s; peak memory [1-9][0-9,]* MB; trace [0-9a-f]{16}",
+        Assert.Matches(@"virtual seconds per second; [0-9.]+[KM]? events/s, [1-9][0-9,]* events per committed batch; "
+            + "peak memory [1-9][0-9,]* MB; trace [0-9a-f]{16}",
             one.Outcome.Output);
         Assert.Contains(Path.Combine("results", "small", "report.html"), one.Outcome.Output, StringComparison.Ordinal);
     }
