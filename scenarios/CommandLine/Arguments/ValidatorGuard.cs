@@ -26,10 +26,13 @@ internal static class ValidatorGuard
             {
                 validate(result);
             }
-            catch (InvalidOperationException problem)
+            catch (InvalidOperationException problem) when (IsFromParser(problem))
             {
                 result.AddError(problem.Message);
             }
         }));
     }
+
+    // The parser has no exception type of its own. The same type from other code is a defect, not an error of the user.
+    private static bool IsFromParser(InvalidOperationException problem) => problem.TargetSite?.Module == typeof(Command).Module;
 }
