@@ -31,7 +31,11 @@ internal static class MetricLookup
         MetricValue value = node is JsonObject rate
             ? MetricValue.OfRate(path, Number(rate["estimate"]), Number(rate["low"]), Number(rate["high"]))
             : MetricValue.Of(path, Number(node));
-        return value with { IsAtLeast = parent?["isAtLeast"] is JsonArray bounds && bounds.Any(b => (string?)b == names[^1]) };
+        bool isListed = parent?["isAtLeast"] is JsonArray bounds && bounds.Any(b => (string?)b == names[^1]);
+        // These times leave out the transactions that still waited, as the mean of finality does.
+        bool omitsWaiting = names is ["intervals" or "phases", _, not "count"] && value.Actual is not null
+            && Number((document["finality"] as JsonObject)?["notFinal"]) > 0;
+        return value with { IsAtLeast = isListed || omitsWaiting };
     }
 
     /// <summary>The paths of all numbers and nulls of a document outside lists. A rate with an interval is included as a whole and with its
