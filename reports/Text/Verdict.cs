@@ -48,8 +48,14 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     {
         (Throughput t, Distribution finality) = (result.Throughput, result.Finality);
         return t is { Rejected: 0, Abandoned: 0 } && finality is { Unfinished: 0, P50: { } half, Max: { } max }
-            && max - half <= (1 - Findings.CarriedShare) / 2 * (finality.Count / t.OfferedTps * 1e3);
+            && max - Math.Max(half, FirstWaitMs(result)) <= (1 - Findings.CarriedShare) / 2 * (finality.Count / t.OfferedTps * 1e3);
     }
+
+    /// <summary>How long the first transactions of the window waited for the first leader; 0 if a warm-up covered that time. If none
+    /// waited longer, no queue grew.</summary>
+    private static double FirstWaitMs(RunResult result) =>
+        result is { Faults: [], Throughput.CommittedTps: > 0, Elections: [var election, ..], Standstills: [var first, ..] }
+        && first.StartMs <= election.EndMs ? Math.Min(first.EndMs - first.StartMs, result.Consensus.LongestStandstillMs) : 0;
 
     /// <summary>Whether the load was carried, regardless of thresholds: committed as fast as offered, and final in the end.</summary>
     internal static bool IsCarried(RunResult result) => !Saturated(result) && result.MemoryShortages.Count == 0 && Kills(result) == 0

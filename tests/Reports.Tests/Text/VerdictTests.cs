@@ -367,6 +367,25 @@ public class VerdictTests
         Assert.StartsWith(sentence, Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(168, 168, true)]
+    [InlineData(168, 250, false)]
+    [InlineData(0, 168, false)]
+    public void Waiting_for_the_first_leader_is_no_overload_unless_later_transactions_waited_longer(
+        double stoodInWindowMs, double longestMs, bool isCarried)
+    {
+        RunResult result = Quiet with
+        {
+            Throughput = Quiet.Throughput with { OfferedTps = 5_000, CommittedTps = 4_800, Rejected = 0, Abandoned = 0 },
+            Finality = Quiet.Finality with { Count = 5_000, Unfinished = 0, P50 = 49, Max = longestMs },
+            Consensus = Quiet.Consensus with { StandstillMs = stoodInWindowMs, LongestStandstillMs = stoodInWindowMs },
+            Standstills = [new StandstillSpan(0, 168)],
+            Elections = [new ElectionRow(0, 160, 160, 1, NodeId.Validator(1))],
+            Faults = [],
+        };
+        Assert.StartsWith(isCarried ? "Option B carried" : "The plan fails.", Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
+    }
+
     private static ExperimentDefinition Lenient => SampleResult.With(new Threshold("lost == 0", "lost", "==", 0));
 
     private static RunResult LostQuorum() => Quiet with
