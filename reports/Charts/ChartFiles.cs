@@ -24,9 +24,13 @@ internal static partial class ChartFiles
     public static void Write(string folder, RunResult result, ExperimentDefinition experiment)
     {
         Directory.CreateDirectory(folder);
-        foreach (string name in Names)
+        // One chart is compressed while the next is drawn.
+        byte[][] pictures = new byte[Names.Length][];
+        Parallel.For(0, Names.Length, new ParallelOptions { MaxDegreeOfParallelism = 2 },
+            i => pictures[i] = Png(Names[i], result, experiment));
+        foreach ((string name, byte[] picture) in Names.Zip(pictures))
         {
-            File.WriteAllBytes(Path.Combine(folder, name + ".png"), Png(name, result, experiment));
+            File.WriteAllBytes(Path.Combine(folder, name + ".png"), picture);
             File.WriteAllText(Path.Combine(folder, name + ".svg"), Svg(name, result, experiment));
         }
     }
@@ -34,15 +38,23 @@ internal static partial class ChartFiles
     /// <summary>Renders one chart as PNG, at twice its size for sharp text.</summary>
     public static byte[] Png(string name, RunResult result, ExperimentDefinition experiment)
     {
+        using SKImage image = Picture(name, result, experiment);
+        using SKPixmap pixels = image.PeekPixels();
+        // By default the encoder tries five filters on each row, which gains nothing on flat colours.
+        using SKData data = pixels.Encode(new SKPngEncoderOptions(SKPngEncoderFilterFlags.None, zLibLevel: 3))
+            ?? throw new InvalidOperationException($"The chart {name} cannot be encoded as PNG.");
+        return data.ToArray();
+    }
+
+    private static SKImage Picture(string name, RunResult result, ExperimentDefinition experiment)
+    {
         lock (Rendering)
         {
             IReadOnlyList<Plot> plots = Draw(name, result, experiment);
             int height = Height(name, result);
             using var surface = SKSurface.Create(new SKImageInfo(Width * 2, height * 2 * plots.Count));
             Stack(surface.Canvas, plots, Width * 2, height * 2, scale: 2);
-            using SKImage image = surface.Snapshot();
-            using SKData data = image.Encode(SKEncodedImageFormat.Png, 100);
-            return data.ToArray();
+            return surface.Snapshot();
         }
     }
 

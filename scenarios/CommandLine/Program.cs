@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Completions;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Commands;
+using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.History;
 using Aurigraph.Reports.Text;
@@ -29,6 +30,7 @@ public static class Program
     {
         try
         {
+            StartupProfile.Start(arguments);
             return Invoke(arguments);
         }
         catch (Exception problem) when (problem is ClusterException or HistoryException)
