@@ -38,10 +38,10 @@ internal static class RolloutGuide
     private static void Commands(StringBuilder text, string targets) => text.Append(FormattableString.Invariant($$"""
         ## Start, watch, stop
 
-        With Compose 2.6 or later:
+        You need Compose 2.6 or later. `HOST` is a registry with the official .NET images: that of Microsoft, or your mirror of it.
 
         ```
-        docker build -t {{ImageFile.Tag}} -f Dockerfile PATH_OF_THE_SOURCES
+        docker build -t {{ImageFile.Tag}} --build-arg REGISTRY=HOST -f Dockerfile PATH_OF_THE_SOURCES
         docker compose up -d                     # all containers
         docker compose ps                        # healthy: all nodes of a container are ready
         curl http://127.0.0.1:{{GatewayPorts.Http}}/q/health/ready

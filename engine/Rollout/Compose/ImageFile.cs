@@ -14,9 +14,11 @@ internal static class ImageFile
 
     /// <summary>The content of the Dockerfile.</summary>
     public static string Text => """
-        # Build it from the root of the sources: docker build -t aurigraph-sim:local -f THIS_FILE PATH_OF_THE_SOURCES
-        ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
-        ARG RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:10.0
+        # Build it: docker build -t aurigraph-sim:local --build-arg REGISTRY=HOST -f THIS_FILE PATH_OF_THE_SOURCES
+        # HOST is a registry with the official .NET images: that of Microsoft, or your mirror of it.
+        ARG REGISTRY
+        ARG SDK_IMAGE=${REGISTRY}/dotnet/sdk:10.0
+        ARG RUNTIME_IMAGE=${REGISTRY}/dotnet/aspnet:10.0
 
         FROM ${SDK_IMAGE} AS build
         WORKDIR /source

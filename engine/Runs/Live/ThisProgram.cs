@@ -24,7 +24,8 @@ public static class ThisProgram
         if (process is null)
             throw new LiveRunException("This program does not know the file it was started from.");
         // An installed .NET tool is started by an executable outside its folder, which finds the assembly by itself.
-        return Path.GetFileNameWithoutExtension(process) == Name
-            ? new ProgramCommand(process, []) : new ProgramCommand(process, [assembly]);
+        // A single file contains the assembly, and may have any name.
+        return Path.GetFileNameWithoutExtension(process) == "dotnet"
+            ? new ProgramCommand(process, [assembly]) : new ProgramCommand(process, []);
     }
 }
