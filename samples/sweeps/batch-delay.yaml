@@ -3,6 +3,9 @@ schema: aurigraph.sim/sweep/1
 name: batch-delay
 scenario: ../quickstart.yaml
 vary:
-  batching.maxDelay: [2ms, 10ms, 50ms]
+  batching.maxDelay: [1ms, 3ms, 10ms]
   network: [lan-1g, lan-10g]
 seeds: 1..2
+# Batches that wait longer need fewer writes, but delay finality.
+figures: [finality.p95, container.diskUtilisation.max]
+pareto: [container.diskUtilisation.max, finality.p95]

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Study;
+using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports;
@@ -58,6 +59,18 @@ public sealed class FigureReferenceTests
         using var folder = new ScenarioFolder();
         CapacityReport.Write(study, folder["study"], CapacityReportOptions.Default with { Live = live });
         Explains(WrittenFigures.OfStudies, folder["study"]);
+    }
+
+    [Fact]
+    public async Task Every_column_of_a_sweep_is_explained()
+    {
+        const string Key = "batching.maxDelay";
+        using var folder = ScenarioFolder.WithSmall();
+        await File.WriteAllTextAsync(folder["sweep.yaml"],
+            $"schema: aurigraph.sim/sweep/1\nname: delays\nscenario: small.yaml\nvary: {{ {Key}: [5ms, 9ms] }}");
+        (await folder.RunAsync("sweep", "sweep.yaml")).Exits(0);
+        new ReferencePage("docs/sweeps.md").Explains("sweep.csv", WrittenFigures.In(folder["results/delays"])["sweep.csv"]
+            .Select(name => name == Key ? "KEY" : MetricTable.All.Any(m => m.Path == name) ? "METRIC" : name));
     }
 
     [Fact]
