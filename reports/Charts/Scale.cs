@@ -19,6 +19,14 @@ internal static class Scale
         return 10 * power;
     }
 
+    /// <summary>The label of a round number on an axis: 11.5K. It keeps all digits, so that close ticks differ.</summary>
+    public static string Label(double tick) => tick switch
+    {
+        < 1e3 => FormattableString.Invariant($"{tick:0.####}"),
+        < 1e6 => FormattableString.Invariant($"{tick / 1e3:0.####}K"),
+        _ => FormattableString.Invariant($"{tick / 1e6:0.####}M"),
+    };
+
     /// <summary>Ticks from zero to the first round number that is at least <paramref name="max"/>.</summary>
     public static double[] Linear(double max, int steps)
     {

@@ -137,7 +137,8 @@ class Panel {
         y: this.log ? { distr: 3 } : { range: (plot, min, max) => range(data.unit, max) },
       },
       axes: [
-        { font, ticks, stroke, size: 22, gap: 4, space: 56, grid: { show: false }, values: (plot, at) => at.map(s => `${digits.format(s)} s`) },
+        { font, ticks, stroke, size: 22, gap: 4, space: 56, grid: { show: false },
+          values: (plot, at) => at.map(s => `${digits.format(s)} s`) },
         { font, ticks, stroke, size: 52, gap: 6, space: 24, grid: { stroke: () => color("--grid"), width: 1 },
           values: (plot, at) => at.map(value => value === null ? "" : units[data.unit](value)) },
       ],

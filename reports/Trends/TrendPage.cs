@@ -29,7 +29,7 @@ public static class TrendPage
         foreach (string change in trend.Changes)
             html.Append("<p class=\"beneath\">").Append(Html.Prose(change)).Append("</p>\n");
         html.Append("<section>\n<figure>\n").Append(Html.Heading($"{trend.Metric} of {trend.Scenario}",
-                "One point per result, in the order of recording; vertical lines: the program changed; red lines: the level changed"))
+                "One point per result, in the order of recording; grey lines: the program changed; dotted lines: the level changed"))
             .Append(Draw(trend, narrow: false)).Append(Draw(trend, narrow: true)).Append("</figure>\n</section>\n<section>\n")
             .Append(TableHtml.Render(Table(trend))).Append("</section>\n</main>\n");
         PageFrame.Close(html);

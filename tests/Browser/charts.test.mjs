@@ -5,7 +5,8 @@ import { close, drawn, open } from "./browser.mjs";
 after(close);
 
 // The part of the run that each panel shows, and the time of each cursor; scripts of the page declare both names.
-const shown = page => page.evaluate(() => panels.map(({ plot }) => [plot.scales.x.min, plot.scales.x.max].map(s => Math.round(s * 10) / 10).join("-")));
+const shown = page => page.evaluate(() =>
+  panels.map(({ plot }) => [plot.scales.x.min, plot.scales.x.max].map(s => Math.round(s * 10) / 10).join("-")));
 const cursors = page => page.evaluate(() => panels.map(({ plot }) => Math.round(plot.posToVal(plot.cursor.left, "x"))));
 const all = values => { assert.equal(new Set(values).size, 1, values.join()); return values[0]; };
 const firstChart = page => page.locator(".panel .u-over").first();

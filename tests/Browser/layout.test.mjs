@@ -9,7 +9,8 @@ after(close);
 function faults() {
   const found = [];
   const describe = box => `"${box.text}" at ${Math.round(box.left)},${Math.round(box.top)}`;
-  const touch = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+  const touch = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1
+    && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
   const compare = (boxes, where) => boxes.forEach((a, i) => boxes.slice(i + 1).filter(b => touch(a, b))
     .forEach(b => found.push(`${where}: ${describe(a)} touches ${describe(b)}`)));
   const isShown = element => element.checkVisibility() && element.getClientRects().length > 0;

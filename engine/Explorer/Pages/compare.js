@@ -43,7 +43,8 @@ function change(from, to, isShare) {
 
 document.querySelector("#title").textContent = new Intl.ListFormat("en").format(runs.map(r => r.id));
 document.querySelector("#beneath").textContent = new Set(runs.map(r => r.summary.scenario)).size === 1
-  ? `Scenario ${runs[0].summary.scenario}. Changes are relative to the first run.` : "These are different scenarios. Changes are relative to the first run.";
+  ? `Scenario ${runs[0].summary.scenario}. Changes are relative to the first run.`
+  : "These are different scenarios. Changes are relative to the first run.";
 
 const head = element("tr", [element("th", "Figure"), ...runs.flatMap((run, i) => {
   const swatch = element("span", null, { class: "swatch" });
@@ -72,5 +73,6 @@ for (const [title, read, format] of [
   if (lines.every(line => [...line.values()].every(value => !value)))
     continue;
   const seconds = [...new Set(lines.flatMap(line => [...line.keys()]))].sort((a, b) => a - b);
-  chart(charts, title, runs.map(run => run.id), format).setData([seconds, ...lines.map(line => seconds.map(second => line.get(second) ?? null))]);
+  chart(charts, title, runs.map(run => run.id), format)
+    .setData([seconds, ...lines.map(line => seconds.map(second => line.get(second) ?? null))]);
 }

@@ -76,7 +76,8 @@ const active = new Map();
 export async function follow(id, into) {
   active.set(into, id);
   const state = element("h2", null, { role: "status" }), bar = element("progress", null, { max: 1, value: 0 });
-  const cancel = element("button", "Cancel"), live = element("div", null, { class: "charts" }), faults = element("ul", null, { class: "lines" });
+  const cancel = element("button", "Cancel"), live = element("div", null, { class: "charts" }),
+    faults = element("ul", null, { class: "lines" });
   cancel.addEventListener("click", () => ask(`/api/runs/${id}`, { method: "DELETE" }));
   into.replaceChildren(state, bar, cancel, live, faults);
   const marks = [], data = [[], [], [], [], [], []];
@@ -107,7 +108,8 @@ export async function follow(id, into) {
     cancel.hidden = isOver || run.isLive;
     bar.hidden = isOver;
     if (run.state === "Done")
-      state.replaceChildren(element("a", `${run.scenario}: open the report`, { href: `/files/${encodeURIComponent(run.result)}/report.html` }));
+      state.replaceChildren(element("a", `${run.scenario}: open the report`,
+        { href: `/files/${encodeURIComponent(run.result)}/report.html` }));
     else if (run.state === "Over")
       state.replaceChildren("The run is over. ", element("a", "Results", { href: "/" }));
     else

@@ -7,8 +7,10 @@ const tags = new Map(Object.entries(await ask("/api/tags").catch(problem => {
 })));
 const tagsOf = result => tags.get(result.id) ?? [];
 document.querySelector("#active").append(...runs.filter(run => ["Waiting", "Running"].includes(run.state)).map(run => element("li",
-  element("a", `${run.scenario}: ${run.isLive ? "runs live" : run.state.toLowerCase()}`, { href: `/watch?${new URLSearchParams({ run: run.id })}` }))));
-const body = document.querySelector("#results tbody"), filter = document.querySelector("#filter"), compare = document.querySelector("#compare");
+  element("a", `${run.scenario}: ${run.isLive ? "runs live" : run.state.toLowerCase()}`,
+    { href: `/watch?${new URLSearchParams({ run: run.id })}` }))));
+const body = document.querySelector("#results tbody"), filter = document.querySelector("#filter"),
+  compare = document.querySelector("#compare");
 const chosen = new Set(), rowsMax = 500;
 let [key, falling] = ["written", true];
 
@@ -35,11 +37,13 @@ function row(result) {
       chosen.delete(result.id);
     compare.disabled = chosen.size < 2;
   });
-  const name = result.report ? element("a", result.scenario, { href: `/files/${result.report.split("/").map(encodeURIComponent).join("/")}` }) : result.scenario;
+  const name = result.report
+    ? element("a", result.scenario, { href: `/files/${result.report.split("/").map(encodeURIComponent).join("/")}` }) : result.scenario;
   const detail = result.id === result.scenario ? [] : [element("div", result.id, { class: "muted" })];
   const labels = tagsOf(result).flatMap(tag => [" ", element("span", tag, { class: "tag" })]);
   return element("tr", [
-    element("td", box), element("th", [name, ...labels, ...detail]), element("td", verdict(result), { class: verdict(result) === "holds" ? "muted" : "fail" }),
+    element("td", box), element("th", [name, ...labels, ...detail]),
+    element("td", verdict(result), { class: verdict(result) === "holds" ? "muted" : "fail" }),
     element("td", short(result.offeredTps), { class: "num wide" }), element("td", short(result.committedTps), { class: "num" }),
     element("td", `${result.isFinalityAtLeast ? "≥ " : ""}${milliseconds(result.finalityP95)}`, { class: "num" }),
     element("td", result.mode ?? result.kind, { class: "wide" }), element("td", result.version, { class: "more" }),
@@ -51,7 +55,8 @@ function show() {
   const words = filter.elements.text.value.toLowerCase().split(/\s+/).filter(Boolean);
   const value = result => key === "verdict" ? verdict(result) : result[key] ?? "";
   const found = results
-    .filter(r => words.every(w => `${r.id} ${r.scenario} ${tagsOf(r).join(" ")} ${r.mode ?? r.kind} ${r.version} ${verdict(r)}`.toLowerCase().includes(w)))
+    .filter(r => words.every(w => `${r.id} ${r.scenario} ${tagsOf(r).join(" ")} ${r.mode ?? r.kind} ${r.version} ${verdict(r)}`
+      .toLowerCase().includes(w)))
     .sort((a, b) => (value(a) < value(b) ? -1 : value(a) > value(b) ? 1 : 0) * (falling ? -1 : 1));
   document.querySelector("#count").textContent = results.length === 0 ? "No results yet. Run a scenario, or simulate one here."
     : `${found.length === results.length ? "" : `${found.length} of `}${results.length} ${results.length === 1 ? "result" : "results"}`

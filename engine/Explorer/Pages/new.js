@@ -17,12 +17,14 @@ function describe(path) {
     nodes = nodes.flatMap(forms).map(inside).filter(Boolean);
     text = nodes.find(n => n.description)?.description ?? text;
   }
-  const values = nodes.flatMap(forms).flatMap(n => n.enum ?? (n.const !== undefined ? [n.const] : n.type === "boolean" ? [true, false] : []));
+  const values = nodes.flatMap(forms)
+    .flatMap(n => n.enum ?? (n.const !== undefined ? [n.const] : n.type === "boolean" ? [true, false] : []));
   return { text, values: [...new Set(values)] };
 }
 
 function showChanges() {
-  document.querySelector("#changes").textContent = changed.size === 0 ? "" : `Changed: ${[...changed].map(([k, v]) => `${k}=${v}`).join(", ")}`;
+  document.querySelector("#changes").textContent =
+    changed.size === 0 ? "" : `Changed: ${[...changed].map(([k, v]) => `${k}=${v}`).join(", ")}`;
 }
 
 function row([path, value]) {

@@ -162,7 +162,7 @@ internal static class CapacityCharts
             to = Math.Max(mid, inputs.Max(i => Math.Max(i.KneeWhenDear, i.KneeWhenCheap)));
         double span = Math.Max(to - from, mid * 0.01), step = Scale.Step(span, 5);
         plot.Axes.Bottom.TickGenerator = ChartStyle.Ticks(Enumerable.Range(0, 12).Select(i => Math.Floor(from / step) * step + i * step)
-            .Where(t => t <= to + span * 0.2).Select(t => (t, NumberFormat.Short(t))));
+            .Where(t => t <= to + span * 0.2).Select(t => (t, Scale.Label(t))));
         plot.Axes.Left.TickGenerator = ChartStyle.Ticks(inputs.Select((of, i) =>
             ((double)(inputs.Count - i), Cut($"{CapacityWords.Key(of.Input)}, {of.Value} ± {NumberFormat.Percent(of.Uncertainty)}", 44))));
         RotateLabels(plot);

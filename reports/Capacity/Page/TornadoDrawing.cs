@@ -35,7 +35,7 @@ internal static class TornadoDrawing
         for (double tick = first; tick <= last + step10 / 2; tick += step10)
         {
             canvas.Line("grid", X(tick), top, X(tick), bottom);
-            canvas.Text("small mid", X(tick), bottom + 16, NumberFormat.Short(tick));
+            canvas.Text("small mid", X(tick), bottom + 16, Scale.Label(tick));
         }
         canvas.Line("axis", X(knee.Mid), top, X(knee.Mid), bottom);
         canvas.Text("strong mid", X(knee.Mid), 14, $"knee {NumberFormat.Short(knee.Mid)}");

@@ -20,7 +20,7 @@ internal sealed record ServiceLevel(string Percentile, double? LimitMs)
     /// <summary>The service level as text. If the user did not state it and it is not the usual one, the reason follows.</summary>
     public static string Explained(CapacityStudy study) =>
         study.ServiceLevelReason.Length == 0 ? $"{study.ServiceLevel}."
-            : $"{study.ServiceLevel} (default, because {study.ServiceLevelReason}). State your own with `--slo`.";
+            : $"{study.ServiceLevel} (default, because {study.ServiceLevelReason}). State your own with --slo.";
 
     /// <summary>The percentile of a distribution in milliseconds; null without samples.</summary>
     public double? Value(Distribution finality) => finality.Of(Percentile);

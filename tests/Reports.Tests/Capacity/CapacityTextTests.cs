@@ -32,6 +32,6 @@ public class CapacityTextTests
             "report.html");
 
         Assert.Contains(
-            "  service level finality.p95 < 420ms (default, because option-a takes 210 ms when idle). State your own with `--slo`.", lines);
+            "  service level finality.p95 < 420ms (default, because option-a takes 210 ms when idle). State your own with --slo.", lines);
     }
 }
