@@ -43,7 +43,7 @@ internal sealed class AccountSheet
         _atPeak = _held;
     }
 
-    private static MemoryByAccount Split(in ByAccount bytes) => new(
+    private static MemoryByAccount Split(ReadOnlySpan<long> bytes) => new(
         Mempool: bytes[(int)MemoryAccount.Mempool],
         Bodies: bytes[(int)MemoryAccount.Bodies],
         Log: bytes[(int)MemoryAccount.Log],
