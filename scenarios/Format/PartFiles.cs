@@ -1,15 +1,18 @@
+using System.Collections.Concurrent;
 using Aurigraph.Scenarios.Yaml;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios;
 
-/// <summary>Loads the parts that scenarios refer to: by name from the catalog, or by path from disk.</summary>
+/// <summary>Loads the parts that scenarios refer to: by name from the catalog, or by path from disk. Each part is parsed once,
+/// because draws read a scenario thousands of times. Thread-safe.</summary>
 internal sealed class PartFiles
 {
     private const long MaxBytes = 4L * YamlTree.MaxCharacters;
 
     private readonly Catalog _catalog;
     private readonly bool _isClosed;
+    private readonly ConcurrentDictionary<(string Folder, SourceFile From, string Reference), SourceNode> _parsed = new();
 
     /// <summary>Uses a catalog to look up names.</summary>
     /// <param name="catalog">The catalog.</param>
@@ -24,10 +27,20 @@ internal sealed class PartFiles
     /// <param name="name">The name in the catalog, or the name of the file without extension.</param>
     public SourceNode? Load(string folder, ScalarNode reference, string path, ScenarioErrors errors, out string name)
     {
-        name = reference.Text;
+        name = LooksLikePath(reference.Text) ? NameOf(reference.Text) : reference.Text;
+        (string, SourceFile, string) key = (folder, reference.File, reference.Text);
+        if (_parsed.TryGetValue(key, out SourceNode? known))
+            return known;
+        SourceNode? part = Parse(folder, reference, path, errors);
+        if (part is not null && errors.Count == 0)
+            _parsed[key] = part;
+        return part;
+    }
+
+    private SourceNode? Parse(string folder, ScalarNode reference, string path, ScenarioErrors errors)
+    {
         if (LooksLikePath(reference.Text))
         {
-            name = NameOf(reference.Text);
             string? text = ReadBeside(reference, path, errors, out SourceFile? file);
             return text is null ? null : YamlTree.Load(text, file!, errors);
         }

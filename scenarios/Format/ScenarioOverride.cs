@@ -79,11 +79,12 @@ internal sealed class ScenarioOverride
         MappingNode? map = AsMapping(node, depth);
         if (map is null)
             return null;
-        int index = map.Entries.ToList().FindIndex(e => RenamedKeys.Current(e.Key.Text) == RenamedKeys.Current(segment));
+        List<MappingEntry> entries = [.. map.Entries];
+        string name = RenamedKeys.Current(segment);
+        int index = entries.FindIndex(e => RenamedKeys.Current(e.Key.Text) == name);
         SourceNode? inner = Set(index < 0 ? null : map.Entries[index].Value, depth + 1, value);
         if (inner is null)
             return null;
-        List<MappingEntry> entries = [.. map.Entries];
         if (index < 0)
             entries.Add(new MappingEntry(Scalar(segment), inner));
         else

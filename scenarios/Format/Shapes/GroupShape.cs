@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Nodes;
 using Aurigraph.Scenarios.Keys;
@@ -13,6 +14,9 @@ internal sealed class GroupShape : Shape<KeyValues>
     private const int SmallGroup = 3;
 
     private static readonly SourceFile Defaults = new("default", null);
+
+    /// <summary>The parsed texts of defaults. Their values are not kept, because builders change groups.</summary>
+    private static readonly ConcurrentDictionary<string, SourceNode?> DefaultNodes = new(StringComparer.Ordinal);
 
     /// <summary>Declares a group.</summary>
     /// <param name="term">Name with its article for messages, such as "a stage".</param>
@@ -70,8 +74,11 @@ internal sealed class GroupShape : Shape<KeyValues>
             string name = RenamedKeys.Current(entry.Key.Text);
             string keyPath = KeyValues.Join(path, ScalarNode.Shorten(name));
             Key? key = Keys.FirstOrDefault(k => k.Name == name);
-            context.Warnings.When(key is not null && name != entry.Key.Text, "scenario.renamed-key",
-                $"`{KeyValues.Join(path, entry.Key.Text)}` is now called `{name}`. The old name still works.");
+            if (name != entry.Key.Text)
+            {
+                context.Warnings.When(key is not null, "scenario.renamed-key",
+                    $"`{KeyValues.Join(path, entry.Key.Text)}` is now called `{name}`. The old name still works.");
+            }
             if (!seen.Add(name))
                 context.Errors.Add(entry.Key, keyPath, $"duplicate key; the first is in line {FirstLine(map, name)}");
             else if (key is null)
@@ -194,7 +201,7 @@ internal sealed class GroupShape : Shape<KeyValues>
     internal static object? ReadDefault(Key key, string path, ReadContext context)
     {
         ScenarioErrors errors = new();
-        SourceNode? node = YamlTree.Load(key.Default!, Defaults, errors);
+        SourceNode? node = DefaultNodes.GetOrAdd(key.Default!, static (text, found) => YamlTree.Load(text, Defaults, found), errors);
         if (node is null || !key.Form.TryReadAny(node, KeyValues.Join(path, key.Name), context with { Errors = errors }, out object? value))
             throw new InvalidOperationException($"The default of {key.Name} is wrong: {string.Join("; ", errors.ToList())}");
         return value;

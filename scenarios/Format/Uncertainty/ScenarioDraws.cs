@@ -34,17 +34,17 @@ internal sealed class ScenarioDraws : IScenarioDraws
             throw new ArgumentException($"The scenario has {_inputs.Count} uncertain inputs, but the point has {point.Count} coordinates.",
                 nameof(point));
         ScenarioErrors errors = new();
-        SourceNode tree = With(_tree, _inputs.Select((input, i) => point[i] is { } share ? input.TextAt(share) : input.Input.Nominal),
-            errors);
+        SourceNode tree = With(_tree, _inputs.Select((input, i) => point[i] is { } share ? input.TextAt(share) : null), errors);
         var resolved = ResolvedScenario.Of(tree, new ReadContext(errors, _parts));
         return resolved is null ? new ScenarioDraw(null, errors.ToList()[0].ToString()) : new ScenarioDraw(resolved.Experiment, "");
     }
 
-    private SourceNode With(SourceNode tree, IEnumerable<string> values, ScenarioErrors errors)
+    /// <summary>Sets the inputs whose value is not null.</summary>
+    private SourceNode With(SourceNode tree, IEnumerable<string?> values, ScenarioErrors errors)
     {
         ReadContext context = new(errors, _parts);
-        foreach ((DrawnInput input, string value) in _inputs.Zip(values))
-            tree = ScenarioOverride.Apply(tree, input.Input.Path, new ScalarNode(Drawn, 1, 1, value, true), context);
+        foreach ((DrawnInput input, string? value) in _inputs.Zip(values).Where(i => i.Second is not null))
+            tree = ScenarioOverride.Apply(tree, input.Input.Path, new ScalarNode(Drawn, 1, 1, value!, true), context);
         return tree;
     }
 }
