@@ -58,5 +58,11 @@ internal sealed class Demand
         (CommitCpu[container, (int)work] + (withFollowing ? FollowCpu[container, (int)work] : 0)) / 1e9;
 
     /// <summary>Cores of a container that all work keeps busy.</summary>
-    public double Cores(int container, bool withFollowing) => Enum.GetValues<Work>().Sum(w => Cores(container, w, withFollowing));
+    public double Cores(int container, bool withFollowing)
+    {
+        double cores = 0;
+        for (int work = 0; work < Kinds; work++)
+            cores += Cores(container, (Work)work, withFollowing);
+        return cores;
+    }
 }

@@ -45,11 +45,10 @@ internal sealed partial class DemandModel
     /// and credits return.</summary>
     private void Disseminate(Demand demand, OriginLoad[] origins)
     {
-        double window = LoadWindows.OfBodies(_experiment).Bytes;
         foreach (OriginLoad origin in origins)
         {
             double body = origin.BatchTransactions * _bytes;
-            double credits = Math.Min(origin.Batches, CreditsPerSecond + (4 * origin.Rate * _bytes / window));
+            double credits = Math.Min(origin.Batches, CreditsPerSecond + (4 * origin.Rate * _bytes / _bodyWindow));
             for (int c = 0; c < _containers.Count; c++)
             {
                 double others = _layout.Validators[c] - (origin.Node.Role == NodeRole.Validator && origin.Container == c ? 1 : 0);
@@ -130,7 +129,7 @@ internal sealed partial class DemandModel
                     demand.Background[machine] += nodes * demand.Tps * _bytes;
                 continue;
             }
-            var store = StoreDemand.Of(_store[c], demand.Tps);
+            var store = StoreDemand.Of(_layout.StoreOf(c), demand.Tps);
             Compute(demand, c, Work.Applying, batches * nodes, transactions * (_costs.ApplyPerTransactionNs + store.CpuNanoseconds),
                 _experiment.ApplyParallelism, follows: !isValidator);
             demand.Background[machine] += nodes * demand.Tps * store.WrittenBytes;

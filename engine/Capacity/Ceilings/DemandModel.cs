@@ -16,7 +16,7 @@ internal sealed partial class DemandModel
     private readonly long _bytes;
     private readonly double _pieceMin;
     private readonly double _quantum;
-    private readonly StoreModel[] _store;
+    private readonly double _bodyWindow;
 
     public DemandModel(Layout layout)
     {
@@ -27,7 +27,7 @@ internal sealed partial class DemandModel
         _bytes = OriginLoad.BytesPerTransaction(_experiment);
         _quantum = _costs.Quantum.Nanoseconds;
         _pieceMin = Math.Max(1, _costs.Quantum.Nanoseconds / 5);
-        _store = [.. _containers.Select(c => StoreModel.Of(_experiment, c))];
+        _bodyWindow = LoadWindows.OfBodies(_experiment).Bytes;
     }
 
     public Demand At(double tps)

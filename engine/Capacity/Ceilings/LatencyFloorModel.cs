@@ -40,7 +40,7 @@ internal sealed class LatencyFloorModel
     public double Release()
     {
         LatencyFloor floor = Floor();
-        double news = _experiment.Deployment.Nodes(NodeRole.Validator).Count() > 1 ? floor.OneWay : 0;
+        double news = _layout.ValidatorCount > 1 ? floor.OneWay : 0;
         return floor.Dissemination + floor.Ordering + news + floor.Applying + floor.Notice;
     }
 
@@ -120,7 +120,7 @@ internal sealed class LatencyFloorModel
     private double Applying()
     {
         Container leader = _layout.Containers[_layout.Leader];
-        var store = StoreModel.Of(_experiment, leader);
+        StoreModel store = _layout.StoreOf(_layout.Leader);
         double job = _origin.BatchTransactions * store.ApplyCpuSecondsPerTransaction;
         return (job / Pieces(job * 1e9, leader, _experiment.ApplyParallelism))
             + (_origin.BatchTransactions * store.ReadSecondsPerTransaction);

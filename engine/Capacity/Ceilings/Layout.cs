@@ -5,10 +5,15 @@ using Aurigraph.Units;
 namespace Aurigraph.Capacity.Ceilings;
 
 /// <summary>Maps containers to machines and determines the leader, the admitting nodes, and which validators send the committed stream to
-/// which nodes.</summary>
+/// which nodes. It keeps what does not depend on the rate, because a ceiling is found by trying many rates. Not thread-safe.</summary>
 internal sealed class Layout
 {
     private readonly Dictionary<string, int> _hosts = new(StringComparer.Ordinal);
+    private readonly LinkModel?[]?[] _links;
+    private readonly StoreModel?[] _stores;
+    private readonly DiskModel?[] _disks;
+    private readonly HashSet<NodeId> _members;
+    private double? _round;
 
     /// <summary>Creates the layout in which the first node of a container is the leader.</summary>
     public Layout(ExperimentDefinition experiment, int leader)
@@ -26,6 +31,8 @@ internal sealed class Layout
         Origins = OriginLoad.Shares(experiment, leader);
         Validators = [.. Containers.Select(c => c.Role == NodeRole.Validator ? c.Nodes.Count : 0)];
         Feeds = MakeFeeds();
+        (_links, _stores, _disks) = (new LinkModel?[Containers.Count][], new StoreModel?[Containers.Count], new DiskModel?[machines]);
+        _members = [.. experiment.FirstMembers];
     }
 
     public ExperimentDefinition Experiment { get; }
@@ -62,14 +69,18 @@ internal sealed class Layout
     /// <summary>NIC bandwidth of a machine in each direction.</summary>
     public Bandwidth NicOf(int machine) => HostOf(machine)?.Nic ?? Experiment.Network.Nic;
 
-    public DiskModel DiskOf(int machine) => DiskModel.Of(Experiment.Costs, HostOf(machine)?.Disk);
+    public DiskModel DiskOf(int machine) => _disks[machine] ??= DiskModel.Of(Experiment.Costs, HostOf(machine)?.Disk);
+
+    /// <summary>The store of each node in a container.</summary>
+    public StoreModel StoreOf(int container) => _stores[container] ??= StoreModel.Of(Experiment, Containers[container]);
 
     /// <summary>Whether two containers share a machine. Traffic between them then bypasses the NIC.</summary>
     public bool IsLocal(int from, int to) => Machine[from] == Machine[to];
 
     /// <summary>The link between two containers on different machines.</summary>
-    public LinkModel Link(int from, int to) => Experiment.Network.Between(
-        Containers[from].Nodes[0].ToString(), Containers[from].Region, Containers[to].Nodes[0].ToString(), Containers[to].Region);
+    public LinkModel Link(int from, int to) => Experiment.Network.Links.Count == 0 ? Experiment.Network.Default
+        : (_links[from] ??= new LinkModel?[Containers.Count])[to] ??= Experiment.Network.Between(
+            Containers[from].Nodes[0].ToString(), Containers[from].Region, Containers[to].Nodes[0].ToString(), Containers[to].Region);
 
     /// <summary>Mean one-way latency, seconds.</summary>
     public double Latency(int from, int to) => (IsLocal(from, to) ? Experiment.Network.Local.Latency : Link(from, to).Latency).Mean.Seconds;
@@ -78,11 +89,12 @@ internal sealed class Layout
     public double RoundTrip(int from, int to) => Latency(from, to) + Latency(to, from);
 
     /// <summary>Number of members other than the admitting node.</summary>
-    public int CopiesFrom(NodeId origin) => Experiment.FirstMembers.Count(v => v != origin);
+    public int CopiesFrom(NodeId origin) => _members.Count - (_members.Contains(origin) ? 1 : 0);
 
     /// <summary>Seconds from closing a batch until it is final on an idle network: the round trip to the slowest validator plus its disk
     /// write, or only the disk write if the leader is alone.</summary>
-    public double Round() => Containers.Select((c, i) => (Container: c, Index: i)).Where(c => c.Container.Role == NodeRole.Validator)
+    public double Round() => _round ??= Containers.Select((c, i) => (Container: c, Index: i))
+        .Where(c => c.Container.Role == NodeRole.Validator)
         .Max(c => (c.Index == Leader && Validators[c.Index] == 1 ? 0 : RoundTrip(Leader, c.Index))
             + (Experiment.Storage.Sync == SyncMode.None ? 0 : DiskOf(Machine[c.Index]).SyncLatency.Seconds));
 

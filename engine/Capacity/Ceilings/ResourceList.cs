@@ -166,7 +166,7 @@ internal sealed partial class ResourceList
     {
         int[] validators = [.. Enumerable.Range(0, _containers.Count).Where(c => _containers[c].Role == NodeRole.Validator)];
         int slowest = Scarcest(validators, MergeSeconds);
-        var store = StoreModel.Of(_experiment, _containers[slowest]);
+        StoreModel store = _layout.StoreOf(slowest);
         return new ResourceModel
         {
             Resource = Resources.StoreMerging,
@@ -184,14 +184,15 @@ internal sealed partial class ResourceList
 
     private double MergeSeconds(int container)
     {
-        var store = StoreModel.Of(_experiment, _containers[container]);
+        StoreModel store = _layout.StoreOf(container);
         return store.MergeCpuSecondsPerTransaction + (store.DiskBytesMergedPerTransaction
             * ((1 / _layout.DiskOf(_layout.Machine[container]).Writes.BytesPerSecond)
                 + (1 / _layout.DiskOf(_layout.Machine[container]).Reads.BytesPerSecond)));
     }
 
     private StoreModel SlowestStore(Func<StoreModel, double> seconds) =>
-        _containers.Where(c => c.Role == NodeRole.Validator).Select(c => StoreModel.Of(_experiment, c)).MaxBy(seconds)!;
+        Enumerable.Range(0, _containers.Count).Where(c => _containers[c].Role == NodeRole.Validator).Select(_layout.StoreOf)
+            .MaxBy(seconds)!;
 
     /// <summary>CPU time per transaction of the whole network by kind of work, for example "(13 us verification + 16 us applying) per
     /// transaction".</summary>

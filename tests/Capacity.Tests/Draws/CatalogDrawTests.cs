@@ -28,6 +28,17 @@ public sealed class CatalogDrawTests
     }
 
     [Theory]
+    [MemberData(nameof(Scenarios))]
+    public void The_closed_form_of_a_draw_is_its_lowest_ceiling(string name)
+    {
+        IScenarioDraws scenario = ScenarioReader.Read(name).Draws!;
+        var study = new DrawStudy(scenario, new SharedDimensions([scenario]), 1);
+        double lowest = CeilingLadder.Lowest(study.Experiment(0)!)!.Tps;
+
+        Assert.InRange(study.ClosedForm(0), lowest * 0.9998, lowest * 1.00001);
+    }
+
+    [Theory]
     [InlineData("baseline")]
     [InlineData("option-a")]
     [InlineData("option-b")]
