@@ -11,7 +11,7 @@ public sealed class DrawStudy
     private const int ScreeningRows = 8;
 
     /// <summary>Limit of rows for the indices. Each row reads the scenario file about a dozen times; this number ranks the inputs within
-    /// minutes.</summary>
+    /// seconds.</summary>
     private const int IndexRowsMax = 512;
     private const double Negligible = 1e-3;
 
@@ -24,6 +24,7 @@ public sealed class DrawStudy
     private readonly List<double> _forms = [];
     private readonly List<string> _resources = [];
     private readonly Lock _lock = new();
+    private readonly Lazy<(int[] Active, SensitivityIndices Indices)> _indices;
     private string _fault = "";
 
     /// <summary>Creates a study without drawing anything.</summary>
@@ -34,6 +35,7 @@ public sealed class DrawStudy
     {
         (Draws, _seed, _sequence) = (draws, seed, new SobolSequence(seed));
         _dimensions = [.. draws.Inputs.Select(dimensions.Of)];
+        _indices = new(Indices);
     }
 
     /// <summary>The scenario.</summary>
@@ -88,14 +90,26 @@ public sealed class DrawStudy
         };
     }
 
-    private InputSensitivity[] Sensitivities(double[] values, double width)
+    /// <summary>The inputs that matter by closed forms, most important first. Needs no simulation.</summary>
+    /// <param name="totalMin">The total effect that an input must exceed, from 0 to 1.</param>
+    public IReadOnlyList<UncertainInput> Leading(double totalMin) =>
+        [.. _indices.Value.Active.Zip(_indices.Value.Indices.Total, (input, total) => (Input: Draws.Inputs[input], Total: total))
+            .Where(i => i.Total > totalMin).OrderByDescending(i => i.Total).ThenBy(i => i.Input.Path, StringComparer.Ordinal)
+            .Select(i => i.Input)];
+
+    private (int[] Active, SensitivityIndices Indices) Indices()
     {
         int inputs = Draws.Inputs.Count;
         // Inputs with almost no effect in the first rows keep their nominal value, so that the remaining rows are spent on the others.
         var screening = SensitivityIndices.Of(p => Logarithm([.. p.Select(s => (double?)s)]), inputs, ScreeningRows, _seed);
         int[] active = [.. Enumerable.Range(0, inputs).Where(i => screening.Total[i] > Negligible)];
-        var indices = SensitivityIndices.Settled(p => Logarithm(Spread(p, active)), active.Length, _seed, IndexRowsMax);
-        return [.. Enumerable.Range(0, inputs).Select(i =>
+        return (active, SensitivityIndices.Settled(p => Logarithm(Spread(p, active)), active.Length, _seed, IndexRowsMax));
+    }
+
+    private InputSensitivity[] Sensitivities(double[] values, double width)
+    {
+        (int[] active, SensitivityIndices indices) = _indices.Value;
+        return [.. Enumerable.Range(0, Draws.Inputs.Count).Select(i =>
         {
             int place = Array.IndexOf(active, i);
             double[] shares = [.. Enumerable.Range(0, values.Length).Select(draw => _sequence.At(draw, _dimensions[i]))];

@@ -13,6 +13,14 @@ public interface IProbeRunner
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
     Task<RunResult> RunAsync(ExperimentDefinition experiment, CancellationToken cancellation);
 
+    /// <summary>As <see cref="RunAsync"/>, but may stop with a partial result as soon as <see cref="SteadyStates.HopelessLoad"/> proves
+    /// that the load is not sustained. Runs to the end by default.</summary>
+    /// <param name="experiment">An experiment with a steady load.</param>
+    /// <param name="cancellation">Cancels the run.</param>
+    /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
+    Task<RunResult> RunUntilHopelessAsync(ExperimentDefinition experiment, CancellationToken cancellation) =>
+        RunAsync(experiment, cancellation);
+
     /// <summary>Told when the search for a scenario enters a stage. Does nothing by default.</summary>
     /// <param name="scenario">Name of the scenario.</param>
     /// <param name="stage">The stage.</param>

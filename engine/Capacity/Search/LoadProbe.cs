@@ -21,7 +21,11 @@ public sealed class LoadProbe(IProbeRunner runner, IReadOnlyList<Threshold> serv
     private static readonly Duration LongWindowMin = Duration.FromSeconds(16);
     private static readonly Duration LongWindowMax = Duration.FromSeconds(64);
 
-    private readonly SteadyRunner _runner = new(runner);
+    /// <summary>Whether runs with a hopeless load may end early. Their figures are then not fit for a report.</summary>
+    public bool StopsEarly { get; init; }
+
+    /// <summary>The slack of <see cref="SteadyState.Judge"/>, as a share of the load; 0 if runs must settle.</summary>
+    public double Slack { get; init; }
 
     /// <summary>Tests one rate.</summary>
     /// <param name="scenario">The scenario with the costs to use.</param>
@@ -34,12 +38,14 @@ public sealed class LoadProbe(IProbeRunner runner, IReadOnlyList<Threshold> serv
         var settles = Duration.Max(LongWindowMin, Duration.Min(LongWindowMax, Duration.FromSeconds(TransactionsMax / rate)));
         var longest = Duration.Max(Duration.Max(settles, window * 4L), scenario.Duration);
         var warmup = Duration.Max(scenario.Warmup, WarmupMin);
+        var steady = new SteadyRunner(runner, StopsEarly);
         for (int atLongest = 0; ;)
         {
-            SteadyRun run = await _runner.RunAsync(scenario, rate, seed, warmup, WholePeriods(scenario, window), serviceLevel, cancellation)
+            SteadyRun run = await steady.RunAsync(scenario, rate, seed, warmup, WholePeriods(scenario, window), serviceLevel, cancellation)
                 .ConfigureAwait(false);
-            SteadyVerdict verdict = SteadyState.Judge(run.Experiment, run.Result);
-            bool over = window >= longest && (verdict.WarmupSeconds is null || ++atLongest > LongestWindowRepeats);
+            SteadyVerdict verdict = SteadyState.Judge(run.Experiment, run.Result, Slack);
+            // A window that is not even twice as long would cost a whole run and tell little more.
+            bool over = window * 2L > longest && (verdict.WarmupSeconds is null || ++atLongest > LongestWindowRepeats);
             if ((verdict.Outcome != SteadyOutcome.Unsettled && !verdict.IsDoubtful) || over)
                 return Answer(rate, seed, window, run.Result, verdict);
             if (verdict.WarmupSeconds is { } start)

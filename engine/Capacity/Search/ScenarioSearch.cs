@@ -18,6 +18,9 @@ public sealed class ScenarioSearch
     private const double SeedResolution = 1.02;
     private const double ChangedResolution = 1.08;
 
+    // The first probe is above the lowest ceiling and its error, because the throughput under overload shows where the knee is.
+    private const double FirstOverload = 1.06;
+
     // Draws differ by more than this, so a finer search would not narrow their interval.
     private const double DrawResolution = 1.12;
     private const double IdleShare = 0.01;
@@ -38,6 +41,9 @@ public sealed class ScenarioSearch
     private readonly LoadProbe _probe;
     private readonly DrawStudy? _draws;
     private Task<Probe>? _idle;
+
+    /// <summary>The factor from the first knee to the lowest load that is known to fail for more than not settling.</summary>
+    private double _unsettledSpan = double.PositiveInfinity;
 
     /// <summary>Creates a search without starting it.</summary>
     /// <param name="runner">Runs the probes.</param>
@@ -81,13 +87,15 @@ public sealed class ScenarioSearch
         Probe idle = (await IdleAsync(cancellation).ConfigureAwait(false))!;
         if (!idle.IsSustained)
             return WithoutKnee(idle, ceilings);
+        // The first search runs one probe at a time, which leaves a core for the closed forms.
+        Task<IReadOnlyList<UncertainInput>?> leading = Task.Run(() => _draws?.Leading(TotalIndexMin), cancellation);
         KneeBracket bracket = await BracketAsync(bound, lowest, cancellation).ConfigureAwait(false);
         if (bracket.Sustained is not { } knee)
             return Without(CapacityOutcome.NotSteady, ceilings, Text($"no load above {lowest:0} transactions per second was sustained"));
         return bracket.Refused is not { } refused
             ? Without(CapacityOutcome.Unbounded, ceilings,
                 Text($"the service level still holds at {knee:0} transactions per second, the highest rate tried"))
-            : await AroundAsync(knee, refused, bound, ceilings, cancellation).ConfigureAwait(false);
+            : await AroundAsync(knee, refused, bound, ceilings, leading, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>Brackets the knee with the first seed; the first part of <see cref="FindAsync"/>.</summary>
@@ -97,8 +105,8 @@ public sealed class ScenarioSearch
     internal Task<KneeBracket> BracketAsync(double bound, double lowest, CancellationToken cancellation)
     {
         double highest = double.IsFinite(bound) ? Math.Min(RateMax, bound * 4) : RateMax;
-        return _search.FindAsync(_scenario, _settings.FirstSeed(_scenario), Start(bound) * 0.9, 1.2, FirstResolution, lowest, highest,
-            cancellation);
+        return _search.FindAsync(_scenario, _settings.FirstSeed(_scenario), Start(bound) * FirstOverload, 1.2, FirstResolution, lowest,
+            highest, cancellation);
     }
 
     private Container? Misfit => _scenario.Deployment.Containers.FirstOrDefault(c => c.FixedMemory > c.Memory);
@@ -109,23 +117,29 @@ public sealed class ScenarioSearch
     private double Start(double bound) => double.IsFinite(bound) ? bound : Math.Max(1_000, _scenario.Workload.PeakRate);
 
     private async Task<ScenarioCapacity> AroundAsync(
-        double knee, double refused, double bound, IReadOnlyList<Ceiling> ceilings, CancellationToken cancellation)
+        double knee, double refused, double bound, IReadOnlyList<Ceiling> ceilings, Task<IReadOnlyList<UncertainInput>?> leading,
+        CancellationToken cancellation)
     {
         _runner.Entered(_scenario.Name, SearchStage.Around);
+        IReadOnlyList<Probe> first = _log.Of(_scenario, _settings.FirstSeed(_scenario));
+        // No load above the throughput under overload is sustained, unless that throughput has collapsed.
+        _unsettledSpan = first.Where(p => p.Rate > knee && p.Outcome != SteadyOutcome.Unsettled)
+            .Select(p => p.Outcome == SteadyOutcome.Overloaded && p.CommittedTps * SeedResolution >= knee ? p.CommittedTps : p.Rate)
+            .Append(double.PositiveInfinity).Min() / knee;
+        // The longest runs start first, so that none of them keeps a single core busy at the end.
+        Task<SteadyRun> seventy = FullRunAsync(SteadyLoad.Rounded(knee * 0.7), cancellation);
+        Task<SteadyRun> atKnee = FullRunAsync(knee, cancellation);
         Task<KneeBracket[]> seeds =
             Task.WhenAll(OtherSeeds().Select(s => NearAsync(_scenario, s, knee, SeedResolution, cancellation)));
         Task<SimulatedDraw[]> draws = DrawsAsync(knee, bound, cancellation);
-        Task<LimitFinding> limit = new LimitProof((changed, from) =>
-            NearAsync(changed, _settings.FirstSeed(_scenario), from * Ratio(changed, bound), GainResolution, cancellation))
-            .FindAsync(_scenario, ceilings, knee, _log.Of(_scenario, _settings.FirstSeed(_scenario)).FirstOrDefault(p => p.Rate
-                == refused));
+        Task<LimitFinding> limit = new LimitProof((relaxed, from) => RelaxedAsync(relaxed, from, bound, cancellation))
+            .FindAsync(_scenario, ceilings, knee, first.FirstOrDefault(p => p.Rate == refused));
         Task<DrawnCapacity?> drawn = DrawnAsync(draws, seeds, knee, bound);
-        Task<InputEffect[]> inputs = InputsAsync(drawn, knee, bound, cancellation);
+        Task<InputEffect[]> inputs = InputsAsync(leading, knee, bound, cancellation);
         Task<Probe[]> shape =
             Task.WhenAll(new[] { 0.25, 0.5, 0.85 }.Select(share => AskAsync(SteadyLoad.Rounded(knee * share), cancellation)));
         Task<CapacityCurve[]> curves = CurvesAsync(knee, bound, cancellation);
-        Task<SteadyRun> atKnee = FullRunAsync(knee, cancellation);
-        SteadyRun atSeventy = await FullRunAsync(SteadyLoad.Rounded(knee * 0.7), cancellation).ConfigureAwait(false);
+        SteadyRun atSeventy = await seventy.ConfigureAwait(false);
         double? gap = await ContainerLoss.GapAsync(_runner, _scenario, atSeventy, SteadyLoad.Rounded(knee * 0.7), cancellation)
             .ConfigureAwait(false);
         RetryOverload? overload = await RetryStorm.AtPlannedRateAsync(_runner, _scenario, cancellation).ConfigureAwait(false);
@@ -224,10 +238,11 @@ public sealed class ScenarioSearch
     }
 
     /// <summary>Selects the inputs that can matter with closed forms, then simulates how much they do.</summary>
-    private async Task<InputEffect[]> InputsAsync(Task<DrawnCapacity?> draws, double knee, double bound, CancellationToken cancellation)
+    private async Task<InputEffect[]> InputsAsync(
+        Task<IReadOnlyList<UncertainInput>?> leading, double knee, double bound, CancellationToken cancellation)
     {
-        if (await draws.ConfigureAwait(false) is { } drawn)
-            return await LeadingInputsAsync(drawn, knee, bound, cancellation).ConfigureAwait(false);
+        if (await leading.ConfigureAwait(false) is { } inputs)
+            return await LeadingInputsAsync(inputs, knee, bound, cancellation).ConfigureAwait(false);
         var candidates = _scenario.Costs.Uncertainties
             .Where(u => u.Value > 0)
             .Select(u =>
@@ -249,21 +264,21 @@ public sealed class ScenarioSearch
 
     /// <summary>Takes the inputs that matter most according to closed forms, and simulates both ends of their range with all other inputs
     /// as stated.</summary>
-    private async Task<InputEffect[]> LeadingInputsAsync(DrawnCapacity drawn, double knee, double bound, CancellationToken cancellation)
+    private async Task<InputEffect[]> LeadingInputsAsync(
+        IReadOnlyList<UncertainInput> inputs, double knee, double bound, CancellationToken cancellation)
     {
-        InputEffect?[] effects =
-            await Task.WhenAll(drawn.Inputs.Where(i => i.Total > TotalIndexMin).Take(InputsMax).Select(async leading =>
+        InputEffect?[] effects = await Task.WhenAll(inputs.Take(InputsMax).Select(async leading =>
         {
             ExperimentDefinition?[] ends = [.. new[] { LowEnd, 1 - LowEnd }.Select(share =>
-                _draws!.Draws.At([.. _draws.Draws.Inputs.Select(i => i.Path == leading.Input.Path ? share : (double?)null)]).Experiment)];
+                _draws!.Draws.At([.. _draws.Draws.Inputs.Select(i => i.Path == leading.Path ? share : (double?)null)]).Experiment)];
             if (ends.Any(e => e is null || LowestForm(e) == 0))
                 return null;
             KneeBracket[] found = await Task.WhenAll(ends.Select(e =>
                 NearAsync(e!, _settings.FirstSeed(_scenario), knee * Ratio(e!, bound), DrawResolution, cancellation)))
                 .ConfigureAwait(false);
             double[] knees = [.. found.Select(f => f.Middle).Order()];
-            return new InputEffect(leading.Input.Path, leading.Input.Nominal, _scenario.Costs.Uncertainties.GetValueOrDefault(
-                CostName(leading.Input.Path)), knees[0], knees[1]) { Span = leading.Input.Span, Owner = leading.Input.Owner };
+            return new InputEffect(leading.Path, leading.Nominal, _scenario.Costs.Uncertainties.GetValueOrDefault(
+                CostName(leading.Path)), knees[0], knees[1]) { Span = leading.Span, Owner = leading.Owner };
         })).ConfigureAwait(false);
         return [.. effects.OfType<InputEffect>().OrderByDescending(e => Math.Abs(e.KneeWhenCheap - e.KneeWhenDear))];
     }
@@ -277,8 +292,32 @@ public sealed class ScenarioSearch
     /// <summary>Searches near a guess. If the guess is good, two probes are enough, one on each side of it.</summary>
     private Task<KneeBracket> NearAsync(
         ExperimentDefinition scenario, ulong seed, double guess, double resolution, CancellationToken cancellation) =>
-        _search.FindAsync(scenario, seed, guess / Math.Sqrt(resolution), resolution, resolution, Math.Max(1, guess / 100),
-            Math.Max(guess * 20, 10), cancellation);
+        new KneeSearch(RoughProbe(resolution), _log).FindAsync(scenario, seed, guess / Math.Sqrt(resolution), resolution, resolution,
+            Math.Max(1, guess / 100), Math.Max(guess * 20, 10), cancellation);
+
+    /// <summary>Finds the knee with more of a resource. If closed forms expect no gain, one probe can confirm that: it fails just above the
+    /// old knee, and still commits about as much as before.</summary>
+    private async Task<KneeBracket> RelaxedAsync(ExperimentDefinition relaxed, double knee, double bound, CancellationToken cancellation)
+    {
+        (double half, double guess) = (Math.Sqrt(GainResolution), knee * Ratio(relaxed, bound));
+        ulong seed = _settings.FirstSeed(_scenario);
+        if (guess < knee * half)
+        {
+            Probe above = await RoughProbe(GainResolution).AskAsync(relaxed, SteadyLoad.Rounded(knee * half), seed, cancellation)
+                .ConfigureAwait(false);
+            _log.Add(relaxed, above);
+            if (above.IsSustained)
+                guess = knee * GainResolution;
+            else if (above.CommittedTps >= knee / half)
+                return new KneeBracket(SteadyLoad.Rounded(knee / half), above.Rate);
+        }
+        return await NearAsync(relaxed, seed, guess, GainResolution, cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>A probe for the searches after the first. Waiting for a run to settle is expensive, so it does that only if the first
+    /// search shows that this can move a knee by more than the resolution.</summary>
+    private LoadProbe RoughProbe(double resolution) =>
+        new(_runner, _settings.Conditions) { StopsEarly = true, Slack = _unsettledSpan <= resolution ? (resolution - 1) / 2 : 0 };
 
     private async Task<Probe> AskAsync(double rate, CancellationToken cancellation)
     {

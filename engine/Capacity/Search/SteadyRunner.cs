@@ -6,7 +6,9 @@ namespace Aurigraph.Capacity.Search;
 
 /// <summary>Runs steady loads that start after the first election. If the first leader comes later than expected, the run is repeated with
 /// a later start of the load.</summary>
-internal sealed class SteadyRunner(IProbeRunner runner)
+/// <param name="runner">Runs the experiments.</param>
+/// <param name="stopsEarly">Whether runs with a hopeless load may end early.</param>
+internal sealed class SteadyRunner(IProbeRunner runner, bool stopsEarly = false)
 {
     private const int AttemptsMax = 3;
 
@@ -26,7 +28,8 @@ internal sealed class SteadyRunner(IProbeRunner runner)
         for (int attempt = 1; ; attempt++)
         {
             ExperimentDefinition experiment = SteadyLoad.At(scenario, rate, seed, quiet, warmup, window) with { Thresholds = conditions };
-            RunResult result = await runner.RunAsync(experiment, cancellation).ConfigureAwait(false);
+            RunResult result = await (stopsEarly ? runner.RunUntilHopelessAsync(experiment, cancellation)
+                : runner.RunAsync(experiment, cancellation)).ConfigureAwait(false);
             Duration known = result.Leaders.Count == 0 ? Duration.Zero
                 : Duration.FromMilliseconds(result.Leaders[0].StartMs) + LeaderAnnouncementTime(scenario);
             if (known <= quiet || attempt == AttemptsMax)

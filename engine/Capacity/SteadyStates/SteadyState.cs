@@ -20,8 +20,10 @@ public static class SteadyState
     /// <summary>The largest share of transactions that may be refused under a sustained load.</summary>
     internal const double RefusedShareMax = 0.001;
 
+    /// <summary>If a smaller share of the transactions becomes final, no longer window is tried.</summary>
+    internal const double FinalShareInsufficient = 0.995;
+
     private const double FinalShareMin = 1 - RefusedShareMax;
-    private const double FinalShareInsufficient = 0.995;
     private const double FinalShareSufficient = 0.9998;
     private const double GrowthMin = 0.001;
     private const double GrowthCertain = 0.005;
@@ -31,9 +33,13 @@ public static class SteadyState
 
     /// <summary>Evaluates a run with a steady load.</summary>
     /// <param name="experiment">The experiment. Its thresholds are the service level.</param>
-    /// <param name="result">The measurements, with evaluated thresholds.</param>
-    public static SteadyVerdict Judge(ExperimentDefinition experiment, RunResult result)
+    /// <param name="result">The measurements, with evaluated thresholds; partial if <see cref="HopelessLoad"/> ended the run.</param>
+    /// <param name="slack">For rough searches: a run need not have settled if it meets all other conditions and its backlog grows by less
+    /// than this share of the load. 0 if it must have settled.</param>
+    public static SteadyVerdict Judge(ExperimentDefinition experiment, RunResult result, double slack = 0)
     {
+        if (result.Partial)
+            return new SteadyVerdict(SteadyOutcome.Overloaded, "so many transactions were refused or late that the run was stopped");
         SteadinessSeries series = result.Steadiness ?? throw new ArgumentException("The result has no steadiness series.", nameof(result));
         double offered = result.Throughput.OfferedTps;
         double due = offered * experiment.Duration.Seconds;
@@ -57,6 +63,8 @@ public static class SteadyState
         if (FillTrend.First(series.Fills, from) is { } fills)
             return Filling(fills);
         SteadyVerdict verdict = grows ? new SteadyVerdict(SteadyOutcome.Unsettled, growth) : Settled(series, from, Tolerance(experiment));
+        if (slack > 0 && trend.Slope < slack * offered)
+            verdict = new SteadyVerdict(SteadyOutcome.Sustained, "");
         return verdict.Outcome == SteadyOutcome.Sustained
             ? verdict with { IsDoubtful = final < FinalShareSufficient || FillTrend.MayBeGrowing(series.Fills, from) } : verdict;
     }

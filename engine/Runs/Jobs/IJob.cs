@@ -7,6 +7,6 @@ public interface IJob<out TResult>
     where TResult : class
 {
     /// <summary>Does the work on the calling thread.</summary>
-    /// <exception cref="OperationCanceledException">The job was cancelled. It never returns a partial result.</exception>
+    /// <exception cref="OperationCanceledException">The job was cancelled. It then returns no partial result.</exception>
     TResult Run(CancellationToken cancellation);
 }

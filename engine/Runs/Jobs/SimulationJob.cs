@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports;
@@ -12,11 +13,23 @@ public sealed record SimulationJob(ExperimentDefinition Experiment) : IJob<RunRe
 {
     private static readonly RunIdentity Anywhere = new(ThisMachine.Version, new MachineEnvironment("", "", 0, ""));
 
+    /// <summary>Whether the run ends as soon as <see cref="HopelessLoad"/> proves that its steady load is not sustained. The result is
+    /// then partial. When that happens depends only on the experiment.</summary>
+    public bool StopsWhenHopeless { get; init; }
+
     /// <inheritdoc/>
     public RunResult Run(CancellationToken cancellation)
     {
-        RunResult result = SimulationRun.Execute(Experiment, Anywhere, null, cancellation).Result;
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var hopeless = new HopelessLoad(Experiment);
+        RunResult result = SimulationRun.Execute(Experiment, Anywhere, StopsWhenHopeless ? Watch : null, stop.Token).Result;
         cancellation.ThrowIfCancellationRequested();
         return ResultCompletion.Complete(result, Experiment);
+
+        void Watch(RunProgress progress)
+        {
+            if (progress.Second is { } second && hopeless.IsProvedBy(second))
+                stop.Cancel();
+        }
     }
 }

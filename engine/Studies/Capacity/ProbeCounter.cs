@@ -11,8 +11,8 @@ namespace Aurigraph.Studies.Capacity;
 internal sealed class ProbeCounter : IDisposable
 {
     // Usual numbers of probes of a scenario: to find the knee, around it, and for each seed. They only serve the estimate.
-    private const int ForKnee = 12;
-    private const int Around = 30;
+    private const int ForKnee = 7;
+    private const int Around = 20;
     private const int PerSeed = 5;
     private const int ForCurves = 60;
 

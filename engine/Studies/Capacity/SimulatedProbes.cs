@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -6,9 +7,13 @@ using Aurigraph.Runs.Jobs;
 
 namespace Aurigraph.Studies.Capacity;
 
-/// <summary>Simulates the probes of a capacity study as jobs.</summary>
+/// <summary>Simulates the probes of a capacity study as jobs. The search for a first knee runs one probe after another, and all other
+/// work of its scenario waits for it. So the many probes around known knees let it go first.</summary>
 internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : IProbeRunner
 {
+    private readonly YieldingRunner _yielding = new(runner);
+    private readonly ConcurrentDictionary<string, SearchStage> _stages = new(StringComparer.Ordinal);
+
     /// <summary>Simulates in this process, a number of probes at a time.</summary>
     public SimulatedProbes(int jobs, ProbeCounter? tally)
         : this(new LocalRunner(jobs), tally)
@@ -16,16 +21,29 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
     }
 
     /// <inheritdoc/>
-    public async Task<RunResult> RunAsync(ExperimentDefinition experiment, CancellationToken cancellation)
+    public Task<RunResult> RunAsync(ExperimentDefinition experiment, CancellationToken cancellation) =>
+        RunAsync(new SimulationJob(experiment), cancellation);
+
+    /// <inheritdoc/>
+    public Task<RunResult> RunUntilHopelessAsync(ExperimentDefinition experiment, CancellationToken cancellation) =>
+        RunAsync(new SimulationJob(experiment) { StopsWhenHopeless = true }, cancellation);
+
+    /// <inheritdoc/>
+    public void Entered(string scenario, SearchStage stage)
     {
+        _stages[scenario] = stage;
+        tally?.Entered(scenario, stage);
+    }
+
+    private async Task<RunResult> RunAsync(SimulationJob job, CancellationToken cancellation)
+    {
+        ExperimentDefinition experiment = job.Experiment;
         tally?.ProbeStarted(experiment);
-        RunResult result = await runner.RunAsync(new SimulationJob(experiment), cancellation).ConfigureAwait(false);
+        IJobRunner chosen = _stages.GetValueOrDefault(experiment.Name) == SearchStage.Around ? _yielding : runner;
+        RunResult result = await chosen.RunAsync(job, cancellation).ConfigureAwait(false);
         tally?.ProbeEnded(experiment, result.Wall.VirtualSeconds ?? 0);
         if (result.Safety.Violations.Count > 0)
             throw new UnsafeProbeException(experiment, result.Safety.Violations);
         return result with { Environment = ThisMachine.Environment };
     }
-
-    /// <inheritdoc/>
-    public void Entered(string scenario, SearchStage stage) => tally?.Entered(scenario, stage);
 }

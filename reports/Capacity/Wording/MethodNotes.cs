@@ -22,7 +22,8 @@ internal static class MethodNotes
             ("Sustained",
                 "99.9 % of the submitted transactions become final, the backlog does not grow (95 % confidence), and the p95 finality of "
                     + "both halves of the window differs by at most 10 % or a twentieth of the limit. MSER-5 determines the warm-up, "
-                    + "which is at least that of the scenario."),
+                    + "which is at least that of the scenario. Runs for other seeds and inputs need not settle, unless that decides the "
+                    + "first knee."),
             ("Service level", ServiceLevel.Explained(study)),
             ("Search",
                 $"bracketed by closed forms, {seeds}. {NumberFormat.Plural(study.Effort.Probes, "probe")}, "

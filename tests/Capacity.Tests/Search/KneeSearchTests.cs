@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using CsCheck;
 
@@ -38,6 +39,47 @@ public sealed class KneeSearchTests
 
         Assert.InRange(runner.Runs, 2, 3);
     }
+
+    [Fact]
+    public async Task The_throughput_under_overload_leads_to_the_knee_in_two_more_probes()
+    {
+        ScriptedRunner runner = Committing(1_000);
+
+        KneeBracket found = await FindFinelyAsync(runner, 1_200);
+
+        Assert.InRange(1_000, found.Sustained!.Value, found.Refused!.Value);
+        Assert.Equal(3, runner.Runs);
+    }
+
+    [Fact]
+    [Trait("Category", "property")]
+    public Task A_misleading_throughput_under_overload_does_not_change_the_knee() =>
+        Gen.Select(Gen.Double[0, 3_000], Gen.Double[500, 3_000]).SampleAsync(async (throughput, guess) =>
+        {
+            KneeBracket found = await FindFinelyAsync(Committing(throughput), guess);
+
+            Assert.InRange(1_000, found.Sustained!.Value, found.Refused!.Value);
+            Assert.True(found.Refused <= found.Sustained * 1.01, $"{found} is too wide");
+        }, iter: 300);
+
+    [Fact]
+    public async Task Other_seeds_wait_for_runs_to_settle_if_that_decides_the_first_knee()
+    {
+        var runner = new ScriptedRunner(_ => 5_000,
+            r => r.Throughput.OfferedTps > 3_000 ? r with { Steadiness = r.Steadiness! with { SecondHalfP95 = 50 } } : r);
+
+        ScenarioCapacity found = await new ScenarioSearch(runner, new CapacitySettings([], 2), Scenario, new ProbeLog())
+            .FindAsync(CancellationToken.None);
+
+        Assert.InRange(found.Knee!.SeedHigh, 2_900, 3_000);
+    }
+
+    private static ScriptedRunner Committing(double throughput) =>
+        new(_ => 1_000, r => r with { Throughput = r.Throughput with { CommittedTps = Math.Min(throughput, r.Throughput.OfferedTps) } });
+
+    private static Task<KneeBracket> FindFinelyAsync(ScriptedRunner runner, double guess) =>
+        new KneeSearch(new LoadProbe(runner, []), new ProbeLog())
+            .FindAsync(Scenario, 1, guess, 1.2, 1.0075, 1, 1e6, CancellationToken.None);
 
     private static Task<KneeBracket> FindAsync(Func<ExperimentDefinition, double> capacity, double guess, double step,
         double lowest, double highest) =>

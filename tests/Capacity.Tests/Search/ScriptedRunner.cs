@@ -5,7 +5,9 @@ using Aurigraph.Measurement;
 namespace Aurigraph.Capacity.Tests.Search;
 
 /// <summary>Answers without a run: sustained up to a capacity, overloaded above it.</summary>
-internal sealed class ScriptedRunner(Func<ExperimentDefinition, double> capacity) : IProbeRunner
+/// <param name="capacity">The capacity of an experiment.</param>
+/// <param name="change">Changes each result; null for none.</param>
+internal sealed class ScriptedRunner(Func<ExperimentDefinition, double> capacity, Func<RunResult, RunResult>? change = null) : IProbeRunner
 {
     private int _runs;
 
@@ -17,6 +19,7 @@ internal sealed class ScriptedRunner(Func<ExperimentDefinition, double> capacity
     {
         Interlocked.Increment(ref _runs);
         double rate = experiment.Workload.Stages[^1].To.PerSecond;
-        return Task.FromResult(SampleRun.At(experiment, rate, isOverloaded: rate > capacity(experiment)));
+        RunResult result = SampleRun.At(experiment, rate, isOverloaded: rate > capacity(experiment));
+        return Task.FromResult(change?.Invoke(result) ?? result);
     }
 }

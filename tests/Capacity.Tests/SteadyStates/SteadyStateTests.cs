@@ -65,6 +65,19 @@ public sealed class SteadyStateTests
         Assert.Equal(reason, SteadyState.Judge(Experiment with { Thresholds = [condition] }, missed).Reason);
     }
 
+    [Fact]
+    public void Slack_excuses_a_run_that_has_not_settled_but_not_one_that_fills_up()
+    {
+        RunResult uneven = Steady with { Steadiness = Steady.Steadiness! with { SecondHalfP95 = 50 } };
+
+        Assert.Equal(SteadyOutcome.Unsettled, Judge(uneven).Outcome);
+        Assert.Equal(SteadyOutcome.Sustained, SteadyState.Judge(Experiment, uneven, 0.01).Outcome);
+        Assert.Equal(SteadyOutcome.Filling, SteadyState.Judge(Experiment, WithFill(1e6, s => 1e3 * s, levelsOff: false), 0.01).Outcome);
+    }
+
+    [Fact]
+    public void A_stopped_run_is_not_sustained() => Assert.Equal(SteadyOutcome.Overloaded, Judge(Steady with { Partial = true }).Outcome);
+
     private static SteadyVerdict Judge(RunResult result) => SteadyState.Judge(Experiment, result);
 
     private static RunResult WithFill(double room, Func<double, double> used, bool levelsOff)
