@@ -11,6 +11,9 @@ public sealed class HopelessLoad(ExperimentDefinition experiment)
     /// <summary>Covers a window with more random arrivals than expected.</summary>
     private const double Margin = 1.25;
 
+    /// <summary>A second has no percentiles if none of its transactions is final. Half of them have then waited longer than this.</summary>
+    private const double WaitedMs = 400;
+
     private readonly double _due = experiment.Workload.PeakRate * experiment.Duration.Seconds * Margin;
     private readonly double[] _late = new double[experiment.Thresholds.Count];
     private double _refused;
@@ -37,7 +40,8 @@ public sealed class HopelessLoad(ExperimentDefinition experiment)
 
     /// <summary>At least this share of the transactions of a second took longer than a limit.</summary>
     private static double LateShare(TimelineRow second, double limitMs) =>
-        second.FinalityP50 > limitMs ? 0.5 : second.FinalityP95 > limitMs ? 0.05 : second.FinalityP99 > limitMs ? 0.01 : 0;
+        (second.FinalityP50 ?? (second.Unfinished > 0 ? WaitedMs : 0)) > limitMs ? 0.5
+        : second.FinalityP95 > limitMs ? 0.05 : second.FinalityP99 > limitMs ? 0.01 : 0;
 
     /// <summary>The share of transactions that may take longer than the limit; null if the condition limits no percentile.</summary>
     private static double? AllowedShare(Threshold condition) => condition.LimitedFinality switch

@@ -22,7 +22,9 @@ internal sealed class ProbeCounter : IDisposable
     private readonly SortedDictionary<string, Search> _searches = new(StringComparer.Ordinal);
     private readonly int _usual;
     private int _probes;
-    private double _virtualSeconds;
+
+    // A sum of doubles would depend on the order in which probes end.
+    private decimal _virtualSeconds;
 
     /// <summary>Begins to count.</summary>
     /// <param name="display">Where the progress is shown; null for nowhere.</param>
@@ -42,7 +44,7 @@ internal sealed class ProbeCounter : IDisposable
         get
         {
             lock (_lock)
-                return (_probes, _virtualSeconds, _watch.Elapsed.TotalSeconds);
+                return (_probes, (double)_virtualSeconds, _watch.Elapsed.TotalSeconds);
         }
     }
 
@@ -68,7 +70,7 @@ internal sealed class ProbeCounter : IDisposable
         lock (_lock)
         {
             _probes++;
-            _virtualSeconds += virtualSeconds;
+            _virtualSeconds += (decimal)virtualSeconds;
             _searches[experiment.Name].Probes++;
             Show(experiment);
         }
