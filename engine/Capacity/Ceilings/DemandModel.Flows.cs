@@ -6,13 +6,9 @@ namespace Aurigraph.Capacity.Ceilings;
 /// <content>The work for a transaction, stage by stage.</content>
 internal sealed partial class DemandModel
 {
-    /// <summary>A validator bundles entries for business and slim nodes for at most this time and this many bytes.</summary>
+    /// <summary>A validator bundles entries for at most this time, unless they are for observers, and up to this many bytes.</summary>
     private const double GatherSeconds = 0.005;
     private const double GatherBytes = 256_000;
-
-    /// <summary>How often per second a validator returns credit to an origin while it has less than a quarter of the window to
-    /// return.</summary>
-    private const double CreditsPerSecond = 20;
 
     /// <summary>How often per second a business or slim node returns credit for the committed stream while it has less than a quarter of
     /// the window to return.</summary>
@@ -48,7 +44,7 @@ internal sealed partial class DemandModel
         foreach (OriginLoad origin in origins)
         {
             double body = origin.BatchTransactions * _bytes;
-            double credits = Math.Min(origin.Batches, CreditsPerSecond + (4 * origin.Rate * _bytes / _bodyWindow));
+            double credits = Math.Min(origin.Batches, (1 / _layout.CreditSeconds) + (4 * origin.Rate * _bytes / _bodyWindow));
             for (int c = 0; c < _containers.Count; c++)
             {
                 double others = _layout.Validators[c] - (origin.Node.Role == NodeRole.Validator && origin.Container == c ? 1 : 0);
@@ -151,8 +147,9 @@ internal sealed partial class DemandModel
         {
             bool full = _containers[to].Role != NodeRole.Slim || _containers[to].Follow == StreamContent.Full;
             double entry = WireSizes.Entry + (full ? body : 0);
+            double gather = _containers[to].Role == NodeRole.Slim ? _experiment.Observers.MaxDelay.Seconds : GatherSeconds;
             double bundles = entry >= GatherBytes ? batches
-                : Math.Min(batches, (1 / (GatherSeconds + (1 / batches))) + (batches * entry / GatherBytes));
+                : Math.Min(batches, (1 / (gather + (1 / batches))) + (batches * entry / GatherBytes));
             Send(demand, from, to, bundles * subscribers, WireSizes.Stream + (batches / bundles * entry), follows: true);
             double credits = StreamCreditsPerSecond + (4 * batches * entry / LoadWindows.OfStream(_experiment, _containers[to]).Bytes);
             Send(demand, to, from, Math.Min(batches, credits) * subscribers, WireSizes.StreamCredit, follows: true);

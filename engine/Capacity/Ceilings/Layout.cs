@@ -30,6 +30,7 @@ internal sealed class Layout
         Machines = machines;
         Origins = OriginLoad.Shares(experiment, leader);
         Validators = [.. Containers.Select(c => c.Role == NodeRole.Validator ? c.Nodes.Count : 0)];
+        CreditSeconds = LoadWindows.CreditDelay(experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count()).Seconds;
         Feeds = MakeFeeds();
         (_links, _stores, _disks) = (new LinkModel?[Containers.Count][], new StoreModel?[Containers.Count], new DiskModel?[machines]);
         _members = [.. experiment.FirstMembers];
@@ -57,7 +58,10 @@ internal sealed class Layout
     /// <summary>Admitting nodes with the index of their container and their share of the load.</summary>
     public (NodeId Node, int Container, double Share)[] Origins { get; }
 
-    /// <summary>Number of business and slim nodes in container To that receive the committed stream from validators in container
+    /// <summary>A validator returns credit to an origin after at most this time.</summary>
+    public double CreditSeconds { get; }
+
+    /// <summary>Number of business and slim nodes in container To that receive the committed stream from nodes in container
     /// From.</summary>
     public SortedDictionary<(int From, int To), int> Feeds { get; }
 
@@ -105,7 +109,7 @@ internal sealed class Layout
             .Select(c => c.Index).Take(16)];
 
     /// <summary>Assigns validators to business and slim nodes in turn, one per container before a second one of the same container. Prefers
-    /// containers other than the leader's, then other validators, then the leader.</summary>
+    /// containers other than the leader's, then other validators, then the leader. An observer in a tree has its parent.</summary>
     private SortedDictionary<(int From, int To), int> MakeFeeds()
     {
         List<(int Turn, int Container)> feeders = [];
@@ -121,11 +125,15 @@ internal sealed class Layout
         if (feeders.Count == 0)
             feeders.Add((0, Leader));
         SortedDictionary<(int From, int To), int> feeds = [];
+        var parents = Experiment.Observers.Edges(Experiment.Deployment).ToDictionary(e => e.Child, e => e.Parent);
+        Dictionary<NodeId, int> containerOf = [];
         int place = 0;
-        foreach ((NodeId _, int container) in Containers.SelectMany((c, i) => c.Nodes.Select(n => (Node: n, Container: i)))
+        foreach ((NodeId node, int container) in Containers.SelectMany((c, i) => c.Nodes.Select(n => (Node: n, Container: i)))
             .Where(o => o.Node.Role != NodeRole.Validator && Containers[o.Container].Follow != StreamContent.None).OrderBy(o => o.Node))
         {
-            (int, int) feed = (feeders[place++ % feeders.Count].Container, container);
+            containerOf[node] = container;
+            int validator = feeders[place++ % feeders.Count].Container;
+            (int, int) feed = (parents.TryGetValue(node, out NodeId parent) ? containerOf[parent] : validator, container);
             feeds[feed] = feeds.GetValueOrDefault(feed) + 1;
         }
         return feeds;

@@ -17,9 +17,9 @@ internal sealed partial class ResourceList
         int[] own = [.. Enumerable.Range(hosts, _layout.Machines - hosts)];
         int leader = _layout.Machine[_layout.Leader];
         int[] origins = [.. own.Where(m => _layout.Origins.Any(o => _layout.Machine[o.Container] == m))];
-        int[] feeders = [.. own.Where(m => _layout.Feeds.Keys.Any(f => _layout.Machine[f.From] == m) && m != leader)];
-        int[] validators = [.. own.Where(m => Has(m, NodeRole.Validator))];
-        int[] others = [.. own.Where(m => !Has(m, NodeRole.Validator))];
+        int[] feeders = [.. own.Intersect(_layout.Feeds.Keys.Select(f => _layout.Machine[f.From])).Where(m => m != leader)];
+        int[] validators = [.. own.Intersect(_layout.Machine.Where((_, c) => _layout.Validators[c] > 0))];
+        int[] others = [.. own.Except(validators)];
         bool through = _experiment.Consensus.Dissemination == DisseminationMode.Leader;
         if (leader >= hosts)
         {
@@ -49,8 +49,6 @@ internal sealed partial class ResourceList
             yield return Links();
         yield return Disk();
     }
-
-    private bool Has(int machine, NodeRole role) => _containers.Where((_, c) => _layout.Machine[c] == machine).Any(c => c.Role == role);
 
     private ResourceModel Nic(string resource, string law, int[] machines, Func<Demand, double[]> bytes, IReadOnlyList<string> keys) =>
         new()

@@ -11,9 +11,6 @@ internal sealed partial class ResourceList
 {
     private const string Law = "window";
 
-    /// <summary>A validator returns credit to an origin after at most this time.</summary>
-    private const double CreditSeconds = 0.05;
-
     private long BytesPerTransaction => OriginLoad.BytesPerTransaction(_experiment);
 
     private double LargestShare => _layout.Origins.Max(o => o.Share);
@@ -76,7 +73,7 @@ internal sealed partial class ResourceList
         static double Held(LatencyFloor floor) => floor.WithoutBatching - floor.Client + (floor.Batching / 2);
     }
 
-    /// <summary>Validators return credit after a quarter of the window or after <see cref="CreditSeconds"/>, whichever comes
+    /// <summary>Validators return credit after a quarter of the window or after <see cref="Layout.CreditSeconds"/>, whichever comes
     /// first.</summary>
     private ResourceModel Body()
     {
@@ -91,15 +88,15 @@ internal sealed partial class ResourceList
             Formula = d =>
             {
                 double release = Times(d).Release();
-                bool byTime = window / (release + CreditSeconds) > 0.75 * window / release;
-                string way = byTime ? $"{Figures.Bytes(window)} / {Figures.Time(release + CreditSeconds)}"
+                bool byTime = window / (release + _layout.CreditSeconds) > 0.75 * window / release;
+                string way = byTime ? $"{Figures.Bytes(window)} / {Figures.Time(release + _layout.CreditSeconds)}"
                     : $"3/4 x {Figures.Bytes(window)} / {Figures.Time(release)}";
                 return $"{way} until credit returns / ({Figures.Number(LargestShare)} x {Figures.Bytes(BytesPerTransaction)} per "
                     + "transaction)";
             },
         };
 
-        double Allowed(double release) => Math.Max(0.75 * window / release, window / (release + CreditSeconds));
+        double Allowed(double release) => Math.Max(0.75 * window / release, window / (release + _layout.CreditSeconds));
     }
 
     private ResourceModel OnItsWay(

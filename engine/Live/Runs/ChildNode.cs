@@ -151,9 +151,9 @@ internal sealed class ChildNode(
         _process?.Dispose();
     }
 
-    /// <summary>Returns the last line that the node printed, which usually says why it ended.</summary>
-    private string LastLine() =>
-        File.Exists(logFile) ? File.ReadLines(logFile).LastOrDefault(l => l.Length > 0) ?? "it printed nothing." : "it printed nothing.";
+    /// <summary>Returns the last line that the node printed, which usually says why it ended. Skips the frames of a stack trace.</summary>
+    private string LastLine() => (File.Exists(logFile) ? File.ReadLines(logFile) : [])
+        .LastOrDefault(l => l.Length > 0 && !l.StartsWith("   at ", StringComparison.Ordinal)) ?? "it printed nothing.";
 
     private async Task ReadOutputAsync(StreamReader from, TaskCompletionSource? up)
     {

@@ -124,6 +124,25 @@ public sealed class SaturationTests
         """);
 
     [Fact]
+    public void A_relay_sends_the_committed_stream_once_for_each_child()
+    {
+        ExperimentDefinition experiment = Given.Experiment(Timing + """
+            deployment:
+              containers:
+                - { role: validator, count: 5, nodes: 1, cores: 8, memory: 16GB }
+                - { role: business, count: 2, nodes: 1, cores: 8, memory: 16GB }
+                - { role: slim, count: 40, nodes: 1, cores: 8, memory: 16GB }
+            observers: { dissemination: tree, fanOut: 10 }
+            network: { nic: 1Gbps, default: { latency: 0.25ms } }
+            crypto: { scheme: none }
+            costs: free
+            """);
+        Ceiling ceiling = Given.Ceiling(experiment, Resources.StreamEgress);
+        Within(0.01, 1e9 / (8 * 250 * 10), ceiling.Tps);
+        Within(0.05, 0.5, Given.Run(experiment, ceiling.Tps / 2).Containers.Max(c => c.EgressUtilisation));
+    }
+
+    [Fact]
     public void Senders_of_the_committed_stream_saturate_at_their_ceiling_and_commits_continue()
     {
         ExperimentDefinition experiment = Given.Experiment(Timing + """
