@@ -14,12 +14,12 @@ internal sealed class BodyBeforeEntry
     {
         DurableBodies bodies = Of(node, origin);
         if (!bodies.IsPast(incarnation, sequence))
-            bodies.Durable[(incarnation, sequence)] = content;
+            bodies.Durable[new(incarnation, sequence)] = content;
     }
 
     /// <summary>Notes that a validator dropped a body.</summary>
     public void Dropped(NodeId node, NodeId origin, long incarnation, long sequence) =>
-        Of(node, origin).Durable.Remove((incarnation, sequence));
+        Of(node, origin).Durable.Remove(new(incarnation, sequence));
 
     /// <summary>Notes that a validator's disk was emptied.</summary>
     public void DiskWiped(NodeId node) => _bodies.Forget(node);
@@ -30,7 +30,7 @@ internal sealed class BodyBeforeEntry
         DurableBodies bodies = Of(node, origin);
         if (bodies.IsPast(incarnation, sequence))
             return null;
-        if (!bodies.Durable.TryGetValue((incarnation, sequence), out ulong held))
+        if (!bodies.Durable.TryGetValue(new(incarnation, sequence), out ulong held))
         {
             return $"body before entry: {node} has entry {index} of term {term} in its log " +
                 $"without a durable body of batch {origin}/{incarnation}/{sequence}";
@@ -42,15 +42,10 @@ internal sealed class BodyBeforeEntry
     }
 
     /// <summary>Checks a batch that a validator applied. Returns the violation, if any.</summary>
-    public string? Applied(NodeId node, LogIndex index, NodeId origin, long incarnation, long sequence)
-    {
-        DurableBodies bodies = Of(node, origin);
-        bool holds = bodies.Holds(incarnation, sequence);
-        bodies.Pass(incarnation, sequence);
-        return holds
+    public string? Applied(NodeId node, LogIndex index, NodeId origin, long incarnation, long sequence) =>
+        Of(node, origin).Pass(incarnation, sequence)
             ? null
             : $"body before entry: {node} applied entry {index} without a durable body of batch {origin}/{incarnation}/{sequence}";
-    }
 
     /// <summary>Notes that a validator's state comes from a snapshot that includes an origin's batches up to this
     /// one. It needs no bodies of them.</summary>
@@ -59,6 +54,8 @@ internal sealed class BodyBeforeEntry
 
     private DurableBodies Of(NodeId node, NodeId origin) => _bodies.At(node, origin) ??= new DurableBodies();
 
+    private readonly record struct Batch(long Incarnation, long Sequence);
+
     // The bodies of one origin on one validator.
     private sealed class DurableBodies
     {
@@ -66,26 +63,24 @@ internal sealed class BodyBeforeEntry
         private (long Incarnation, long Sequence) _applied;
 
         /// <summary>The content of each durable body, by batch.</summary>
-        public Dictionary<(long Incarnation, long Sequence), ulong> Durable { get; } = [];
+        public Dictionary<Batch, ulong> Durable { get; } = [];
 
         /// <summary>Whether the validator has applied the batch, before or after a restart.</summary>
         public bool IsPast(long incarnation, long sequence) => (incarnation, sequence).CompareTo(_applied) <= 0;
 
-        public bool Holds(long incarnation, long sequence) => IsPast(incarnation, sequence) || Durable.ContainsKey((incarnation, sequence));
-
-        public void Pass(long incarnation, long sequence)
+        /// <summary>Notes that a batch is applied. Returns whether its body was here, or was no longer needed.</summary>
+        public bool Pass(long incarnation, long sequence)
         {
             if (IsPast(incarnation, sequence))
-                return;
+                return true;
             bool follows = incarnation == _applied.Incarnation && sequence == _applied.Sequence + 1;
             _applied = (incarnation, sequence);
+            bool held = Durable.Remove(new(incarnation, sequence));
             if (follows)
-            {
-                Durable.Remove((incarnation, sequence));
-                return;
-            }
-            foreach ((long, long) past in Durable.Keys.Where(b => IsPast(b.Incarnation, b.Sequence)).ToArray())
+                return held;
+            foreach (Batch past in Durable.Keys.Where(b => IsPast(b.Incarnation, b.Sequence)).ToArray())
                 Durable.Remove(past);
+            return held;
         }
     }
 }
