@@ -3,7 +3,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Consensus.Log;
 
 /// <summary>The log in memory. Appends and truncates at the end, compacts at the beginning, and reads any entry in constant time.</summary>
-/// <remarks>Entries are stored in chunks of fixed size, so growing and compacting copy nothing. A truncated chunk is replaced, not
+/// <remarks>Entries are stored in chunks of fixed size, so no change copies more than one chunk. A truncated chunk is replaced, not
 /// overwritten, because messages and writes under way may still refer to slices of it.</remarks>
 internal sealed class ReplicatedLog
 {
@@ -48,7 +48,7 @@ internal sealed class ReplicatedLog
         get
         {
             if (!Contains(index))
-                throw new InvariantException($"Entry {index} was read, but the log holds {FirstIndex} to {LastIndex}.");
+                throw NotHeld(index);
             long position = PositionOf(index);
             return _chunks[(int)(position >> ChunkBits)][position & (ChunkSize - 1)];
         }
@@ -102,8 +102,7 @@ internal sealed class ReplicatedLog
         _chunks[^1] = replacement;
     }
 
-    /// <summary>Drops the entries up to an index that the log holds. The term there stays known.
-    /// Memory is released by whole chunks.</summary>
+    /// <summary>Drops the entries up to an index that the log holds. The term there stays known.</summary>
     public void CompactTo(LogIndex upTo)
     {
         Term term = this[upTo].Term;
@@ -114,6 +113,12 @@ internal sealed class ReplicatedLog
         int whole = (int)(_firstPosition >> ChunkBits);
         _chunks.RemoveRange(0, whole);
         _firstPosition &= ChunkSize - 1;
+        if (_firstPosition == 0)
+            return;
+        // The dropped entries of the first chunk may carry megabytes each. Slices may still refer to the chunk, so replace it.
+        var rest = new LogEntry[ChunkSize];
+        Array.Copy(_chunks[0], _firstPosition, rest, _firstPosition, ChunkSize - _firstPosition);
+        _chunks[0] = rest;
     }
 
     /// <summary>Drops all entries and begins again after an entry that is in a snapshot.</summary>
@@ -183,6 +188,8 @@ internal sealed class ReplicatedLog
 
         return new LogIndex(Math.Max(low, 0));
     }
+
+    private InvariantException NotHeld(LogIndex index) => new($"Entry {index} was read, but the log holds {FirstIndex} to {LastIndex}.");
 
     private long PositionOf(LogIndex index) => _firstPosition + (index - FirstIndex);
 }

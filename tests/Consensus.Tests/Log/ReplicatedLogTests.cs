@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Aurigraph.Consensus.Log;
 using Aurigraph.Units;
 using CsCheck;
@@ -16,6 +17,27 @@ public sealed class ReplicatedLogTests
         Assert.True(log.Matches(I(0), T(0)));
         Assert.False(log.Contains(I(0)));
         Assert.False(log.Matches(I(1), T(0)));
+    }
+
+    [Fact]
+    public void A_compacted_entry_leaves_memory_before_its_chunk_does()
+    {
+        var log = new ReplicatedLog();
+        WeakReference dropped = AppendAndCompact(log);
+        GC.Collect();
+        Assert.False(dropped.IsAlive);
+        Assert.Equal(I(2), log[I(2)].Index);
+
+        [MethodImpl(MethodImplOptions.NoInlining)]
+        static WeakReference AppendAndCompact(ReplicatedLog log)
+        {
+            log.Append(new LogEntry(T(1), I(1), null));
+            log.Append(new LogEntry(T(1), I(2), null));
+            EntrySlice underWay = log.Slice(I(1), 2);
+            log.CompactTo(I(1));
+            Assert.Equal(I(1), underWay.First.Index);
+            return new WeakReference(underWay.First);
+        }
     }
 
     [Fact]
