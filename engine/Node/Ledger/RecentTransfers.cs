@@ -7,13 +7,20 @@ namespace Aurigraph.Node.Ledger;
 /// nodes remember the same transfers. Not thread-safe.</summary>
 public sealed class RecentTransfers
 {
-    /// <summary>Maximum number of remembered transfers. They take 256 KB in a checkpoint or snapshot.</summary>
+    /// <summary>Maximum number of remembered transfers, a power of two. They take 256 KB in a checkpoint or snapshot.</summary>
     public const int Capacity = 8_192;
 
-    private readonly HashSet<Transfer> _known = [];
-    private readonly Queue<Transfer> _order = new();
+    private const int BucketBits = 14;
+
+    // Committed transfers that those of the current batch have pushed out of the ring.
     private readonly List<Transfer> _forgotten = [];
-    private int _uncommitted;
+
+    // Transfers are numbered from 1 and lie in a ring. A bucket holds the number of its newest transfer, and each transfer that of the
+    // previous one in its bucket. A search ends at a number that is too old, so nothing is ever removed. Both are empty until first used.
+    private (Transfer Transfer, long Previous)[] _ring = [];
+    private long[] _buckets = [];
+    private long _added;
+    private long _committed;
 
     /// <summary>Starts with the transfers of a state.</summary>
     /// <param name="oldestFirst">At most <see cref="Capacity"/> transfers.</param>
@@ -26,33 +33,56 @@ public sealed class RecentTransfers
 
     /// <summary>The transfers remembered as of the last applied entry, oldest first. Excludes those of the batch that is being
     /// executed.</summary>
-    public IReadOnlyList<Transfer> OldestFirst => _order.Count == 0 ? [] : [.. _forgotten, .. _order.Take(_order.Count - _uncommitted)];
+    public IReadOnlyList<Transfer> OldestFirst
+    {
+        get
+        {
+            if (_committed == 0)
+                return [];
+            var transfers = new Transfer[Math.Min(_committed, Capacity)];
+            _forgotten.CopyTo(transfers);
+            for (int i = _forgotten.Count; i < transfers.Length; i++)
+                transfers[i] = Slot(_committed - transfers.Length + 1 + i).Transfer;
+            return transfers;
+        }
+    }
 
     /// <summary>Remembers a transfer that is about to be executed, and forgets the oldest one if there are too many.</summary>
     /// <returns>False if the transfer was already executed and must not be executed again.</returns>
     public bool TryAdd(in Transfer transfer)
     {
-        if (!_known.Add(transfer))
-            return false;
-        _order.Enqueue(transfer);
-        _uncommitted++;
-        if (_order.Count > Capacity)
-            Forget(_order.Dequeue());
+        if (_added == 0)
+            (_ring, _buckets) = (new (Transfer, long)[Capacity], new long[1 << BucketBits]);
+        ref long newest = ref _buckets[BucketOf(transfer)];
+        long tooOld = Math.Max(0, _added - Capacity);
+        for (long number = newest; number > tooOld; number = Slot(number).Previous)
+        {
+            if (Slot(number).Transfer == transfer)
+                return false;
+        }
+        if (++_added > Capacity && _added - Capacity <= _committed)
+            _forgotten.Add(Slot(_added).Transfer);
+        Slot(_added) = (transfer, newest);
+        newest = _added;
         return true;
     }
 
     /// <summary>Marks the transfers added so far as part of an applied entry.</summary>
     public void Commit()
     {
-        if (_uncommitted == 0)
+        if (_committed == _added)
             return;
         _forgotten.Clear();
-        _uncommitted = 0;
+        _committed = _added;
     }
 
-    private void Forget(in Transfer oldest)
+    private ref (Transfer Transfer, long Previous) Slot(long number) => ref _ring[number & (Capacity - 1)];
+
+    /// <summary>Fibonacci hashing: the high bits of the products depend on all bits of all fields.</summary>
+    private static int BucketOf(in Transfer transfer)
     {
-        _known.Remove(oldest);
-        _forgotten.Add(oldest);
+        const ulong Golden = 0x9E3779B97F4A7C15;
+        ulong accounts = (((ulong)transfer.From * Golden) + (ulong)transfer.To) * Golden;
+        return (int)(((((accounts + (ulong)transfer.Amount) * Golden) + transfer.Nonce) * Golden) >> (64 - BucketBits));
     }
 }
