@@ -5,9 +5,11 @@ namespace Aurigraph.Live.Threads;
 /// <summary>A blocking queue of work for dedicated threads. An idle thread sleeps at once instead of spinning: where many processes share
 /// few cores, spinning takes CPU time from the others.</summary>
 /// <typeparam name="T">Type of a work item.</typeparam>
+[SuppressMessage("Design", "CA1001", Justification = "Threads may use the queue after it is completed; the finalizer frees the semaphore.")]
 internal sealed class WorkQueue<T>
 {
-    private readonly object _gate = new();
+    private readonly Lock _gate = new();
+    private readonly Semaphore _wakeUps = new(0, int.MaxValue);
     private readonly Queue<T> _queue = new();
     private int _sleeping;
     private bool _completed;
@@ -20,24 +22,27 @@ internal sealed class WorkQueue<T>
             if (_completed)
                 return;
             _queue.Enqueue(work);
-            if (_sleeping > 0)
-                Monitor.Pulse(_gate);
+            if (_sleeping == 0)
+                return;
+            _sleeping--;
         }
+        // Outside the lock: the woken thread often takes over this core at once, and would then wait for the lock.
+        _wakeUps.Release();
     }
 
     /// <summary>Waits for an item.</summary>
     /// <returns>True with an item; false when the queue is completed and empty.</returns>
     public bool TryTake([MaybeNullWhen(false)] out T work)
     {
-        lock (_gate)
+        while (true)
         {
-            while (_queue.Count == 0 && !_completed)
+            lock (_gate)
             {
+                if (_queue.Count > 0 || _completed)
+                    return _queue.TryDequeue(out work);
                 _sleeping++;
-                Monitor.Wait(_gate);
-                _sleeping--;
             }
-            return _queue.TryDequeue(out work);
+            _wakeUps.WaitOne();
         }
     }
 
@@ -47,7 +52,8 @@ internal sealed class WorkQueue<T>
         lock (_gate)
         {
             _completed = true;
-            Monitor.PulseAll(_gate);
+            for (; _sleeping > 0; _sleeping--)
+                _wakeUps.Release();
         }
     }
 }

@@ -24,7 +24,9 @@ internal sealed class GroupWriter : IDisposable
     private readonly object _lock = new();
     private readonly Queue<IQueuedWrite> _queue = new();
     private readonly List<IQueuedWrite> _group = [];
+    private readonly AutoResetEvent _wakeUp = new(false);
     private readonly Thread _thread;
+    private bool _isSleeping;
     private long _queuedBytes;
     private bool _stopping;
     private bool _failedAlready;
@@ -57,9 +59,12 @@ internal sealed class GroupWriter : IDisposable
                 return;
             _queue.Enqueue(write);
             _queuedBytes += write.Bytes;
-            if (_queue.Count == 1)
-                Monitor.PulseAll(_lock);
+            if (!_isSleeping)
+                return;
+            _isSleeping = false;
         }
+        // Outside the lock: the woken thread often takes over this core at once, and would then wait for the lock.
+        _wakeUp.Set();
     }
 
     /// <summary>Completes queued writes and ends the thread.</summary>
@@ -68,9 +73,13 @@ internal sealed class GroupWriter : IDisposable
         lock (_lock)
         {
             _stopping = true;
+            if (_isSleeping)
+                _wakeUp.Set();
+            _isSleeping = false;
             Monitor.PulseAll(_lock);
         }
         _thread.Join();
+        _wakeUp.Dispose();
     }
 
     private bool IsFull(long bytes) =>
@@ -101,10 +110,13 @@ internal sealed class GroupWriter : IDisposable
 
     private bool TakeGroup()
     {
+        bool sleeps;
+        lock (_lock)
+            sleeps = _isSleeping = _queue.Count == 0 && !_stopping;
+        if (sleeps)
+            _wakeUp.WaitOne();
         lock (_lock)
         {
-            while (_queue.Count == 0 && !_stopping)
-                Monitor.Wait(_lock);
             long bytes = 0;
             while (_group.Count < GroupLengthMax && _queue.TryPeek(out IQueuedWrite? next)
                 && (_group.Count == 0 || bytes + next.Bytes <= GroupBytesMax))
