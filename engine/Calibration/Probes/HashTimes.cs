@@ -1,5 +1,5 @@
-using System.Security.Cryptography;
 using Aurigraph.Calibration.Clocks;
+using Aurigraph.Ordering.Batches;
 
 namespace Aurigraph.Calibration.Probes;
 
@@ -12,12 +12,11 @@ internal sealed class HashTimes
     private const long SliceNs = 4_000_000;
 
     private readonly byte[] _bytes = SampleTransaction.Bytes(0, Long);
-    private readonly byte[] _digest = new byte[SHA256.HashSizeInBytes];
 
     /// <summary>Measures both parts, nanoseconds.</summary>
     public (double ConstantNs, double PerByteNs) Sample()
     {
-        double longNs = RepeatedTiming.ProcessorTime(() => SHA256.HashData(_bytes, _digest), SliceNs);
+        double longNs = RepeatedTiming.ProcessorTime(() => BatchDigest.Of(_bytes), SliceNs);
         double shortNs = RepeatedTiming.ProcessorTime(HashShort, SliceNs) / ShortRuns;
         double perByteNs = (longNs - shortNs) / (Long - Short);
         return (Math.Max(0, shortNs - (Short * perByteNs)), perByteNs);
@@ -26,6 +25,6 @@ internal sealed class HashTimes
     private void HashShort()
     {
         for (int i = 0; i < ShortRuns; i++)
-            SHA256.HashData(_bytes.AsSpan(i * Short, Short), _digest);
+            BatchDigest.Of(_bytes.AsSpan(i * Short, Short));
     }
 }

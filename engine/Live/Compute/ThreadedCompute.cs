@@ -34,7 +34,7 @@ public sealed class ThreadedCompute : IComputePort, IDisposable
             replyTo.Tell(completion);
             return;
         }
-        if (IsShort(job))
+        if (IsShort(job.Kind, job.Items, job.Bytes))
         {
             work(0, 1);
             replyTo.Tell(completion);
@@ -51,11 +51,11 @@ public sealed class ThreadedCompute : IComputePort, IDisposable
 
     /// <summary>Whether a job runs on the calling thread. Waking another thread costs both threads some tens of microseconds; a short job
     /// takes a few hundred at most.</summary>
-    private static bool IsShort(in ComputeJob job) => job.Kind switch
+    public bool IsShort(ComputeKind kind, long items, long bytes) => kind switch
     {
         ComputeKind.VerifySignatures => false,
-        ComputeKind.Apply => job.Items <= 1_000,
-        _ => job.Bytes <= 64_000,
+        ComputeKind.Apply => items <= 1_000,
+        _ => bytes <= 64_000,
     };
 
     private void Work()

@@ -26,6 +26,7 @@ internal sealed partial class FramedConnection
     private int _cut;
     private byte[]? _frame;
     private int _length;
+    private int _largest;
     private int _filled;
     private long _early;
     private bool _expectsLarge;
@@ -164,7 +165,8 @@ internal sealed partial class FramedConnection
 
     private void Begin(int length)
     {
-        _frame = GC.AllocateUninitializedArray<byte>(Math.Min(length, FirstPart));
+        // Extending copies the frame. A peer that has sent large frames before gets room for the next one at once.
+        _frame = GC.AllocateUninitializedArray<byte>((int)Math.Min(length, Math.Max(FirstPart, 2L * _largest)));
         (_length, _filled, _early) = (length, 0, 0);
     }
 
@@ -192,6 +194,7 @@ internal sealed partial class FramedConnection
             return;
         }
         _frame = null;
+        _largest = Math.Max(_largest, frame.Length);
         _expectsLarge = frame.Length > SmallFrame;
         Ledger.Completed(frame.Length);
         _sink.Take(frame, isOwned: true, Ledger, _early);

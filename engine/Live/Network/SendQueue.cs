@@ -9,20 +9,24 @@ namespace Aurigraph.Live.Network;
 
 /// <summary>A bounded queue of frames to send on one lane. Frames are encoded when they are added, so that many small ones are sent in one
 /// piece and the sender sees encoding errors. Large bodies are not copied. Any thread may add frames; one task sends them.</summary>
-internal sealed class SendQueue(long bound) : IBufferWriter<byte>
+internal sealed class SendQueue(long bound)
 {
     /// <summary>Bodies up to this size are copied behind their header: a copy costs less than another piece to send.</summary>
     private const int CopyUpTo = 4096;
     private const int MaxPieces = 64;
-    private const int FreeBlocksMax = 2;
+    private const int FreeBlocksMax = 8;
 
     private readonly Lock _gate = new();
     private readonly AsyncSignal _signal = new();
     private readonly SegmentRing _segments = new();
+    private readonly ArrayBufferWriter<byte> _head = new();
     private readonly List<WireBody> _bodies = [];
     private readonly List<SendSegment> _inFlight = [];
     private readonly Stack<SendBlock> _free = new();
     private SendBlock _block = new(0);
+
+    // Bytes at the end of the block that are in no segment yet.
+    private int _copied;
     private long _queued;
     private long _lostBytes;
     private bool _refused;
@@ -56,8 +60,9 @@ internal sealed class SendQueue(long bound) : IBufferWriter<byte>
             if (!HasRoom(size))
                 return SendResult.Full;
             _bodies.Clear();
-            int head = WireCodec.Encode(from, to, message, this, _bodies);
-            AddFrame(head, size);
+            _head.ResetWrittenCount();
+            WireCodec.Encode(from, to, message, _head, _bodies);
+            AddFrame(_head.WrittenSpan, size);
         }
         _signal.Set();
         return SendResult.Accepted;
@@ -72,13 +77,12 @@ internal sealed class SendQueue(long bound) : IBufferWriter<byte>
             if (!HasRoom(size))
                 return SendResult.Full;
             _bodies.Clear();
-            Span<byte> head = GetSpan(ClientConnection.FrameHeader);
+            Span<byte> head = stackalloc byte[ClientConnection.FrameHeader];
             BinaryPrimitives.WriteInt32LittleEndian(head, size);
             head[4] = type;
-            Advance(ClientConnection.FrameHeader);
             if (!payload.IsEmpty)
                 _bodies.Add(new WireBody(ClientConnection.FrameHeader, payload));
-            AddFrame(ClientConnection.FrameHeader, size);
+            AddFrame(head, size);
         }
         _signal.Set();
         return SendResult.Accepted;
@@ -151,25 +155,6 @@ internal sealed class SendQueue(long bound) : IBufferWriter<byte>
         }
     }
 
-    /// <inheritdoc/>
-    public Span<byte> GetSpan(int sizeHint = 0)
-    {
-        if (_block.Free < sizeHint)
-            NextBlock(sizeHint);
-        return _block.Bytes.AsSpan(_block.Used);
-    }
-
-    /// <inheritdoc/>
-    public Memory<byte> GetMemory(int sizeHint = 0)
-    {
-        if (_block.Free < sizeHint)
-            NextBlock(sizeHint);
-        return _block.Bytes.AsMemory(_block.Used);
-    }
-
-    /// <inheritdoc/>
-    public void Advance(int count) => _block.Used += count;
-
     private bool HasRoom(long size)
     {
         if (_queued == 0 || _queued + size <= bound)
@@ -179,19 +164,18 @@ internal sealed class SendQueue(long bound) : IBufferWriter<byte>
         return false;
     }
 
-    /// <summary>Queues the frame whose header was just written, with its bodies between the parts of the header.</summary>
-    private void AddFrame(int head, long size)
+    /// <summary>Queues a frame, with its bodies between the parts of its head. Many small bodies thus form one piece.</summary>
+    private void AddFrame(ReadOnlySpan<byte> head, long size)
     {
-        SendBlock block = _block;
-        int start = block.Used - head;
         int done = 0;
         foreach (WireBody body in _bodies)
         {
-            AddWritten(block, start + done, body.At - done);
+            Copy(head[done..body.At]);
             AddBody(body.Content);
             done = body.At;
         }
-        AddWritten(block, start + done, head - done);
+        Copy(head[done..]);
+        QueueCopied();
         _bodies.Clear();
         _frames++;
         _bytes += size;
@@ -202,16 +186,34 @@ internal sealed class SendQueue(long bound) : IBufferWriter<byte>
     {
         if (content.Length <= CopyUpTo || !MemoryMarshal.TryGetArray(content, out ArraySegment<byte> array))
         {
-            content.Span.CopyTo(GetSpan(content.Length));
-            Advance(content.Length);
-            AddWritten(_block, _block.Used - content.Length, content.Length);
+            Copy(content.Span);
             return;
         }
+        QueueCopied();
         _segments.Add(new SendSegment(array.Array!, array.Offset, array.Count, null));
     }
 
-    private void AddWritten(SendBlock block, int offset, int count)
+    private void Copy(ReadOnlySpan<byte> bytes)
     {
+        while (!bytes.IsEmpty)
+        {
+            if (_block.Free == 0)
+            {
+                QueueCopied();
+                _block = _free.TryPop(out SendBlock? free) ? free : new SendBlock(SendBlock.Size);
+            }
+            int count = Math.Min(bytes.Length, _block.Free);
+            bytes[..count].CopyTo(_block.Bytes.AsSpan(_block.Used));
+            _block.Used += count;
+            _copied += count;
+            bytes = bytes[count..];
+        }
+    }
+
+    private void QueueCopied()
+    {
+        (SendBlock block, int offset, int count) = (_block, _block.Used - _copied, _copied);
+        _copied = 0;
         if (count == 0)
             return;
         block.Outstanding += count;
@@ -229,11 +231,7 @@ internal sealed class SendQueue(long bound) : IBufferWriter<byte>
         if (block.Outstanding > 0)
             return;
         block.Used = 0;
-        if (block != _block && block.Bytes.Length == SendBlock.Size && _free.Count < FreeBlocksMax)
+        if (block != _block && _free.Count < FreeBlocksMax)
             _free.Push(block);
     }
-
-    private void NextBlock(int size) => _block = size > SendBlock.Size
-        ? new SendBlock(size)
-        : _free.TryPop(out SendBlock? block) ? block : new SendBlock(SendBlock.Size);
 }

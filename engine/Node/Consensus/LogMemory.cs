@@ -44,8 +44,12 @@ internal sealed class LogMemory(IMemoryPort memory)
 
     private void GiveBack(int from, int count)
     {
+        if (count == 0)
+            return;
+        long bytes = 0;
         for (int i = from; i < from + count; i++)
-            memory.Release(MemoryAccount.Log, _taken[i]);
+            bytes += _taken[i];
+        memory.Release(MemoryAccount.Log, bytes);
         _taken.RemoveRange(from, count);
     }
 }

@@ -71,6 +71,9 @@ internal sealed class OrderingShell
     {
         switch (output)
         {
+            case CheckDigest { Held: var held } when IsShortCheck(held.Body):
+                _ordering.BodyChecked(held, held.Body.IsIntact, held.Arrived);
+                break;
             case CheckDigest check:
                 Check(check.Held);
                 break;
@@ -125,6 +128,9 @@ internal sealed class OrderingShell
         SendFounders send => (send.To, new FoundingNotice(_core.DiskGeneration, _life.Founders!)),
         _ => throw new InvariantException(_settings.Self, $"nothing carries out {output}"),
     };
+
+    private bool IsShortCheck(BatchBody body) =>
+        _ports.Compute.IsShort(ComputeKind.CheckDigest, body.Reference.Count, body.IsTrusted ? 0 : body.Reference.Bytes);
 
     private void Check(HeldBody held)
     {

@@ -124,6 +124,10 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
                 break;
             case HandOver:
                 break;
+            case List<EntryApplied> group:
+                foreach (EntryApplied applied in group)
+                    OnApplied(applied, now);
+                break;
             case EntryApplied applied:
                 OnApplied(applied, now);
                 break;

@@ -338,7 +338,7 @@ internal sealed class OriginActor : UntypedActor
             _link.Send(validator, first, TrafficClass.Control);
     }
 
-    private static BatchBody Body(OriginBatch batch) => new(batch.Reference!, batch.Payload);
+    private static BatchBody Body(OriginBatch batch) => new(batch.Reference!, batch.Payload) { IsTrusted = true };
 
     private static BatchDigest DescribedDigest(BatchId id, int count) =>
         BatchDigest.Described(

@@ -51,7 +51,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// <summary>Takes the next report; null if there is none. The owner takes all of them at the end of each message.</summary>
     public object? TakeReport() => _reports.TryDequeue(out object? report) ? report : null;
 
-    /// <summary>Applies committed entries. An <see cref="EntryApplied"/> follows for each.</summary>
+    /// <summary>Applies committed entries. An <see cref="EntryApplied"/> follows for each, alone or in a list.</summary>
     /// <param name="entries">The entries, in log order.</param>
     /// <param name="at">When the node learned that they are committed.</param>
     public void Commit(ReadOnlySpan<LogEntry> entries, VirtualTime at)
@@ -140,6 +140,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 
     private void Work()
     {
+        ApplyShortBatches();
         while (!_restoring && _applying == LogIndex.Zero && _backlog.TryPeek(out CommittedEntry next))
         {
             (int count, long bytes) = WorkOf(next.Entry);
@@ -162,6 +163,32 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                 Finish(_backlog.Dequeue());
             }
         }
+    }
+
+    /// <summary>Applies the next batches in this handler while their work together is short, and reports them as one list. The batch
+    /// after them becomes a job, so other messages get their turn.</summary>
+    private void ApplyShortBatches()
+    {
+        if (_balances is not BalancesInMemory balances || _applying != LogIndex.Zero)
+            return;
+        List<EntryApplied>? group = null;
+        (long items, long bytes) = (0, 0);
+        while (_backlog.TryPeek(out CommittedEntry next) && next.Entry.Payload is BatchPayload { Body: { } body })
+        {
+            (items, bytes) = (items + body.Reference.Count, bytes + body.Reference.Bytes);
+            if (!ports.Compute.IsShort(ComputeKind.Apply, items, bytes) || WorkOf(next.Entry).Count == 0
+                || IsBufferFull(StateBytesOf(next.Entry)))
+                break;
+            var execution = new Execution(body, (int)settings.Origin.TransactionBytes);
+            _book.Prepare(execution);
+            balances.Apply(next.Entry.Index, execution.New);
+            ports.Probe.On(new Executed(settings.Self, next.Entry.Index, execution.Content, execution.Size, execution.Repeated));
+            (group ??= []).Add(Record(_backlog.Dequeue()));
+        }
+        if (group is null)
+            return;
+        Report(group);
+        SendState();
     }
 
     /// <summary>Reads a body from the log. Bodies written before a restart are no longer in memory.</summary>
@@ -265,9 +292,14 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _ => entry.Size,
     };
 
-    private void Finish(CommittedEntry next)
+    private void Finish(CommittedEntry next) => Report(Record(next));
+
+    private EntryApplied Record(CommittedEntry next) => new(next.Entry, next.At) { Result = Apply(next.Entry) };
+
+    /// <summary>Reports an <see cref="EntryApplied"/> or a list of them, and does what waited for these entries.</summary>
+    private void Report(object applied)
     {
-        _reports.Enqueue(new EntryApplied(next.Entry, next.At) { Result = Apply(next.Entry) });
+        _reports.Enqueue(applied);
         AnswerReads();
         CheckpointIfDue();
     }
@@ -370,15 +402,6 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     }
 
     private sealed record BodyFetched(LogIndex Index, BatchBody Body);
-}
-
-/// <summary>An entry has been applied.</summary>
-/// <param name="Entry">The entry.</param>
-/// <param name="CommittedAt">When the node learned that it was committed.</param>
-internal sealed record EntryApplied(LogEntry Entry, VirtualTime CommittedAt)
-{
-    /// <summary>The result of an operation; null if there is none.</summary>
-    public StoreResult? Result { get; init; }
 }
 
 /// <summary>Requests the value of a key in the store, once the state includes an index.</summary>

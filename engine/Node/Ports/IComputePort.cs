@@ -8,4 +8,11 @@ public interface IComputePort
     /// <summary>Runs a job outside the message handlers and sends <paramref name="completion"/> to <paramref name="replyTo"/> when it is
     /// done. A job without cost completes immediately.</summary>
     void Run(in ComputeJob job, IActorRef replyTo, object completion);
+
+    /// <summary>Whether work is so short that the caller may do it in its message handler, without a job and a completion. Never true where
+    /// time passes only through jobs.</summary>
+    /// <param name="kind">The kind of work.</param>
+    /// <param name="items">Number of transactions it covers.</param>
+    /// <param name="bytes">Number of bytes it reads.</param>
+    bool IsShort(ComputeKind kind, long items, long bytes) => false;
 }

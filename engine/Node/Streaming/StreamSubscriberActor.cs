@@ -71,6 +71,10 @@ internal sealed class StreamSubscriberActor : UntypedActor
             case Archived { Part: var part }:
                 Complete(part.Last, part.Bytes, part.BodyBytes);
                 break;
+            case List<EntryApplied> group:
+                foreach (EntryApplied applied in group)
+                    OnExecuted(applied.Entry, applied.CommittedAt);
+                break;
             case EntryApplied applied:
                 OnExecuted(applied.Entry, applied.CommittedAt);
                 break;

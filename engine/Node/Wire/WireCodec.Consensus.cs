@@ -23,7 +23,12 @@ public static partial class WireCodec
         if (consensus.Message is not EntryMessage append)
             return;
         foreach (LogEntry entry in append.Entries)
-            EntryCodec.WriteEntry(ref writer, entry, entry.Payload is BatchPayload { Body: not null });
+        {
+            BatchBody? body = (entry.Payload as BatchPayload)?.Body;
+            EntryCodec.WriteEntry(ref writer, entry, body is not null);
+            if (body is not null)
+                writer.Cover(body);
+        }
     }
 
     private static ConsensusMessage ReadConsensus(ref WireReader reader, WireType told, NodeId from, NodeId to)
@@ -33,6 +38,7 @@ public static partial class WireCodec
             ?? throw new WireFormatException(WireError.Type, $"A frame has the unknown type {(byte)told}", "a type of this version");
         var fields = new MessageFields(number, from, to, reader.Term(), reader.Int64(), reader.Int64(), reader.Int64());
         long diskGeneration = number == (byte)told ? 0 : EntryCodec.DiskGenerationOf(reader.Int64());
+        reader.CoversBodies = true;
         EntrySlice entries = protocol.HasEntries(number) ? EntrySlice.Of(EntryCodec.ReadEntries(ref reader, null)) : default;
         ProtocolMessage message = protocol.Read(fields, entries)
             ?? throw new WireFormatException(

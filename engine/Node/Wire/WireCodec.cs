@@ -12,12 +12,14 @@ namespace Aurigraph.Node.Wire;
 /// <para>The checksum is a <see cref="Crc32C"/> of the frame <em>without bodies</em> and without the checksum itself. Receivers check each
 /// body against the SHA-256 digest in its reference, so a second pass over megabytes would gain nothing. The bytes of a snapshot have no
 /// digest; a second CRC-32C in the fields of each part covers them. Neither checksum protects against forgery; TLS does.</para>
+/// <para>Bodies inside appends are the exception: the leader has checked their digests, so followers only look for damage on the way. The
+/// checksum of such a frame is XORed with the CRC-32C of the list of its bodies' CRC-32Cs (decision 51).</para>
 /// <para>Only materialised messages can be encoded, not the descriptions that simulations use. Encoding never copies bodies; decoding does
 /// only on request. The state of a snapshot and its configuration of members are part of the snapshot's own bytes.</para></summary>
 public static partial class WireCodec
 {
     /// <summary>The version that this codec writes, and the only one that it reads.</summary>
-    public const byte Version = 1;
+    public const byte Version = 2;
 
     internal const int ChecksumAt = 14;
 
@@ -52,7 +54,7 @@ public static partial class WireCodec
         if (writer.Position != headSize)
             throw new InvariantException(
                 $"The head of a {message.GetType().Name} has {writer.Position} bytes, but its size implies {headSize}.");
-        uint checksum = ~Crc32C.Extend(Crc32C.Extend(uint.MaxValue, span[..ChecksumAt]), span[WireFormat.Frame..]);
+        uint checksum = Crc32C.Append(Crc32C.Of(span[..ChecksumAt]), span[WireFormat.Frame..]) ^ writer.BodiesChecksum;
         BinaryPrimitives.WriteUInt32LittleEndian(span[ChecksumAt..], checksum);
         head.Advance(headSize);
         return headSize;

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Unicode;
 using Aurigraph.Ordering.Batches;
@@ -16,6 +17,7 @@ internal ref struct WireReader
     private int _position;
     private int _runStart;
     private uint _crc;
+    private uint _bodiesCrc;
 
     /// <summary>Starts after the header, and adds the header to the checksum.</summary>
     /// <param name="frame">The whole frame; it must be at least as long as a header.</param>
@@ -25,7 +27,7 @@ internal ref struct WireReader
         _frame = frame;
         _bytes = frame.Span;
         _copies = copies;
-        _crc = Crc32C.Extend(uint.MaxValue, _bytes[..WireCodec.ChecksumAt]);
+        _crc = Crc32C.Of(_bytes[..WireCodec.ChecksumAt]);
         _position = _runStart = WireFormat.Frame;
     }
 
@@ -34,6 +36,9 @@ internal ref struct WireReader
 
     /// <summary>Current offset in the frame.</summary>
     public readonly int Position => _position;
+
+    /// <summary>Whether the checksum covers the bodies of this frame. They are then trusted, once <see cref="Finish"/> returns.</summary>
+    public bool CoversBodies { get; set; }
 
     public byte Byte() => Take(1)[0];
 
@@ -67,7 +72,7 @@ internal ref struct WireReader
     {
         byte value = Byte();
         return value < count
-            ? System.Runtime.CompilerServices.Unsafe.BitCast<int, T>(value)
+            ? Unsafe.BitCast<int, T>(value)
             : throw new WireFormatException(WireError.Value, $"A {typeof(T).Name} is {value}", $"at most {count - 1}");
     }
 
@@ -115,8 +120,14 @@ internal ref struct WireReader
             : throw new WireFormatException(WireError.Value, "A text is not valid UTF-8", "valid UTF-8");
     }
 
-    /// <summary>Reads a body. The checksum does not cover it.</summary>
-    public BatchBody Body(BatchReference reference) => new(reference, new Payload(reference.Bytes, Content(reference.Bytes)));
+    /// <summary>Reads a body.</summary>
+    public BatchBody Body(BatchReference reference)
+    {
+        var body = new BatchBody(reference, new Payload(reference.Bytes, Content(reference.Bytes))) { IsTrusted = CoversBodies };
+        if (CoversBodies)
+            _bodiesCrc = Crc32C.Append(_bodiesCrc, body.Checksum);
+        return body;
+    }
 
     /// <summary>Reads bytes that the checksum does not cover, as a slice of the frame or as a copy.</summary>
     public ReadOnlyMemory<byte> Content(long length)
@@ -141,21 +152,25 @@ internal ref struct WireReader
             throw new WireFormatException(WireError.Length, $"{Remaining} bytes follow the last field", "none");
         CloseRun();
         uint written = BinaryPrimitives.ReadUInt32LittleEndian(_bytes[WireCodec.ChecksumAt..]);
-        if (~_crc != written)
-            throw new WireFormatException(WireError.Checksum, $"The header's checksum is {~_crc:x8}", $"{written:x8}, as the frame says");
+        uint found = _crc ^ _bodiesCrc;
+        if (found != written)
+            throw new WireFormatException(WireError.Checksum, $"The frame's checksum is {found:x8}", $"{written:x8}, as the frame says");
     }
 
     private void CloseRun()
     {
-        _crc = Crc32C.Extend(_crc, _bytes[_runStart.._position]);
+        _crc = Crc32C.Append(_crc, _bytes[_runStart.._position]);
         _runStart = _position;
     }
 
+    private readonly WireFormatException Incomplete(int count) =>
+        new(WireError.Length, $"A field of {count} bytes starts {Remaining} bytes before the end of its frame", "a complete field");
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ReadOnlySpan<byte> Take(int count)
     {
         if (count < 0 || count > Remaining)
-            throw new WireFormatException(
-                WireError.Length, $"A field of {count} bytes starts {Remaining} bytes before the end of its frame", "a complete field");
+            throw Incomplete(count);
         ReadOnlySpan<byte> taken = _bytes.Slice(_position, count);
         _position += count;
         return taken;

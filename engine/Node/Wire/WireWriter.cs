@@ -14,6 +14,12 @@ internal ref struct WireWriter(Span<byte> head, ICollection<WireBody> bodies)
     /// <summary>Number of bytes written so far.</summary>
     public int Position { get; private set; }
 
+    /// <summary>The checksum of the checksums of the covered bodies; 0 if there are none.</summary>
+    public uint BodiesChecksum { get; private set; }
+
+    /// <summary>Makes the checksum of the frame cover a body.</summary>
+    public void Cover(BatchBody body) => BodiesChecksum = Crc32C.Append(BodiesChecksum, body.Checksum);
+
     public void Byte(byte value) => _head[Position++] = value;
 
     public void Flag(bool value) => Byte(value ? (byte)1 : (byte)0);

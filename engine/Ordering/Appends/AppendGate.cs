@@ -168,7 +168,7 @@ internal sealed class AppendGate(
             if (append.Entries[i].Payload is not BatchPayload { Body: { } body } || bodies.HasBody(body.Reference.Id)
                 || applied.IsPast(body.Reference.Id))
                 continue;
-            if (body.IsMaterialised && !body.MatchesDigest)
+            if (!body.IsIntact)
                 return false;
             if (bodies.Take(body, pulled: true, now) is not { } held)
                 return false;

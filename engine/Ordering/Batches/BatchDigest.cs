@@ -13,6 +13,10 @@ public readonly record struct BatchDigest(ulong A, ulong B, ulong C, ulong D)
     /// <summary>Size of a digest in bytes.</summary>
     public const int Size = 32;
 
+    // Creating the state of a hash costs more than hashing a small body.
+    [ThreadStatic]
+    private static IncrementalHash? _sha256;
+
     /// <summary>Returns the digest of a body that is not materialised.</summary>
     public static BatchDigest Described(ulong digest) => new(digest, 0, 0, 0);
 
@@ -20,7 +24,9 @@ public readonly record struct BatchDigest(ulong A, ulong B, ulong C, ulong D)
     public static BatchDigest Of(ReadOnlySpan<byte> content)
     {
         Span<byte> hash = stackalloc byte[Size];
-        SHA256.HashData(content, hash);
+        IncrementalHash sha256 = _sha256 ??= IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        sha256.AppendData(content);
+        sha256.GetHashAndReset(hash);
         return Read(hash);
     }
 

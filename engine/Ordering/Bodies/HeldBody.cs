@@ -18,7 +18,7 @@ public sealed class HeldBody
     internal bool IsPulled { get; }
 
     /// <summary>When it arrived.</summary>
-    internal VirtualTime Arrived { get; }
+    public VirtualTime Arrived { get; }
 
     /// <summary>Whether its entry may enter the log: the body was checked and, if it is written separately from its entry, is
     /// durable.</summary>

@@ -5,12 +5,15 @@ namespace Aurigraph.Ordering.Proposals;
 
 /// <summary>The references of one origin that wait at the leader, by sequence. Remembers when all their bodies were present, so that the
 /// search for missing bodies need not scan all references each time.</summary>
-internal sealed class PendingReferences : SortedDictionary<long, PendingReference>
+internal sealed class PendingReferences : SortedList<long, PendingReference>
 {
     private bool _hasAllBodies = true;
     private BatchId _reportedGap;
     private VirtualTime _gapReportedAt;
     private long _losses;
+
+    /// <summary>Returns the reference with the lowest sequence, without an enumerator. There must be one.</summary>
+    public KeyValuePair<long, PendingReference> First() => new(GetKeyAtIndex(0), GetValueAtIndex(0));
 
     /// <summary>Adds a reference unless it already waits.</summary>
     /// <param name="waiting">The reference.</param>

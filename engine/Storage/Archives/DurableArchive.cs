@@ -16,7 +16,7 @@ internal sealed class DurableArchive : IArchive, IDisposable
     private const long RecordBytes = 128;
 
     private readonly RecordWriter _record = new();
-    private readonly ReadOnlyMemory<byte>[] _body = new ReadOnlyMemory<byte>[1];
+    private readonly RecordContent[] _body = new RecordContent[1];
     private readonly ContentAddress[] _address = new ContentAddress[1];
     private readonly string _folder;
     private readonly SegmentLogSettings _settings;
@@ -60,7 +60,7 @@ internal sealed class DurableArchive : IArchive, IDisposable
         _record.Entry(entry);
         bool hasBody = entry.Payload is BatchPayload { Body: not null };
         if (entry.Payload is BatchPayload { Body: { } body })
-            _body[0] = body.Payload.Content;
+            _body[0] = RecordContent.Of(body.Payload.Content);
         _log.Append(RecordKind.Archived, _record.Written, hasBody ? _body : [], _address);
         _body[0] = default;
     }

@@ -132,13 +132,12 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
     {
         if (!kept.HasBody)
             return kept.Entry;
-        BatchReference reference = ((BatchPayload)kept.Entry.Payload!).Reference;
-        return new LogEntry(kept.Entry.Term, kept.Entry.Index, new BatchPayload(reference, BodyOf(reference)));
+        return BatchPayload.Carrying(kept.Entry, BodyOf(kept.Reference!));
     }
 
     private BatchBody BodyOf(BatchReference reference)
     {
-        ContentAddress address = _contents.Find(reference.Id)!.Address;
+        ContentAddress address = _contents.Find(reference.Id)!.Value.Address;
         return Read(new PinnedBody(reference, _log.Pin(address.Segment), address));
     }
 

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
@@ -14,8 +16,7 @@ internal sealed class LogContents : IRecordVisitor
 
     private readonly List<StoredEntry> _entries = [];
     private readonly Dictionary<BatchId, StoredBody> _bodies = [];
-    // For each segment, how many entries and bodies in it are still needed. No zeros.
-    private readonly SortedDictionary<long, long> _segmentReferences = [];
+    private readonly SegmentUses _uses = new();
     private readonly RecordWriter _writer = new();
     private long _visited;
 
@@ -39,12 +40,12 @@ internal sealed class LogContents : IRecordVisitor
         [.. _bodies.Values.Where(b => b.Names == 0).Select(b => b.Reference).OrderBy(r => (r.Id.Origin, r.Id.Incarnation, r.Id.Sequence))];
 
     /// <summary>The oldest segment that is still needed; <see cref="long.MaxValue"/> if none is.</summary>
-    public long FirstNeeded => _segmentReferences.Count == 0 ? long.MaxValue : _segmentReferences.First().Key;
+    public long FirstNeeded => _uses.First;
 
     private LogIndex BeginIndex => Begin?.Index ?? LogIndex.Zero;
 
     /// <summary>Finds a stored body; null if there is none.</summary>
-    public StoredBody? Find(BatchId id) => _bodies.GetValueOrDefault(id);
+    public StoredBody? Find(BatchId id) => _bodies.TryGetValue(id, out StoredBody body) ? body : null;
 
     /// <summary>The payload of the base record that a new segment begins with.</summary>
     public byte[] ToBase()
@@ -103,9 +104,9 @@ internal sealed class LogContents : IRecordVisitor
     public void Complete(string place)
     {
         ForgetUpTo(BeginIndex);
-        if (_entries.Count > 0 && _entries[0].Entry.Index != BeginIndex.Next)
+        if (_entries.Count > 0 && _entries[0].Index != BeginIndex.Next)
             throw new CorruptStoreException(
-                place, 0, $"the log should begin after entry {BeginIndex}, but its first entry is {_entries[0].Entry.Index}");
+                place, 0, $"the log should begin after entry {BeginIndex}, but its first entry is {_entries[0].Index}");
     }
 
     /// <summary>Sets the incarnation.</summary>
@@ -123,34 +124,35 @@ internal sealed class LogContents : IRecordVisitor
 
     /// <summary>Removes the entries from an index on.</summary>
     public void Truncate(LogIndex from) =>
-        RemoveFrom((int)Math.Clamp(from - (_entries.Count == 0 ? from : _entries[0].Entry.Index), 0, _entries.Count));
+        RemoveFrom((int)Math.Clamp(from - (_entries.Count == 0 ? from : _entries[0].Index), 0, _entries.Count));
 
     /// <summary>Appends an entry. Ignores one that was compacted while its write was in progress.</summary>
     public void Add(LogEntry entry, long segment, ContentAddress? body)
     {
         if (entry.Index <= BeginIndex)
             return;
-        if (_entries.Count > 0 && _entries[^1].Entry.Index.Next != entry.Index)
-            throw new FormatException($"entry {entry.Index} does not follow entry {_entries[^1].Entry.Index}");
+        if (_entries.Count > 0 && _entries[^1].Index.Next != entry.Index)
+            throw new FormatException($"entry {entry.Index} does not follow entry {_entries[^1].Index}");
+        var kept = new StoredEntry(entry, segment, body is not null);
+        _entries.Add(kept);
+        _uses.Add(segment);
         if (body is { } address)
-            AddBody(((BatchPayload)entry.Payload!).Reference, address);
-        _entries.Add(new StoredEntry(entry, segment, body is not null));
-        AddSegmentReference(segment);
-        if (entry.Payload is BatchPayload batch && _bodies.TryGetValue(batch.Reference.Id, out StoredBody? kept))
-            kept.Names++;
+            AddBody(kept.Reference!, address, names: 1);
+        else
+            CountName(kept, 1);
     }
 
     /// <summary>Adds a body, or replaces its address.</summary>
-    public void AddBody(BatchReference reference, ContentAddress address)
+    /// <param name="reference">The batch.</param>
+    /// <param name="address">Where the body is stored.</param>
+    /// <param name="names">How many more entries refer to it.</param>
+    public void AddBody(BatchReference reference, ContentAddress address, int names = 0)
     {
-        var kept = new StoredBody(reference, address);
-        if (_bodies.TryGetValue(reference.Id, out StoredBody? before))
-        {
-            kept.Names = before.Names;
-            RemoveSegmentReference(before.Address.Segment);
-        }
-        _bodies[reference.Id] = kept;
-        AddSegmentReference(address.Segment);
+        ref StoredBody kept = ref CollectionsMarshal.GetValueRefOrAddDefault(_bodies, reference.Id, out bool exists);
+        if (exists)
+            _uses.Remove(kept.Address.Segment);
+        kept = new StoredBody(reference, address, kept.Names + names);
+        _uses.Add(address.Segment);
     }
 
     /// <summary>Removes the entries up to a mark, and the bodies that only they refer to.</summary>
@@ -166,10 +168,10 @@ internal sealed class LogContents : IRecordVisitor
     /// <returns>Whether the body was removed.</returns>
     public bool Drop(BatchId id)
     {
-        if (!_bodies.TryGetValue(id, out StoredBody? body) || body.Names > 0)
+        if (!_bodies.TryGetValue(id, out StoredBody body) || body.Names > 0)
             return false;
         _bodies.Remove(id);
-        RemoveSegmentReference(body.Address.Segment);
+        _uses.Remove(body.Address.Segment);
         return true;
     }
 
@@ -194,14 +196,12 @@ internal sealed class LogContents : IRecordVisitor
     private void ForgetUpTo(LogIndex index)
     {
         int gone = 0;
-        while (gone < _entries.Count && _entries[gone].Entry.Index <= index)
+        while (gone < _entries.Count && _entries[gone].Index <= index)
         {
             StoredEntry entry = _entries[gone++];
-            RemoveSegmentReference(entry.Segment);
-            if (entry.Entry.Payload is not BatchPayload batch || !_bodies.TryGetValue(batch.Reference.Id, out StoredBody? body))
-                continue;
-            if (body.Names > 0 && --body.Names == 0)
-                Drop(batch.Reference.Id);
+            _uses.Remove(entry.Segment);
+            if (CountName(entry, -1) && _bodies.Remove(entry.Reference!.Id, out StoredBody body))
+                _uses.Remove(body.Address.Segment);
         }
         _entries.RemoveRange(0, gone);
     }
@@ -210,19 +210,18 @@ internal sealed class LogContents : IRecordVisitor
     {
         for (int i = position; i < _entries.Count; i++)
         {
-            RemoveSegmentReference(_entries[i].Segment);
-            if (_entries[i].Entry.Payload is BatchPayload batch
-                && _bodies.TryGetValue(batch.Reference.Id, out StoredBody? body) && body.Names > 0)
-                body.Names--;
+            _uses.Remove(_entries[i].Segment);
+            CountName(_entries[i], -1);
         }
         _entries.RemoveRange(position, _entries.Count - position);
     }
 
-    private void AddSegmentReference(long segment) => _segmentReferences[segment] = _segmentReferences.GetValueOrDefault(segment) + 1;
-
-    private void RemoveSegmentReference(long segment)
+    /// <summary>Changes how many entries refer to the body of an entry. Returns whether the last of them has just gone.</summary>
+    private bool CountName(in StoredEntry entry, int change)
     {
-        if (--_segmentReferences[segment] == 0)
-            _segmentReferences.Remove(segment);
+        if (entry.Reference is not { } reference)
+            return false;
+        ref StoredBody body = ref CollectionsMarshal.GetValueRefOrNullRef(_bodies, reference.Id);
+        return !Unsafe.IsNullRef(ref body) && body.Names + change >= 0 && (body.Names += change) == 0;
     }
 }

@@ -14,7 +14,7 @@ namespace Aurigraph.Storage.Logs;
 internal sealed class LogWrites(SegmentLog log, LogContents contents, Lock gate)
 {
     private readonly RecordWriter _writer = new();
-    private ReadOnlyMemory<byte>[] _bodies = new ReadOnlyMemory<byte>[16];
+    private RecordContent[] _bodies = new RecordContent[16];
     private ContentAddress[] _addresses = new ContentAddress[16];
 
     /// <summary>Stores a new incarnation.</summary>
@@ -101,10 +101,7 @@ internal sealed class LogWrites(SegmentLog log, LogContents contents, Lock gate)
             bool hasBody = entry.Payload is BatchPayload { Body: not null };
             if (i == 0)
                 contents.Truncate(entry.Index);
-            LogEntry kept = hasBody
-                ? new LogEntry(entry.Term, entry.Index, new BatchPayload(((BatchPayload)entry.Payload!).Reference, null))
-                : entry;
-            contents.Add(kept, segment, hasBody ? _addresses[next++] : null);
+            contents.Add(entry, segment, hasBody ? _addresses[next++] : null);
         }
     }
 
@@ -117,7 +114,7 @@ internal sealed class LogWrites(SegmentLog log, LogContents contents, Lock gate)
             Array.Resize(ref _bodies, _bodies.Length * 2);
             Array.Resize(ref _addresses, _addresses.Length * 2);
         }
-        _bodies[position] = body.Payload.Content;
+        _bodies[position] = new RecordContent(body.Payload.Content, body.Checksum);
     }
 }
 

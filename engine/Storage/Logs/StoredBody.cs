@@ -4,14 +4,7 @@ using Aurigraph.Storage.Segments;
 namespace Aurigraph.Storage.Logs;
 
 /// <summary>A body stored in the log.</summary>
-/// <param name="reference">The batch of the body.</param>
-/// <param name="address">Where the body is stored.</param>
-internal sealed class StoredBody(BatchReference reference, ContentAddress address)
-{
-    public BatchReference Reference { get; } = reference;
-
-    public ContentAddress Address { get; } = address;
-
-    /// <summary>How many entries refer to the body.</summary>
-    public int Names { get; set; }
-}
+/// <param name="Reference">The batch of the body.</param>
+/// <param name="Address">Where the body is stored.</param>
+/// <param name="Names">How many entries refer to the body.</param>
+internal record struct StoredBody(BatchReference Reference, ContentAddress Address, int Names);

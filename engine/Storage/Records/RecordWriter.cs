@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
 using Aurigraph.Node.Operations;
@@ -11,39 +10,24 @@ namespace Aurigraph.Storage.Records;
 /// Reusable after <see cref="Clear"/>; not thread-safe.</summary>
 internal sealed class RecordWriter
 {
-    private readonly ArrayBufferWriter<byte> _buffer = new(512);
+    private byte[] _buffer = new byte[512];
+    private int _length;
 
     /// <summary>The bytes written so far.</summary>
-    public ReadOnlySpan<byte> Written => _buffer.WrittenSpan;
+    public ReadOnlySpan<byte> Written => _buffer.AsSpan(0, _length);
 
     /// <summary>Discards what was written.</summary>
-    public void Clear() => _buffer.ResetWrittenCount();
+    public void Clear() => _length = 0;
 
-    public void Byte(byte value)
-    {
-        _buffer.GetSpan(1)[0] = value;
-        _buffer.Advance(1);
-    }
+    public void Byte(byte value) => Next(1)[0] = value;
 
     public void Flag(bool value) => Byte(value ? (byte)1 : (byte)0);
 
-    public void Int(int value)
-    {
-        BinaryPrimitives.WriteInt32LittleEndian(_buffer.GetSpan(sizeof(int)), value);
-        _buffer.Advance(sizeof(int));
-    }
+    public void Int(int value) => BinaryPrimitives.WriteInt32LittleEndian(Next(sizeof(int)), value);
 
-    public void Long(long value)
-    {
-        BinaryPrimitives.WriteInt64LittleEndian(_buffer.GetSpan(sizeof(long)), value);
-        _buffer.Advance(sizeof(long));
-    }
+    public void Long(long value) => BinaryPrimitives.WriteInt64LittleEndian(Next(sizeof(long)), value);
 
-    public void Zeros(int count)
-    {
-        _buffer.GetSpan(count)[..count].Clear();
-        _buffer.Advance(count);
-    }
+    public void Zeros(int count) => Next(count).Clear();
 
     public void Node(NodeId node) => Int(node.Key);
 
@@ -57,8 +41,7 @@ internal sealed class RecordWriter
     public void Reference(BatchReference reference)
     {
         Id(reference.Id);
-        reference.Digest.Write(_buffer.GetSpan(BatchDigest.Size));
-        _buffer.Advance(BatchDigest.Size);
+        reference.Digest.Write(Next(BatchDigest.Size));
         Int(reference.Count);
         Long(reference.Bytes);
     }
@@ -69,8 +52,7 @@ internal sealed class RecordWriter
         Byte(state?.Number ?? 0);
         if (state is null)
             return;
-        state.Write(_buffer.GetSpan(state.Size));
-        _buffer.Advance(state.Size);
+        state.Write(Next(state.Size));
     }
 
     public void Mark(SnapshotMark mark)
@@ -127,6 +109,16 @@ internal sealed class RecordWriter
         }
     }
 
+    /// <summary>Adds room, which the caller must fill.</summary>
+    private Span<byte> Next(int count)
+    {
+        int start = _length;
+        _length += count;
+        if (_length > _buffer.Length)
+            Array.Resize(ref _buffer, 2 * _length);
+        return _buffer.AsSpan(start, count);
+    }
+
     private void Operation(StoreOperation operation)
     {
         Int(operation.Client);
@@ -149,7 +141,7 @@ internal sealed class RecordWriter
                 Long(step.DiskGeneration);
         }
         Int(change.Context.Length);
-        _buffer.Write(change.Context);
+        change.Context.CopyTo(Next(change.Context.Length));
     }
 
     private void Nodes(IReadOnlyList<NodeId> nodes)
@@ -169,7 +161,6 @@ internal sealed class RecordWriter
         }
         int length = Encoding.UTF8.GetByteCount(text);
         Int(length);
-        Encoding.UTF8.GetBytes(text, _buffer.GetSpan(length));
-        _buffer.Advance(length);
+        Encoding.UTF8.GetBytes(text, Next(length));
     }
 }

@@ -1,5 +1,5 @@
-using Aurigraph.Node.Wire;
 using Aurigraph.Storage.Records;
+using Aurigraph.Units;
 using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Segments;

@@ -1,13 +1,13 @@
 using System.Buffers.Binary;
 using System.Diagnostics;
-using Aurigraph.Node.Wire;
 using Aurigraph.Storage.Records;
+using Aurigraph.Units;
 using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>An append-only log of records in segment files. Old segments are removed from the front.
-/// <para>A record has a payload and any number of contents, which are written without copying them. Records are staged and then committed,
+/// <para>A record has a payload and any number of contents; large contents are not copied. Records are staged and then committed,
 /// with one write and one sync for all of them. A committed record is found again, or opening fails. Of uncommitted records, at most a
 /// prefix is found. Each segment stores where the previous one ends, so that leftovers of a crash are never taken for records; each start
 /// therefore begins a new segment.</para>
@@ -16,14 +16,15 @@ namespace Aurigraph.Storage.Segments;
 /// <para>Records have no keys and no index, and cannot be deleted individually.</para></summary>
 internal sealed partial class SegmentLog : IDisposable
 {
-    private static readonly byte[] Zeros = new byte[RecordHeader.Size];
+    private const int BlockSize = 4096;
+    private static readonly byte[] Zeros = new byte[RecordHeader.Size + BlockSize];
 
     private readonly string _folder;
     private readonly SegmentLogSettings _settings;
     private readonly StorageCounters _counters;
     private readonly Lock _lock = new();
-    private readonly SortedDictionary<long, Segment> _segments = [];
-    private readonly List<ReadOnlyMemory<byte>> _staged = [];
+    private readonly SortedList<long, Segment> _segments = [];
+    private readonly StagedBytes _staged = new();
     private Segment _last;
 
     // Offsets in the last segment: _durableTo <= _writtenTo <= _stagedTo.
@@ -40,7 +41,7 @@ internal sealed partial class SegmentLog : IDisposable
         get
         {
             lock (_lock)
-                return _segments.First().Key;
+                return _segments.GetKeyAtIndex(0);
         }
     }
 
@@ -54,12 +55,12 @@ internal sealed partial class SegmentLog : IDisposable
     /// <param name="addresses">Receives the address of each content.</param>
     /// <returns>Number of the segment that contains the record.</returns>
     public long Append(
-        RecordKind kind, ReadOnlySpan<byte> payload, ReadOnlySpan<ReadOnlyMemory<byte>> contents = default,
+        RecordKind kind, ReadOnlySpan<byte> payload, ReadOnlySpan<RecordContent> contents = default,
         Span<ContentAddress> addresses = default)
     {
         long contentLength = 0;
-        foreach (ReadOnlyMemory<byte> content in contents)
-            contentLength += content.Length;
+        foreach (RecordContent content in contents)
+            contentLength += content.Bytes.Length;
         int metaLength = (contents.Length * RecordHeader.RowSize) + payload.Length;
         long length = new RecordHeader(kind, contents.Length, metaLength, 0, contentLength, 0).Length;
         if (_stagedTo + length > _last.Capacity)
@@ -137,16 +138,15 @@ internal sealed partial class SegmentLog : IDisposable
     }
 
     private void Stage(
-        RecordKind kind, ReadOnlySpan<byte> payload, ReadOnlySpan<ReadOnlyMemory<byte>> contents, Span<ContentAddress> addresses,
+        RecordKind kind, ReadOnlySpan<byte> payload, ReadOnlySpan<RecordContent> contents, Span<ContentAddress> addresses,
         int metaLength, long contentLength)
     {
-        byte[] head = GC.AllocateUninitializedArray<byte>(RecordHeader.Size + metaLength);
-        Span<byte> meta = head.AsSpan(RecordHeader.Size);
+        Span<byte> head = _staged.Reserve(RecordHeader.Size + metaLength);
+        Span<byte> meta = head[RecordHeader.Size..];
         long offset = _stagedTo + head.Length;
         for (int i = 0; i < contents.Length; i++)
         {
-            ReadOnlySpan<byte> content = contents[i].Span;
-            uint crc = Crc32C.Of(content);
+            (ReadOnlyMemory<byte> content, uint crc) = contents[i];
             BinaryPrimitives.WriteInt32LittleEndian(meta[(i * RecordHeader.RowSize)..], content.Length);
             BinaryPrimitives.WriteUInt32LittleEndian(meta[((i * RecordHeader.RowSize) + 4)..], crc);
             addresses[i] = new ContentAddress(_last.Number, offset, content.Length, crc);
@@ -155,9 +155,8 @@ internal sealed partial class SegmentLog : IDisposable
         payload.CopyTo(meta[(contents.Length * RecordHeader.RowSize)..]);
         var header = new RecordHeader(kind, contents.Length, metaLength, Crc32C.Of(meta), contentLength, _durableTo);
         header.Write(head, _last.Number, _stagedTo);
-        _staged.Add(head);
-        foreach (ReadOnlyMemory<byte> content in contents)
-            _staged.Add(content);
+        foreach (RecordContent content in contents)
+            _staged.Add(content.Bytes);
         _stagedTo += header.Length;
         if (_stagedTo > offset)
             _staged.Add(Zeros.AsMemory(0, (int)(_stagedTo - offset)));
@@ -168,12 +167,13 @@ internal sealed partial class SegmentLog : IDisposable
     {
         if (_stagedTo == _writtenTo)
             return;
-        int room = (int)Math.Min(Zeros.Length, _last.Capacity - _stagedTo);
+        // Fill the last block. In a reused file, the system would otherwise read the rest of that block from the disk first.
+        long end = (_stagedTo + RecordHeader.Size + BlockSize - 1) / BlockSize * BlockSize;
+        int room = (int)(Math.Min(end, _last.Capacity) - _stagedTo);
         if (room > 0)
             _staged.Add(Zeros.AsMemory(0, room));
-        RandomAccess.Write(_last.File, _staged, _writtenTo);
+        _staged.WriteTo(_last.File, _writtenTo);
         _counters.Wrote(_stagedTo - _writtenTo);
-        _staged.Clear();
         _writtenTo = _stagedTo;
     }
 

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
-using Aurigraph.Node.Wire;
 using Aurigraph.Storage.Records;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Segments;
 

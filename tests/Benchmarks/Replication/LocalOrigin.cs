@@ -83,12 +83,13 @@ internal sealed class LocalOrigin(INetworkPort network) : INetworkPort
             while (now < deadline && proposed - known < load.InFlight)
             {
                 proposed++;
-                byte[] content = load.NewContent(proposed);
+                byte[] content = load.NewContent(run.Incarnation + proposed);
                 proposedAt.Enqueue(Stopwatch.GetTimestamp());
                 var reference = new BatchReference(new BatchId(Id, run.Incarnation, proposed), BatchDigest.Of(content),
                     load.ItemsPerEntry, content.Length);
-                _validator!.Receive(Id, new Proposal([reference], new BatchBody(reference, new Payload(content.Length, content))),
-                    TrafficClass.Bulk);
+                // Trusted like the bodies of every origin that runs in a validator's process.
+                var body = new BatchBody(reference, new Payload(content.Length, content)) { IsTrusted = true };
+                _validator!.Receive(Id, new Proposal([reference], body), TrafficClass.Bulk);
             }
         }
     }

@@ -8,7 +8,7 @@ namespace Aurigraph.Benchmarks.Stores;
 internal sealed class SegmentCandidate : ICandidateLog, IRecordVisitor
 {
     private readonly SegmentLog _log;
-    private readonly ReadOnlyMemory<byte>[] _content = new ReadOnlyMemory<byte>[1];
+    private readonly RecordContent[] _content = new RecordContent[1];
     private readonly ContentAddress[] _address = new ContentAddress[1];
     private readonly byte[] _payload = new byte[64];
     private readonly long _keep;
@@ -22,7 +22,7 @@ internal sealed class SegmentCandidate : ICandidateLog, IRecordVisitor
 
     public void Append(ReadOnlyMemory<byte> content)
     {
-        _content[0] = content;
+        _content[0] = RecordContent.Of(content);
         _log.Append(RecordKind.Body, _payload, _content, _address);
     }
 

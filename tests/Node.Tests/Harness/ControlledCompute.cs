@@ -14,6 +14,11 @@ internal sealed class ControlledCompute : IComputePort
     /// <summary>All jobs, in order.</summary>
     public List<ComputeJob> Jobs { get; } = [];
 
+    /// <summary>Up to this many transactions need no job.</summary>
+    public long ShortItems { get; set; }
+
+    public bool IsShort(ComputeKind kind, long items, long bytes) => items <= ShortItems;
+
     public void Run(in ComputeJob job, IActorRef replyTo, object completion)
     {
         Jobs.Add(job);

@@ -92,6 +92,17 @@ internal static class Given
 
     public static BatchBody Body(BatchReference reference) => new(reference, Payload.Described(reference.Bytes));
 
+    /// <summary>A batch of business-1 with real transfers and their digest.</summary>
+    public static BatchBody RealBody(long sequence, params ulong[] nonces)
+    {
+        ReadOnlyMemory<byte> content = Transfers(0, nonces).Content;
+        return new BatchBody(new BatchReference(new BatchId(B1, 1, sequence), BatchDigest.Of(content.Span), nonces.Length, content.Length),
+            new Payload(content.Length, content));
+    }
+
+    /// <summary>An entry of term 1 that carries a body.</summary>
+    public static LogEntry Carrying(long index, BatchBody body) => BatchPayload.Carrying(Entry(1, index, body.Reference), body);
+
     /// <summary>An entry that carries its body.</summary>
     public static LogEntry Carrying(long term, long index, BatchReference reference) =>
         BatchPayload.Carrying(Entry(term, index, reference), Body(reference));

@@ -52,6 +52,6 @@ internal sealed class RecordedProbe : INodeProbe
 
     public void Clear() => _events.Clear();
 
-    private IEnumerable<T> All<T>()
+    public IEnumerable<T> All<T>()
         where T : NodeEvent => _events.OfType<T>();
 }

@@ -1,7 +1,6 @@
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Tests.Harness;
 using Aurigraph.Node.Transactions;
-using Aurigraph.Ordering.Batches;
 
 namespace Aurigraph.Node.Tests.Ledger;
 
@@ -44,6 +43,30 @@ public sealed class RecentTransfersTests
     }
 
     [Fact]
+    public void Batches_of_any_size_agree_with_a_set_and_a_queue()
+    {
+        var recent = new RecentTransfers([]);
+        var draws = new SeededGenerator(1);
+        HashSet<Transfer> known = [];
+        Queue<Transfer> order = [];
+        foreach (int size in (int[])[10, 30_000, 1, 5_000, 30_000, 0])
+        {
+            Transfer[] before = [.. order];
+            for (int i = 0; i < size; i++)
+            {
+                var transfer = new Transfer(1, 2, 3, (ulong)draws.NextInt64(20_000));
+                Assert.Equal(!known.Contains(transfer), recent.TryAdd(transfer));
+                if (known.Add(transfer))
+                    order.Enqueue(transfer);
+                if (order.Count > RecentTransfers.Capacity)
+                    known.Remove(order.Dequeue());
+            }
+            Assert.Equal(before, recent.OldestFirst);
+            recent.Commit();
+        }
+    }
+
+    [Fact]
     public void Remembered_transfers_survive_serialization()
     {
         var recent = new RecentTransfers([new Transfer(1, 2, 3, 4), new Transfer(5, 6, 7, ulong.MaxValue)]);
@@ -65,10 +88,7 @@ public sealed class RecentTransfersTests
 
     private static Execution Executed(RecentTransfers recent, params ulong[] nonces)
     {
-        ReadOnlyMemory<byte> content = Given.Transfers(0, nonces).Content;
-        var body = new BatchBody(new BatchReference(new BatchId(Given.B1, 1, 1), BatchDigest.Of(content.Span), nonces.Length,
-            content.Length), new Payload(content.Length, content));
-        var execution = new Execution(body, Size);
+        var execution = new Execution(Given.RealBody(1, nonces), Size);
         execution.SkipRepeated(recent);
         return execution;
     }

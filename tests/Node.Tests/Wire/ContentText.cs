@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Reflection;
 using System.Text;
+using Aurigraph.Ordering.Batches;
 
 namespace Aurigraph.Node.Tests.Wire;
 
@@ -46,7 +47,8 @@ internal static class ContentText
     {
         text.Append(value.GetType().Name).Append('{');
         foreach (PropertyInfo property in value.GetType().GetProperties(BindingFlags.Public | BindingFlags.Instance)
-            .Where(p => p.GetIndexParameters().Length == 0 && p.PropertyType != value.GetType()))
+            .Where(p => p.GetIndexParameters().Length == 0 && p.PropertyType != value.GetType())
+            .Where(p => p.Name is not (nameof(BatchBody.IsTrusted) or nameof(BatchBody.IsIntact)))) // Not part of the message.
         {
             text.Append(property.Name).Append('=');
             Write(property.GetValue(value), text);

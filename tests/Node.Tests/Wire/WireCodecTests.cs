@@ -89,7 +89,7 @@ public sealed class WireCodecTests
 
     [Theory]
     [InlineData(0, 17, WireError.Length)]
-    [InlineData(4, 2, WireError.Version)]
+    [InlineData(4, 1, WireError.Version)]
     [InlineData(5, 255, WireError.Type)]
     [InlineData(9, 3, WireError.Value)]
     [InlineData(14, 0, WireError.Checksum)]
@@ -178,6 +178,32 @@ public sealed class WireCodecTests
                 new OperationPayload(new StoreOperation(1, 1, StoreOperationKind.Write, "k", value)))), default));
         static string Refused(string value) => Assert.Throws<ArgumentException>(() => Encode(Write(value))).Message;
     }
+
+    [Fact]
+    public void An_append_with_a_damaged_byte_in_any_body_is_refused()
+    {
+        LogEntry[] entries = [Given.Carrying(1, Given.RealBody(1, 1, 2)), Given.Carrying(2, Given.RealBody(2, 3))];
+        var append = new ConsensusMessage(
+            new AppendRequest(GivenMessages.From, GivenMessages.To, new Term(1), default, default, EntrySlice.Of(entries), default));
+        var read = (AppendRequest)((ConsensusMessage)WireCodec.Decode(Frame(append)).Message).Message;
+        Assert.All(read.Entries, e => Assert.True(((BatchPayload)e.Payload!).Body!.IsTrusted));
+        for (int at = 0; at < append.WireSize; at++)
+            Assert.Throws<WireFormatException>(() => WireCodec.Decode(Flip(append, at, 4)));
+    }
+
+    [Fact]
+    public void A_body_outside_an_append_is_not_trusted_even_if_its_sender_trusts_it()
+    {
+        BatchBody body = Given.RealBody(1, 1) with { IsTrusted = true };
+        Assert.False(((BodyPush)WireCodec.Decode(Frame(new BodyPush(body, pulled: true))).Message).Body.IsTrusted);
+        Assert.False(((Proposal)WireCodec.Decode(Frame(new Proposal([body.Reference], body))).Message).Body!.IsTrusted);
+    }
+
+    [Fact]
+    [Trait("Category", "property")]
+    public void The_checksum_of_many_bytes_is_the_same_at_once_and_in_small_parts() =>
+        Gen.Byte.Array[0, 40_000].Sample(
+            bytes => Crc32C.Of(bytes) == bytes.Chunk(7).Aggregate(Crc32C.Empty, (crc, part) => Crc32C.Append(crc, part)));
 
     [Fact]
     public void The_checksum_follows_its_standard() =>

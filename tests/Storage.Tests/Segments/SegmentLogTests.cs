@@ -1,8 +1,8 @@
 using System.Text;
-using Aurigraph.Node.Wire;
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Storage.Tests.Given;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Tests.Segments;
 
@@ -55,13 +55,28 @@ public sealed class SegmentLogTests : IDisposable
     }
 
     [Fact]
+    public void Small_and_large_contents_keep_their_order_when_a_commit_exceeds_the_buffer()
+    {
+        byte[][] contents = [.. Enumerable.Range(0, 600).Select(i => Enumerable.Repeat((byte)i, i % 7 == 0 ? 5_000 : 3_001).ToArray())];
+        using (var log = SegmentLog.Open(_folder.Path, new() { SegmentBytes = 4 << 20 }, _counters, new RecordCollector(), _notes))
+        {
+            foreach (byte[] content in contents)
+                log.Append(RecordKind.Body, "x"u8, [RecordContent.Of(content)], new ContentAddress[1]);
+            log.Commit();
+        }
+        var seen = new RecordCollector();
+        using SegmentLog again = Open(seen);
+        Assert.Equal(contents.Select(c => Crc32C.Of(c)), seen.Contents.Select(c => c.Crc));
+    }
+
+    [Fact]
     public void Content_is_read_by_its_position()
     {
         byte[] content = Encoding.UTF8.GetBytes("the content");
         var address = new ContentAddress[1];
         using (SegmentLog log = Open(new RecordCollector()))
         {
-            log.Append(RecordKind.Body, "x"u8, [content], address);
+            log.Append(RecordKind.Body, "x"u8, [RecordContent.Of(content)], address);
             log.Commit();
         }
         var seen = new RecordCollector();
@@ -77,7 +92,7 @@ public sealed class SegmentLogTests : IDisposable
     {
         var address = new ContentAddress[1];
         using SegmentLog log = Open(new RecordCollector());
-        log.Append(RecordKind.Body, "x"u8, ["the content"u8.ToArray()], address);
+        log.Append(RecordKind.Body, "x"u8, [RecordContent.Of("the content"u8.ToArray())], address);
         log.Commit();
         Segment segment = log.Pin(address[0].Segment);
         Flip(segment.Path, address[0].Offset + 3);

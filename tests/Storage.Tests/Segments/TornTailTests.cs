@@ -30,7 +30,7 @@ public sealed class TornTailTests : IDisposable
                 log.Commit();
                 ends.Add(counters.BytesWritten);
             }
-            log.Append(RecordKind.Body, "four"u8, [Encoding.UTF8.GetBytes(new string('c', 300))], new ContentAddress[1]);
+            log.Append(RecordKind.Body, "four"u8, [RecordContent.Of(Encoding.UTF8.GetBytes(new string('c', 300)))], new ContentAddress[1]);
             log.Commit();
             ends.Add(counters.BytesWritten);
             Assert.Equal(SegmentHeader.Size, before);
