@@ -100,4 +100,13 @@ public sealed record ExperimentDefinition
 
     /// <summary>Time under load: warm-up and measurement window.</summary>
     public Duration LoadTime => Warmup + Duration;
+
+    /// <summary>Roughly how many batches close if the whole load is admitted.</summary>
+    public double ExpectedBatches()
+    {
+        double transactions = Workload.MeanRate(Duration.Zero, LoadTime) * LoadTime.Seconds;
+        double origins = Workload.ToLeader ? 1 : Deployment.Nodes(Workload.SubmitTo).Count();
+        double byAge = origins * LoadTime.Seconds / Math.Max(1e-4, Batching.MaxDelay.Seconds);
+        return Math.Min(transactions, Math.Max(byAge, transactions / Batching.MaxTransactions));
+    }
 }

@@ -30,13 +30,11 @@ public static class SimulationMemory
     {
         ArgumentNullException.ThrowIfNull(experiment);
         (Deployment deployment, Workload load) = (experiment.Deployment, experiment.Workload);
-        BatchingSettings batching = experiment.Batching;
         double nodes = deployment.AllNodes.Count();
         double validators = deployment.Nodes(NodeRole.Validator).Count();
         double origins = load.ToLeader ? 1 : deployment.Nodes(load.SubmitTo).Count();
         double transactions = load.MeanRate(Duration.Zero, experiment.LoadTime) * experiment.LoadTime.Seconds;
-        double byAge = origins * experiment.LoadTime.Seconds / Math.Max(1e-4, batching.MaxDelay.Seconds);
-        double entries = Math.Min(transactions, Math.Max(byAge, transactions / batching.MaxTransactions));
+        double entries = experiment.ExpectedBatches();
         double mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / load.TransactionSize.Bytes);
         return Idle(deployment.Containers.Count, nodes, validators)
             + (nodes * PerLoadedNode)

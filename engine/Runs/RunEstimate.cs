@@ -20,7 +20,24 @@ public static class RunEstimate
     /// <summary>The least that the process of a live node takes, in bytes.</summary>
     private const double LiveNodeBytes = 100e6;
 
+    private const int SlicesMin = 5;
+
     private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan LongTime = TimeSpan.FromMinutes(10);
+
+    /// <summary>Says why the user should confirm a run: it needs more memory than there is, or more than ten minutes.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="isLive">Whether its nodes run live on this machine.</param>
+    /// <param name="cancellation">Ends the estimate.</param>
+    /// <returns>Null if nothing speaks against the run.</returns>
+    public static (string Cause, string Remedy)? Objection(ExperimentDefinition experiment, bool isLive, CancellationToken cancellation)
+    {
+        if (MemoryShortage(experiment, isLive, ThisMachine.Memory) is { } shortage)
+            return (shortage, "Use fewer nodes, a shorter `duration` or a lower load");
+        double seconds = isLive ? experiment.LoadTime.Seconds : IfLonger(experiment, LongTime, cancellation)?.TotalSeconds ?? 0;
+        return seconds <= LongTime.TotalSeconds || cancellation.IsCancellationRequested ? null
+            : ($"this run will take about {NumberFormat.Span(seconds)} on this machine", "Set a shorter `duration` or a lower load");
+    }
 
     /// <summary>Says how much memory a run needs if that is more than there is; otherwise null.</summary>
     /// <param name="experiment">The scenario.</param>
@@ -54,23 +71,27 @@ public static class RunEstimate
     {
         ArgumentNullException.ThrowIfNull(experiment);
         double whole = Work(experiment, experiment.LoadTime);
-        if (whole / SlowestPace < limit.TotalSeconds)
+        double applications = experiment.ExpectedBatches() * experiment.Deployment.AllNodes.Count();
+        if (Math.Max(whole, applications) / SlowestPace < limit.TotalSeconds)
             return null;
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        end.CancelAfter(SampleTime);
+        end.CancelAfter(SampleTime * 10);
         var watch = Stopwatch.StartNew();
         (double Seconds, double Work) warm = (0, 0);
+        int slices = 0;
         RunResult sample = SimulationRun.Execute(experiment, new RunIdentity(ThisMachine.Version, ThisMachine.Environment), Warm, end.Token)
             .Result;
         double done = Work(experiment, Duration.FromSeconds(sample.Wall.VirtualSeconds ?? 0)) - warm.Work;
         double seconds = (watch.Elapsed.TotalSeconds - warm.Seconds) * whole / Math.Max(1, done);
         return seconds < limit.TotalSeconds ? null : TimeSpan.FromSeconds(Math.Min(seconds, TimeSpan.MaxValue.TotalSeconds / 2));
 
-        // In the first half of the sample, the code is still being compiled.
+        // At first the world is built and the code is compiled. The sample then covers enough virtual time for several batches.
         void Warm(RunProgress progress)
         {
             if (warm.Seconds == 0 && watch.Elapsed > SampleTime / 2)
                 warm = (watch.Elapsed.TotalSeconds, Work(experiment, progress.Time - VirtualTime.Zero));
+            else if (warm.Seconds > 0 && ++slices >= SlicesMin && watch.Elapsed > SampleTime)
+                end.Cancel();
         }
     }
 }

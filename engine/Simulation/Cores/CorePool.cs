@@ -149,13 +149,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     {
         ArgumentOutOfRangeException.ThrowIfNegative(cost.Nanoseconds, nameof(cost));
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)node, (uint)_busy.Length, nameof(node));
-        int slot = _table.Add();
-        ref Work work = ref _table[slot];
-        work.Completion = completion;
-        work.Argument = argument;
-        work.Remaining = cost.Nanoseconds;
-        work.Node = node;
-        work.Class = coreClass;
+        int slot = _table.Add(coreClass, node, cost.Nanoseconds, completion, argument);
         if (cost == Duration.Zero)
             Free(slot);
         return slot;
@@ -169,13 +163,8 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         _table[job].OpenShares = shares;
         for (int i = 0; i < shares; i++)
         {
-            int slot = _table.Add();
-            ref Work share = ref _table[slot];
-            share.Completion = null;
-            share.Remaining = (cost / shares) + (i < cost % shares ? 1 : 0);
-            share.Node = node;
-            share.Class = CoreClass.Job;
-            share.Job = job;
+            int slot = _table.Add(CoreClass.Job, node, (cost / shares) + (i < cost % shares ? 1 : 0), null, 0);
+            _table[slot].Job = job;
             Admit(slot);
         }
     }

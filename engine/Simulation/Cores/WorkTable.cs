@@ -1,3 +1,5 @@
+using Aurigraph.Simulation.Time;
+
 namespace Aurigraph.Simulation.Cores;
 
 /// <summary>All work of a pool in one array. Slots are reused, so new work allocates nothing.</summary>
@@ -21,8 +23,8 @@ internal sealed class WorkTable
     /// <summary>The work in a slot. The reference is valid until the next <see cref="Add"/>.</summary>
     public ref Work this[int slot] => ref _slots[slot];
 
-    /// <summary>Reserves a slot for new work.</summary>
-    public int Add()
+    /// <summary>Reserves a slot for new work, whose cost is in nanoseconds.</summary>
+    public int Add(CoreClass coreClass, int node, long cost, IKernelEvent? completion, long argument)
     {
         int slot = _firstUnused;
         if (slot >= 0)
@@ -36,6 +38,7 @@ internal sealed class WorkTable
             slot = _used++;
         }
         ref Work work = ref _slots[slot];
+        (work.Class, work.Node, work.Remaining, work.Completion, work.Argument) = (coreClass, node, cost, completion, argument);
         work.Serial = ++_serial;
         work.Next = -1;
         work.Job = -1;
