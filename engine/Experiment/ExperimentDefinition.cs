@@ -106,7 +106,10 @@ public sealed record ExperimentDefinition
     {
         double transactions = Workload.MeanRate(Duration.Zero, LoadTime) * LoadTime.Seconds;
         double origins = Workload.ToLeader ? 1 : Deployment.Nodes(Workload.SubmitTo).Count();
-        double byAge = origins * LoadTime.Seconds / Math.Max(1e-4, Batching.MaxDelay.Seconds);
-        return Math.Min(transactions, Math.Max(byAge, transactions / Batching.MaxTransactions));
+        // Batches that wait for each other take a round of consensus: about a millisecond on a fast network.
+        double interval = Batching.Policy == BatchingPolicy.Waiting ? 1e-3 / Batching.UnderWay : Batching.MaxDelay.Seconds;
+        double byAge = origins * LoadTime.Seconds / Math.Max(1e-9, interval);
+        long fitting = Batching.MaxBytes.Bytes / (Workload.TransactionSize + Crypto.SignatureSize).Bytes;
+        return Math.Min(transactions, Math.Max(byAge, transactions / Math.Clamp(fitting, 1, Batching.MaxTransactions)));
     }
 }

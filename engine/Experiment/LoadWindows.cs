@@ -31,7 +31,8 @@ public static class LoadWindows
     public static Duration CreditDelay(int origins) => Duration.FromMilliseconds(50 * Math.Clamp(origins / 16, 1, 10));
 
     /// <summary>Bytes of the committed stream that a business node or slim node may have in flight: half of what its container has left
-    /// beside the mempools, divided among its nodes. At most the connection window, at least 256 KB.</summary>
+    /// beside the mempools, divided among its nodes. At most the connection window, at least 256 KB. Observers in a tree take a third
+    /// of that share: they also keep recent entries, and send them.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="container">The container of the node.</param>
     public static ByteCount OfStream(ExperimentDefinition experiment, Container container)
@@ -41,7 +42,8 @@ public static class LoadWindows
         ByteCount mempools = container.Role == experiment.Workload.SubmitTo
             ? experiment.Mempool.MaxBytes * container.Nodes.Count
             : ByteCount.Zero;
-        return Within((container.Memory - container.FixedMemory - mempools).Bytes / 2 / container.Nodes.Count, StreamWindowMin, experiment);
+        int parts = container.Nodes.Count * (container.Role == NodeRole.Slim && experiment.Observers.FanOut is not null ? 6 : 2);
+        return Within((container.Memory - container.FixedMemory - mempools).Bytes / parts, StreamWindowMin, experiment);
     }
 
     private static ByteCount Within(long share, long least, ExperimentDefinition experiment) =>

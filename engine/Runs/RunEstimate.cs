@@ -32,11 +32,15 @@ public static class RunEstimate
     /// <returns>Null if nothing speaks against the run.</returns>
     public static (string Cause, string Remedy)? Objection(ExperimentDefinition experiment, bool isLive, CancellationToken cancellation)
     {
-        if (MemoryShortage(experiment, isLive, ThisMachine.Memory) is { } shortage)
-            return (shortage, "Use fewer nodes, a shorter `duration` or a lower load");
+        string? shortage = MemoryShortage(experiment, isLive, ThisMachine.Memory);
+        // The estimate of the time runs the start of the scenario, so that much must fit.
+        ExperimentDefinition start = experiment with { Warmup = Duration.Zero, Duration = Duration.FromSeconds(1) };
+        if (shortage is not null && MemoryShortage(start, isLive, ThisMachine.Memory) is not null)
+            return (shortage, "Use fewer nodes");
         double seconds = isLive ? experiment.LoadTime.Seconds : IfLonger(experiment, LongTime, cancellation)?.TotalSeconds ?? 0;
-        return seconds <= LongTime.TotalSeconds || cancellation.IsCancellationRequested ? null
-            : ($"this run will take about {NumberFormat.Span(seconds)} on this machine", "Set a shorter `duration` or a lower load");
+        string? time = seconds > LongTime.TotalSeconds ? $"this run will take about {NumberFormat.Span(seconds)} on this machine" : null;
+        string cause = string.Join("; ", new[] { time, shortage }.OfType<string>());
+        return cause.Length == 0 || cancellation.IsCancellationRequested ? null : (cause, "Set a shorter `duration` or a lower load");
     }
 
     /// <summary>Says how much memory a run needs if that is more than there is; otherwise null.</summary>

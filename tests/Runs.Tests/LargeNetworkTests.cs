@@ -45,6 +45,10 @@ public sealed class LargeNetworkTests
     public void The_memory_of_a_run_is_compared_with_that_of_the_machine(bool isLive, long available, bool isShort) =>
         Assert.Equal(isShort, RunEstimate.MemoryShortage(Read(10_000).Experiment!, isLive, available) is not null);
 
+    [Fact]
+    public void The_estimate_counts_batches_that_close_by_their_bytes() =>
+        Assert.Equal(3_000, Read(1, "batching.maxBytes=400B").Experiment!.ExpectedBatches(), 1.0);
+
     private static double SentByValidators(RunResult result) =>
         result.Nodes.Where(n => n.Id.Role == NodeRole.Validator).Sum(n => (double)n.EgressBytes);
 

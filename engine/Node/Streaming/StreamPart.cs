@@ -12,6 +12,7 @@ internal sealed class StreamPart
 {
     private long _transactions;
     private bool _isMaterialised;
+    private int _holders = 1;
 
     /// <summary>Takes the entries of a message from a position on, up to a gap or until there are enough bytes.</summary>
     public StreamPart(StreamBatch message, int first)
@@ -58,6 +59,12 @@ internal sealed class StreamPart
     /// <summary>The compute job that checks the bodies.</summary>
     public ComputeJob Check =>
         new(ComputeKind.CheckDigest, _transactions, BodyBytes, 1, _isMaterialised ? (_, _) => CheckDigests() : null) { Bodies = Bodies };
+
+    /// <summary>Keeps the bodies in memory until one more call of <see cref="Release"/>.</summary>
+    public void Hold() => _holders++;
+
+    /// <summary>Returns the bytes of bodies that leave memory: all of them for the last holder, otherwise 0.</summary>
+    public long Release() => --_holders == 0 ? BodyBytes : 0;
 
     private void CheckDigests() =>
         IsInvalid = Entries.Any(e => e.Payload is BatchPayload { Body: { IsMaterialised: true, MatchesDigest: false } });

@@ -5,7 +5,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Streaming;
 
 /// <summary>Relays the committed stream from an observer to its children, within their credit. Keeps the latest checked parts in memory, up
-/// to half of its own window, and never waits for a child. A child that needs older entries is refused and asks a validator.</summary>
+/// to half of its own window or a single larger part. A child that needs older entries is refused and asks a validator.</summary>
 internal sealed class StreamRelay(NodeSettings settings, NodePorts ports, NodeLink link, LogIndex applied)
 {
     private const int PartsMax = 256;
@@ -16,20 +16,26 @@ internal sealed class StreamRelay(NodeSettings settings, NodePorts ports, NodeLi
     private LogIndex _last = applied;
     private long _bytes;
 
+    /// <summary>Whether a child returns credit before this observer's window is used up.</summary>
+    public bool GetsCredit => _children.Any(c => c is not null && c.Window <= settings.StreamWindow * 2);
+
     /// <summary>Relays the next part.</summary>
     public void Add(StreamPart part)
     {
         while (_recent.Count == PartsMax || (_recent.Count > 0 && (_bytes + part.Bytes) * 2 > settings.StreamWindow.Bytes))
             ForgetOldest();
-        if (!ports.Memory.TryTake(MemoryAccount.Bodies, part.Bytes))
+        if (!ports.Memory.TryTake(MemoryAccount.Bodies, part.Bytes - part.BodyBytes))
         {
             Skip(part.Last);
             return;
         }
+        part.Hold();
         _recent.Add(part);
         _bytes += part.Bytes;
         _last = part.Last;
         ServeAll();
+        if (_bytes * 2 > settings.StreamWindow.Bytes && _children.All(c => c is null || c.Next > _last))
+            ForgetOldest();
     }
 
     /// <summary>Continues after an index without having the entries up to it.</summary>
@@ -108,7 +114,7 @@ internal sealed class StreamRelay(NodeSettings settings, NodePorts ports, NodeLi
     private void ForgetOldest()
     {
         _bytes -= _recent[0].Bytes;
-        ports.Memory.Release(MemoryAccount.Bodies, _recent[0].Bytes);
+        ports.Memory.Release(MemoryAccount.Bodies, _recent[0].Bytes - _recent[0].BodyBytes + _recent[0].Release());
         _recent.RemoveAt(0);
     }
 
@@ -117,6 +123,8 @@ internal sealed class StreamRelay(NodeSettings settings, NodePorts ports, NodeLi
         private readonly StreamWindow _window = new(subscription.Window);
 
         public LogIndex Next { get; private set; } = subscription.After.Next;
+
+        public ByteCount Window { get; } = subscription.Window;
 
         public bool WasServed { get; set; }
 

@@ -28,7 +28,9 @@ internal sealed class StreamSubscriberActor : UntypedActor
     private bool _restoring;
     private LogIndex _applied;
     private LogIndex _completed;
+    private LogIndex _credited;
     private long _uncreditedBytes;
+    private bool _hasPassedOnCredit;
 
     public StreamSubscriberActor(NodeSettings settings, NodePorts ports, NodeLink link)
     {
@@ -69,7 +71,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
                 ApplyChecked();
                 break;
             case Archived { Part: var part }:
-                Complete(part.Last, part.Bytes, part.BodyBytes);
+                Complete(part.Last, part.Bytes, part.Release());
                 break;
             case List<EntryApplied> group:
                 foreach (EntryApplied applied in group)
@@ -106,6 +108,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
                 break;
             case StreamCredit credit:
                 _relay?.OnCredit(from, credit.Applied);
+                PassOnCredit(LogIndex.Min(credit.Applied, _completed));
                 break;
             case StreamSubscribe subscribe:
                 _relay?.OnSubscribe(from, subscribe, _subscription.IsFed);
@@ -205,7 +208,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         if (_settings.Follow == StreamContent.Full)
             _ports.Archive.Store(part.Entries, part.BodyBytes + part.OperationBytes, Self, new Archived(part));
         else
-            Complete(part.Last, part.Bytes, part.BodyBytes);
+            Complete(part.Last, part.Bytes, part.Release());
     }
 
     private void OnExecuted(LogEntry entry, VirtualTime committedAt)
@@ -272,21 +275,36 @@ internal sealed class StreamSubscriberActor : UntypedActor
         Release(bodyBytes);
         _completed = LogIndex.Max(_completed, last);
         _uncreditedBytes += bytes;
-        if (_uncreditedBytes * 4 >= _settings.StreamWindow.Bytes)
+        if (_uncreditedBytes * 4 >= _settings.StreamWindow.Bytes && !IsPacedByChildren)
             SendCredit();
+    }
+
+    /// <summary>A relay catches up only as fast as its fastest child. It sends each entry several times, so at the speed of the validator
+    /// it would lose all its children, and they theirs.</summary>
+    private bool IsPacedByChildren => _subscription.IsCatchingUp && _relay is { GetsCredit: true };
+
+    private void PassOnCredit(LogIndex applied)
+    {
+        if (applied <= _credited || _subscription.Publisher.IsNone || !IsPacedByChildren)
+            return;
+        (_credited, _hasPassedOnCredit) = (applied, true);
+        _link.Send(_subscription.Publisher, new StreamCredit(applied), TrafficClass.Control);
     }
 
     private void SendCredit()
     {
         if (_uncreditedBytes == 0 || _subscription.Publisher.IsNone)
             return;
-        _uncreditedBytes = 0;
+        (_credited, _uncreditedBytes) = (_completed, 0);
         _link.Send(_subscription.Publisher, new StreamCredit(_completed), TrafficClass.Control);
     }
 
     private void OnCheck()
     {
-        SendCredit();
+        // Children that return no credit at all must not stop their parent.
+        if (!_hasPassedOnCredit)
+            SendCredit();
+        _hasPassedOnCredit = false;
         _subscription.Check(_applied);
         if (_subscription.IsFed)
             _relay?.KeepAlive(_subscription.Reported);

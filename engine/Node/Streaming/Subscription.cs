@@ -40,6 +40,9 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <summary>Whether a publisher was heard recently. It stays true for as long as a change of publisher takes.</summary>
     public bool IsFed => clock.Now - _heardAt < Silence * 2;
 
+    /// <summary>Whether a validator sends older entries, as fast as credit allows.</summary>
+    public bool IsCatchingUp => !_followsParent && Reported > Received;
+
     /// <summary>Asks for the stream after <see cref="Received"/>. The validator is the one at this node's place in the round robin, shifted
     /// by one for each validator that failed it.</summary>
     public void Subscribe()
@@ -75,6 +78,11 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             _followsParent = true;
             Subscribe();
         }
+        else if (from.Role == NodeRole.Validator && !Publisher.IsNone)
+        {
+            // An earlier publisher. It would keep its log for this node, and later send it snapshots.
+            Request(from, StreamContent.None);
+        }
         return false;
     }
 
@@ -105,7 +113,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <param name="applied">The last index that this node has applied.</param>
     public void Check(LogIndex applied)
     {
-        bool isStuck = Reported > Received && applied == Received && clock.Now - _progressAt >= Standstill;
+        bool isStuck = Reported > Received && applied == Received && clock.Now - _progressAt >= Standstill + settings.ObserverDelay;
         if (Publisher.IsNone)
             Subscribe();
         else if (isStuck || clock.Now - VirtualTime.Max(_heardAt, _subscribedAt) >= Silence)

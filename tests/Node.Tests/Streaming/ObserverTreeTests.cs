@@ -93,6 +93,27 @@ public sealed class ObserverTreeTests : IDisposable
     }
 
     [Fact]
+    public void A_relay_catches_up_at_the_pace_of_its_child_unless_that_returns_no_credit()
+    {
+        Subscribe(after: 0);
+        _node.Receive(Parent, new StreamRefused(Term.Zero, NodeId.None));
+        LogEntry[] entries = [.. Enumerable.Range(1, 4).Select(i => Given.Carrying(1, i, Given.Reference(Given.B1, i)))];
+        _node.Receive(Given.V2, new StreamBatch(entries, new LogIndex(100), StreamContent.Full, default));
+        _node.Receive(Child, new StreamCredit(new LogIndex(3)));
+        _node.Run(500);
+        Assert.Equal([3], _node.Sent<StreamCredit>(Given.V2).Select(c => c.Applied.Value));
+        _node.Run(500);
+        Assert.Equal([3, 4], _node.Sent<StreamCredit>(Given.V2).Select(c => c.Applied.Value));
+    }
+
+    [Fact]
+    public void A_validator_that_still_serves_an_earlier_subscription_is_told_to_stop()
+    {
+        KeepAlive(Given.V3, index: 5, times: 1);
+        Assert.Equal(StreamContent.None, Assert.Single(_node.Sent<StreamSubscribe>(Given.V3)).Content);
+    }
+
+    [Fact]
     public void A_relay_that_hears_nobody_falls_silent()
     {
         Subscribe(after: 0);
