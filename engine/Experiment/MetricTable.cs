@@ -123,7 +123,7 @@ public static class MetricTable
     {
         List<Metric> all = [];
         Add(all, MetricScope.Run, "environment", MetricUnit.Count, "cores");
-        Add(all, MetricScope.Run, "wall", MetricUnit.Count, "seconds", "events", "eventsPerSecond", "virtualSeconds");
+        Add(all, MetricScope.Run, "wall", MetricUnit.Count, "seconds", "events", "eventsPerSecond", "virtualSeconds", "committedBatches");
         Add(all, MetricScope.Run, "throughput", MetricUnit.Rate, "offeredTps", "admittedTps", "committedTps", "goodputTps");
         Add(all, MetricScope.Run, "throughput", MetricUnit.Count, "submitted", "admitted", "final", "committed", "rejected", "abandoned",
             "committedUnacknowledged", "inFlight", "lost");

@@ -135,8 +135,8 @@ public sealed record MachineEnvironment(string Os, string Cpu, int Cores, string
 /// <param name="VirtualSeconds">Virtual time, seconds.</param>
 public sealed record WallClock(double? Seconds, long? Events, double? EventsPerSecond, double? VirtualSeconds)
 {
-    /// <summary>Batches that a simulation committed in the whole run; 0 for a live run.</summary>
-    public long CommittedBatches { get; init; }
+    /// <summary>Batches that a simulation committed in the whole run; null for a live run.</summary>
+    public long? CommittedBatches { get; init; }
 }
 
 /// <summary>Rates in the measurement window, and counts of the whole run.</summary>

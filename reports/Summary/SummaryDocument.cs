@@ -40,6 +40,7 @@ public static class SummaryDocument
                 ["events"] = result.Wall.Events,
                 ["eventsPerSecond"] = Number(result.Wall.EventsPerSecond),
                 ["virtualSeconds"] = Number(result.Wall.VirtualSeconds),
+                ["committedBatches"] = result.Wall.CommittedBatches,
             },
             ["throughput"] = Of(result.Throughput),
             ["finality"] = Finality(result.Finality),

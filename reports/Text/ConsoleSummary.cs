@@ -122,8 +122,8 @@ public static class ConsoleSummary
         string ratio = real <= 0 ? ""
             : $", {(simulated < real ? $"{simulated / real:0.0##}" : NumberFormat.Short(simulated / real))} virtual seconds per second";
         string events = wall.EventsPerSecond is { } perSecond ? $"; {NumberFormat.Short(perSecond)} events/s" : "";
-        if (wall is { Events: { } all, CommittedBatches: > 0 })
-            events += $", {NumberFormat.Count(all / wall.CommittedBatches)} events per committed batch";
+        if (wall is { Events: { } all, CommittedBatches: > 0 and long batches })
+            events += $", {NumberFormat.Count(all / batches)} events per committed batch";
         return $"  run         {NumberFormat.Seconds(simulated)} in {NumberFormat.Seconds(real)}{ratio}{events}{memory}; trace "
             + $"{result.TraceHash}";
     }

@@ -9,14 +9,14 @@ internal static class ValidatorGuard
     /// <summary>Guards the validators of a command, its options and its subcommands.</summary>
     public static void Apply(Command command)
     {
-        Guard(command.Validators);
+        Guard(command, command.Validators);
         foreach (Option option in command.Options)
-            Guard(option.Validators);
+            Guard(command, option.Validators);
         foreach (Command subcommand in command.Subcommands)
             Apply(subcommand);
     }
 
-    private static void Guard<T>(List<Action<T>> validators) where T : SymbolResult
+    private static void Guard<T>(Command command, List<Action<T>> validators) where T : SymbolResult
     {
         Action<T>[] bare = [.. validators];
         validators.Clear();
@@ -26,13 +26,15 @@ internal static class ValidatorGuard
             {
                 validate(result);
             }
-            catch (InvalidOperationException problem) when (IsFromParser(problem))
+            catch (InvalidOperationException problem) when (IsFromParser(problem, command))
             {
                 result.AddError(problem.Message);
             }
         }));
     }
 
-    // The parser has no exception type of its own. The same type from other code is a defect, not an error of the user.
-    private static bool IsFromParser(InvalidOperationException problem) => problem.TargetSite?.Module == typeof(Command).Module;
+    // The parser has no exception type of its own, but it names what it could not read. Anything else is a defect of the program.
+    private static bool IsFromParser(InvalidOperationException problem, Command command) =>
+        command.Options.SelectMany(o => o.Aliases.Append(o.Name)).Append($"'{command.Name}'")
+            .Any(name => problem.Message.Contains(name, StringComparison.Ordinal));
 }

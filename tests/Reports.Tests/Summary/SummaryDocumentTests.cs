@@ -25,7 +25,7 @@ public class SummaryDocumentTests
 
     [Theory]
     [InlineData("environment", "os cpu cores runtime")]
-    [InlineData("wall", "seconds events eventsPerSecond virtualSeconds")]
+    [InlineData("wall", "seconds events eventsPerSecond virtualSeconds committedBatches")]
     [InlineData("throughput",
         "offeredTps admittedTps committedTps goodputTps submitted admitted final committed "
         + "rejected rejections abandoned committedUnacknowledged inFlight lost")]
