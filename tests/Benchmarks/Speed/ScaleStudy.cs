@@ -14,7 +14,7 @@ internal static class ScaleStudy
     private const string Sample = "samples/scale/nodes-1000.yaml";
     private const int BareEvents = 10_000_000;
 
-    private static readonly int[] Nodes = [50, 100, 250, 500, 1_000, 2_000];
+    private static readonly int[] Nodes = [100, 250, 500, 1_000, 2_000];
     private static readonly int[] ThousandsPerSecond = [10, 25, 50, 100, 200, 400];
 
     /// <summary>Prints a table, and draws two charts into a folder.</summary>
