@@ -42,6 +42,8 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["costs.stateBytesPerTransaction: from `base`, else the size of the accounts"] = "250B",
         ["costs.verifySignature: from `base`"] = $"{{ ed25519: {ReferenceCost("ed25519")} }}",
         ["COST.uncertainty: none"] = "0%",
+        ["observers: validators serve them directly"] = "{ dissemination: direct }",
+        ["observers.maxDelay: 5ms, or 100ms in a tree"] = "5ms",
         ["workload.arrival(trace).column: the first after the time that is named like `total`, `requests`, `count`, `rate` or `tps`"] =
             "total",
         ["workload.retry.timeout: for ever"] = "1h",
