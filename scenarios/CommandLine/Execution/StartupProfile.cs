@@ -21,16 +21,17 @@ internal static class StartupProfile
         string recorded = Path.Combine(AppContext.BaseDirectory, FileName);
         if (Environment.GetEnvironmentVariable(RecordVariable) is { Length: > 0 } folder)
             StartIn(folder);
-        else if (File.Exists(recorded))
-            Play(recorded);
+        else if (File.Exists(recorded) && Environment.GetFolderPath(Environment.SpecialFolder.UserProfile) is { Length: > 0 } home)
+            Play(recorded, home);
     }
 
     // The runtime reads a profile at once, and overwrites it without a lock when the process ends. So it gets a short-lived link.
-    private static void Play(string recorded)
+    // Its folder must be private: in a shared one, another user could recreate the link and redirect that write.
+    private static void Play(string recorded, string home)
     {
         try
         {
-            DirectoryInfo folder = Directory.CreateTempSubdirectory("aurigraph-startup-");
+            DirectoryInfo folder = Directory.CreateDirectory(Path.Combine(home, $".aurigraph-startup-{Guid.NewGuid():N}"));
             try
             {
                 File.CreateSymbolicLink(Path.Combine(folder.FullName, FileName), recorded);
@@ -43,7 +44,7 @@ internal static class StartupProfile
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
-            // Without a temporary folder or the right to create links, the simulation only starts more slowly.
+            // Without a writable home folder or the right to create links, the simulation only starts more slowly.
         }
     }
 

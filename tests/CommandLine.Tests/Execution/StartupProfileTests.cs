@@ -6,19 +6,19 @@ namespace Aurigraph.CommandLine.Tests.Execution;
 public sealed class StartupProfileTests
 {
     [Theory]
-    [InlineData("temporary")]
+    [InlineData("home")]
     [InlineData("missing")]
-    public async Task A_run_needs_no_temporary_folder_leaves_nothing_there_and_keeps_the_profile(string temporary)
+    public async Task A_run_needs_no_home_folder_leaves_nothing_there_and_keeps_the_profile(string home)
     {
         using var folder = ScenarioFolder.WithSmall();
-        Directory.CreateDirectory(folder["temporary"]);
+        Directory.CreateDirectory(folder["home"]);
         string profile = Path.Combine(AppContext.BaseDirectory, "startup.profile");
         DateTime written = File.GetLastWriteTimeUtc(profile);
 
-        using var run = CommandProcess.Start(folder["."], ["run", "small.yaml"], ("TMPDIR", folder[temporary]));
+        using var run = CommandProcess.Start(folder["."], ["run", "small.yaml"], ("HOME", folder[home]));
 
         (await run.EndAsync()).Exits(0);
-        Assert.Empty(Directory.EnumerateDirectories(folder["temporary"]));
+        Assert.Empty(Directory.EnumerateDirectories(folder["home"], "*aurigraph*"));
         Assert.Equal(written, File.GetLastWriteTimeUtc(profile));
     }
 }
