@@ -2,8 +2,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Experiment;
 
-/// <summary>Estimates the memory that a simulation takes on the machine that runs it. The factors come from measured peaks of the process;
-/// see docs/large-networks.md.</summary>
+/// <summary>Estimates the memory that a simulation takes on the machine that runs it. The factors for nodes and connections are measured,
+/// the others are estimates; see docs/large-networks.md.</summary>
 public static class SimulationMemory
 {
     private const double Program = 150e6;

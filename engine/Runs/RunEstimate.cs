@@ -17,7 +17,7 @@ public static class RunEstimate
     /// <summary>A slow machine simulates at least this much work per second. Shorter runs need no sample.</summary>
     private const double SlowestPace = 200_000;
 
-    /// <summary>The least that the process of a live node takes, in bytes.</summary>
+    /// <summary>A guess at the least memory of a live node, in bytes.</summary>
     private const double LiveNodeBytes = 100e6;
 
     private const int SlicesMin = 5;
