@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using Aurigraph.Units;
 
 namespace Aurigraph.Checkers;
@@ -7,80 +9,106 @@ namespace Aurigraph.Checkers;
 /// <remarks>Remembers the bodies of batches that are not applied yet.</remarks>
 internal sealed class BodyBeforeEntry
 {
-    private readonly OriginTable<DurableBodies> _bodies = new();
+    // The last batch that each validator applied of each origin, before or after a restart.
+    private readonly OriginTable<(long Incarnation, long Sequence)> _applied = new();
+
+    // The validators that hold a body and have not applied it. They use it at about the same time, so they share one row.
+    private readonly Dictionary<Batch, Holders> _bodies = [];
+    private int _validators;
 
     /// <summary>Notes that a body is on a validator's disk.</summary>
     public void Durable(NodeId node, NodeId origin, long incarnation, long sequence, ulong content)
     {
-        DurableBodies bodies = Of(node, origin);
-        if (!bodies.IsPast(incarnation, sequence))
-            bodies.Durable[new(incarnation, sequence)] = content;
+        var batch = new Batch(origin, incarnation, sequence);
+        if (batch.IsWithin(_applied.At(node, origin)))
+            return;
+        _validators = Math.Max(_validators, node.Number);
+        ref Holders holders = ref CollectionsMarshal.GetValueRefOrAddDefault(_bodies, batch, out _);
+        if (holders.Content is null || holders.Content.Length < node.Number)
+            Array.Resize(ref holders.Content, _validators);
+        holders.Count += holders.Of(node) is null ? 1 : 0;
+        holders.Content[node.Number - 1] = content;
     }
 
     /// <summary>Notes that a validator dropped a body.</summary>
-    public void Dropped(NodeId node, NodeId origin, long incarnation, long sequence) =>
-        Of(node, origin).Durable.Remove(new(incarnation, sequence));
+    public void Dropped(NodeId node, NodeId origin, long incarnation, long sequence) => Remove(node, new(origin, incarnation, sequence));
 
     /// <summary>Notes that a validator's disk was emptied.</summary>
-    public void DiskWiped(NodeId node) => _bodies.Forget(node);
+    public void DiskWiped(NodeId node)
+    {
+        _applied.Forget(node);
+        foreach (Batch batch in _bodies.Keys.ToArray())
+            Remove(node, batch);
+    }
 
     /// <summary>Checks an entry that references a batch and entered a validator's log. Returns the violation, if any.</summary>
     public string? Appended(NodeId node, Term term, LogIndex index, NodeId origin, long incarnation, long sequence, ulong content)
     {
-        DurableBodies bodies = Of(node, origin);
-        if (bodies.IsPast(incarnation, sequence))
+        var batch = new Batch(origin, incarnation, sequence);
+        _bodies.TryGetValue(batch, out Holders holders);
+        if (holders.Of(node) == content || batch.IsWithin(_applied.At(node, origin)))
             return null;
-        if (!bodies.Durable.TryGetValue(new(incarnation, sequence), out ulong held))
-        {
-            return $"body before entry: {node} has entry {index} of term {term} in its log " +
-                $"without a durable body of batch {origin}/{incarnation}/{sequence}";
-        }
-        return held == content
-            ? null
-            : $"body before entry: {node} has entry {index} of term {term} in its log, " +
-                $"but its body of batch {origin}/{incarnation}/{sequence} has other content";
+        return $"body before entry: {node} has entry {index} of term {term} in its log" + (holders.Of(node) is null
+            ? $" without a durable body of batch {batch}"
+            : $", but its body of batch {batch} has other content");
     }
 
     /// <summary>Checks a batch that a validator applied. Returns the violation, if any.</summary>
     public string? Applied(NodeId node, LogIndex index, NodeId origin, long incarnation, long sequence) =>
-        Of(node, origin).Pass(incarnation, sequence)
+        Pass(node, new(origin, incarnation, sequence))
             ? null
             : $"body before entry: {node} applied entry {index} without a durable body of batch {origin}/{incarnation}/{sequence}";
 
     /// <summary>Notes that a validator's state comes from a snapshot that includes an origin's batches up to this
     /// one. It needs no bodies of them.</summary>
     public void CoveredBySnapshot(NodeId node, NodeId origin, long incarnation, long sequence) =>
-        Of(node, origin).Pass(incarnation, sequence);
+        Pass(node, new(origin, incarnation, sequence));
 
-    private DurableBodies Of(NodeId node, NodeId origin) => _bodies.At(node, origin) ??= new DurableBodies();
-
-    private readonly record struct Batch(long Incarnation, long Sequence);
-
-    // The bodies of one origin on one validator.
-    private sealed class DurableBodies
+    /// <summary>Notes that a batch is applied. Returns whether its body was there, or was no longer needed.</summary>
+    private bool Pass(NodeId node, Batch batch)
     {
-        // The last batch applied. Durable holds only later ones.
-        private (long Incarnation, long Sequence) _applied;
+        ref (long Incarnation, long Sequence) applied = ref _applied.At(node, batch.Origin);
+        if (batch.IsWithin(applied))
+            return true;
+        bool follows = applied == (batch.Incarnation, batch.Sequence - 1) || (batch.Incarnation, batch.Sequence) == (1, 1);
+        applied = (batch.Incarnation, batch.Sequence);
+        bool wasHeld = Remove(node, batch);
+        if (!follows)
+            RemoveUpTo(node, batch);
+        return wasHeld;
+    }
 
-        /// <summary>The content of each durable body, by batch.</summary>
-        public Dictionary<Batch, ulong> Durable { get; } = [];
+    private void RemoveUpTo(NodeId node, Batch last)
+    {
+        foreach (Batch past in _bodies.Keys.Where(b => b.Origin == last.Origin && b.IsWithin((last.Incarnation, last.Sequence))).ToArray())
+            Remove(node, past);
+    }
 
-        /// <summary>Whether the validator has applied the batch, before or after a restart.</summary>
-        public bool IsPast(long incarnation, long sequence) => (incarnation, sequence).CompareTo(_applied) <= 0;
+    private bool Remove(NodeId node, Batch batch)
+    {
+        ref Holders holders = ref CollectionsMarshal.GetValueRefOrNullRef(_bodies, batch);
+        if (Unsafe.IsNullRef(ref holders) || holders.Of(node) is null)
+            return false;
+        holders.Content![node.Number - 1] = null;
+        if (--holders.Count == 0)
+            _bodies.Remove(batch);
+        return true;
+    }
 
-        /// <summary>Notes that a batch is applied. Returns whether its body was here, or was no longer needed.</summary>
-        public bool Pass(long incarnation, long sequence)
-        {
-            if (IsPast(incarnation, sequence))
-                return true;
-            bool follows = incarnation == _applied.Incarnation && sequence == _applied.Sequence + 1;
-            _applied = (incarnation, sequence);
-            bool held = Durable.Remove(new(incarnation, sequence));
-            if (follows)
-                return held;
-            foreach (Batch past in Durable.Keys.Where(b => IsPast(b.Incarnation, b.Sequence)).ToArray())
-                Durable.Remove(past);
-            return held;
-        }
+    private readonly record struct Batch(NodeId Origin, long Incarnation, long Sequence)
+    {
+        public bool IsWithin((long Incarnation, long Sequence) last) =>
+            Incarnation == last.Incarnation ? Sequence <= last.Sequence : Incarnation < last.Incarnation;
+
+        public override string ToString() => $"{Origin}/{Incarnation}/{Sequence}";
+    }
+
+    private struct Holders
+    {
+        // By the number of the validator; null where it lacks the body.
+        public ulong?[]? Content;
+        public int Count;
+
+        public readonly ulong? Of(NodeId node) => node.Number <= Content?.Length ? Content[node.Number - 1] : null;
     }
 }

@@ -22,6 +22,11 @@ internal sealed class ExactlyOnce
             : $"origin order: {node} applied batch {origin}/{incarnation}/{sequence} where sequence {expected} was due";
     }
 
+    /// <summary>Checks an entry that an observer applied. Returns the violation, if any. Observers need no marks: one that applies each
+    /// index once and reaches the chained state hash of the validators has applied the same batches as they have.</summary>
+    public static string? Followed(ObservedNode observer, LogIndex index) =>
+        index == observer.Applied.Next ? null : $"applied exactly once: {observer} applied entry {index} after entry {observer.Applied}";
+
     /// <summary>Notes that a node restarts from a checkpoint.</summary>
     /// <param name="node">The node.</param>
     /// <param name="marks">The last batch of each origin in the checkpoint.</param>

@@ -162,6 +162,8 @@ public sealed class SafetyMonitor
     {
         (NodeId Origin, long Incarnation, long Sequence)[] held = [.. marks];
         ObservedNode observed = Find(node);
+        if (node.Role == NodeRole.Slim && index < observed.Applied)
+            Note($"applied exactly once: {node} restored a snapshot up to entry {index}, but had already applied {observed.Applied}");
         observed.Applied = LogIndex.Max(observed.Applied, index);
         Note(_stateMachine.Applied(node, index, stateHash));
         Note(_exactlyOnce.Restored(node, held));
@@ -258,9 +260,11 @@ public sealed class SafetyMonitor
     {
         ObservedNode observed = Find(node);
         Note(AppliedIsCommitted(observed, index));
+        if (node.Role == NodeRole.Slim)
+            Note(ExactlyOnce.Followed(observed, index));
         observed.Applied = index;
         Note(_stateMachine.Applied(node, index, stateHash));
-        if (skipped || origin.IsNone)
+        if (skipped || origin.IsNone || node.Role == NodeRole.Slim)
             return;
         Note(_exactlyOnce.Applied(node, origin, incarnation, sequence));
         if (node.Role != NodeRole.Validator)

@@ -85,31 +85,31 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
         switch (message)
         {
             case ConsensusMessage or BodyPush or BodySkipped or Proposal:
-                Replica.Tell(received);
+                Replica.Tell(received, ActorRefs.NoSender);
                 break;
             case BodyPull:
-                (Replica.IsNobody() ? Origin : Replica).Tell(received);
+                (Replica.IsNobody() ? Origin : Replica).Tell(received, ActorRefs.NoSender);
                 break;
             case BodyCredit or FinalNotice or ProposalRejected:
-                Origin.Tell(received);
+                Origin.Tell(received, ActorRefs.NoSender);
                 break;
             case StreamBatch or StreamRefused:
-                StreamSubscriber.Tell(received);
+                StreamSubscriber.Tell(received, ActorRefs.NoSender);
                 break;
             case SnapshotChunk or StreamSubscribe or StreamCredit:
-                (Replica.IsNobody() ? StreamSubscriber : Replica).Tell(received);
+                (Replica.IsNobody() ? StreamSubscriber : Replica).Tell(received, ActorRefs.NoSender);
                 break;
             case SnapshotProgress:
-                Replica.Tell(received);
+                Replica.Tell(received, ActorRefs.NoSender);
                 break;
             case DiskGenerationNotice or FoundingNotice:
-                (Replica.IsNobody() ? Founding : Replica).Tell(received);
+                (Replica.IsNobody() ? Founding : Replica).Tell(received, ActorRefs.NoSender);
                 break;
             case LeaderAnnouncement:
                 if (!Origin.IsNobody())
-                    Origin.Tell(received);
+                    Origin.Tell(received, ActorRefs.NoSender);
                 if (!StreamSubscriber.IsNobody())
-                    StreamSubscriber.Tell(received);
+                    StreamSubscriber.Tell(received, ActorRefs.NoSender);
                 break;
             default:
                 throw new InvariantException(_self, $"no actor takes a {message.GetType().Name}");

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Aurigraph.Units;
 
 /// <summary>Draws from the distributions that a simulation needs.</summary>
@@ -8,6 +10,7 @@ public static class Distributions
     private const double Unit = 1.0 / (1UL << 53);
 
     /// <summary>Draws from the exponential distribution with mean 1.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static double NextStandardExponential(this SeededGenerator generator)
     {
         ulong bits = generator.NextUInt64();

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Runtime.CompilerServices;
 
 namespace Aurigraph.Units;
@@ -7,7 +8,7 @@ namespace Aurigraph.Units;
 /// <remarks>Open addressing with double hashing (Knuth, TAOCP 3, section 6.4). The first place is the node's number, so neighbours lie
 /// side by side, and the nodes of one role rarely collide.</remarks>
 /// <typeparam name="T">The value. A node without an entry has the default value.</typeparam>
-public sealed class NodeMap<T>
+public sealed class NodeMap<T> : IEnumerable<T>
 {
     private const uint GoldenRatio = 0x9E37_79B9;
 
@@ -40,6 +41,11 @@ public sealed class NodeMap<T>
         Array.Sort(keys, values);
         return values;
     }
+
+    /// <summary>Iterates over a copy of all values, in the order of their nodes.</summary>
+    public IEnumerator<T> GetEnumerator() => Values().AsEnumerable().GetEnumerator();
+
+    IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ref (NodeId Node, T? Value) Find((NodeId Node, T? Value)[] slots, NodeId node)

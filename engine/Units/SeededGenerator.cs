@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace Aurigraph.Units;
 
@@ -32,6 +33,7 @@ public sealed class SeededGenerator
         new(StableHash.Mix(StableHash.Mix(StableHash.Of(purpose), _seed), number));
 
     /// <summary>64 uniform bits.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ulong NextUInt64()
     {
         (ulong s0, ulong s1) = (_s0, _s1);

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Aurigraph.Units;
 
 /// <summary>A 64-bit hash that is the same in every process and on every machine, unlike the framework's
@@ -20,6 +22,7 @@ public static class StableHash
     }
 
     /// <summary>Mixes another value into a hash.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Mix(ulong hash, ulong value)
     {
         hash = (hash ^ value) * Prime;

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Aurigraph.Units;
 
 /// <summary>An instant, in nanoseconds since the start of the run; up to about 292 years.</summary>
@@ -26,8 +28,9 @@ public readonly record struct VirtualTime(long Nanoseconds) : IComparable<Virtua
     public static VirtualTime Max(VirtualTime a, VirtualTime b) => a.Nanoseconds >= b.Nanoseconds ? a : b;
 
     /// <summary>The instant <paramref name="d"/> after <paramref name="t"/>. <see cref="Never"/> stays <see cref="Never"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static VirtualTime operator +(VirtualTime t, Duration d) =>
-        t == Never || t.Nanoseconds > long.MaxValue - Math.Max(0, d.Nanoseconds) ? Never : new(t.Nanoseconds + d.Nanoseconds);
+        new(t.Nanoseconds >= long.MaxValue - Math.Max(0, d.Nanoseconds) ? long.MaxValue : t.Nanoseconds + d.Nanoseconds);
 
     /// <summary>The instant <paramref name="d"/> before <paramref name="t"/>. <see cref="Never"/> stays <see cref="Never"/>.</summary>
     public static VirtualTime operator -(VirtualTime t, Duration d) => t == Never ? Never : new(t.Nanoseconds - d.Nanoseconds);

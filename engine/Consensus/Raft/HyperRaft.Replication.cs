@@ -80,6 +80,8 @@ public sealed partial class HyperRaft
     {
         foreach (Progress follower in _progress.Followers)
         {
+            if (follower.WasSentAll(_log.LastIndex, _commit))
+                continue;
             if (NeedsSnapshot(follower))
             {
                 SendSnapshot(follower);

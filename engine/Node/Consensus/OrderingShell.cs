@@ -74,14 +74,18 @@ internal sealed class OrderingShell
             case CheckDigest { Held: var held } when IsShortCheck(held.Body):
                 _ordering.BodyChecked(held, held.Body.IsIntact, held.Arrived);
                 break;
-            case CheckDigest check:
+            case CheckDigest { Held.Body.IsMaterialised: true } check:
                 Check(check.Held);
+                break;
+            case CheckDigest { Held.Reference: var batch }:
+                _ports.Compute.Run(new ComputeJob(ComputeKind.CheckDigest, batch.Count, batch.Bytes, 1), _self, output);
                 break;
             case CheckSignatures check:
                 CheckSignaturesOf(check.Held);
                 break;
             case StoreBody store:
-                Store(store.Held);
+                _core.OtherWritesInProgress(++_bodyWrites);
+                _ports.Log.AppendBody(store.Held.Body, _self, output);
                 break;
             case DropBody drop:
                 _ports.Log.DropBody(drop.Id);
@@ -117,6 +121,16 @@ internal sealed class OrderingShell
         }
     }
 
+    /// <summary>Continues after the check of a body without content, which cannot fail. The output serves as its own completion.</summary>
+    public void Complete(CheckDigest check) => _ordering.BodyChecked(check.Held, isValid: true, Now);
+
+    /// <summary>Continues after a body became durable. The output serves as its own completion.</summary>
+    public void Complete(StoreBody store)
+    {
+        _core.OtherWritesInProgress(--_bodyWrites);
+        _ordering.BodyStored(store.Held, Now);
+    }
+
     private (NodeId To, NetworkMessage Message) MessageOf(OrderingOutput output) => output switch
     {
         PullBodies pull => (pull.From, new BodyPull(pull.References)),
@@ -135,9 +149,9 @@ internal sealed class OrderingShell
     private void Check(HeldBody held)
     {
         bool isValid = true;
-        Action<int, int>? work = held.Body.IsMaterialised ? (_, _) => isValid = held.Body.MatchesDigest : null;
+        void Hash(int from, int to) => isValid = held.Body.MatchesDigest;
         _ports.Compute.Run(
-            new ComputeJob(ComputeKind.CheckDigest, held.Reference.Count, held.Reference.Bytes, 1, work),
+            new ComputeJob(ComputeKind.CheckDigest, held.Reference.Count, held.Reference.Bytes, 1, Hash),
             _self, new Continuation(() => _ordering.BodyChecked(held, isValid, Now)));
     }
 
@@ -151,16 +165,6 @@ internal sealed class OrderingShell
                 ComputeKind.VerifySignatures, held.Reference.Count, held.Reference.Bytes, _settings.Origin.VerifyParallelism,
                 check is null ? null : check.Run),
             _self, new Continuation(() => _ordering.BodyChecked(held, check?.AllValid ?? true, Now)));
-    }
-
-    private void Store(HeldBody held)
-    {
-        _core.OtherWritesInProgress(++_bodyWrites);
-        _ports.Log.AppendBody(held.Body, _self, new Continuation(() =>
-        {
-            _core.OtherWritesInProgress(--_bodyWrites);
-            _ordering.BodyStored(held, Now);
-        }));
     }
 
     private void Fetch(BatchReference reference) => Read(reference, body => _ordering.BodyFetched(reference, body, Now));

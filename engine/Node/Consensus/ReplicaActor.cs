@@ -109,6 +109,18 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
             case Received received:
                 OnReceived(received.From, received.Message);
                 break;
+            case EntryApplied applied:
+                OnApplied(applied, now);
+                break;
+            case CheckDigest check:
+                _shell.Complete(check);
+                break;
+            case StoreBody store:
+                _shell.Complete(store);
+                break;
+            case DurableWrite write:
+                _log.Stored(write);
+                break;
             case Continuation next:
                 next.Run();
                 break;
@@ -127,9 +139,6 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
             case List<EntryApplied> group:
                 foreach (EntryApplied applied in group)
                     OnApplied(applied, now);
-                break;
-            case EntryApplied applied:
-                OnApplied(applied, now);
                 break;
             case ValueRead looked:
                 _operations.Answer(looked);

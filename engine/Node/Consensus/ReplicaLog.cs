@@ -108,13 +108,14 @@ internal sealed class ReplicaLog
         _ports.Probe.On(new LogCompacted(_settings.Self, upTo));
     }
 
-    private void Append(DurableWrite write) => _ports.Log.Append(write, _self, new Continuation(() => Stored(write)));
-
-    private void Stored(DurableWrite write)
+    /// <summary>A write is durable. It comes back to the validator's actor as its own completion.</summary>
+    public void Stored(DurableWrite write)
     {
         _ordering.EntriesStored(write.Entries);
         if (write.Entries.Count > 0)
             _ports.Probe.On(new Durable(_settings.Self, write.Entries));
         _stored(write);
     }
+
+    private void Append(DurableWrite write) => _ports.Log.Append(write, _self, write);
 }

@@ -25,6 +25,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private readonly List<ReadValue> _reads = [];
     private readonly List<NodeId> _captureRequests = [];
     private LogIndex _applying;
+    private LogIndex _prefetched;
     private BatchBody? _applyingBody;
     private bool _computing;
     private bool _restoring;
@@ -133,7 +134,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _computing = false;
         if (applied.Execution is { } execution)
             ports.Probe.On(new Executed(settings.Self, applied.Index, execution.Content, execution.Size, execution.Repeated));
-        Finish(_backlog.Dequeue().Carrying(applied.Execution?.Body));
+        Finish(_backlog.Dequeue().Carrying(applied.Body));
         SendState();
         Work();
     }
@@ -204,7 +205,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// meanwhile. The entry keeps the body for the committed stream.</summary>
     private void Execute(LogIndex index, BatchBody body)
     {
-        var execution = new Execution(body, (int)settings.Origin.TransactionBytes);
+        Execution? execution = body.IsMaterialised || _balances is not null ? new(body, (int)settings.Origin.TransactionBytes) : null;
         var job = new ComputeJob(ComputeKind.Apply, body.Reference.Count, body.Reference.Bytes, settings.ApplyParallelism)
         {
             Entry = index,
@@ -218,12 +219,13 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             if (!isAtHand)
                 return;
             _computing = true;
-            job = job with { Parallelism = 1, Work = Applying(balances, index, execution) };
+            job = job with { Parallelism = 1, Work = Applying(balances, index, execution!) };
         }
-        _book.Prepare(execution);
-        ports.Compute.Run(job, owner, new BatchApplied(index) { Execution = execution });
+        if (execution is not null)
+            _book.Prepare(execution);
+        ports.Compute.Run(job, owner, new BatchApplied(index, body, execution));
         // Only now, because batches must be announced in the order of the log.
-        if (_balances is null)
+        if (_balances is null && _backlog.Count > 1)
             PrefetchNext();
     }
 
@@ -250,8 +252,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         int place = 0;
         foreach (CommittedEntry next in _backlog)
         {
-            if (place > 0 && WorkOf(next.Entry).Count is > 0 and var count)
-                ports.State.Prefetch(next.Entry.Index, count);
+            if (place > 0 && next.Entry.Index > _prefetched && WorkOf(next.Entry).Count is > 0 and var count)
+                ports.State.Prefetch(_prefetched = next.Entry.Index, count);
             if (++place > BatchesAhead)
                 break;
         }
@@ -365,7 +367,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     {
         _book = new LedgerBook(settings.Self, restore.State, () => settings.Configuration);
         ports.Probe.On(new SnapshotRestored(settings.Self, restore.State));
-        _applying = LogIndex.Zero;
+        _applying = _prefetched = LogIndex.Zero;
         _applyingBody = null;
         _computing = false;
         List<LogEntry> dropped = [];
@@ -396,10 +398,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 
     private sealed record SnapshotDurable(LedgerState State, IReadOnlyList<LogEntry> Dropped);
 
-    private sealed record BatchApplied(LogIndex Index)
-    {
-        public Execution? Execution { get; init; }
-    }
+    private sealed record BatchApplied(LogIndex Index, BatchBody? Body = null, Execution? Execution = null);
 
     private sealed record BodyFetched(LogIndex Index, BatchBody Body);
 }

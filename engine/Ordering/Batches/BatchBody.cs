@@ -1,3 +1,4 @@
+using Aurigraph.Consensus.Log;
 using Aurigraph.Units;
 
 namespace Aurigraph.Ordering.Batches;
@@ -13,6 +14,9 @@ public sealed record BatchBody(BatchReference Reference, Payload Payload)
 
     /// <summary>The transactions.</summary>
     public Payload Payload { get; } = Payload;
+
+    /// <summary>The last entry that this body was added to. Entries are immutable, so all validators in one process share it.</summary>
+    internal LogEntry? Carrier { get; set; }
 
     /// <summary>Whether the bytes exist, not just their length.</summary>
     public bool IsMaterialised => !Payload.Content.IsEmpty;

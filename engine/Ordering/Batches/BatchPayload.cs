@@ -15,10 +15,15 @@ public sealed class BatchPayload(BatchReference reference, BatchBody? body) : En
     /// none.</summary>
     /// <param name="entry">The entry.</param>
     /// <param name="body">The body to add.</param>
-    public static LogEntry Carrying(LogEntry entry, BatchBody body) =>
-        entry.Payload is BatchPayload { Body: null } batch && batch.Reference.Id == body.Reference.Id
-            ? new LogEntry(entry.Term, entry.Index, new BatchPayload(batch.Reference, body))
-            : entry;
+    public static LogEntry Carrying(LogEntry entry, BatchBody body)
+    {
+        if (entry.Payload is not BatchPayload { Body: null } batch || batch.Reference.Id != body.Reference.Id)
+            return entry;
+        return body.Carrier is { Payload: BatchPayload carried } known && (known.Term, known.Index) == (entry.Term, entry.Index)
+            && carried.Reference == batch.Reference && ReferenceEquals(carried.Body, body)
+            ? known
+            : body.Carrier = new LogEntry(entry.Term, entry.Index, new BatchPayload(batch.Reference, body));
+    }
 
     /// <summary>Returns the entry without its body.</summary>
     public static LogEntry WithoutBody(LogEntry entry) =>

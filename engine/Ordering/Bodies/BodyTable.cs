@@ -71,7 +71,7 @@ internal sealed class BodyTable(IBodyMemory memory)
     public bool IsDurable(BatchId id) => _durable.Contains(id);
 
     /// <summary>Whether a body is in memory or durable.</summary>
-    public bool HasBody(BatchId id) => _held.ContainsKey(id) || _durable.Contains(id);
+    public bool HasBody(BatchId id) => _durable.Contains(id) || _held.ContainsKey(id);
 
     /// <summary>Whether an entry that refers to the body may enter the log: the body is durable, or it was checked and is written together
     /// with its entry.</summary>

@@ -71,8 +71,8 @@ public sealed class Trace
     {
         ulong content = message switch
         {
-            NetworkMessage network => network.TraceHash,
             ITraced traced => traced.TraceHash,
+            NetworkMessage network => network.TraceHash,
             _ => InternalMessage,
         };
         _hash = StableHash.Mix(StableHash.Mix(_hash ^ pathHash, time.Nanoseconds), content);
@@ -81,13 +81,15 @@ public sealed class Trace
         _lastMessage = message;
         _inBlock++;
         if (_closed.Count == _capturedBlock)
-            _captured.Add($"{time} {path} {NameOf(message)} {content:x16}");
+            Capture(content);
         if (_inBlock == _blockSize)
         {
             _closed.Add(CloseBlock());
             _inBlock = 0;
         }
     }
+
+    private void Capture(ulong content) => _captured.Add($"{_lastTime} {_lastPath} {NameOf(_lastMessage!)} {content:x16}");
 
     private TraceBlock CloseBlock() => new(Hash, _inBlock, _lastTime, $"{_lastPath} {NameOf(_lastMessage!)}");
 

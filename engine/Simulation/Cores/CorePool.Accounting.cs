@@ -5,7 +5,6 @@ namespace Aurigraph.Simulation.Cores;
 /// <content>Counters. They are exact at any instant: running slices count up to the current time.</content>
 public sealed partial class CorePool
 {
-    private readonly long[] _busy;
     private long _sharesDone;
     private QueueLength _waiting;
 
@@ -25,7 +24,7 @@ public sealed partial class CorePool
     /// <param name="node">Index of the node within the container, from 0.</param>
     public Duration BusyTime(int node)
     {
-        long busy = _busy[node];
+        long busy = _nodes[node].Busy;
         foreach (ref readonly Core core in _cores.AsSpan())
         {
             if (core.Work >= 0 && _table[core.Work].Node == node)
@@ -35,7 +34,7 @@ public sealed partial class CorePool
     }
 
     /// <summary>Core time that all nodes have used so far.</summary>
-    public Duration BusyTime() => new(Enumerable.Range(0, _busy.Length).Sum(node => BusyTime(node).Nanoseconds));
+    public Duration BusyTime() => new(Enumerable.Range(0, _nodes.Length).Sum(node => BusyTime(node).Nanoseconds));
 
     /// <summary>Time for which the container had work but could not run because its quota was spent.</summary>
     public Duration ThrottledTime => _quota?.ThrottledTime ?? Duration.Zero;
@@ -46,7 +45,7 @@ public sealed partial class CorePool
         At = _kernel.Now,
         Cores = _settings.Limit,
         Busy = BusyTime(),
-        BusyByNode = [.. Enumerable.Range(0, _busy.Length).Select(BusyTime)],
+        BusyByNode = [.. Enumerable.Range(0, _nodes.Length).Select(BusyTime)],
         WaitedArea = new Duration(_waiting.Area(_kernel.Now)),
         Completed = Completed,
         ContextSwitches = ContextSwitches,

@@ -10,7 +10,7 @@ public sealed partial class CorePool
     /// <param name="node">Index of the node within the container, from 0.</param>
     public void Cancel(int node)
     {
-        ProcessThreads process = _processOfNode[node];
+        ProcessThreads process = _nodes[node].Process;
         for (int i = 0; i < _ready.Length; i++)
         {
             int removed = _ready[i].DropNode(node) + process.Held[i].DropNode(node);
@@ -25,8 +25,8 @@ public sealed partial class CorePool
                 Abandon(i, process);
         }
         _table.CancelCoreless(node);
-        _messages[node] = 0;
-        while (process.Used < _settings.ThreadsPerProcess && process.Parked.Count > 0)
+        _nodes[node].Messages = 0;
+        while (process.Used < _threads && process.Parked.Count > 0)
             AdmitParked(process);
         Dispatch();
     }
@@ -84,13 +84,13 @@ public sealed partial class CorePool
 
     /// <summary>Whether the process of a node is paused.</summary>
     /// <param name="node">Index of the node within the container, from 0.</param>
-    public bool IsPaused(int node) => _processOfNode[node].IsPaused;
+    public bool IsPaused(int node) => _nodes[node].Process.IsPaused;
 
     /// <summary>Completes work without a cost: now, or when the pause of its process ends.</summary>
     private void Free(int slot)
     {
         ref Work work = ref _table[slot];
-        ProcessThreads process = _processOfNode[work.Node];
+        ProcessThreads process = _nodes[work.Node].Process;
         if (process.IsPaused)
         {
             // This work holds no thread of its process, so it must not count as a job.
@@ -129,7 +129,7 @@ public sealed partial class CorePool
         int slot = core.Work;
         ref Work work = ref _table[slot];
         long elapsed = (_kernel.Now - core.StartedAt).Nanoseconds;
-        _busy[work.Node] += elapsed;
+        _nodes[work.Node].Busy += elapsed;
         double share = Math.Max(0, elapsed - core.Overhead) / (double)(core.Length - core.Overhead);
         work.Remaining -= Math.Min((long)Math.Round(core.Paid * share), work.Remaining - 1);
         work.WasPreempted = true;
@@ -144,7 +144,7 @@ public sealed partial class CorePool
         ref Core core = ref _cores[index];
         ref Work work = ref _table[core.Work];
         long elapsed = (_kernel.Now - core.StartedAt).Nanoseconds;
-        _busy[work.Node] += elapsed;
+        _nodes[work.Node].Busy += elapsed;
         if (work.Class == CoreClass.Job)
             process.Used--;
         _table.Drop(core.Work);

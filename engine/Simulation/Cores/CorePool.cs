@@ -30,11 +30,10 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     private readonly WorkTable _table = new();
     private readonly WorkQueue[] _ready;
     private readonly ProcessThreads[] _processes;
-    private readonly ProcessThreads[] _processOfNode;
+    private readonly CoreUser[] _nodes;
     private readonly Core[] _cores;
     private readonly int[] _idle;
-    private readonly double[] _speed;
-    private readonly int[] _messages;
+    private readonly int _threads;
     private readonly HostCores? _host;
     private readonly CpuQuota? _quota;
     private int _idleCount;
@@ -55,13 +54,11 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         _quantum = settings.Quantum.Nanoseconds;
         _ready = [new(_table), new(_table), new(_table)];
         _processes = [.. settings.ProcessOfNode.Select(_ => new ProcessThreads(_table))];
-        _processOfNode = [.. settings.ProcessOfNode.Select(p => _processes[p])];
+        _nodes = [.. settings.ProcessOfNode.Select(p => new CoreUser(_processes[p]))];
         _cores = new Core[settings.Cores];
         _idle = [.. Enumerable.Range(0, settings.Cores).Reverse()];
         _idleCount = settings.Cores;
-        _speed = [.. settings.ProcessOfNode.Select(_ => 1.0)];
-        _messages = new int[settings.ProcessOfNode.Count];
-        _busy = new long[settings.ProcessOfNode.Count];
+        _threads = settings.ThreadsPerProcess;
         _host = host;
         _quota = settings.Quota is { } quota ? new CpuQuota(kernel, quota, () => Interrupt(), Dispatch) : null;
         host?.Add(this);
@@ -96,12 +93,12 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         int slot = Accept(coreClass, node, cost, completion, argument);
         if (cost <= Duration.Zero)
             return;
-        _messages[node]++;
+        _nodes[node].Messages++;
         Enter(slot);
     }
 
     /// <inheritdoc/>
-    public bool IsIdle(int node) => _messages[node] == 0;
+    public bool IsIdle(int node) => _nodes[node].Messages == 0;
 
     /// <inheritdoc/>
     /// <exception cref="ArgumentOutOfRangeException">The node is not in this container, the cost is negative, or the parallelism is below
@@ -112,7 +109,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         int slot = Accept(CoreClass.Job, node, cost, completion, argument);
         if (cost <= Duration.Zero)
             return;
-        long shares = Math.Min(Math.Min(parallelism, _settings.ThreadsPerProcess), Math.Min(_cores.Length, cost.Nanoseconds));
+        long shares = Math.Min(Math.Min(parallelism, _threads), Math.Min(_cores.Length, cost.Nanoseconds));
         if (shares == 1)
             Admit(slot);
         else
@@ -127,9 +124,9 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     {
         if (!(factor > 0 && factor <= 1))
             throw new ArgumentOutOfRangeException(nameof(factor), factor, "A speed factor lies in (0, 1].");
-        if (factor == _speed[node])
+        if (factor == _nodes[node].Speed)
             return;
-        _speed[node] = factor;
+        _nodes[node].Speed = factor;
         Interrupt(node);
     }
 
@@ -148,7 +145,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     private int Accept(CoreClass coreClass, int node, Duration cost, IKernelEvent completion, long argument)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(cost.Nanoseconds, nameof(cost));
-        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)node, (uint)_busy.Length, nameof(node));
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)node, (uint)_nodes.Length, nameof(node));
         int slot = _table.Add(coreClass, node, cost.Nanoseconds, completion, argument);
         if (cost == Duration.Zero)
             Free(slot);
@@ -171,8 +168,8 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
 
     private void Admit(int slot)
     {
-        ProcessThreads process = _processOfNode[_table[slot].Node];
-        if (process.Used >= _settings.ThreadsPerProcess)
+        ProcessThreads process = _nodes[_table[slot].Node].Process;
+        if (process.Used >= _threads)
         {
             Park(process, slot);
             return;
@@ -197,7 +194,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     {
         ref Work work = ref _table[slot];
         work.State = WorkState.Ready;
-        ProcessThreads process = _processOfNode[work.Node];
+        ProcessThreads process = _nodes[work.Node].Process;
         (process.IsPaused ? process.Held : _ready)[(int)work.Class].Add(slot);
         ChangeWaiting(1);
     }
@@ -257,7 +254,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         ref Core core = ref _cores[index];
         ref Work work = ref _table[slot];
         work.State = WorkState.Running;
-        double speed = _host is null ? _speed[work.Node] : _speed[work.Node] * _host.Speed;
+        double speed = _host is null ? _nodes[work.Node].Speed : _nodes[work.Node].Speed * _host.Speed;
         bool isSwitch = (work.WasPreempted || work.Class == CoreClass.Job) && IsCrowded && RanOtherWork(index, work.Serial);
         if (isSwitch)
             ContextSwitches++;
@@ -278,7 +275,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
             return;
         int slot = core.Work;
         ref Work work = ref _table[slot];
-        _busy[work.Node] += (_kernel.Now - core.StartedAt).Nanoseconds;
+        _nodes[work.Node].Busy += (_kernel.Now - core.StartedAt).Nanoseconds;
         work.Remaining -= core.Paid;
         if (work.Remaining <= 0)
         {
@@ -314,14 +311,14 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
             if (_ready[i].Count > 0)
                 return true;
         }
-        ProcessThreads process = _processOfNode[node];
+        ProcessThreads process = _nodes[node].Process;
         return (coreClass == CoreClass.Job && process.Parked.Count > 0) || process.IsPaused || _host is { HasWaiting: true } || !MayRun;
     }
 
     private void GoToBack(int slot)
     {
         ref Work work = ref _table[slot];
-        ProcessThreads process = _processOfNode[work.Node];
+        ProcessThreads process = _nodes[work.Node].Process;
         if (work.Class != CoreClass.Job || process.Parked.Count == 0)
         {
             MakeReady(slot);
@@ -334,9 +331,9 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     private void Finish(int index, int slot)
     {
         if (_table[slot].Class == CoreClass.Job)
-            LeaveThread(_processOfNode[_table[slot].Node]);
+            LeaveThread(_nodes[_table[slot].Node].Process);
         else
-            _messages[_table[slot].Node]--;
+            _nodes[_table[slot].Node].Messages--;
         // The core takes new work before the completion fires, so the completion finds the pool in a consistent state.
         FreeCore(index);
         Dispatch();

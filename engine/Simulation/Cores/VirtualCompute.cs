@@ -11,8 +11,10 @@ namespace Aurigraph.Simulation.Cores;
 /// over as many cores as it allows, but into pieces of at least a fifth of a quantum, since smaller pieces would add events and change
 /// little. Before a batch is applied, the node waits for the accounts that the batch names.</summary>
 internal sealed class VirtualCompute(
-    Kernel kernel, CorePool cores, int node, CostTable costs, ApplyClock apply, StateReader state, int copies = 0) : IComputePort
+    Kernel kernel, CorePool cores, int node, CostTable costs, ApplyClock apply, StateReader state, int copies = 0)
+    : IComputePort, IKernelEvent
 {
+    private readonly Pool<TellEvent> _tells = kernel.PoolOf<TellEvent>();
     private readonly long _pieceMin = Math.Max(1, costs.Quantum.Nanoseconds / 5);
 
     /// <inheritdoc/>
@@ -24,13 +26,15 @@ internal sealed class VirtualCompute(
             Execute(CostOf(job), job, replyTo, completion);
     }
 
-    private void Apply(ComputeJob job, IActorRef replyTo, object completion)
+    /// <summary>A batch is applied.</summary>
+    void IKernelEvent.Fire(long argument) => apply.Stop(kernel.Now);
+
+    private void Apply(in ComputeJob job, IActorRef replyTo, object completion)
     {
-        if (!state.ReadsAccounts
-            || state.IsReady(job.Entry, job.Items, new AccountsReady(this, job, replyTo, completion), out Duration wait))
-            Execute(CostOf(job), job, replyTo, completion);
+        if (state.TakeUnfinished(job.Entry, job.Items) is { } lookup)
+            apply.Start(kernel.Now, lookup.Await(new AccountsReady(this, job, replyTo, completion), kernel.Now));
         else
-            apply.Start(kernel.Now, wait);
+            Execute(CostOf(job), job, replyTo, completion);
     }
 
     private void OnAccountsReady(in ComputeJob job, IActorRef replyTo, object completion)
@@ -47,15 +51,10 @@ internal sealed class VirtualCompute(
             return;
         }
         int parallelism = (int)Math.Clamp(cost.Nanoseconds / _pieceMin, 1, job.Parallelism);
-        if (job.Kind == ComputeKind.Apply)
-        {
+        bool applies = job.Kind == ComputeKind.Apply;
+        if (applies)
             apply.Start(kernel.Now);
-            cores.SubmitJob(node, cost, parallelism, new ApplyDone(kernel, apply, replyTo, completion));
-        }
-        else
-        {
-            cores.SubmitJob(node, cost, parallelism, new TellEvent(replyTo, completion));
-        }
+        cores.SubmitJob(node, cost, parallelism, TellEvent.From(_tells, replyTo, completion, before: applies ? this : null));
     }
 
     private Duration CostOf(in ComputeJob job)
@@ -76,14 +75,5 @@ internal sealed class VirtualCompute(
     private sealed class AccountsReady(VirtualCompute compute, ComputeJob job, IActorRef replyTo, object completion) : IKernelEvent
     {
         public void Fire(long argument) => compute.OnAccountsReady(job, replyTo, completion);
-    }
-
-    private sealed class ApplyDone(Kernel kernel, ApplyClock apply, IActorRef replyTo, object completion) : IKernelEvent
-    {
-        public void Fire(long argument)
-        {
-            apply.Stop(kernel.Now);
-            replyTo.Tell(completion);
-        }
     }
 }

@@ -3,22 +3,36 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Disk;
 
-/// <summary>A request to a <see cref="VirtualDisk"/>.</summary>
-/// <param name="Node">Index of the node that made the request.</param>
-/// <param name="Incarnation">The incarnation of the node that made the request. If it has ended, the completion does not fire.</param>
-/// <param name="Bytes">The size of the request.</param>
-/// <param name="Remaining">Bytes that are not transferred yet.</param>
-/// <param name="Completion">Fires when the operation is done; may be null.</param>
-/// <param name="Argument">Passed to the completion.</param>
-internal readonly record struct DiskOperation(
-    int Node, int Incarnation, long Bytes, long Remaining, IKernelEvent? Completion, long Argument)
+/// <summary>A request to a <see cref="VirtualDisk"/>. The disk reuses it once it is finished.</summary>
+internal sealed class DiskOperation
 {
+    /// <summary>Index of the node that made the request.</summary>
+    public int Node { get; set; }
+
+    /// <summary>The incarnation of that node. If it has ended, the completion does not fire.</summary>
+    public int Incarnation { get; set; }
+
+    /// <summary>The size of the request.</summary>
+    public long Bytes { get; set; }
+
+    /// <summary>Bytes that are not transferred yet.</summary>
+    public long Remaining { get; set; }
+
+    /// <summary>Fires when the operation is done; may be null.</summary>
+    public IKernelEvent? Completion { get; set; }
+
+    /// <summary>Passed to the completion.</summary>
+    public long Argument { get; set; }
+
     /// <summary>True for a read, false for a write.</summary>
-    public bool Reads { get; init; }
+    public bool Reads { get; set; }
 
     /// <summary>The size of each block in a scattered read; 0 for sequential operations.</summary>
-    public double BytesPerBlock { get; init; }
+    public double BytesPerBlock { get; set; }
 
     /// <summary>The earliest completion time. It covers latency during which the disk serves other requests.</summary>
-    public VirtualTime NotBefore { get; init; }
+    public VirtualTime NotBefore { get; set; }
+
+    /// <summary>The next operation in the same <see cref="DiskQueue"/>.</summary>
+    public DiskOperation? Next { get; set; }
 }

@@ -5,7 +5,6 @@ namespace Aurigraph.Simulation.Disk;
 /// <content>Counters. Busy time includes the operation in progress; bytes count when their transfer ends.</content>
 public sealed partial class VirtualDisk
 {
-    private readonly long[] _written;
     private VirtualTime _startedAt;
     private long _busyTime;
     private long _bytesRead;
@@ -25,14 +24,14 @@ public sealed partial class VirtualDisk
 
     /// <summary>Bytes that a node has written so far.</summary>
     /// <param name="node">Index of the node within the container, from 0.</param>
-    public ByteCount BytesWritten(int node) => new(_written[node]);
+    public ByteCount BytesWritten(int node) => new(_users[node].Written);
 
     /// <summary>All counters at the current time. The difference between two snapshots covers the time between them.</summary>
     public DiskUsage Snapshot() => new()
     {
         At = _kernel.Now,
         Busy = new Duration(_busyTime + (_busy ? (_kernel.Now - _startedAt).Nanoseconds : 0)),
-        BytesWritten = new ByteCount(_written.Sum()),
+        BytesWritten = new ByteCount(_users.Sum(u => u.Written)),
         BytesRead = new ByteCount(_bytesRead),
         Syncs = _syncs,
         Completed = _completed,
@@ -45,20 +44,18 @@ public sealed partial class VirtualDisk
     public void CheckConservation()
     {
         int queued = _queues[0].Count + _queues[1].Count + _queues[2].Count;
-        int late = 0;
-        foreach (DelayStage stage in _delays)
-            late += stage.Late.Count;
+        int late = _users.Sum(u => u.Late.Count);
         Conservation.Require("disk operations", entered: _accepted, done: _finished, waiting: queued,
             inService: _inService.Count + late, dropped: _dropped);
         Conservation.RequireEqual("waiting disk operations", _waiting, queued);
         if (!_busy)
         {
-            Conservation.Require("bytes", entered: _bytesAccepted, done: _written.Sum() + _bytesRead, waiting: 0,
+            Conservation.Require("bytes", entered: _bytesAccepted, done: _users.Sum(u => u.Written) + _bytesRead, waiting: 0,
                 inService: 0, dropped: _bytesDropped);
         }
     }
 
-    private void Drop(in DiskOperation operation)
+    private void Drop(DiskOperation operation)
     {
         _dropped++;
         _bytesDropped += operation.Remaining;
@@ -73,14 +70,14 @@ public sealed partial class VirtualDisk
         _waiting += by;
     }
 
-    private void Count(DiskTraffic served, ref DiskOperation operation)
+    private void Count(DiskTraffic served, DiskOperation operation)
     {
         long moved = served == DiskTraffic.Durable ? operation.Remaining : Math.Min(operation.Remaining, _chunk);
-        operation = operation with { Remaining = operation.Remaining - moved };
+        operation.Remaining -= moved;
         if (operation.Reads)
             _bytesRead += moved;
         else
-            _written[operation.Node] += moved;
+            _users[operation.Node].Written += moved;
         if (operation.Remaining == 0)
             _completed++;
     }

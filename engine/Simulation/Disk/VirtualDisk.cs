@@ -1,4 +1,4 @@
-using System.Runtime.InteropServices;
+using System.Runtime.CompilerServices;
 using Aurigraph.Experiment;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
@@ -25,13 +25,12 @@ public sealed partial class VirtualDisk : IKernelEvent
 
     private readonly Kernel _kernel;
     private readonly DiskSettings _settings;
-    private readonly Queue<DiskOperation>[] _queues = [new(), new(), new()];
+    private readonly Pool<DiskOperation> _operations;
     private readonly long _chunk;
     private readonly Bandwidth _reads;
-    private readonly int[] _incarnation;
-    private readonly DelayStage[] _delays;
-    private List<DiskOperation> _inService = [];
-    private List<DiskOperation> _done = [];
+    private readonly User[] _users;
+    private InlineArray3<DiskQueue> _queues;
+    private DiskQueue _inService;
     private DiskTraffic _serving;
     private bool _busy;
     private long _groups;
@@ -48,10 +47,12 @@ public sealed partial class VirtualDisk : IKernelEvent
         // If transfers take no time, operations need not be split into chunks.
         _reads = settings.ReadBandwidth ?? settings.Bandwidth;
         _chunk = IsFree ? long.MaxValue : settings.Chunk.Bytes;
-        _incarnation = new int[settings.Nodes];
-        _written = new long[settings.Nodes];
-        _delays = [.. Enumerable.Range(0, settings.Nodes).Select(_ => new DelayStage())];
+        _operations = kernel.PoolOf<DiskOperation>();
+        _users = [.. Enumerable.Range(0, settings.Nodes).Select(_ => new User())];
     }
+
+    /// <summary>The kernel that runs the disk.</summary>
+    internal Kernel Kernel => _kernel;
 
     /// <summary>Writes bytes and makes them durable. With <see cref="SyncMode.None"/> the completion fires at once, before the bytes are
     /// durable; they still load the disk.</summary>
@@ -61,16 +62,14 @@ public sealed partial class VirtualDisk : IKernelEvent
     /// <param name="argument">Passed to the completion.</param>
     public void Write(int node, long bytes, IKernelEvent completion, long argument = 0)
     {
-        DiskOperation operation = Accept(node, bytes, completion, argument);
-        if (_settings.Sync == SyncMode.None)
+        if (_settings.Sync != SyncMode.None)
         {
-            _kernel.Post(new LateCompletion(this, in operation));
-            Enqueue(DiskTraffic.Background, operation with { Completion = null });
+            Enqueue(DiskTraffic.Durable, Accept(node, bytes, completion, argument));
+            return;
         }
-        else
-        {
-            Enqueue(DiskTraffic.Durable, operation);
-        }
+        DiskOperation operation = Accept(node, bytes, null, 0);
+        _kernel.Post(new EarlyCompletion(this, node, operation.Incarnation, completion), argument);
+        Enqueue(DiskTraffic.Background, operation);
     }
 
     /// <summary>Writes bytes in the background, without a sync.</summary>
@@ -91,7 +90,8 @@ public sealed partial class VirtualDisk : IKernelEvent
     public void Read(int node, long bytes, IKernelEvent completion, long argument = 0, Duration latency = default)
     {
         DiskOperation operation = Accept(node, bytes, completion, argument);
-        Enqueue(DiskTraffic.Read, operation with { Reads = true, NotBefore = _kernel.Now + (latency * Slowdown(node)) });
+        (operation.Reads, operation.NotBefore) = (true, _kernel.Now + (latency * Slowdown(node)));
+        Enqueue(DiskTraffic.Read, operation);
     }
 
     /// <summary>Reads scattered blocks.</summary>
@@ -103,8 +103,9 @@ public sealed partial class VirtualDisk : IKernelEvent
     /// meanwhile.</param>
     public void ReadBlocks(int node, long blocks, long bytes, IKernelEvent completion, Duration latency)
     {
-        DiskOperation operation = Accept(node, bytes, completion, 0) with { Reads = true, BytesPerBlock = (double)bytes / blocks };
-        Enqueue(DiskTraffic.Read, operation with { NotBefore = _kernel.Now + (latency * Slowdown(node)) });
+        DiskOperation operation = Accept(node, bytes, completion, 0, reads: true);
+        (operation.BytesPerBlock, operation.NotBefore) = ((double)bytes / blocks, _kernel.Now + (latency * Slowdown(node)));
+        Enqueue(DiskTraffic.Read, operation);
     }
 
     /// <summary>Reads bytes in the background.</summary>
@@ -113,11 +114,11 @@ public sealed partial class VirtualDisk : IKernelEvent
     /// <param name="completion">Fires when the bytes are read.</param>
     /// <param name="argument">Passed to the completion.</param>
     public void ReadBehind(int node, long bytes, IKernelEvent completion, long argument = 0) =>
-        Enqueue(DiskTraffic.Background, Accept(node, bytes, completion, argument) with { Reads = true });
+        Enqueue(DiskTraffic.Background, Accept(node, bytes, completion, argument, reads: true));
 
     /// <summary>The factor by which a node's disk latencies are longer; 1 unless the node is slowed.</summary>
     /// <param name="node">Index of the node among those that share the disk, from 0.</param>
-    internal double Slowdown(int node) => 1 / _delays[node].Factor;
+    internal double Slowdown(int node) => 1 / _users[node].Factor;
 
     /// <summary>Whether writes take no time apart from syncs.</summary>
     internal bool IsUnlimited => _settings.Bandwidth.IsUnlimited;
@@ -133,20 +134,19 @@ public sealed partial class VirtualDisk : IKernelEvent
     {
         if (!(factor > 0 && factor <= 1))
             throw new ArgumentOutOfRangeException(nameof(factor), factor, "A speed factor lies in (0, 1].");
-        DelayStage stage = _delays[node];
-        double before = stage.Factor;
-        stage.Factor = factor;
+        double before = _users[node].Factor;
+        _users[node].Factor = factor;
         if (factor > before)
-            ShortenDelays(stage, before / factor);
+            ShortenDelays(ref _users[node], before / factor);
     }
 
     /// <summary>Shortens the delays that remain in a node's slow stage, so that a stall ends together with its cause.</summary>
-    private void ShortenDelays(DelayStage stage, double share)
+    private void ShortenDelays(ref User user, double share)
     {
         VirtualTime Sooner(VirtualTime at) => at <= _kernel.Now ? at : _kernel.Now + ((at - _kernel.Now) * share);
-        stage.BusyUntil = Sooner(stage.BusyUntil);
-        LateCompletion[] late = [.. stage.Late];
-        stage.Late.Clear();
+        user.BusyUntil = Sooner(user.BusyUntil);
+        LateCompletion[] late = [.. user.Late];
+        user.Late.Clear();
         foreach (LateCompletion completion in late)
             completion.Move(Sooner(completion.At));
     }
@@ -155,18 +155,18 @@ public sealed partial class VirtualDisk : IKernelEvent
     /// <param name="node">Index of the node among those that share the disk, from 0.</param>
     public void Cancel(int node)
     {
-        _incarnation[node]++;
-        _delays[node].BusyUntil = VirtualTime.Zero;
-        foreach (Queue<DiskOperation> queue in _queues)
+        _users[node].Incarnation++;
+        _users[node].BusyUntil = VirtualTime.Zero;
+        foreach (ref DiskQueue queue in _queues)
         {
             int before = queue.Count;
             for (int i = 0; i < before; i++)
             {
-                DiskOperation operation = queue.Dequeue();
+                DiskOperation operation = queue.Take();
                 if (operation.Node == node)
-                    Drop(in operation);
+                    Drop(operation);
                 else
-                    queue.Enqueue(operation);
+                    queue.Add(operation);
             }
             ChangeWaiting(queue.Count - before);
         }
@@ -179,33 +179,39 @@ public sealed partial class VirtualDisk : IKernelEvent
         _groups++;
         _syncs += _serving == DiskTraffic.Durable ? 1 : 0;
         DiskTraffic served = _serving;
-        (_inService, _done) = (_done, _inService);
-        foreach (ref DiskOperation operation in CollectionsMarshal.AsSpan(_done))
-            Count(served, ref operation);
-        if (served != DiskTraffic.Durable && Continue(served, _done[0]))
-            _done.Clear();
+        DiskQueue done = _inService;
+        _inService = default;
+        for (DiskOperation? operation = done.First; operation is not null; operation = operation.Next)
+            Count(served, operation);
+        if (done.First!.Remaining > 0 && IsCurrent(done.First))
+            Enqueue(served, done.Take());
         // The disk continues before the completions fire, so their writes queue behind those that already wait.
         ServeNext();
-        if (_done.Count > 0)
-            CompleteAll(served);
-        _done.Clear();
+        for (DiskOperation? operation = done.First; operation is not null; operation = operation.Next)
+            Delay(served, operation);
+        while (done.Count > 0)
+            Complete(done.Take());
     }
 
     /// <inheritdoc/>
     public override string ToString() => "a disk";
 
-    private DiskOperation Accept(int node, long bytes, IKernelEvent? completion, long argument)
+    private DiskOperation Accept(int node, long bytes, IKernelEvent? completion, long argument, bool reads = false)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)node, (uint)_incarnation.Length, nameof(node));
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)node, (uint)_users.Length, nameof(node));
         _accepted++;
         _bytesAccepted += bytes;
-        return new DiskOperation(node, _incarnation[node], bytes, bytes, completion, argument);
+        DiskOperation operation = _operations.TryTake() ?? new DiskOperation();
+        (operation.Node, operation.Incarnation) = (node, _users[node].Incarnation);
+        (operation.Bytes, operation.Remaining, operation.Completion, operation.Argument) = (bytes, bytes, completion, argument);
+        (operation.Reads, operation.BytesPerBlock, operation.NotBefore) = (reads, 0, VirtualTime.Zero);
+        return operation;
     }
 
     private void Enqueue(DiskTraffic traffic, DiskOperation operation)
     {
-        _queues[(int)traffic].Enqueue(operation);
+        _queues[(int)traffic].Add(operation);
         ChangeWaiting(1);
         if (!_busy)
             ServeNext();
@@ -214,7 +220,7 @@ public sealed partial class VirtualDisk : IKernelEvent
     private void ServeNext()
     {
         _busy = false;
-        for (int turn = 1; turn <= Kinds; turn++)
+        for (int turn = 1; turn <= Kinds && _waiting > 0; turn++)
         {
             var traffic = (DiskTraffic)(((int)_serving + turn) % Kinds);
             if (_queues[(int)traffic].Count > 0)
@@ -227,12 +233,12 @@ public sealed partial class VirtualDisk : IKernelEvent
 
     private void Serve(DiskTraffic traffic)
     {
-        Queue<DiskOperation> queue = _queues[(int)traffic];
+        ref DiskQueue queue = ref _queues[(int)traffic];
         int taken = traffic == DiskTraffic.Durable && _settings.GroupCommit ? queue.Count : 1;
         long bytes = 0;
         for (int i = 0; i < taken; i++)
         {
-            DiskOperation operation = queue.Dequeue();
+            DiskOperation operation = queue.Take();
             bytes += operation.Remaining;
             _inService.Add(operation);
         }
@@ -244,11 +250,11 @@ public sealed partial class VirtualDisk : IKernelEvent
         _startedAt = _kernel.Now;
         _kernel.PostAfter(traffic == DiskTraffic.Durable
             ? _settings.Bandwidth.TimeFor(new ByteCount(bytes)) + _settings.SyncLatency
-            : TimeFor(_inService[0], bytes), this);
+            : TimeFor(_inService.First!, bytes), this);
     }
 
     /// <summary>How long an operation's bytes occupy the device.</summary>
-    private Duration TimeFor(in DiskOperation operation, long bytes)
+    private Duration TimeFor(DiskOperation operation, long bytes)
     {
         if (!operation.Reads)
             return _settings.Bandwidth.TimeFor(new ByteCount(bytes));
@@ -258,63 +264,51 @@ public sealed partial class VirtualDisk : IKernelEvent
             : Duration.Max(transfer, Duration.FromSeconds(bytes / operation.BytesPerBlock / _settings.ReadIops));
     }
 
-    private bool Continue(DiskTraffic traffic, DiskOperation operation)
-    {
-        if (operation.Remaining == 0 || !IsCurrent(in operation))
-            return false;
-        _queues[(int)traffic].Enqueue(operation);
-        ChangeWaiting(1);
-        return true;
-    }
-
-    private void CompleteAll(DiskTraffic served)
-    {
-        foreach (ref readonly DiskOperation operation in CollectionsMarshal.AsSpan(_done))
-            Delay(served, in operation);
-        // Iterates by index. A completion may crash its node, but cannot complete another group.
-        for (int i = 0; i < _done.Count; i++)
-            Complete(_done[i]);
-    }
-
     /// <summary>Adds an operation to its node's slow stage: the time for its bytes, and one sync per group.</summary>
-    private void Delay(DiskTraffic served, in DiskOperation operation)
+    private void Delay(DiskTraffic served, DiskOperation operation)
     {
-        DelayStage stage = _delays[operation.Node];
-        if (stage.Factor >= 1 || !IsCurrent(in operation))
+        ref User user = ref _users[operation.Node];
+        if (user.Factor >= 1 || !IsCurrent(operation))
             return;
-        Duration own = TimeFor(in operation, operation.Bytes);
-        if (served == DiskTraffic.Durable && stage.LastGroup != _groups)
+        Duration own = TimeFor(operation, operation.Bytes);
+        if (served == DiskTraffic.Durable && user.LastGroup != _groups)
             own += _settings.SyncLatency;
-        stage.LastGroup = _groups;
-        stage.BusyUntil = VirtualTime.Max(stage.BusyUntil, _kernel.Now) + (own * ((1 / stage.Factor) - 1));
+        user.LastGroup = _groups;
+        user.BusyUntil = VirtualTime.Max(user.BusyUntil, _kernel.Now) + (own * ((1 / user.Factor) - 1));
     }
 
-    private void Complete(in DiskOperation operation)
+    private void Complete(DiskOperation operation)
     {
-        var at = VirtualTime.Max(_delays[operation.Node].BusyUntil, operation.NotBefore);
-        if (at > _kernel.Now && operation.Completion is not null && IsCurrent(in operation))
-            new LateCompletion(this, in operation).Move(at);
+        var at = VirtualTime.Max(_users[operation.Node].BusyUntil, operation.NotBefore);
+        if (at > _kernel.Now && operation.Completion is not null && IsCurrent(operation))
+            new LateCompletion(this, operation).Move(at);
         else
-            Finish(in operation);
+            Finish(operation);
     }
 
     /// <summary>Fires the completion of an operation, or drops it if its node has crashed.</summary>
-    private void Finish(in DiskOperation operation)
+    private void Finish(DiskOperation operation)
     {
-        if (!IsCurrent(in operation))
+        if (!IsCurrent(operation))
         {
-            Drop(in operation);
+            Drop(operation);
             return;
         }
         _finished++;
         operation.Completion?.Fire(operation.Argument);
+        operation.Completion = null;
+        _operations.Return(operation);
     }
 
-    private bool IsCurrent(in DiskOperation operation) => _incarnation[operation.Node] == operation.Incarnation;
+    private bool IsCurrent(DiskOperation operation) => _users[operation.Node].Incarnation == operation.Incarnation;
 
-    /// <summary>The additional delay of a node whose disk is slowed.</summary>
-    private sealed class DelayStage
+    /// <summary>A node that uses the disk, with the stage that delays its operations while it is slowed.</summary>
+    private struct User()
     {
+        public int Incarnation { get; set; }
+
+        public long Written { get; set; }
+
         public double Factor { get; set; } = 1;
 
         public VirtualTime BusyUntil { get; set; }
@@ -326,19 +320,10 @@ public sealed partial class VirtualDisk : IKernelEvent
     }
 
     /// <summary>A pending completion. It is dropped if its node crashes.</summary>
-    private sealed class LateCompletion : IKernelEvent
+    private sealed class LateCompletion(VirtualDisk disk, DiskOperation operation) : IKernelEvent
     {
-        private readonly VirtualDisk _disk;
-        private readonly DiskOperation _operation;
-
         private LinkedListNode<LateCompletion>? _place;
         private long _moves;
-
-        public LateCompletion(VirtualDisk disk, in DiskOperation operation)
-        {
-            _disk = disk;
-            _operation = operation;
-        }
 
         /// <summary>The time at which it fires.</summary>
         public VirtualTime At { get; private set; }
@@ -347,24 +332,26 @@ public sealed partial class VirtualDisk : IKernelEvent
         public void Move(VirtualTime at)
         {
             At = at;
-            _place = _disk._delays[_operation.Node].Late.AddLast(this);
-            _disk._kernel.PostAt(at, this, ++_moves);
+            _place = disk._users[operation.Node].Late.AddLast(this);
+            disk._kernel.PostAt(at, this, ++_moves);
         }
 
         public void Fire(long argument)
         {
             if (argument != _moves)
                 return;
-            if (_place is not null)
-            {
-                _disk._delays[_operation.Node].Late.Remove(_place);
-                _disk.Finish(in _operation);
-            }
-            else if (_disk.IsCurrent(in _operation))
-            {
-                // One that was never moved acknowledges an unsynced write, which the disk still has to serve.
-                _operation.Completion!.Fire(_operation.Argument);
-            }
+            disk._users[operation.Node].Late.Remove(_place!);
+            disk.Finish(operation);
+        }
+    }
+
+    /// <summary>Acknowledges an unsynced write, which the disk still has to serve.</summary>
+    private sealed class EarlyCompletion(VirtualDisk disk, int node, int incarnation, IKernelEvent completion) : IKernelEvent
+    {
+        public void Fire(long argument)
+        {
+            if (disk._users[node].Incarnation == incarnation)
+                completion.Fire(argument);
         }
     }
 }

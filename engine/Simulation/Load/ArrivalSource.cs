@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Aurigraph.Node.Batches;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
@@ -54,7 +55,7 @@ internal sealed class ArrivalSource : IKernelEvent
         _gathered.Add(first.Nanoseconds);
         _next = span > Duration.Zero ? _clock.NextAfter(first + span, _gathered) : _clock.Next();
         var last = new VirtualTime(_gathered[^1]);
-        _due = new TransactionGroup(_gathered.ToArray());
+        _due = new TransactionGroup(CollectionsMarshal.AsSpan(_gathered).ToArray());
         _gathered.Clear();
         _kernel.PostAt(last + _clientLatency, this);
     }

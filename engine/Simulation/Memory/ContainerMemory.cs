@@ -21,9 +21,10 @@ public sealed class ContainerMemory
     private readonly AccountSheet[] _nodes;
     private readonly AccountSheet[] _own;
     private readonly AccountSheet[] _processes;
-    private readonly AccountSheet _container = new();
+    private readonly long _limit;
     private readonly NodeMemory?[] _ports;
     private readonly int[] _nodesOfProcess;
+    private AccountSheet _container;
     private bool _limitReported;
     private long _taken;
     private long _released;
@@ -39,14 +40,14 @@ public sealed class ContainerMemory
     {
         settings.Validate();
         _kernel = kernel;
-        _settings = settings;
+        (_settings, _limit) = (settings, settings.Limit.Bytes);
         _limitPassed = limitPassed;
         _host = host;
         host?.Add(this);
         int nodes = settings.ProcessOfNode.Count;
-        _nodes = Sheets(nodes);
-        _own = Sheets(nodes);
-        _processes = Sheets(nodes);
+        _nodes = new AccountSheet[nodes];
+        _own = new AccountSheet[nodes];
+        _processes = new AccountSheet[nodes];
         _ports = new NodeMemory?[nodes];
         _nodesOfProcess = new int[nodes];
         foreach (int process in settings.ProcessOfNode)
@@ -200,18 +201,16 @@ public sealed class ContainerMemory
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
         if (bytes > _own[node][account])
-        {
-            throw new InvariantException(
-                $"Node {node} of the container frees {bytes} bytes of {account} at {_kernel.Now}, but holds {_own[node][account]}: " +
-                "it freed something twice or never allocated it.");
-        }
+            throw FreedTwice(node, account, bytes);
         _released += bytes;
         AddOwn(node, account, -bytes);
     }
 
-    private static AccountSheet[] Sheets(int count) => [.. Enumerable.Range(0, count).Select(_ => new AccountSheet())];
+    private InvariantException FreedTwice(int node, MemoryAccount account, long bytes) => new(
+        $"Node {node} of the container frees {bytes} bytes of {account} at {_kernel.Now}, but holds {_own[node][account]}: " +
+        "it freed something twice or never allocated it.");
 
-    private bool Fits(long bytes) => bytes <= _settings.Limit.Bytes - _container.Total && (_host is null || bytes <= _host.Free);
+    private bool Fits(long bytes) => bytes <= _limit - _container.Total && (_host is null || bytes <= _host.Free);
 
     private void AddToContainer(MemoryAccount account, long bytes, VirtualTime now)
     {

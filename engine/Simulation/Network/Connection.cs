@@ -128,5 +128,5 @@ internal sealed partial class Connection : IKernelEvent
 
     /// <summary>Charges CPU time to a node.</summary>
     private void Charge(NetworkNode node, Duration cost, ConnectionEvent completion) =>
-        node.Container.Cores.Submit(CoreClass, node.IndexInContainer, cost, this, Argument(completion));
+        node.Cores.Submit(CoreClass, node.IndexInContainer, cost, this, Argument(completion));
 }

@@ -1,3 +1,4 @@
+using Aurigraph.Simulation.Cores;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Network;
@@ -8,7 +9,7 @@ public sealed class NetworkNode
     internal NetworkNode(NodeId id, int index, NetworkContainer container, int indexInContainer, string? region)
     {
         (Id, Index, Container, IndexInContainer, Region) = (id, index, container, indexInContainer, region);
-        Name = id.ToString();
+        (Name, Cores) = (id.ToString(), container.Cores);
     }
 
     /// <summary>The node's ID.</summary>
@@ -24,7 +25,10 @@ public sealed class NetworkNode
     public string? Region { get; }
 
     /// <summary>Whether the node has no message running or waiting, so that the next one must wake it.</summary>
-    internal bool IsIdle => Container.Cores.IsIdle(IndexInContainer);
+    internal bool IsIdle => Cores.IsIdle(IndexInContainer);
+
+    /// <summary>The cores of its container.</summary>
+    internal ICorePool Cores { get; }
 
     /// <summary>Whether an incarnation of the node is connected.</summary>
     public bool IsConnected => Incarnation is not null;
@@ -52,7 +56,7 @@ public sealed class NetworkNode
     internal NodeIncarnation? Incarnation { get; set; }
 
     /// <summary>The faults that repeat messages to this node; the newest applies.</summary>
-    internal List<MessageRepeater> Repeaters { get; } = [];
+    internal List<MessageRepeater>? Repeaters { get; set; }
 
     /// <summary>Running totals. This is a field so that they can be updated in place.</summary>
     internal MessageCounts Counts;

@@ -67,7 +67,7 @@ public sealed partial class VirtualNetwork
     /// <param name="delay">Longest delay of a copy.</param>
     public NetworkFault Duplicate(NodeId node, double share, Duration delay)
     {
-        List<MessageRepeater> repeaters = Find(node).Repeaters;
+        List<MessageRepeater> repeaters = Find(node).Repeaters ??= [];
         MessageRepeater repeater = new(Kernel, _generator.Derive("repeated messages", node.Key), share, delay);
         repeaters.Add(repeater);
         return new NetworkFault($"duplicate to {node}", () => repeaters.Remove(repeater));

@@ -46,26 +46,17 @@ internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cor
         _begun.Enqueue(LookUp(entry, transactions));
     }
 
-    /// <summary>Checks whether the accounts of a batch have been read, and otherwise waits for them.</summary>
-    /// <param name="entry">The batch's log entry.</param>
-    /// <param name="transactions">The number of transactions in the batch.</param>
-    /// <param name="completion">Fires when the accounts have been read. Does not fire if this returns true.</param>
-    /// <param name="atMost">The longest time that the remaining reads take on an otherwise idle disk and idle cores.</param>
-    /// <returns>True if the accounts have already been read.</returns>
-    public bool IsReady(LogIndex entry, long transactions, IKernelEvent completion, out Duration atMost)
+    /// <summary>Takes the read of the batch that is applied next. Returns null if its accounts have been read.</summary>
+    public Lookup? TakeUnfinished(LogIndex entry, long transactions)
     {
-        atMost = Duration.Zero;
         Begin(entry, transactions);
         while (_begun.TryPeek(out Lookup? lookup) && lookup.Entry <= entry)
         {
             _begun.Dequeue();
-            if (lookup.Entry < entry || lookup.Parts == 0)
-                continue;
-            lookup.Waiting = completion;
-            atMost = Duration.Max(Duration.Zero, lookup.Due - kernel.Now);
-            return false;
+            if (lookup.Entry == entry && lookup.Parts > 0)
+                return lookup;
         }
-        return true;
+        return null;
     }
 
     /// <summary>Forgets all reads, because the node restarted or its state was replaced.</summary>
@@ -106,22 +97,27 @@ internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cor
     }
 
     /// <summary>The read of one batch's accounts.</summary>
-    private sealed class Lookup(LogIndex entry, VirtualTime due) : IKernelEvent
+    internal sealed class Lookup(LogIndex entry, VirtualTime due) : IKernelEvent
     {
-        public LogIndex Entry { get; } = entry;
+        private IKernelEvent? _waiting;
 
-        public VirtualTime Due { get; } = due;
+        public LogIndex Entry { get; } = entry;
 
         /// <summary>Parts in progress: the read from disk and the work on cores.</summary>
         public int Parts { get; set; }
 
-        public IKernelEvent? Waiting { get; set; }
+        /// <summary>Has a completion fired at the end. Returns how long the store's threads still need if nothing holds them up.</summary>
+        public Duration Await(IKernelEvent completion, VirtualTime now)
+        {
+            _waiting = completion;
+            return Duration.Max(Duration.Zero, due - now);
+        }
 
         public void Fire(long argument)
         {
             Parts--;
             if (Parts == 0)
-                Waiting?.Fire(0);
+                _waiting?.Fire(0);
         }
     }
 }

@@ -9,6 +9,8 @@ namespace Aurigraph.Simulation.Storage;
 /// <summary>The archive of one simulated slim node. It stores no content, but loads the disk.</summary>
 internal sealed class VirtualArchive(VirtualDisk disk, int node) : IArchive
 {
+    private readonly Pool<TellEvent> _tells = disk.Kernel.PoolOf<TellEvent>();
+
     /// <summary>Bytes archived so far, including writes in progress.</summary>
     public long Bytes { get; private set; }
 
@@ -16,6 +18,6 @@ internal sealed class VirtualArchive(VirtualDisk disk, int node) : IArchive
     public void Store(IReadOnlyList<LogEntry> entries, long bytes, IActorRef replyTo, object completion)
     {
         Bytes += bytes;
-        disk.WriteBehind(node, bytes, new TellEvent(replyTo, completion));
+        disk.WriteBehind(node, bytes, TellEvent.From(_tells, replyTo, completion));
     }
 }

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using Akka.Actor;
 using Aurigraph.Consensus.Durability;
 using Aurigraph.Consensus.Log;
@@ -17,15 +15,18 @@ namespace Aurigraph.Simulation.Storage;
 
 /// <summary>The durable log of one simulated node. It outlives the node's incarnations and holds exactly what the disk has completed: a
 /// write takes effect when its completion fires, so a crash loses the writes in progress.</summary>
-internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
+internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies bodies) : ILogStore, IKernelEvent
 {
     private const int RecordHeader = 16;
     private const int StateSize = 24;
 
     private readonly List<LogEntry> _entries = [];
     private readonly List<ulong> _checksums = [];
-    private readonly Dictionary<BatchId, StoredBody> _bodies = [];
-    private readonly Queue<Action> _inProgress = new();
+    private readonly int _self = bodies.AddDisk();
+    private readonly Pool<TellEvent> _tells = disk.Kernel.PoolOf<TellEvent>();
+
+    // Writes in progress, as Keep takes them. They complete in order.
+    private readonly Queue<object> _inProgress = new();
     private ProtocolState? _state;
     private bool _hasRun;
     private bool _isClosed;
@@ -60,10 +61,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
     public RecoveredLog Recover() => new(
         _incarnation,
         _hasRun ? new RestoredState(_state, _entries.ToArray(), LogBegin: Begin, Checksums: _checksums.ToArray()) : null,
-        _bodies.Values.Where(b => b.Names == 0)
-            .Select(b => b.Reference)
-            .OrderBy(r => (r.Id.Origin, r.Id.Incarnation, r.Id.Sequence))
-            .ToArray());
+        bodies.Unnamed(_self));
 
     /// <inheritdoc/>
     public void SaveDiskGeneration(DiskGeneration diskGeneration, IActorRef replyTo, object completion) =>
@@ -86,7 +84,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
         Begin = null;
         _entries.Clear();
         _checksums.Clear();
-        _bodies.Clear();
+        bodies.Clear(_self);
     }
 
     /// <inheritdoc/>
@@ -104,7 +102,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
         long bytes = write.ProtocolState is null ? 0 : RecordHeader + StateSize;
         foreach (LogEntry entry in write.Entries)
             bytes += RecordHeader + WireFormat.EntryHeader + (entry.Payload?.Size ?? 0);
-        Write(bytes, () => Store(write), replyTo, completion);
+        Write(bytes, write, replyTo, completion);
     }
 
     /// <summary>Accepts requests again when the node starts.</summary>
@@ -118,7 +116,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
     {
         _isClosed = true;
         for (long left = torn?.NextInt64(_inProgress.Count + 1) ?? 0; left > 0; left--)
-            _inProgress.Dequeue()();
+            Keep(_inProgress.Dequeue());
         _inProgress.Clear();
     }
 
@@ -147,7 +145,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
         for (int i = 0; i < gone; i++)
         {
             if (CountName(_entries[i], -1) is { } unnamed)
-                _bodies.Remove(unnamed.Id);
+                bodies.Remove(_self, unnamed.Id);
         }
         _entries.RemoveRange(0, gone);
         _checksums.RemoveRange(0, gone);
@@ -170,7 +168,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
 
     /// <inheritdoc/>
     public void AppendBody(BatchBody body, IActorRef replyTo, object completion) =>
-        Write(RecordHeader + WireFormat.Reference + body.Reference.Bytes, () => Store(body.Reference), replyTo, completion);
+        Write(RecordHeader + WireFormat.Reference + body.Reference.Bytes, body.Reference, replyTo, completion);
 
     /// <inheritdoc/>
     public void ReadBodies(IReadOnlyList<BatchReference> references, IActorRef replyTo, Func<IReadOnlyList<BatchBody>, object> completion)
@@ -182,24 +180,38 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
             DiskFailed?.Invoke();
             return;
         }
-        BatchReference[] found = [.. references.Where(r => _bodies.ContainsKey(r.Id))];
-        disk.Read(node, found.Sum(r => r.Bytes), new BodiesRead(found, replyTo, completion));
+        var found = new List<BatchBody>(references.Count);
+        foreach (BatchReference reference in references)
+        {
+            if (bodies.Read(_self, reference) is { } body)
+                found.Add(body);
+        }
+        disk.Read(node, found.Sum(b => b.Reference.Bytes), new BodiesRead(found, replyTo, completion));
     }
 
     /// <inheritdoc/>
     public void DropBody(BatchId id)
     {
-        if (_bodies.TryGetValue(id, out StoredBody body) && body.Names == 0)
-            _bodies.Remove(id);
+        if (!bodies.IsNamed(_self, id))
+            bodies.Remove(_self, id);
         BodyDropped?.Invoke(id);
     }
 
-    /// <summary>Writes a record.</summary>
-    /// <param name="bytes">Its size.</param>
-    /// <param name="keep">Takes the record into the store when it is durable.</param>
-    /// <param name="replyTo">Receives the completion.</param>
-    /// <param name="completion">Sent when the record is durable.</param>
-    private void Write(long bytes, Action keep, IActorRef replyTo, object completion)
+    /// <summary>The oldest write in progress is durable.</summary>
+    void IKernelEvent.Fire(long argument) => Keep(_inProgress.Dequeue());
+
+    /// <summary>Lets a write take effect: a body, a write of the core, or an action for anything else.</summary>
+    private void Keep(object written)
+    {
+        if (written is BatchReference body)
+            Store(body);
+        else if (written is DurableWrite write)
+            Store(write);
+        else
+            ((Action)written)();
+    }
+
+    private void Write(long bytes, object written, IActorRef replyTo, object completion)
     {
         if (_isClosed)
             return;
@@ -208,19 +220,19 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
             DiskFailed?.Invoke();
             return;
         }
-        _inProgress.Enqueue(keep);
-        disk.Write(node, bytes, new Completed(_inProgress, replyTo, completion));
+        _inProgress.Enqueue(written);
+        disk.Write(node, bytes, TellEvent.From(_tells, replyTo, completion, before: this));
     }
 
     private void Store(BatchReference body)
     {
         // A body that is already stored is kept, because log entries may refer to it.
-        if (_bodies.TryAdd(body.Id, new StoredBody(body)))
+        if (bodies.TryAdd(_self, body))
             Cache?.Add(Undo(body.Id));
         BodyStored?.Invoke(body);
     }
 
-    private Action Undo(BatchId stored) => () => _bodies.Remove(stored);
+    private Action Undo(BatchId stored) => () => bodies.Remove(_self, stored);
 
     private void Store(DurableWrite write)
     {
@@ -251,7 +263,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
         _entries.Add(entry);
         _checksums.Add(checksum);
         if (entry.Payload is BatchPayload { Body: { } carried })
-            _bodies.TryAdd(carried.Reference.Id, new StoredBody(carried.Reference));
+            bodies.TryAdd(_self, carried.Reference);
         CountName(entry, 1);
     }
 
@@ -277,16 +289,8 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
     }
 
     /// <summary>Changes the number of entries that refer to the body of an entry. Returns the body if it has lost the last one.</summary>
-    private BatchReference? CountName(LogEntry entry, int change)
-    {
-        if (entry.Payload is not BatchPayload batch)
-            return null;
-        ref StoredBody body = ref CollectionsMarshal.GetValueRefOrNullRef(_bodies, batch.Reference.Id);
-        if (Unsafe.IsNullRef(ref body) || body.Names + change < 0)
-            return null;
-        body.Names += change;
-        return body.Names == 0 ? body.Reference : null;
-    }
+    private BatchReference? CountName(LogEntry entry, int change) =>
+        entry.Payload is BatchPayload { Reference: var body } && bodies.CountEntries(_self, body.Id, change) ? body : null;
 
     /// <summary>Removes all entries from a position on. Their bodies stay until they expire.</summary>
     private void RemoveFrom(int from)
@@ -297,27 +301,9 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node) : ILogStore
         _entries.RemoveRange(from, _entries.Count - from);
     }
 
-    private struct StoredBody(BatchReference reference)
-    {
-        public BatchReference Reference { get; } = reference;
-
-        /// <summary>The number of log entries that refer to the body.</summary>
-        public int Names { get; set; }
-    }
-
     private sealed class BodiesRead(
-        BatchReference[] found, IActorRef replyTo, Func<IReadOnlyList<BatchBody>, object> completion) : IKernelEvent
+        List<BatchBody> found, IActorRef replyTo, Func<IReadOnlyList<BatchBody>, object> completion) : IKernelEvent
     {
-        public void Fire(long argument) => replyTo.Tell(completion([.. found.Select(r => new BatchBody(r, Payload.Described(r.Bytes)))]));
-    }
-
-    /// <summary>The oldest write in progress is durable. Writes of a node complete in order.</summary>
-    private sealed class Completed(Queue<Action> inProgress, IActorRef replyTo, object completion) : IKernelEvent
-    {
-        public void Fire(long argument)
-        {
-            inProgress.Dequeue()();
-            replyTo.Tell(completion);
-        }
+        public void Fire(long argument) => replyTo.Tell(completion(found));
     }
 }

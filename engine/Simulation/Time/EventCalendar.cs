@@ -19,7 +19,7 @@ internal sealed class EventCalendar
     private const int End = 0;
 
     private readonly TimingWheel _overflow = new();
-    private readonly int[] _heads = new int[Buckets];
+    private readonly ushort[] _heads = new ushort[Buckets];
     private readonly ulong[] _occupied = new ulong[Buckets / 64];
     private PendingEvent[] _slots = new PendingEvent[256];
     private int _usedSlots = 1;
@@ -71,18 +71,24 @@ internal sealed class EventCalendar
             Array.Resize(ref _slots, _usedSlots * 2);
         PendingEvent[] slots = _slots;
         int bucket = BucketOf(time);
-        ref int link = ref _heads[bucket];
-        for (int passed = 0; slots[link].Time <= time; passed++)
+        // Most buckets are empty. The bits are always in the processor's cache, unlike the heads.
+        (int before, int after) = (End, End);
+        if ((_occupied[bucket >> 6] & (1UL << bucket)) != 0)
+            after = _heads[bucket];
+        for (int passed = 0; slots[after].Time <= time; passed++)
         {
             if (passed == ListMax)
                 return false;
-            link = ref slots[link].Next;
+            (before, after) = (after, slots[after].Next);
         }
         int number = _firstUnused == End ? _usedSlots++ : _firstUnused;
         ref PendingEvent slot = ref slots[number];
         _firstUnused = slot.Next;
-        (slot.Time, slot.Sequence, slot.KernelEvent, slot.Argument, slot.Next) = (time, _sequence, kernelEvent, argument, link);
-        link = number;
+        (slot.Time, slot.Sequence, slot.KernelEvent, slot.Argument, slot.Next) = (time, _sequence, kernelEvent, argument, after);
+        if (before == End)
+            _heads[bucket] = (ushort)number;
+        else
+            slots[before].Next = number;
         _occupied[bucket >> 6] |= 1UL << bucket;
         _ringTime = Math.Min(_ringTime, time);
         _inRing++;
@@ -95,7 +101,7 @@ internal sealed class EventCalendar
         ref PendingEvent slot = ref _slots[number];
         IKernelEvent kernelEvent = slot.KernelEvent!;
         argument = slot.Argument;
-        int next = _heads[bucket] = slot.Next;
+        int next = _heads[bucket] = (ushort)slot.Next;
         (slot.KernelEvent, slot.Next, _firstUnused) = (null, _firstUnused, number);
         _inRing--;
         if (next == End)

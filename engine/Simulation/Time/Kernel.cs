@@ -1,4 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Time;
@@ -23,6 +25,7 @@ public sealed class Kernel
 
     private readonly DueEvents _due = new();
     private readonly EventCalendar _later = new();
+    private readonly Dictionary<Type, object> _pools = [];
     private long _now;
     private long _eventCount;
     private int _ownerThread = Environment.CurrentManagedThreadId;
@@ -170,7 +173,18 @@ public sealed class Kernel
     }
 
     /// <summary>Whether the calling thread owns the kernel.</summary>
-    internal bool IsOwner => _thisThread == _ownerThread || (_thisThread = Environment.CurrentManagedThreadId) == _ownerThread;
+    internal bool IsOwner
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => _thisThread == _ownerThread || LearnThread() == _ownerThread;
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static int LearnThread() => _thisThread = Environment.CurrentManagedThreadId;
+
+    /// <summary>The pool that all components on this kernel share for a type. Call this once and keep the result.</summary>
+    internal Pool<T> PoolOf<T>()
+        where T : class => (Pool<T>)(CollectionsMarshal.GetValueRefOrAddDefault(_pools, typeof(T), out _) ??= new Pool<T>());
 
     private bool Loop(long end, CancellationToken cancellation)
     {

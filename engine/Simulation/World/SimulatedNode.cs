@@ -52,7 +52,7 @@ internal sealed class SimulatedNode : IOperationTarget
         _generator = new SeededGenerator(parts.Experiment.Seed).Derive("node", settings.Self.Key);
         Clock = new NodeClock(parts.Kernel);
         _cache = parts.Experiment.Storage.Sync == SyncMode.None ? new PageCache(parts.Kernel) : null;
-        Log = new VirtualLogStore(container.Disk, container.OnDisk(index))
+        Log = new VirtualLogStore(container.Disk, container.OnDisk(index), settings.IsValidator ? parts.Bodies : new StoredBodies())
         {
             DiskFailed = OnDiskFailed,
             Cache = _cache,

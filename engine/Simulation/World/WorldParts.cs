@@ -3,6 +3,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Recording;
+using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Worlds.Recording;
 
@@ -15,4 +16,8 @@ internal sealed record WorldParts(
     VirtualNetwork Network,
     ExperimentDefinition Experiment,
     Recorder Recorder,
-    Func<IClientPort?> Clients);
+    Func<IClientPort?> Clients)
+{
+    /// <summary>The bodies on the disks of validators.</summary>
+    public StoredBodies Bodies { get; } = new();
+}

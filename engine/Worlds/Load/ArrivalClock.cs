@@ -14,6 +14,7 @@ public sealed class ArrivalClock
     private readonly SeededGenerator _generator;
     private int _stage;
     private long _start;
+    private long _end;
     private double _seconds;
     private double _from;
     private double _to;
@@ -62,18 +63,36 @@ public sealed class ArrivalClock
     public VirtualTime NextAfter(VirtualTime limit, List<long> earlier)
     {
         ArgumentNullException.ThrowIfNull(earlier);
+        if (_from == _to && _expected > 0 && _stage < _stages.Length)
+            AddAtSteadyRate(limit.Nanoseconds, earlier);
         VirtualTime next;
         while ((next = Next()) <= limit)
             earlier.Add(next.Nanoseconds);
         return next;
     }
 
+    /// <summary>Does what <see cref="Next"/> does within a stage of constant rate. This loop runs once per transaction.</summary>
+    private void AddAtSteadyRate(long limit, List<long> earlier)
+    {
+        double next = _next;
+        for (double offset; (offset = (next - _arrivedBefore) / _from) < _seconds && next - _arrivedBefore <= _expected;)
+        {
+            long due = _start + double.ConvertToIntegerNative<long>(offset * 1e9);
+            if (due > limit)
+                break;
+            earlier.Add(due);
+            next += _process == ArrivalProcess.Constant ? 1 : _generator.NextStandardExponential();
+        }
+        _next = next;
+    }
+
     private void EnterStage()
     {
+        _end = long.MinValue;
         if (_stage == _stages.Length)
             return;
         LoadStage stage = _stages[_stage];
-        _start = stage.Start.Nanoseconds;
+        (_start, _end) = (stage.Start.Nanoseconds, stage.End.Nanoseconds);
         _seconds = (stage.End - stage.Start).Seconds;
         _from = stage.From.PerSecond * _share;
         _to = stage.To.PerSecond * _share;
@@ -83,6 +102,8 @@ public sealed class ArrivalClock
     /// <summary>Returns the rate of this node, in transactions per second, at a time not before the last due time.</summary>
     public double RateAt(VirtualTime time)
     {
+        if (_from == _to && time.Nanoseconds < _end)
+            return _from;
         for (int i = _stage; i < _stages.Length; i++)
         {
             LoadStage stage = _stages[i];

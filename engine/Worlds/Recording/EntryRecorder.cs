@@ -7,7 +7,7 @@ namespace Aurigraph.Worlds.Recording;
 /// <summary>Counts, for each node that clients submit to, what became of the transactions since the last reading.</summary>
 public sealed class EntryRecorder
 {
-    private readonly Dictionary<NodeId, Entry> _entries = [];
+    private readonly NodeMap<Entry> _entries = new();
 
     /// <summary>A node rejected transactions.</summary>
     public void OnRejected(NodeId node, RejectionReason reason, long transactions)
@@ -43,8 +43,9 @@ public sealed class EntryRecorder
         Span<double> phases = stackalloc double[Entry.Phases];
         foreach (NodeId node in nodes)
         {
-            if (!_entries.Remove(node, out Entry? entry))
+            if (_entries[node] is not { } entry)
                 continue;
+            _entries.At(node) = null;
             final += entry.Final;
             rejections += entry.Rejections;
             for (int i = 0; i < phases.Length; i++)
@@ -55,12 +56,7 @@ public sealed class EntryRecorder
         return (final, means, rejections);
     }
 
-    private Entry Of(NodeId node)
-    {
-        if (!_entries.TryGetValue(node, out Entry? entry))
-            _entries.Add(node, entry = new Entry());
-        return entry;
-    }
+    private Entry Of(NodeId node) => _entries.At(node) ??= new Entry();
 
     private sealed class Entry
     {

@@ -60,7 +60,8 @@ public sealed class RandomHistoryTests
         public Pair()
         {
             _model = new VirtualLogStore(
-                new VirtualDisk(_kernel, new DiskSettings { Nodes = 1, SyncLatency = Duration.Zero, Bandwidth = new Bandwidth(1e9) }), 0);
+                new VirtualDisk(_kernel, new DiskSettings { Nodes = 1, SyncLatency = Duration.Zero, Bandwidth = new Bandwidth(1e9) }), 0,
+                new StoredBodies());
             _store = Open();
         }
 

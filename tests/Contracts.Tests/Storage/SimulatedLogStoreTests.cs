@@ -18,7 +18,7 @@ public sealed class SimulatedLogStoreTests : LogStoreContract
     {
         _disk = new VirtualDisk(_kernel,
             new DiskSettings { Nodes = 1, SyncLatency = Duration.FromMilliseconds(1), Bandwidth = new Bandwidth(1e9) });
-        _store = new VirtualLogStore(_disk, 0);
+        _store = new VirtualLogStore(_disk, 0, new StoredBodies());
     }
 
     protected override ILogStore Store => _store;

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Aurigraph.Consensus.Replication;
 using Aurigraph.Units;
 
@@ -54,6 +55,11 @@ internal sealed class Progress(NodeId node, bool isLearner, InflightWindow windo
 
     /// <summary>Whether an append with entries may be sent now.</summary>
     public bool TakesEntries => !IsPaused && !(State == ProgressState.Replicate && Window.IsFull);
+
+    /// <summary>Whether no append is due: the member was sent all entries and the commit index.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool WasSentAll(LogIndex last, LogIndex commit) =>
+        Next > last && CommitSent >= commit && !IsProbeDue && State == ProgressState.Replicate;
 
     /// <summary>Starts a new leader's term: nothing is known, and the first probe asks about the entry before
     /// <paramref name="next"/>.</summary>
