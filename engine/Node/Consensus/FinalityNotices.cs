@@ -12,21 +12,20 @@ namespace Aurigraph.Node.Consensus;
 /// entry.</summary>
 internal sealed class FinalityNotices(NodeId self, IOrderingCore core, NodeLink link)
 {
-    private readonly Dictionary<LogIndex, VirtualTime> _held = [];
-    private readonly Dictionary<LogIndex, FinalityStamp> _committed = [];
+    // Both in log order.
+    private readonly Queue<(LogIndex Index, VirtualTime At)> _held = new();
+    private readonly Queue<(LogIndex Index, FinalityStamp Stamp)> _committed = new();
 
     /// <summary>The leader appended a batch whose body it has.</summary>
-    public void Held(LogIndex index, VirtualTime now) => _held[index] = now;
+    public void Held(LogIndex index, VirtualTime now) => _held.Enqueue((index, now));
 
     /// <summary>The leader committed an entry.</summary>
-    public void Committed(LogIndex index, VirtualTime now) =>
-        _committed[index] = new FinalityStamp(_held.Remove(index, out VirtualTime held) ? held : now, now);
+    public void Committed(LogIndex index, VirtualTime now) => _committed.Enqueue((index, new FinalityStamp(Take(_held, index, now), now)));
 
     /// <summary>An entry is applied. The leader tells its origin, and any validator tells the business node that runs on it.</summary>
     public void Applied(EntryApplied applied)
     {
-        if (!_committed.Remove(applied.Entry.Index, out FinalityStamp stamp))
-            stamp = new FinalityStamp(applied.CommittedAt, applied.CommittedAt);
+        FinalityStamp stamp = Take(_committed, applied.Entry.Index, new FinalityStamp(applied.CommittedAt, applied.CommittedAt));
         if (applied.Entry.Payload is not BatchPayload { Reference.Id: var id })
             return;
         if (core.IsLeading)
@@ -40,5 +39,17 @@ internal sealed class FinalityNotices(NodeId self, IOrderingCore core, NodeLink 
     {
         _held.Clear();
         _committed.Clear();
+    }
+
+    /// <summary>Removes the values up to an index, and returns the one at that index.</summary>
+    private static T Take<T>(Queue<(LogIndex Index, T Value)> queue, LogIndex index, T otherwise)
+    {
+        while (queue.TryPeek(out (LogIndex Index, T Value) first) && first.Index <= index)
+        {
+            queue.Dequeue();
+            if (first.Index == index)
+                return first.Value;
+        }
+        return otherwise;
     }
 }

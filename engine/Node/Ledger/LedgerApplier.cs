@@ -9,14 +9,17 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Ledger;
 
 /// <summary>Applies committed entries in log order, one at a time, and reports them to its owner. Changes the state in memory and writes
-/// checkpoints in the background: one at a time, at most one per <see cref="NodeSettings.CheckpointInterval"/> unless the write buffers
-/// fill up. Stops applying while the write buffers are full of changes that are not on disk yet.</summary>
+/// checkpoints in the background: one at a time, at most one per <see cref="NodeSettings.CheckpointInterval"/> unless much has
+/// changed. Stops applying while the write buffers are full of changes that are not on disk yet.</summary>
 /// <remarks>Runs on the actor that owns it, which receives the completions of disk and CPU. Reports wait in a queue, so a call never
 /// re-enters the owner.</remarks>
 internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IActorRef owner)
 {
     /// <summary>Number of batches whose balances are looked up in advance. Enough to keep the disk busy while a batch is applied.</summary>
     private const int BatchesAhead = 2;
+
+    /// <summary>So many entries make a checkpoint due, because the log must keep them in memory until then.</summary>
+    private const int CheckpointEntries = 16_384;
 
     private LedgerBook _book = new(settings.Self, ports.State.Recover() ?? LedgerState.Empty, () => settings.Configuration);
     private ILedgerBalances? _balances;
@@ -30,6 +33,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private bool _computing;
     private bool _restoring;
     private VirtualTime _checkpointAt;
+    private int _changedEntries;
     private long _changedBytes;
     private long _writingBytes;
     private bool _stalled;
@@ -314,13 +318,14 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             ports.Probe.On(new BalancesChanged(settings.Self, entry.Index, _balances.Hash));
         ports.Probe.On(new Applied(settings.Self, entry.Index, (entry.Payload as BatchPayload)?.Reference, !applied, _book.Hash));
         if (applied)
-            _changedBytes += StateBytesOf(entry);
+            (_changedBytes, _changedEntries) = (_changedBytes + StateBytesOf(entry), _changedEntries + 1);
         return result;
     }
 
     private void CheckpointIfDue()
     {
-        if (ports.Clock.Now - _checkpointAt >= settings.CheckpointInterval || _changedBytes >= settings.StateBuffer.Bytes / 2)
+        if (ports.Clock.Now - _checkpointAt >= settings.CheckpointInterval || _changedBytes >= settings.StateBuffer.Bytes / 2
+            || _changedEntries >= CheckpointEntries)
             Checkpoint();
     }
 
@@ -353,8 +358,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         if (_writingBytes > 0 || _changedBytes == 0 || (_balances is not null && _applying != LogIndex.Zero))
             return;
         _checkpointAt = ports.Clock.Now;
-        _writingBytes = _changedBytes;
-        _changedBytes = 0;
+        (_writingBytes, _changedBytes, _changedEntries) = (_changedBytes, 0, 0);
         LedgerState state = _book.State();
         if (_balances is null)
             ports.State.Checkpoint(state, null, _writingBytes, owner, new CheckpointDurable(state));

@@ -8,15 +8,15 @@ namespace Aurigraph.Ordering.Bodies;
 /// the few sequences beyond it. Its size does not grow with the log. Pure.</summary>
 internal sealed class DurableSequences
 {
-    // The mark of the first incarnation seen of each origin. Most origins never have another one.
-    private readonly NodeMap<(bool IsUsed, long Incarnation, long Mark)> _marks = new();
+    // The mark of the latest incarnation seen of each origin, and those of earlier ones.
+    private readonly NodeMap<(long Incarnation, long Mark)> _marks = new();
     private readonly Dictionary<(NodeId Origin, long Incarnation), long> _otherMarks = [];
     private readonly HashSet<BatchId> _beyond = [];
 
     /// <summary>Whether a body is durable here.</summary>
     public bool Contains(BatchId id)
     {
-        (_, long incarnation, long mark) = _marks[id.Origin];
+        (long incarnation, long mark) = _marks[id.Origin];
         if (incarnation != id.Incarnation)
             _otherMarks.TryGetValue((id.Origin, id.Incarnation), out mark);
         return id.Sequence <= mark || (_beyond.Count > 0 && _beyond.Contains(id));
@@ -46,11 +46,15 @@ internal sealed class DurableSequences
 
     private ref long MarkOf(BatchId id)
     {
-        ref (bool IsUsed, long Incarnation, long Mark) first = ref _marks.At(id.Origin);
-        if (!first.IsUsed)
-            first = (true, id.Incarnation, 0);
-        if (first.Incarnation == id.Incarnation)
-            return ref first.Mark;
+        ref (long Incarnation, long Mark) latest = ref _marks.At(id.Origin);
+        if (id.Incarnation > latest.Incarnation)
+        {
+            if (latest.Mark > 0)
+                _otherMarks[(id.Origin, latest.Incarnation)] = latest.Mark;
+            latest = (id.Incarnation, 0);
+        }
+        if (latest.Incarnation == id.Incarnation)
+            return ref latest.Mark;
         return ref CollectionsMarshal.GetValueRefOrAddDefault(_otherMarks, (id.Origin, id.Incarnation), out _);
     }
 }

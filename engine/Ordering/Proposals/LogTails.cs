@@ -9,13 +9,13 @@ namespace Aurigraph.Ordering.Proposals;
 /// <param name="entryAt">Reads the log. Called only when new entries replaced old ones.</param>
 internal sealed class LogTails(Func<LogIndex, LogEntry> entryAt)
 {
-    private readonly Dictionary<NodeId, (long Incarnation, long Sequence)> _tails = [];
     private readonly Dictionary<(NodeId Origin, long Incarnation), long> _ended = [];
+    private NodeMap<(long Incarnation, long Sequence)> _tails = new();
     private LogIndex _last;
     private Term _lastTerm;
 
     /// <summary>The last batch of an origin in the log; (0, 0) when there is none.</summary>
-    public (long Incarnation, long Sequence) Of(NodeId origin) => _tails.GetValueOrDefault(origin);
+    public (long Incarnation, long Sequence) Of(NodeId origin) => _tails[origin];
 
     /// <summary>Whether the log contains a reference to a batch. Batches of an ended incarnation count only if they entered the log before
     /// the next incarnation did.</summary>
@@ -30,10 +30,10 @@ internal sealed class LogTails(Func<LogIndex, LogEntry> entryAt)
     /// <summary>Starts over after an index, for example at a snapshot. The marks are the last batch of each origin up to there.</summary>
     public void BeginAt(IEnumerable<BatchId> marks, LogIndex index, Term term)
     {
-        _tails.Clear();
+        _tails = new();
         _ended.Clear();
         foreach (BatchId mark in marks)
-            _tails[mark.Origin] = (mark.Incarnation, mark.Sequence);
+            _tails.At(mark.Origin) = (mark.Incarnation, mark.Sequence);
         (_last, _lastTerm) = (index, term);
     }
 
@@ -49,8 +49,8 @@ internal sealed class LogTails(Func<LogIndex, LogEntry> entryAt)
             for (LogIndex i = applied.Next; i < entries[0].Index; i = i.Next)
                 Note(entryAt(i));
         }
-        foreach (LogEntry entry in entries)
-            Note(entry);
+        for (int i = 0; i < entries.Count; i++)
+            Note(entries[i]);
     }
 
     /// <summary>Records one entry of the log.</summary>
@@ -65,7 +65,7 @@ internal sealed class LogTails(Func<LogIndex, LogEntry> entryAt)
             return;
         if (id.Incarnation > incarnation && incarnation > 0)
             _ended[(id.Origin, incarnation)] = sequence;
-        _tails[id.Origin] = (id.Incarnation, id.Sequence);
+        _tails.At(id.Origin) = (id.Incarnation, id.Sequence);
     }
 
     /// <summary>Whether an entry at or before the last recorded index replaces the one there. A term has one leader, whose log only grows,

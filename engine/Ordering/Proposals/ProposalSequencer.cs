@@ -31,9 +31,9 @@ internal sealed class ProposalSequencer(
     {
         NodeId origin = references[0].Id.Origin;
         PendingReferences pending = _pending[origin];
-        foreach (BatchReference reference in references)
+        for (int i = 0; i < references.Count; i++)
         {
-            if (!Consider(pending, reference, now))
+            if (!Consider(pending, references[i], now))
                 break;
         }
         ProposeReady(pending);
@@ -82,8 +82,8 @@ internal sealed class ProposalSequencer(
     /// <summary>Requests the missing bodies of all origins that are due.</summary>
     public void PullAll(VirtualTime now)
     {
-        foreach (NodeId origin in settings.Origins)
-            Pull(origin, _pending[origin], now);
+        for (int i = 0; i < settings.Origins.Count; i++)
+            Pull(settings.Origins[i], now);
     }
 
     /// <summary>Frees the place of an applied batch among those in flight. Origins with waiting references take turns to use it.</summary>

@@ -200,8 +200,12 @@ internal sealed class LogContents : IRecordVisitor
         {
             StoredEntry entry = _entries[gone++];
             _uses.Remove(entry.Segment);
-            if (CountName(entry, -1) && _bodies.Remove(entry.Reference!.Id, out StoredBody body))
+            if (entry.Reference is not { } reference || !_bodies.Remove(reference.Id, out StoredBody body))
+                continue;
+            if (body.Names == 1)
                 _uses.Remove(body.Address.Segment);
+            else
+                _bodies.Add(reference.Id, body with { Names = Math.Max(0, body.Names - 1) });
         }
         _entries.RemoveRange(0, gone);
     }
@@ -216,12 +220,13 @@ internal sealed class LogContents : IRecordVisitor
         _entries.RemoveRange(position, _entries.Count - position);
     }
 
-    /// <summary>Changes how many entries refer to the body of an entry. Returns whether the last of them has just gone.</summary>
-    private bool CountName(in StoredEntry entry, int change)
+    /// <summary>Changes how many entries refer to the body of an entry.</summary>
+    private void CountName(in StoredEntry entry, int change)
     {
         if (entry.Reference is not { } reference)
-            return false;
+            return;
         ref StoredBody body = ref CollectionsMarshal.GetValueRefOrNullRef(_bodies, reference.Id);
-        return !Unsafe.IsNullRef(ref body) && body.Names + change >= 0 && (body.Names += change) == 0;
+        if (!Unsafe.IsNullRef(ref body) && body.Names + change >= 0)
+            body.Names += change;
     }
 }
