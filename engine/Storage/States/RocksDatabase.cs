@@ -27,14 +27,18 @@ internal sealed class RocksDatabase : IKeyValueDatabase
     /// <exception cref="StorageException">The database cannot be opened.</exception>
     public static RocksDatabase Open(string folder, StateStoreSettings settings)
     {
+        RocksSearchPath.RequireNoLibraryIn(Environment.CurrentDirectory);
         var cache = Cache.CreateLru((ulong)settings.Cache.Bytes);
         return new RocksDatabase(folder, Translate(folder, () => Open(folder, settings, cache)), cache);
     }
 
     /// <summary>Opens the database of a stopped node for reading.</summary>
     /// <exception cref="StorageException">The database cannot be opened.</exception>
-    public static RocksDatabase OpenReadOnly(string folder) =>
-        new(folder, Translate(folder, () => RocksDb.OpenReadOnly(new DbOptions(), folder, false)), null);
+    public static RocksDatabase OpenReadOnly(string folder)
+    {
+        RocksSearchPath.RequireNoLibraryIn(Environment.CurrentDirectory);
+        return new(folder, Translate(folder, () => RocksDb.OpenReadOnly(new DbOptions(), folder, false)), null);
+    }
 
     /// <inheritdoc/>
     public byte[]? Get(ReadOnlySpan<byte> key) => _reads.Get(key);
