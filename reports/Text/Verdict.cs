@@ -111,7 +111,9 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         if (result.Finality.Count == 0)
             return $"{system} committed {NumberFormat.Short(t.CommittedTps)} TPS, all of them submitted before the window; no transaction "
                 + "due in the window became final.";
-        string edge = HasEarlier(t)
+        string edge = NumberFormat.Short(t.CommittedTps) == NumberFormat.Short(t.OfferedTps)
+            ? ""
+            : HasEarlier(t)
             ? $" (more than the {NumberFormat.Short(t.OfferedTps)} offered, because some were due before the window and committed in it)"
             : CommittedLess(t)
             ? $" (less than the {NumberFormat.Short(t.OfferedTps)} offered, because some became final after the window)"

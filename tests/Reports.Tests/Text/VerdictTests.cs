@@ -367,6 +367,14 @@ public class VerdictTests
         Assert.StartsWith(sentence, Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_difference_that_rounding_hides_is_not_explained()
+    {
+        RunResult result = Quiet with { Throughput = Quiet.Throughput with { OfferedTps = 19_900, CommittedTps = 20_400 } };
+
+        Assert.Contains("carried 20K TPS, 95 %", Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(168, 168, true)]
     [InlineData(168, 250, false)]
