@@ -63,7 +63,10 @@ internal static class ConsensusKeys
         s => s.AppendDelay, (s, value) => s with { AppendDelay = value },
         "How long the leader collects references for one append.");
     public static readonly ConsensusKey<DisseminationMode> Dissemination = new("dissemination",
-        new ChoiceShape<DisseminationMode>(("parallel", DisseminationMode.Parallel), ("leader", DisseminationMode.Leader)),
+        new ChoiceShape<DisseminationMode>(("parallel", DisseminationMode.Parallel), ("leader", DisseminationMode.Leader))
+        {
+            Misplaced = ("tree", "for a tree of observers, write `observers: { dissemination: tree }`"),
+        },
         s => s.Dissemination, (s, value) => s with { Dissemination = value },
         "How bodies reach the validators. `parallel`: the admitting node sends them to all validators. `leader`: " +
         "the leader sends them with its appends.");

@@ -9,21 +9,13 @@ namespace Aurigraph.Scenarios.Shapes;
 internal sealed class ChoiceShape<T> : ScalarShape<T>
 {
     private readonly (string Name, T Value)[] _choices;
-    private readonly string[] _unsupported;
 
     /// <summary>Declares the words.</summary>
-    /// <param name="unsupported">Words of the format that this version does not support.</param>
     /// <param name="choices">Words and their values.</param>
-    public ChoiceShape(string[] unsupported, params (string Name, T Value)[] choices)
-    {
-        (_choices, _unsupported) = (choices, unsupported);
-    }
+    public ChoiceShape(params (string Name, T Value)[] choices) => _choices = choices;
 
-    /// <summary>Declares the words.</summary>
-    public ChoiceShape(params (string Name, T Value)[] choices)
-        : this([], choices)
-    {
-    }
+    /// <summary>A word that belongs to another key, and what to write instead; null if there is none.</summary>
+    public (string Word, string Remedy)? Misplaced { get; init; }
 
     /// <inheritdoc/>
     public override string Expected => _choices.Length == 1
@@ -46,9 +38,10 @@ internal sealed class ChoiceShape<T> : ScalarShape<T>
                 return true;
             }
         }
-        context.Errors.Add(node, path, _unsupported.Contains(scalar.Text)
-            ? $"`{scalar.Text}` is not supported yet; this version takes {Expected}"
-            : $"{node.Kind} was found where {Expected} was expected{NearestName.Hint(scalar.Text, _choices.Select(c => c.Name))}");
+        string hint = Misplaced is var (word, remedy) && word == scalar.Text
+            ? $"; {remedy}"
+            : NearestName.Hint(scalar.Text, _choices.Select(c => c.Name));
+        context.Errors.Add(node, path, $"{node.Kind} was found where {Expected} was expected{hint}");
         return false;
     }
 
