@@ -10,18 +10,21 @@ namespace Aurigraph.Node.Streaming;
 /// message. Larger messages have several parts, so that several cores can check them.</summary>
 internal sealed class StreamPart
 {
+    private const long UsualBytes = 256_000;
+    private const long LargestBytes = 1_000_000;
+
     private long _transactions;
     private bool _isMaterialised;
     private int _holders = 1;
 
     /// <summary>Takes the entries of a message from a position on, up to a gap or until there are enough bytes.</summary>
-    public StreamPart(StreamBatch message, int first)
+    public StreamPart(StreamBatch message, int first, long enough)
     {
         LogEntry[] all = message.Entries as LogEntry[] ?? [.. message.Entries];
         int end = first;
         do
             Add(all[end++], message.Content);
-        while (end < all.Length && Bytes < StreamPublisher.CollectBytes && all[end].Index == Last.Next);
+        while (end < all.Length && Bytes < enough && all[end].Index == Last.Next);
         Entries = end - first == all.Length ? all : all[first..end];
         Message = Entries == all ? message : new StreamBatch(Entries, message.Applied, message.Content, message.CommittedAt);
     }
@@ -59,6 +62,13 @@ internal sealed class StreamPart
     /// <summary>The compute job that checks the bodies.</summary>
     public ComputeJob Check =>
         new(ComputeKind.CheckDigest, _transactions, BodyBytes, 1, _isMaterialised ? (_, _) => CheckDigests() : null) { Bodies = Bodies };
+
+    /// <summary>The bytes that make a part, and a message, full. Observers that accept a longer delay get fewer and larger ones, as long as
+    /// eight fit into their window.</summary>
+    public static long BytesFor(NodeId subscriber, Duration observerDelay, ByteCount window) =>
+        subscriber.Role == NodeRole.Slim && observerDelay > StreamPublisher.CollectTime
+            ? Math.Clamp(window.Bytes / 8, UsualBytes, LargestBytes)
+            : UsualBytes;
 
     /// <summary>Keeps the bodies in memory until one more call of <see cref="Release"/>.</summary>
     public void Hold() => _holders++;

@@ -25,6 +25,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
     private readonly Queue<StreamPart> _incoming = new();
     private readonly IncomingSnapshot _snapshot;
     private readonly ActorTimer _checkTimer;
+    private readonly long _partBytes;
     private bool _restoring;
     private LogIndex _applied;
     private LogIndex _completed;
@@ -40,6 +41,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _ledger = new LedgerApplier(settings, ports, Self);
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         _snapshot = new IncomingSnapshot(settings.KeepsAccounts ? settings.Accounts : null, ports.State.Balances);
+        _partBytes = StreamPart.BytesFor(settings.Self, settings.ObserverDelay, settings.StreamWindow);
         _checkTimer = new ActorTimer(Context, OnCheck);
     }
 
@@ -138,7 +140,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
                 continue;
             }
             _subscription.OnProgress();
-            var part = new StreamPart(batch, next);
+            var part = new StreamPart(batch, next, _partBytes);
             // A gap means that a message was lost with its connection.
             if (part.First != _subscription.Received.Next || !Take(part))
             {
@@ -222,6 +224,8 @@ internal sealed class StreamSubscriberActor : UntypedActor
     {
         _applied = entries[^1].Index;
         _subscription.OnProgress();
+        if (!_settings.IsOrigin)
+            return;
         foreach (LogEntry entry in entries)
         {
             if (entry.Payload is BatchPayload { Reference.Id: var id } && id.Origin == _settings.Self)

@@ -107,6 +107,22 @@ public sealed class StreamPublisherTests : IDisposable
         Assert.NotEmpty(node.Sent<StreamBatch>(Given.S1));
     }
 
+    [Theory]
+    [InlineData(5, 16_000_000, 3)]
+    [InlineData(100, 2_000_000, 3)]
+    [InlineData(100, 4_000_000, 5)]
+    [InlineData(100, 16_000_000, 10)]
+    public void An_observer_that_accepts_a_longer_delay_gets_larger_messages_if_its_window_allows(int delayMs, long window, int entries)
+    {
+        using var node = new NodeBench(Given.Node(Given.V2) with { ObserverDelay = Duration.FromMilliseconds(delayMs) });
+        node.Receive(Given.S1, new StreamSubscribe(LogIndex.Zero, StreamContent.Full, new ByteCount(window)));
+        BatchReference[] batches = [.. Enumerable.Range(1, 12).Select(i => Given.Reference(Given.B1, i, bytes: 100_000))];
+        foreach (BatchReference batch in batches)
+            node.Push(batch);
+        node.Append(0, batches.Length, [.. batches.Select(b => Given.Entry(1, b.Id.Sequence, b))]);
+        Assert.Equal(entries, node.Sent<StreamBatch>(Given.S1).First(b => b.Entries.Count > 0).Entries.Count);
+    }
+
     [Fact]
     public void A_subscriber_that_needs_compacted_entries_gets_a_snapshot_and_then_the_rest()
     {
