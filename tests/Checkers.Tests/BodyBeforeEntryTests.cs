@@ -57,6 +57,23 @@ public sealed class BodyBeforeEntryTests
     }
 
     [Fact]
+    public void A_body_on_another_validator_does_not_count()
+    {
+        _checker.Durable(NodeId.Validator(2), Origin, 1, 1, content: 7);
+        Assert.NotNull(Append(1));
+    }
+
+    [Fact]
+    public void A_body_stays_when_other_validators_apply_or_lose_it()
+    {
+        foreach (int number in new[] { 1, 2, 3 })
+            _checker.Durable(NodeId.Validator(number), Origin, 1, 1, content: 7);
+        _checker.Applied(NodeId.Validator(2), new LogIndex(1), Origin, 1, 1);
+        _checker.DiskWiped(NodeId.Validator(3));
+        Assert.Null(Append(1));
+    }
+
+    [Fact]
     public void A_snapshot_replaces_bodies()
     {
         _checker.CoveredBySnapshot(Node, Origin, 2, 7);

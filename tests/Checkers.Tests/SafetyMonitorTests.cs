@@ -226,10 +226,32 @@ public sealed class SafetyMonitorTests
     }
 
     [Fact]
+    public void It_finds_an_observer_that_applies_an_entry_twice() => FindsInObserver("applied entry 1 after entry 1", 1, 1);
+
+    [Fact]
+    public void It_finds_an_observer_that_skips_an_entry() => FindsInObserver("applied entry 3 after entry 1", 1, 3);
+
+    [Fact]
+    public void It_finds_an_observer_that_goes_back_to_an_older_snapshot()
+    {
+        _monitor.SnapshotRestored(NodeId.Slim(1), new LogIndex(9), 99, []);
+        _monitor.SnapshotRestored(NodeId.Slim(1), new LogIndex(8), 88, []);
+        Assert.StartsWith("applied exactly once: slim-1 restored", Assert.Single(_monitor.Violations), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Its_properties_have_the_names_used_in_results()
     {
         Assert.Equal(13, SafetyMonitor.Properties.Distinct().Count());
         Assert.All(SafetyMonitor.Properties, p => Assert.Matches("^[a-z]+([A-Z][a-z]+)+$", p));
+    }
+
+    private void FindsInObserver(string what, params long[] indices)
+    {
+        foreach (long index in indices)
+            _monitor.Applied(NodeId.Slim(1), new LogIndex(index), Origin, 1, index, skipped: false, content: 7, stateHash: 1);
+        Assert.Equal($"applied exactly once: slim-1 {what}",
+            Assert.Single(_monitor.Violations, v => v.StartsWith("applied exactly once", StringComparison.Ordinal)));
     }
 
     private void Finds(string property, Action violation)

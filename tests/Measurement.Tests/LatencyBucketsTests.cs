@@ -24,6 +24,21 @@ public sealed class LatencyBucketsTests
     });
 
     [Fact]
+    public void Many_single_values_keep_their_percentiles_when_histograms_are_merged() => Latency.Array[1, 10_000].Sample(latencies =>
+    {
+        (LatencyHistogram ours, LatencyHistogram merged) = (new(), new());
+        var reference = new LongHistogram(LatencyHistogram.Range.Nanoseconds, 3);
+        foreach (long latency in latencies)
+        {
+            ours.Record(new Duration(latency));
+            reference.RecordValue(latency);
+        }
+        merged.Add(ours);
+        Assert.Equal(Duration.Min(new(reference.GetValueAtPercentile(95)), ours.Max!.Value), ours.Percentile(95));
+        Assert.Equal(ours.ToDistribution(), merged.ToDistribution());
+    });
+
+    [Fact]
     public void A_group_counts_like_its_transactions() => Gen.Select(Latency, Gen.Long[0, 9_000].Array[1, 50]).Sample((wait, starts) =>
     {
         Array.Sort(starts);

@@ -54,6 +54,15 @@ public sealed class LedgerApplierTests
     }
 
     [Fact]
+    public void Many_entries_make_a_checkpoint_due_before_its_time()
+    {
+        using var node = new NodeBench(Given.Node(Given.V2) with { StateBuffer = new ByteCount(1L << 40) });
+        for (int count = 1_000; count <= 17_000; count += 1_000)
+            Commit(node, count);
+        Assert.Equal((1, new LogIndex(16_384)), (node.State.Count, node.State.Last?.Applied));
+    }
+
+    [Fact]
     public void A_batch_that_is_already_in_the_state_is_skipped_and_still_credited()
     {
         using var node = new NodeBench(Given.Node(Given.V2), start: false);

@@ -30,25 +30,25 @@ public sealed class DurableSequencesTests
     [Fact]
     [Trait("Category", "property")]
     public void It_behaves_like_a_set_under_arbitrary_use() =>
-        Gen.Select(Gen.Bool, Gen.Long[1, 12]).Array[0, 60].Sample(steps =>
+        Gen.Select(Gen.Bool, Gen.Select(Gen.Long[1, 6], Gen.Long[1, 3], Id)).Array[0, 60].Sample(steps =>
         {
             var durable = new DurableSequences();
-            var model = new HashSet<long>();
-            foreach ((bool adds, long sequence) in steps)
+            var model = new HashSet<BatchId>();
+            foreach ((bool adds, BatchId id) in steps)
             {
                 if (adds)
                 {
-                    durable.Add(Id(sequence));
-                    model.Add(sequence);
+                    durable.Add(id);
+                    model.Add(id);
                 }
                 else
                 {
-                    durable.Remove(Id(sequence));
-                    model.Remove(sequence);
+                    durable.Remove(id);
+                    model.Remove(id);
                 }
             }
-            for (long sequence = 1; sequence <= 13; sequence++)
-                Assert.Equal(model.Contains(sequence), durable.Contains(Id(sequence)));
+            foreach (BatchId id in Enumerable.Range(0, 28).Select(i => Id((i / 4) + 1, (i % 4) + 1)))
+                Assert.Equal(model.Contains(id), durable.Contains(id));
         });
 
     private static BatchId Id(long sequence, long incarnation = 1) => new(Given.B1, incarnation, sequence);

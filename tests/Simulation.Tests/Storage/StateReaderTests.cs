@@ -85,8 +85,12 @@ public sealed class StateReaderTests
         return new StateReader(_kernel, GivenStore.Disk(_kernel), cores, 0, 0, new StoreShape(model));
     }
 
-    private bool Look(StateReader reader, int entry, long transactions, out Duration atMost) =>
-        reader.IsReady(new LogIndex(entry), transactions, new Callback(() => _seen.Add($"{entry}@{_kernel.Now.Nanoseconds}")), out atMost);
+    private bool Look(StateReader reader, int entry, long transactions, out Duration atMost)
+    {
+        StateReader.Lookup? lookup = reader.TakeUnfinished(new LogIndex(entry), transactions);
+        atMost = lookup?.Await(new Callback(() => _seen.Add($"{entry}@{_kernel.Now.Nanoseconds}")), _kernel.Now) ?? Duration.Zero;
+        return lookup is null;
+    }
 
     private void Run() => _kernel.RunUntil(VirtualTime.Never);
 }
