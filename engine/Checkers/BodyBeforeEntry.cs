@@ -20,7 +20,7 @@ internal sealed class BodyBeforeEntry
     public void Durable(NodeId node, NodeId origin, long incarnation, long sequence, ulong content)
     {
         var batch = new Batch(origin, incarnation, sequence);
-        if (batch.IsWithin(_applied.At(node, origin)))
+        if (node.Role != NodeRole.Validator || batch.IsWithin(_applied.At(node, origin)))
             return;
         _validators = Math.Max(_validators, node.Number);
         ref Holders holders = ref CollectionsMarshal.GetValueRefOrAddDefault(_bodies, batch, out _);
@@ -109,6 +109,7 @@ internal sealed class BodyBeforeEntry
         public ulong?[]? Content;
         public int Count;
 
-        public readonly ulong? Of(NodeId node) => node.Number <= Content?.Length ? Content[node.Number - 1] : null;
+        public readonly ulong? Of(NodeId node) =>
+            node.Role == NodeRole.Validator && node.Number <= Content?.Length ? Content[node.Number - 1] : null;
     }
 }

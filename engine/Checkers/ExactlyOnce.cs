@@ -23,7 +23,7 @@ internal sealed class ExactlyOnce
     }
 
     /// <summary>Checks an entry that an observer applied. Returns the violation, if any. Observers need no marks: one that applies each
-    /// index once and reaches the chained state hash of the validators has applied the same batches as they have.</summary>
+    /// index once and reaches the chained state hash of the validators has applied the same origins and sequence numbers.</summary>
     public static string? Followed(ObservedNode observer, LogIndex index) =>
         index == observer.Applied.Next ? null : $"applied exactly once: {observer} applied entry {index} after entry {observer.Applied}";
 

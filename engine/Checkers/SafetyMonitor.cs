@@ -168,6 +168,8 @@ public sealed class SafetyMonitor
         Note(_stateMachine.Applied(node, index, stateHash));
         Note(_exactlyOnce.Restored(node, held));
         _leaders.Restored(observed, index);
+        if (node.Role != NodeRole.Validator)
+            return;
         foreach ((NodeId origin, long incarnation, long sequence) in held)
             _bodies.CoveredBySnapshot(node, origin, incarnation, sequence);
     }

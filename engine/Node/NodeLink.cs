@@ -85,31 +85,31 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
         switch (message)
         {
             case ConsensusMessage or BodyPush or BodySkipped or Proposal:
-                Replica.Tell(received, ActorRefs.NoSender);
+                Replica.Tell(received);
                 break;
             case BodyPull:
-                (Replica.IsNobody() ? Origin : Replica).Tell(received, ActorRefs.NoSender);
+                (Replica.IsNobody() ? Origin : Replica).Tell(received);
                 break;
             case BodyCredit or FinalNotice or ProposalRejected:
-                Origin.Tell(received, ActorRefs.NoSender);
+                Origin.Tell(received);
                 break;
             case StreamBatch or StreamRefused:
-                StreamSubscriber.Tell(received, ActorRefs.NoSender);
+                StreamSubscriber.Tell(received);
                 break;
             case SnapshotChunk or StreamSubscribe or StreamCredit:
-                (Replica.IsNobody() ? StreamSubscriber : Replica).Tell(received, ActorRefs.NoSender);
+                (Replica.IsNobody() ? StreamSubscriber : Replica).Tell(received);
                 break;
             case SnapshotProgress:
-                Replica.Tell(received, ActorRefs.NoSender);
+                Replica.Tell(received);
                 break;
             case DiskGenerationNotice or FoundingNotice:
-                (Replica.IsNobody() ? Founding : Replica).Tell(received, ActorRefs.NoSender);
+                (Replica.IsNobody() ? Founding : Replica).Tell(received);
                 break;
             case LeaderAnnouncement:
                 if (!Origin.IsNobody())
-                    Origin.Tell(received, ActorRefs.NoSender);
+                    Origin.Tell(received);
                 if (!StreamSubscriber.IsNobody())
-                    StreamSubscriber.Tell(received, ActorRefs.NoSender);
+                    StreamSubscriber.Tell(received);
                 break;
             default:
                 throw new InvariantException(_self, $"no actor takes a {message.GetType().Name}");

@@ -74,6 +74,17 @@ public sealed class BodyBeforeEntryTests
     }
 
     [Fact]
+    public void Nodes_of_other_roles_with_the_same_number_change_nothing()
+    {
+        _checker.Durable(Node, Origin, 1, 1, content: 7);
+        _checker.Durable(NodeId.Slim(1), Origin, 1, 2, content: 7);
+        Assert.NotNull(Append(2));
+        _checker.CoveredBySnapshot(NodeId.Slim(1), Origin, 1, 5);
+        _checker.DiskWiped(NodeId.Business(1));
+        Assert.Null(Append(1));
+    }
+
+    [Fact]
     public void A_snapshot_replaces_bodies()
     {
         _checker.CoveredBySnapshot(Node, Origin, 2, 7);
