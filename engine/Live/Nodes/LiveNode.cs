@@ -233,7 +233,8 @@ public sealed class LiveNode : IAsyncDisposable
             foreach (BatchReference reference in recovered.Bodies)
                 probe.On(new BodyDurable(Id, reference));
         }
-        if (recovered.Incarnation > 0 || recovered.State is not null || state.Applied > LogIndex.Zero)
+        // An empty disk does not show whether a node ran before. A validator reports that with a new disk generation.
+        if (Id.Role != NodeRole.Validator || recovered.Incarnation > 0 || recovered.State is not null || state.Applied > LogIndex.Zero)
             probe.On(new Restarted(Id, state));
         return probe;
     }

@@ -79,6 +79,10 @@ public sealed class FaultsTests
     }
 
     [Fact]
+    public async Task An_observer_with_an_empty_disk_applies_the_log_again_without_a_violation() =>
+        Assert.Equal(1, Restarts(await RunAsync("{ at: 2s, crash: slim-1, restartAfter: 500ms, disk: wiped }")));
+
+    [Fact]
     public async Task A_fault_on_a_node_that_is_down_is_reported_as_without_effect()
     {
         JsonElement summary = await RunAsync(
