@@ -39,6 +39,9 @@ public sealed record NodeSettings
     /// <summary>How long a validator collects entries for one message to an observer.</summary>
     public Duration ObserverDelay { get; init; } = StreamPublisher.CollectTime;
 
+    /// <summary>The smallest <see cref="StreamWindow"/> of any observer; zero if there is none.</summary>
+    public ByteCount ObserverWindow { get; init; }
+
     /// <summary>Settings for consensus.</summary>
     public required ReplicaSettings Replica { get; init; }
 
@@ -72,7 +75,7 @@ public sealed record NodeSettings
     /// <summary>Whether this node keeps balances.</summary>
     public bool KeepsAccounts => Accounts is not null && Executes;
 
-    /// <summary>The shortest time between two checkpoints of the state. Full write buffers can make it longer.</summary>
+    /// <summary>The usual time between two checkpoints of the state. Many changes make it shorter, a slow disk longer.</summary>
     public Duration CheckpointInterval { get; init; } = Duration.FromMilliseconds(750);
 
     /// <summary>The disk generation of this node and the founders of its cluster, as stored on its disk.</summary>
@@ -112,6 +115,12 @@ public sealed record NodeSettings
         ContainerSlot = Replica.ContainerSlot,
         ContainerSlots = Replica.ContainerSlots,
     };
+
+    /// <summary>The bytes that fill a message of the committed stream. Observers that accept a longer delay get fewer and larger ones, up
+    /// to 1 MB. Relays pass them on as they are, so eight must fit into the smallest window.</summary>
+    internal ByteCount StreamPartOf(NodeId subscriber) => subscriber.Role == NodeRole.Slim && ObserverDelay > StreamPublisher.CollectTime
+        ? new(Math.Clamp(ObserverWindow.Bytes / 8, StreamPublisher.CollectBytes, 1_000_000))
+        : new(StreamPublisher.CollectBytes);
 
     /// <summary>Returns the options of the consensus core.</summary>
     /// <param name="generator">The random number generator of the node and its incarnation.</param>

@@ -17,6 +17,7 @@ public sealed class NodeSettingsBuilder
     private readonly Dictionary<NodeId, NodeId> _parents;
     private readonly ILookup<NodeId, NodeId> _children;
     private readonly ByteCount _window;
+    private readonly ByteCount _observerWindow;
 
     /// <summary>Prepares the settings for one experiment.</summary>
     public NodeSettingsBuilder(ExperimentDefinition experiment)
@@ -42,6 +43,8 @@ public sealed class NodeSettingsBuilder
         _children = edges.ToLookup(e => e.Parent, e => e.Child);
         _direct = [.. _subscribers.Where(s => !_parents.ContainsKey(s))];
         _window = LoadWindows.OfBodies(experiment);
+        _observerWindow = deployment.Containers.Where(c => c is { Role: NodeRole.Slim, Follow: not StreamContent.None })
+            .Select(c => LoadWindows.OfStream(experiment, c)).DefaultIfEmpty().Min();
     }
 
     /// <summary>Returns the settings of the node with this index, from 0, in a container.</summary>
@@ -57,6 +60,7 @@ public sealed class NodeSettingsBuilder
         Parent = _parents.GetValueOrDefault(container.Nodes[index]),
         Children = [.. _children[container.Nodes[index]]],
         ObserverDelay = _experiment.Observers.MaxDelay,
+        ObserverWindow = _observerWindow,
         ApplyParallelism = _experiment.ApplyParallelism,
         Follow = container.Role == NodeRole.Slim ? container.Follow : StreamContent.Full,
         StateBuffer = new ByteCount((container.WriteBuffer * container.WriteBuffers).Bytes * container.Processes / container.Nodes.Count),

@@ -46,6 +46,20 @@ public sealed class LargeNetworkTests
         Assert.Equal(isShort, RunEstimate.MemoryShortage(Read(10_000).Experiment!, isLive, available) is not null);
 
     [Fact]
+    public void A_relay_with_little_memory_keeps_its_children_below_a_parent_with_plenty()
+    {
+        static double Sent(string memory) => SentByValidators(Run(1, $$"""
+            deployment.containers=[
+              { role: validator, count: 3, cores: 16, memory: 8GB }, { role: business, count: 2, cores: 32, memory: 8GB },
+              { role: slim, count: 2, cores: 4, memory: 1GB }, { role: slim, count: 8, cores: 4, memory: {{memory}} } ]
+            """,
+            "network=lan-10g", "storage={ cache: 1MB, writeBuffer: 16MB }", "observers.fanOut=2", "batching.maxDelay=10ms",
+            "warmup=3s", "duration=6s", "workload={ accounts: { count: 1K }, stages: [{ rate: 100K/s, for: rest }] }"));
+
+        Assert.InRange(Sent("185MB") / Sent("1GB"), 0.95, 1.05);
+    }
+
+    [Fact]
     public void The_estimate_counts_batches_that_close_by_their_bytes() =>
         Assert.Equal(3_000, Read(1, "batching.maxBytes=400B").Experiment!.ExpectedBatches(), 1.0);
 

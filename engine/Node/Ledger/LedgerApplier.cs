@@ -18,7 +18,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// <summary>Number of batches whose balances are looked up in advance. Enough to keep the disk busy while a batch is applied.</summary>
     private const int BatchesAhead = 2;
 
-    /// <summary>So many entries make a checkpoint due, because the log must keep them in memory until then.</summary>
+    /// <summary>A checkpoint is due after this many entries, because the log keeps them in memory until then.</summary>
     private const int CheckpointEntries = 16_384;
 
     private LedgerBook _book = new(settings.Self, ports.State.Recover() ?? LedgerState.Empty, () => settings.Configuration);
@@ -377,7 +377,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         List<LogEntry> dropped = [];
         while (_backlog.TryPeek(out CommittedEntry next) && next.Entry.Index <= restore.State.Applied)
             dropped.Add(_backlog.Dequeue().Entry);
-        _changedBytes = 0;
+        (_changedBytes, _changedEntries) = (0, 0);
         AnswerReads();
         var kept = new SnapshotDurable(restore.State, dropped);
         if (_balances is BalancesOnDisk)

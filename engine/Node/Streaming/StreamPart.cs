@@ -10,9 +10,6 @@ namespace Aurigraph.Node.Streaming;
 /// message. Larger messages have several parts, so that several cores can check them.</summary>
 internal sealed class StreamPart
 {
-    private const long UsualBytes = 256_000;
-    private const long LargestBytes = 1_000_000;
-
     private long _transactions;
     private bool _isMaterialised;
     private int _holders = 1;
@@ -62,13 +59,6 @@ internal sealed class StreamPart
     /// <summary>The compute job that checks the bodies.</summary>
     public ComputeJob Check =>
         new(ComputeKind.CheckDigest, _transactions, BodyBytes, 1, _isMaterialised ? (_, _) => CheckDigests() : null) { Bodies = Bodies };
-
-    /// <summary>The bytes that make a part, and a message, full. Observers that accept a longer delay get fewer and larger ones, as long as
-    /// eight fit into their window.</summary>
-    public static long BytesFor(NodeId subscriber, Duration observerDelay, ByteCount window) =>
-        subscriber.Role == NodeRole.Slim && observerDelay > StreamPublisher.CollectTime
-            ? Math.Clamp(window.Bytes / 8, UsualBytes, LargestBytes)
-            : UsualBytes;
 
     /// <summary>Keeps the bodies in memory until one more call of <see cref="Release"/>.</summary>
     public void Hold() => _holders++;

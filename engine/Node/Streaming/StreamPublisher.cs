@@ -16,6 +16,9 @@ internal sealed class StreamPublisher(
     /// <summary>How long entries are collected for one message to a business node.</summary>
     public static readonly Duration CollectTime = Duration.FromMilliseconds(5);
 
+    /// <summary>A message to a business node is sent at once when it has this many bytes.</summary>
+    public const long CollectBytes = 256_000;
+
     private static readonly Duration KeepAliveInterval = Duration.FromMilliseconds(500);
 
     private readonly SortedList<NodeId, Subscriber> _subscribers = [];
@@ -119,7 +122,7 @@ internal sealed class StreamPublisher(
             }
             LogEntry entry = subscriber.Content == StreamContent.Full ? applied.Entry : header ??= BatchPayload.WithoutBody(applied.Entry);
             subscriber.Add(entry, applied.CommittedAt);
-            if (subscriber.PendingBytes >= StreamPart.BytesFor(subscriber.Node, settings.ObserverDelay, subscriber.Window))
+            if (subscriber.PendingBytes >= settings.StreamPartOf(subscriber.Node).Bytes)
                 Send(subscriber);
             else if (HasOwnDelay(subscriber))
                 (_observerTimer ??= new ActorTimer(context, () => Flush(withOwnDelay: true))).Set(settings.ObserverDelay);

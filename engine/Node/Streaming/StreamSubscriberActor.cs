@@ -41,7 +41,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _ledger = new LedgerApplier(settings, ports, Self);
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         _snapshot = new IncomingSnapshot(settings.KeepsAccounts ? settings.Accounts : null, ports.State.Balances);
-        _partBytes = StreamPart.BytesFor(settings.Self, settings.ObserverDelay, settings.StreamWindow);
+        _partBytes = settings.StreamPartOf(settings.Self).Bytes;
         _checkTimer = new ActorTimer(Context, OnCheck);
     }
 

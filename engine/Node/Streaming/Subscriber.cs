@@ -16,9 +16,6 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
     /// <summary>The content it asked for.</summary>
     public StreamContent Content { get; } = subscription.Content;
 
-    /// <summary>The most bytes that it may have without credit.</summary>
-    public ByteCount Window { get; } = subscription.Window;
-
     /// <summary>The next entry to send.</summary>
     public LogIndex Next { get; private set; } = subscription.After.Next;
 

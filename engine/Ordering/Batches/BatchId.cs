@@ -6,9 +6,6 @@ namespace Aurigraph.Ordering.Batches;
 /// from 1.</summary>
 public readonly record struct BatchId(NodeId Origin, long Incarnation, long Sequence)
 {
-    /// <summary>Compares all three parts. The generated method would go through comparers, which precompiled code cannot inline.</summary>
-    public bool Equals(BatchId other) => Sequence == other.Sequence && Origin.Key == other.Origin.Key && Incarnation == other.Incarnation;
-
     /// <summary>Whether this batch comes after another one of the same origin.</summary>
     public bool IsAfter(BatchId other) => Incarnation == other.Incarnation ? Sequence > other.Sequence : Incarnation > other.Incarnation;
 

@@ -106,7 +106,7 @@ internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cor
         /// <summary>Parts in progress: the read from disk and the work on cores.</summary>
         public int Parts { get; set; }
 
-        /// <summary>Has a completion fired at the end. Returns how long the store's threads still need if nothing holds them up.</summary>
+        /// <summary>Sets the event to fire at the end. Returns how long the store's threads still need without queueing.</summary>
         public Duration Await(IKernelEvent completion, VirtualTime now)
         {
             _waiting = completion;

@@ -71,7 +71,7 @@ internal sealed class EventCalendar
             Array.Resize(ref _slots, _usedSlots * 2);
         PendingEvent[] slots = _slots;
         int bucket = BucketOf(time);
-        // Most buckets are empty. The bits are always in the processor's cache, unlike the heads.
+        // Most buckets are empty. The bits are more likely to be in the processor's cache than the heads.
         (int before, int after) = (End, End);
         if ((_occupied[bucket >> 6] & (1UL << bucket)) != 0)
             after = _heads[bucket];

@@ -77,7 +77,7 @@ public sealed class ArrivalClock
         double next = _next;
         for (double offset; (offset = (next - _arrivedBefore) / _from) < _seconds && next - _arrivedBefore <= _expected;)
         {
-            long due = _start + double.ConvertToIntegerNative<long>(offset * 1e9);
+            long due = _start + (long)(offset * 1e9);
             if (due > limit)
                 break;
             earlier.Add(due);

@@ -114,7 +114,8 @@ public sealed class StreamPublisherTests : IDisposable
     [InlineData(100, 16_000_000, 10)]
     public void An_observer_that_accepts_a_longer_delay_gets_larger_messages_if_its_window_allows(int delayMs, long window, int entries)
     {
-        using var node = new NodeBench(Given.Node(Given.V2) with { ObserverDelay = Duration.FromMilliseconds(delayMs) });
+        using var node = new NodeBench(
+            Given.Node(Given.V2) with { ObserverDelay = Duration.FromMilliseconds(delayMs), ObserverWindow = new ByteCount(window) });
         node.Receive(Given.S1, new StreamSubscribe(LogIndex.Zero, StreamContent.Full, new ByteCount(window)));
         BatchReference[] batches = [.. Enumerable.Range(1, 12).Select(i => Given.Reference(Given.B1, i, bytes: 100_000))];
         foreach (BatchReference batch in batches)
