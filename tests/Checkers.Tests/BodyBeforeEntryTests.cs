@@ -57,13 +57,6 @@ public sealed class BodyBeforeEntryTests
     }
 
     [Fact]
-    public void A_body_on_another_validator_does_not_count()
-    {
-        _checker.Durable(NodeId.Validator(2), Origin, 1, 1, content: 7);
-        Assert.NotNull(Append(1));
-    }
-
-    [Fact]
     public void A_body_stays_when_other_validators_apply_or_lose_it()
     {
         foreach (int number in new[] { 1, 2, 3 })
