@@ -34,6 +34,6 @@ public static class DivergenceSearch
         if (!reading.IsValid)
             return null;
         SimulationOutcome outcome = Simulator.Capture(reading.Experiment, block, new VirtualTime(expected.At), cancellation);
-        return outcome.Blocks.Count > block && GoldenBlock.Of(outcome.Blocks[block]) == expected ? outcome.Captured : null;
+        return outcome.Blocks.Count > block && GoldenBlock.Of(outcome.Blocks[block]).Matches(expected) ? outcome.Captured : null;
     }
 }

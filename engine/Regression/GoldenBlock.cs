@@ -11,4 +11,8 @@ public sealed record GoldenBlock(string Hash, int Deliveries, long At, string La
 {
     /// <summary>Converts a block of a trace.</summary>
     public static GoldenBlock Of(TraceBlock block) => new(block.Hash, block.Deliveries, block.LastAt.Nanoseconds, block.LastDelivery);
+
+    /// <summary>Whether both blocks have the same deliveries. Ignores <see cref="Last"/>: it names a type, and names of types are not part
+    /// of a trace.</summary>
+    public bool Matches(GoldenBlock other) => (Hash, Deliveries, At) == (other.Hash, other.Deliveries, other.At);
 }

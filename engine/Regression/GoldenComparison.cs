@@ -15,7 +15,7 @@ public static class GoldenComparison
         List<string> figures = [.. Figures(stored, now, tolerance ?? 0)];
         if (tolerance is not null)
             return figures;
-        if (stored.TraceHash == now.TraceHash && stored.Blocks.SequenceEqual(now.Blocks) && figures.Count == 0)
+        if (stored.TraceHash == now.TraceHash && FirstDifferingBlock(stored.Blocks, now.Blocks) < 0 && figures.Count == 0)
             return [];
         return
         [
@@ -31,7 +31,7 @@ public static class GoldenComparison
     public static int FirstDifferingBlock(IReadOnlyList<GoldenBlock> stored, IReadOnlyList<GoldenBlock> now)
     {
         int block = 0;
-        while (block < stored.Count && block < now.Count && stored[block] == now[block])
+        while (block < stored.Count && block < now.Count && stored[block].Matches(now[block]))
             block++;
         return block == stored.Count && block == now.Count ? -1 : block;
     }

@@ -98,6 +98,15 @@ public class GoldenComparisonTests
     }
 
     [Fact]
+    public void A_renamed_message_type_is_not_a_difference()
+    {
+        Golden now = Stored with { Blocks = [Stored.Blocks[0] with { Last = "/user/a Renamed" }, Stored.Blocks[1]] };
+
+        Assert.Empty(GoldenComparison.Differences(Stored, now, null));
+        Assert.Equal(1, GoldenComparison.FirstDifferingBlock(Stored.Blocks, [now.Blocks[0], now.Blocks[1] with { Hash = "cc" }]));
+    }
+
+    [Fact]
     public void Another_version_is_reported_first_when_something_differs() =>
         Assert.Equal("recorded by version 1.0.0, this is version 2.0.0",
             GoldenComparison.Differences(Stored, With("elections", 2) with { Version = "2.0.0" }, null)[0]);
