@@ -15,6 +15,7 @@ internal static class ScenarioWarnings
         HostAdvice.Give(experiment, warnings);
         TimingAdvice.Give(experiment, warnings);
         NetworkAdvice.Give(experiment, warnings);
+        ObserverAdvice.Give(root, warnings);
         LoadAdvice.Give(experiment, root, warnings);
         FaultAdvice.Give(experiment, warnings);
         return warnings.Warnings;

@@ -40,6 +40,7 @@ public sealed class ScenarioWarningsTests
     [InlineData("memory.does-not-fit", "deployment.containers[0].memory=100MB")]
     [InlineData("memory.little-left", "deployment.containers[1].memory=500MB")]
     [InlineData("network.region-without-links", "network=wan-3-regions")]
+    [InlineData("observers.fan-out-without-tree", "observers.fanOut=4")]
     [InlineData("workload.no-load", "workload.stages[0].rate=0/s")]
     [InlineData("workload.stage-not-reached", "workload.stages[0].for=40s", "workload.stages[1]={ rate: 1K/s, for: rest }")]
     [InlineData("batching.never-fills", "batching={ maxDelay: 100ms, maxTransactions: 1K }")]
@@ -76,6 +77,11 @@ public sealed class ScenarioWarningsTests
     [InlineData("faults=[ { at: 1s, crash: leader }, { at: 2s, restart: validator-1 } ]")]
     [InlineData("faults=[ { at: 1s, crash: validator-1, restartAfter: 1s }, { at: 2s, crash: validator-2 } ]")]
     public void A_similar_but_sound_setting_causes_no_warning(params string[] changes) => Assert.Empty(Warnings(Quiet, changes));
+
+    [Theory]
+    [InlineData("observers={ dissemination: tree, fanOut: 4 }")]
+    [InlineData("observers={ dissemination: direct, fanOut: 8 }")]
+    public void A_fan_out_is_fine_in_a_tree_or_at_its_default(string setting) => Assert.Empty(Warnings(Quiet, [setting]));
 
     [Fact]
     public void The_timeout_is_compared_with_the_slowest_quorum_rather_than_the_slowest_validator()
