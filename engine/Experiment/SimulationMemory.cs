@@ -6,7 +6,9 @@ namespace Aurigraph.Experiment;
 /// the others are estimates; see docs/large-networks.md.</summary>
 public static class SimulationMemory
 {
-    private const double Program = 150e6;
+    /// <summary>Bytes of the program itself. All runs in a process share them.</summary>
+    public const double Program = 150e6;
+
     private const double PerNode = 25_000;
     private const double PerContainer = 10_000;
     private const double PerValidatorPair = 450;

@@ -51,9 +51,22 @@ public static class RunEstimate
     {
         ArgumentNullException.ThrowIfNull(experiment);
         double needed = isLive ? LiveNodeBytes * experiment.Deployment.AllNodes.Count() : SimulationMemory.Peak(experiment);
-        return needed <= available ? null
-            : $"this run may need about {needed / 1e9:N1} GB of memory, and this machine allows {available / 1e9:N1} GB";
+        return MemoryShortage("this run", needed, available);
     }
+
+    /// <summary>Says how much memory something needs if that is more than there is; otherwise null.</summary>
+    /// <param name="subject">What needs it, as the subject of a sentence.</param>
+    /// <param name="needed">Bytes at its peak.</param>
+    /// <param name="available">Bytes of memory.</param>
+    public static string? MemoryShortage(string subject, double needed, long available) => needed <= available ? null
+        : $"{subject} may need about {needed / 1e9:N1} GB of memory, and this machine allows {available / 1e9:N1} GB";
+
+    /// <summary>Returns how many simulations fit into one process at a time: at least 1.</summary>
+    /// <param name="wanted">The most that should run; at least 1.</param>
+    /// <param name="peak">Bytes of the largest one, from <see cref="SimulationMemory.Peak"/>.</param>
+    /// <param name="available">Bytes of memory.</param>
+    public static int ParallelRuns(int wanted, double peak, long available) =>
+        (int)Math.Clamp((available - SimulationMemory.Program) / Math.Max(1, peak - SimulationMemory.Program), 1, wanted);
 
     /// <summary>Returns the work up to a time, in transactions that take the same time to simulate.</summary>
     /// <param name="experiment">The scenario.</param>

@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Scenarios;
 using Aurigraph.Units;
@@ -58,6 +59,14 @@ public sealed class LargeNetworkTests
 
         Assert.InRange(Sent("185MB") / Sent("1GB"), 0.95, 1.05);
     }
+
+    [Theory]
+    [InlineData(100_000_000, 1)]
+    [InlineData(3_149_000_000, 2)]
+    [InlineData(3_150_000_000, 3)]
+    [InlineData(long.MaxValue, 8)]
+    public void Parallel_runs_share_the_program_and_are_limited_by_memory(long available, int runs) =>
+        Assert.Equal(runs, RunEstimate.ParallelRuns(8, SimulationMemory.Program + 1e9, available));
 
     [Fact]
     public void The_estimate_counts_batches_that_close_by_their_bytes() =>

@@ -30,6 +30,9 @@ public sealed record SweepPlan
     /// <summary>All runs: the combinations in order, and for each of them the seeds in order.</summary>
     public required IReadOnlyList<PlannedRun> Runs { get; init; }
 
+    /// <summary>Estimated bytes of the largest run; see <see cref="SimulationMemory.Peak"/>.</summary>
+    public double PeakMemory { get; init; }
+
     /// <summary>The figures and the metrics of the Pareto front, each once.</summary>
     public IEnumerable<string> Metrics => Figures.Union(Pareto.Select(g => g.Metric), StringComparer.Ordinal);
 

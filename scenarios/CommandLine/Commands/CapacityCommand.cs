@@ -5,6 +5,7 @@ using Aurigraph.Capacity.Study;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Experiment;
 using Aurigraph.History;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Capacity.Document;
@@ -12,6 +13,7 @@ using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Checks;
 using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Output;
+using Aurigraph.Runs;
 using Aurigraph.Studies.Capacity;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -29,7 +31,8 @@ internal static class CapacityCommand
         Option<string[]> set = CommonArguments.Set();
         Option<ulong?> seed = CommonArguments.Seed();
         var arguments = new CapacityArguments();
-        var command = new Command("capacity", Description) { files, set, seed };
+        var force = new Option<bool>("--force") { Description = "Ignores the estimate of the memory that the simulations need." };
+        var command = new Command("capacity", Description) { files, set, seed, force };
         foreach (Option option in arguments.All)
             command.Options.Add(option);
         command.Validators.Add(parsed =>
@@ -48,16 +51,17 @@ internal static class CapacityCommand
                 settings, arguments.ServiceLevel(parsed));
             CapacityOutput wanted = arguments.Wanted(parsed);
             JobPlace place = jobs.Read(parsed, Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(wanted.Folder)) ?? "");
-            return Run(order, place, wanted, history.Recorder(parsed));
+            return StudyLoading.Load(order) is { } scenarios
+                && place.WithinMemory(scenarios.Max(s => SimulationMemory.Peak(s.Experiment)), parsed.GetValue(force)) is { } fitting
+                ? Run(order, scenarios, fitting, wanted, history.Recorder(parsed)) : ExitCode.Usage;
         });
         return command;
     }
 
-    private static int Run(StudyRequest order, JobPlace place, CapacityOutput wanted, HistoryRecorder history)
+    private static int Run(
+        StudyRequest order, IReadOnlyList<LoadedScenario> scenarios, JobPlace place, CapacityOutput wanted, HistoryRecorder history)
     {
         string folder = wanted.Folder;
-        if (StudyLoading.Load(order) is not { } scenarios)
-            return ExitCode.Usage;
         try
         {
             CapacityReport.EnsureWritable(folder);

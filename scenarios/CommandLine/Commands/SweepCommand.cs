@@ -23,7 +23,10 @@ internal static class SweepCommand
         var file = new Argument<string>("FILE") { Description = "A sweep file; see docs/sweeps.md." };
         Option<string> output = CommonArguments.Output("Results are written to DIR/<name>/.");
         Option<bool> json = CommonArguments.Json("Prints only sweep.json to standard output.");
-        var force = new Option<bool>("--force") { Description = $"Allows more than {RunsMax} runs, up to {SweepReader.RunsMax}." };
+        var force = new Option<bool>("--force")
+        {
+            Description = $"Allows more than {RunsMax} runs, up to {SweepReader.RunsMax}, and ignores the estimate of their memory.",
+        };
         var command = new Command("sweep", "Runs a scenario with many values and seeds, and shows what they change.")
         {
             file, output, json, force,
@@ -34,9 +37,11 @@ internal static class SweepCommand
             string results = parsed.GetValue(output)!;
             JobPlace place = jobs.Read(parsed, results, alwaysCaches: true);
             SweepReading reading = SweepReader.Read(parsed.GetValue(file)!, parsed.GetValue(force) ? SweepReader.RunsMax : RunsMax);
-            return reading.IsValid ? Run(reading.Plan, place, Path.Combine(results, reading.Plan.Name), parsed.GetValue(json))
-                : Terminal.Refuse(
+            if (!reading.IsValid)
+                return Terminal.Refuse(
                     [.. reading.Errors.Select(e => e.ToString()), $"{Counted.Of(reading.Errors.Count, "error")}; nothing was run."]);
+            return place.WithinMemory(reading.Plan.PeakMemory, parsed.GetValue(force)) is not { } fitting ? ExitCode.Usage
+                : Run(reading.Plan, fitting, Path.Combine(results, reading.Plan.Name), parsed.GetValue(json));
         });
         return command;
     }

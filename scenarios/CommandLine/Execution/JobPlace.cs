@@ -1,6 +1,7 @@
 using System.Net;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Reports.Output;
+using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Workers;
 using Aurigraph.Units;
@@ -25,6 +26,26 @@ internal sealed record JobPlace(int Slots, string? Cache, IPEndPoint Listen, Clu
             throw new ReportFolderException(folder, $"it replaces this folder, and would delete the cache {Cache}.",
                 "Name a folder outside it with --cache.");
         }
+    }
+
+    /// <summary>Runs fewer jobs at a time if memory is short. If not even one fits, prints this and returns null.</summary>
+    /// <param name="peak">Estimated bytes of the largest run.</param>
+    /// <param name="force">Whether to ignore the estimate.</param>
+    public JobPlace? WithinMemory(double peak, bool force)
+    {
+        // Workers have their own memory.
+        if (force || Cluster is not null)
+            return this;
+        if (RunEstimate.MemoryShortage("the largest run", peak, ThisMachine.Memory) is { } cause)
+        {
+            Terminal.Warn($"aurigraph-sim: {cause}. Nothing was run. Use fewer nodes, a shorter `duration` or a lower load, " +
+                "or add --force.");
+            return null;
+        }
+        int slots = RunEstimate.ParallelRuns(Slots, peak, ThisMachine.Memory);
+        if (slots < Slots)
+            Display.Say($"Memory allows {Counted.Of(slots, "simulation")} at a time, not {Slots}. Add --force to ignore this estimate.");
+        return this with { Slots = slots };
     }
 
     /// <summary>Does work with a runner, which ends with it.</summary>

@@ -73,7 +73,7 @@ public sealed class SweepReader
             [.. paths.Select(p => SweptValues.Of(p,
                 [.. combinations.Select(c => c.FirstOrDefault(e => SweepMatrix.PathOf(e) == p)?.Value)]))];
         List<PlannedRun> runs = [];
-        string name = "";
+        (string name, double memory) = ("", 0);
         Dictionary<string, int> firsts = new(StringComparer.Ordinal);
         for (int i = 0; i < combinations.Count && _errors.Count < ScenarioErrors.Limit; i++)
         {
@@ -83,7 +83,7 @@ public sealed class SweepReader
             {
                 if (Resolve(scenario, combinations[i], seed) is not { } reading)
                     break;
-                name = reading.Experiment!.Name;
+                (name, memory) = (reading.Experiment!.Name, Math.Max(memory, SimulationMemory.Peak(reading.Experiment)));
                 runs.Add(new PlannedRun(i + 1, values, reading.Experiment.Seed, reading.ResolvedYaml));
             }
             if (runs.Count > 0 && runs[^1].Combination == i + 1 && !root.Has(SweepKeys.Samples)
@@ -102,6 +102,7 @@ public sealed class SweepReader
             Figures = [.. root.Get(SweepKeys.Figures).Select(f => PathOf(f.Value))],
             Pareto = [.. root.Get(SweepKeys.Pareto).Select(f => GoalOf(f.Value))],
             Runs = runs,
+            PeakMemory = memory,
         };
     }
 

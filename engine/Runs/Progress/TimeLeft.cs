@@ -1,10 +1,10 @@
 using System.Diagnostics;
 
-namespace Aurigraph.CommandLine.Output;
+namespace Aurigraph.Runs.Progress;
 
 /// <summary>Estimates the remaining time of a task from its recent pace: the last third of the time so far, but at least 5 s. The first
 /// seconds of a run are slower than the others, because its code is still being compiled.</summary>
-internal sealed class TimeLeft
+public sealed class TimeLeft
 {
     private const double RecentMin = 5;
     private const double SampleEvery = 0.5;
@@ -16,7 +16,7 @@ internal sealed class TimeLeft
     /// <summary>Seconds left; null while there is too little to go by.</summary>
     public double? Seconds { get; private set; }
 
-    /// <summary>Takes the completed share.</summary>
+    /// <summary>Takes the completed share, from 0 to 1; null if it is unknown.</summary>
     public void Update(double? share)
     {
         if (share is not { } known)
