@@ -29,9 +29,10 @@ internal sealed class Execution(BatchBody body, int size)
         ReadOnlySpan<byte> all = Body.Payload.Content.Span;
         byte[]? kept = null;
         int length = 0;
-        for (int at = 0; at + Size <= all.Length; at += Size)
+        var transfers = new TransferReader(all, Size);
+        for (int at = 0; transfers.TryRead(out Transfer transfer); at += Size)
         {
-            bool isNew = recent.TryAdd(Transfer.Read(all[at..]));
+            bool isNew = recent.TryAdd(transfer);
             if (!isNew && kept is null)
             {
                 kept = all.ToArray();

@@ -48,8 +48,9 @@ internal sealed class WorkingBalances(AccountSettings settings, ulong hash)
     public int Apply(ReadOnlySpan<byte> content, int size)
     {
         int effective = 0;
-        for (int at = 0; at + size <= content.Length; at += size)
-            effective += Apply(Transfer.Read(content[at..])) ? 1 : 0;
+        var transfers = new TransferReader(content, size);
+        while (transfers.TryRead(out Transfer transfer))
+            effective += Apply(transfer) ? 1 : 0;
         return effective;
     }
 

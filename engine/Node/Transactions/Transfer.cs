@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 using Aurigraph.Node.Ledger;
 
 namespace Aurigraph.Node.Transactions;
@@ -16,13 +17,14 @@ public readonly record struct Transfer(long From, long To, long Amount, ulong No
 
     /// <summary>Reads the transfer at the start of a transaction.</summary>
     /// <param name="bytes">At least <see cref="MinSize"/> bytes.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Transfer Read(ReadOnlySpan<byte> bytes) => new(
         BinaryPrimitives.ReadInt64LittleEndian(bytes),
         BinaryPrimitives.ReadInt64LittleEndian(bytes[8..]),
         BinaryPrimitives.ReadInt64LittleEndian(bytes[16..]),
         BinaryPrimitives.ReadUInt64LittleEndian(bytes[24..]));
 
-    /// <summary>Writes the transfer to the start of a transaction.</summary>
+    /// <summary>Writes the transfer to the start of a transaction, and zeros to the rest.</summary>
     /// <param name="bytes">At least <see cref="MinSize"/> bytes.</param>
     public void Write(Span<byte> bytes)
     {
@@ -30,6 +32,7 @@ public readonly record struct Transfer(long From, long To, long Amount, ulong No
         BinaryPrimitives.WriteInt64LittleEndian(bytes[8..], To);
         BinaryPrimitives.WriteInt64LittleEndian(bytes[16..], Amount);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes[24..], Nonce);
+        bytes[MinSize..].Clear();
     }
 
     /// <summary>Returns whether both accounts exist and the amount is not negative.</summary>

@@ -1,6 +1,7 @@
 using Aurigraph.Checkers;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
 
 namespace Aurigraph.Node.Tests.Harness;
@@ -57,5 +58,5 @@ internal sealed class SafetyProbe(int voters, bool hasSeparateBodies) : INodePro
     }
 
     private static ulong Nonce(Executed executed, int transaction) =>
-        Transactions.Transfer.Read(executed.Content.Span[(transaction * executed.Size)..]).Nonce;
+        Transfer.Read(executed.Content.Span[(transaction * executed.Size)..]).Nonce;
 }
