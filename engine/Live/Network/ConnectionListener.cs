@@ -60,7 +60,8 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             Socket socket;
             try
             {
-                socket = await _socket.AcceptAsync(stop).ConfigureAwait(false);
+                // A flood of connections must not keep a thread that serves other sockets.
+                socket = await _socket.AcceptAsync(stop).AsTask().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             }
             catch (SocketException failure) when (!stop.IsCancellationRequested)
             {
