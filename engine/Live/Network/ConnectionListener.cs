@@ -60,8 +60,7 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             Socket socket;
             try
             {
-                // A flood of connections must not keep a thread that serves other sockets.
-                socket = await _socket.AcceptAsync(stop).AsTask().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+                socket = await _socket.AcceptAsync(stop).ConfigureAwait(false);
             }
             catch (SocketException failure) when (!stop.IsCancellationRequested)
             {

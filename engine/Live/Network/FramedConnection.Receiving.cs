@@ -18,10 +18,6 @@ internal sealed partial class FramedConnection
     /// <summary>Bytes to reserve for the beginning of a large frame. More is reserved as they arrive.</summary>
     private const int FirstPart = 1_000_000;
 
-    /// <summary>After this many bytes, receiving gives up its thread. That thread may serve other sockets, and a fast sender must not
-    /// delay their heartbeats.</summary>
-    private const int TurnBytes = 1_000_000;
-
     private readonly byte[] _buffer;
     private readonly byte[] _cutStart = new byte[FrameStart];
     private int _start;
@@ -37,15 +33,9 @@ internal sealed partial class FramedConnection
 
     private async Task ReceiveAsync()
     {
-        long turn = 0;
         while (true)
         {
             TakeBuffered();
-            if (turn >= TurnBytes)
-            {
-                turn = 0;
-                await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-            }
             int received;
             if (_frame is { } frame && _record > 0 && _start == _end)
             {
@@ -64,7 +54,6 @@ internal sealed partial class FramedConnection
             }
             if (received == 0)
                 return;
-            turn += received;
         }
     }
 

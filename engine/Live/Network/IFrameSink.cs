@@ -1,6 +1,6 @@
 namespace Aurigraph.Live.Network;
 
-/// <summary>Receives the frames of one connection, in order. It must not block: its thread may serve other sockets.</summary>
+/// <summary>Receives the frames of one connection, in order.</summary>
 internal interface IFrameSink
 {
     /// <summary>Returns the length of the frame that begins with these bytes, at least five.</summary>

@@ -18,8 +18,6 @@ public static class NodeEnvironment
         ["DOTNET_TC_CallCountingDelayMs"] = "64",
         // Idle threads sleep at once instead of spinning: other processes need the cores.
         ["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0",
-        // The thread that waits for sockets also reads them: this saves a thread switch per message. See decision 55.
-        ["DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS"] = "1",
         // 8 MiB of new objects between collections, so that the same memory is used again.
         ["DOTNET_GCgen0size"] = "800000",
         // Keep memory that a collection has emptied: getting it from the system again costs a fault for each page.

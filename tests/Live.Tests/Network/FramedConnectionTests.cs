@@ -8,20 +8,6 @@ public class FramedConnectionTests
     private const int HeaderOfRecord = 4;
 
     [Fact]
-    public async Task A_sender_that_never_pauses_does_not_keep_the_receiving_thread()
-    {
-        using var transport = new Recorded([.. Enumerable.Repeat(Record(Frame(100_000)), 30).SelectMany(r => r)]);
-        var sink = new Lengths();
-        using var connection = new FramedConnection(transport, new SendQueue(1_000_000), sink,
-            new LaneLimits(64_000, 1_000_000, 1_000_000, 1_000_000), 32 * 1024, null);
-
-        await Task.Factory.StartNew(connection.RunAsync, default, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap();
-
-        Assert.Equal(30, sink.Taken.Count);
-        Assert.InRange(sink.TakenOutsideThePool, 1, 10);
-    }
-
-    [Fact]
     public async Task A_small_frame_after_a_large_one_is_received_in_few_pieces()
     {
         byte[] stream = [.. Record(Frame(100_000)), .. Record(Frame(12_000)), .. Record(Frame(12_000))];
@@ -78,14 +64,11 @@ public class FramedConnectionTests
     {
         public List<int> Taken { get; } = [];
 
-        public int TakenOutsideThePool { get; private set; }
-
         public int LengthOf(ReadOnlySpan<byte> start) => BinaryPrimitives.ReadInt32LittleEndian(start);
 
         public void Take(ReadOnlyMemory<byte> frame, bool isOwned, CreditLedger ledger, long early)
         {
             Taken.Add(frame.Length);
-            TakenOutsideThePool += Thread.CurrentThread.IsThreadPoolThread ? 0 : 1;
             ledger.Delivered(frame.Length, early);
         }
     }
