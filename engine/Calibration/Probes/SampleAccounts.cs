@@ -24,7 +24,7 @@ internal static class SampleAccounts
         var random = new Random(seed);
         byte[] content = new byte[transactions * SampleTransaction.SignedSize];
         for (int i = 0; i < transactions; i++)
-            Drawn(random, (ulong)i).Write(content.AsSpan(i * SampleTransaction.SignedSize));
+            Drawn(random, (ulong)i).Write(content.AsSpan(i * SampleTransaction.SignedSize, SampleTransaction.SignedSize));
         return content;
     }
 

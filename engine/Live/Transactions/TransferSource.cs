@@ -48,7 +48,7 @@ public sealed class TransferSource
     }
 
     /// <summary>Fills memory with the next transactions.</summary>
-    /// <param name="bytes">Zeroed memory. Its length must be a multiple of <see cref="Size"/>.</param>
+    /// <param name="bytes">Memory to overwrite. Its length must be a multiple of <see cref="Size"/>.</param>
     public void Write(Span<byte> bytes)
     {
         for (int at = 0; at < bytes.Length; at += Size)

@@ -25,7 +25,7 @@ public readonly record struct Transfer(long From, long To, long Amount, ulong No
         BinaryPrimitives.ReadUInt64LittleEndian(bytes[24..]));
 
     /// <summary>Writes the transfer to the start of a transaction, and zeros to the rest.</summary>
-    /// <param name="bytes">At least <see cref="MinSize"/> bytes.</param>
+    /// <param name="bytes">One transaction, of at least <see cref="MinSize"/> bytes.</param>
     public void Write(Span<byte> bytes)
     {
         BinaryPrimitives.WriteInt64LittleEndian(bytes, From);

@@ -84,7 +84,7 @@ internal static class Given
     {
         byte[] content = new byte[nonces.Length * TransactionBytes];
         for (int i = 0; i < nonces.Length; i++)
-            new Transfer(1, 2, 3, nonces[i]).Write(content.AsSpan((int)(i * TransactionBytes)));
+            new Transfer(1, 2, 3, nonces[i]).Write(content.AsSpan((int)(i * TransactionBytes), Transfer.MinSize));
         return new TransactionGroup([.. Enumerable.Repeat(at, nonces.Length)], content, null);
     }
 

@@ -68,7 +68,7 @@ public sealed class BalancesOnDiskTests
     {
         byte[] content = new byte[transfers.Count * Size];
         for (int i = 0; i < transfers.Count; i++)
-            transfers[i].Write(content.AsSpan(i * Size));
+            transfers[i].Write(content.AsSpan(i * Size, Size));
         return content;
     }
 
