@@ -9,6 +9,9 @@ namespace Aurigraph.Experiment;
 /// traces.</summary>
 public sealed record ExperimentDefinition
 {
+    /// <summary>A round of consensus takes about this long on a fast network.</summary>
+    private const double FastRoundSeconds = 1e-3;
+
     /// <summary>Name of the experiment, and of its output folder.</summary>
     public required string Name { get; init; }
 
@@ -101,13 +104,20 @@ public sealed record ExperimentDefinition
     /// <summary>Time under load: warm-up and measurement window.</summary>
     public Duration LoadTime => Warmup + Duration;
 
+    /// <summary>Roughly how many transactions clients submit. In a closed loop, the stages are only an upper limit.</summary>
+    public double ExpectedTransactions()
+    {
+        double offered = Workload.MeanRate(Duration.Zero, LoadTime) * LoadTime.Seconds;
+        return Workload.Closed is not { } closed ? offered
+            : Math.Min(offered, closed.Clients * Math.Ceiling(LoadTime.Seconds / (closed.Think.Seconds + FastRoundSeconds)));
+    }
+
     /// <summary>Roughly how many batches close if the whole load is admitted.</summary>
     public double ExpectedBatches()
     {
-        double transactions = Workload.MeanRate(Duration.Zero, LoadTime) * LoadTime.Seconds;
+        double transactions = ExpectedTransactions();
         double origins = Workload.ToLeader ? 1 : Deployment.Nodes(Workload.SubmitTo).Count();
-        // Batches that wait for each other take a round of consensus: about a millisecond on a fast network.
-        double interval = Batching.Policy == BatchingPolicy.Waiting ? 1e-3 / Batching.UnderWay : Batching.MaxDelay.Seconds;
+        double interval = Batching.Policy == BatchingPolicy.Waiting ? FastRoundSeconds / Batching.UnderWay : Batching.MaxDelay.Seconds;
         double byAge = origins * LoadTime.Seconds / Math.Max(1e-9, interval);
         long fitting = Batching.MaxBytes.Bytes / (Workload.TransactionSize + Crypto.SignatureSize).Bytes;
         return Math.Min(transactions, Math.Max(byAge, transactions / Math.Clamp(fitting, 1, Batching.MaxTransactions)));

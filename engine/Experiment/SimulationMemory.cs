@@ -35,7 +35,9 @@ public static class SimulationMemory
         double nodes = deployment.AllNodes.Count();
         double validators = deployment.Nodes(NodeRole.Validator).Count();
         double origins = load.ToLeader ? 1 : deployment.Nodes(load.SubmitTo).Count();
-        double transactions = load.MeanRate(Duration.Zero, experiment.LoadTime) * experiment.LoadTime.Seconds;
+        // A client in a closed loop has one transaction under way, unless it gives up waiting.
+        double transactions = load is { Closed: { } closed } && load.Retry?.Timeout is null
+            ? closed.Clients : experiment.ExpectedTransactions();
         double entries = experiment.ExpectedBatches();
         double mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / load.TransactionSize.Bytes);
         return Idle(deployment.Containers.Count, nodes, validators)

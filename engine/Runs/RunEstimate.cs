@@ -59,7 +59,7 @@ public static class RunEstimate
     /// <param name="needed">Bytes at its peak.</param>
     /// <param name="available">Bytes of memory.</param>
     public static string? MemoryShortage(string subject, double needed, long available) => needed <= available ? null
-        : $"{subject} may need about {needed / 1e9:N1} GB of memory, and this machine allows {available / 1e9:N1} GB";
+        : $"{subject} may need about {NumberFormat.Bytes(needed)} of memory, and this machine allows {NumberFormat.Bytes(available)}";
 
     /// <summary>Returns how many simulations fit into one process at a time: at least 1.</summary>
     /// <param name="wanted">The most that should run; at least 1.</param>

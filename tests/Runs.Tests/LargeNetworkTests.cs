@@ -69,6 +69,16 @@ public sealed class LargeNetworkTests
         Assert.Equal(runs, RunEstimate.ParallelRuns(8, SimulationMemory.Program + 1e9, available));
 
     [Fact]
+    public void The_estimate_of_a_closed_loop_follows_its_clients_and_not_the_limit_of_the_stages()
+    {
+        ExperimentDefinition few = Read(1, "duration=60s", "batching.maxTransactions=20",
+            "workload={ arrival: { closed: { clients: 4, think: 100ms } }, stages: [{ rate: 10M/s, for: rest }] }").Experiment!;
+
+        Assert.InRange(few.ExpectedTransactions(), 2_300, 2_400);
+        Assert.InRange(SimulationMemory.Peak(few) - SimulationMemory.Program, 0, 2e6);
+    }
+
+    [Fact]
     public void The_estimate_counts_batches_that_close_by_their_bytes() =>
         Assert.Equal(3_000, Read(1, "batching.maxBytes=400B").Experiment!.ExpectedBatches(), 1.0);
 

@@ -19,7 +19,7 @@ public sealed class MemoryLimitTests : IDisposable
     {
         await File.WriteAllTextAsync(_folder["sweep.yaml"], Head + "vary: { duration: [24h, 1s] }");
 
-        Assert.Matches(@"about [\d.]+ GB of memory, and this machine allows 0.2 GB.*--force", (await RunAsync(line)).Exits(2).Error);
+        Assert.Matches(@"about [\d.,]+ [MG]B of memory, and this machine allows 170 MB.*--force", (await RunAsync(line)).Exits(2).Error);
         Assert.Equal(["small.yaml", "sweep.yaml"], _folder.Entries);
     }
 
