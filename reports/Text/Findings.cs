@@ -34,12 +34,12 @@ internal static class Findings
         if (Verdict.Saturated(result))
             return $"Of {NumberFormat.Short(t.OfferedTps)} TPS offered, {NumberFormat.Short(t.CommittedTps)} "
                 + $"{(NumberFormat.Short(t.CommittedTps) == "1" ? "was" : "were")} committed";
-        if (Verdict.CommittedLess(t))
+        if (Verdict.CommittedLess(t) && !Verdict.RatesLookEqual(t))
         {
             return $"{NumberFormat.Short(t.CommittedTps)} TPS committed of {NumberFormat.Short(t.OfferedTps)} offered: the others became "
                 + "final after the window";
         }
-        if (Verdict.HasEarlier(t))
+        if (Verdict.HasEarlier(t) && !Verdict.RatesLookEqual(t))
             return $"{NumberFormat.Short(t.CommittedTps)} TPS committed, more than the {NumberFormat.Short(t.OfferedTps)} offered: some "
                 + "was due before the window";
         return result.Consensus.StandstillMs > 0

@@ -111,7 +111,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         if (result.Finality.Count == 0)
             return $"{system} committed {NumberFormat.Short(t.CommittedTps)} TPS, all of them submitted before the window; no transaction "
                 + "due in the window became final.";
-        string edge = NumberFormat.Short(t.CommittedTps) == NumberFormat.Short(t.OfferedTps)
+        string edge = RatesLookEqual(t)
             ? ""
             : HasEarlier(t)
             ? $" (more than the {NumberFormat.Short(t.OfferedTps)} offered, because some were due before the window and committed in it)"
@@ -121,6 +121,9 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         return $"{system} carried {NumberFormat.Short(t.CommittedTps)} TPS{edge}, 95 % of it final within "
             + $"{Bound.Of(result.Finality, "p95")}, and {Losses(t)}.{NotFinal(result)}";
     }
+
+    /// <summary>Whether rounding hides the difference between the offered and the committed rate.</summary>
+    internal static bool RatesLookEqual(Throughput t) => NumberFormat.Short(t.CommittedTps) == NumberFormat.Short(t.OfferedTps);
 
     /// <summary>Whether more was committed in the window than was offered in it.</summary>
     internal static bool HasEarlier(Throughput t) => t.OfferedTps > 0 && t.CommittedTps > t.OfferedTps / Findings.CarriedShare;

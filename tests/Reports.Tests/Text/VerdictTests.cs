@@ -373,6 +373,7 @@ public class VerdictTests
         RunResult result = Quiet with { Throughput = Quiet.Throughput with { OfferedTps = 19_900, CommittedTps = 20_400 } };
 
         Assert.Contains("carried 20K TPS, 95 %", Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
+        Assert.Equal("20K TPS committed, as many as were offered", Findings.Throughput(result));
     }
 
     [Theory]
