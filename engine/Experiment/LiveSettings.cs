@@ -24,6 +24,13 @@ public sealed record LiveSettings
     /// can run a design with its proportions intact.</summary>
     public double CoreShare { get; init; } = 1;
 
+    /// <summary>Whether real connections get the latency, bandwidth and loss of the scenario's network.</summary>
+    public bool EmulateNetwork { get; init; }
+
+    /// <summary>The factor by which this run is a slowed scale model of its scenario; at least 1. The times and rates of the experiment
+    /// already include it.</summary>
+    public double Slowdown { get; init; } = 1;
+
     /// <summary>Core seconds per second that a container gets on a machine: its part, but no more than the machine has.</summary>
     /// <param name="container">A container of the scenario.</param>
     /// <param name="machineCores">Cores of the machine.</param>

@@ -95,6 +95,7 @@ public static class ScenarioReader
             Errors = [],
             Warnings = [.. ScenarioWarnings.Of(experiment, root), .. context.Warnings.Warnings],
             ContainerGroups = DeploymentBuilder.GroupSizes(root),
+            LeavesPortsOpen = !root.TryGet(ScenarioKeys.Live, out KeyValues? live) || !LiveKeys.OfConnections.Any(live.IsWritten),
             ResolvedYaml = Written(root),
             ChaosYaml = resolved.WithChaos is { } withChaos ? Written(withChaos) : null,
             OwnYaml = SourceText.Write(Capsule.Open((MappingNode)root.Node)),

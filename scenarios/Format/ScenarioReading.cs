@@ -31,6 +31,9 @@ public sealed record ScenarioReading
     /// <summary>The number of containers per entry of <c>deployment.containers</c>; empty if there are errors.</summary>
     public IReadOnlyList<int> ContainerGroups { get; init; } = [];
 
+    /// <summary>Whether the scenario sets no key of connections in <c>live</c>, so that a run may choose the ports.</summary>
+    public bool LeavesPortsOpen { get; init; } = true;
+
     /// <summary>Draws variants of the scenario. Its uncertain inputs are values with a range or a list, and costs with an uncertainty.
     /// Null if there are errors.</summary>
     public IScenarioDraws? Draws { get; init; }

@@ -150,7 +150,7 @@ public static class LiveSession
     private static ScenarioReading WithConnections(LoadedScenario scenario, int nodes, string secretFile)
     {
         var changes = new List<string>();
-        if (scenario.Experiment.Live with { CoreShare = 1 } == LiveSettings.Default)
+        if (scenario.Reading.LeavesPortsOpen)
         {
             int port = FreePorts.Find(nodes * LiveSettings.PortsPerNode)
                 ?? throw new LiveRunException($"{nodes * LiveSettings.PortsPerNode} consecutive free ports were not found; " +

@@ -49,13 +49,21 @@ internal sealed class RunArguments
         HelpName = "FILE",
     };
 
+    private readonly Option<bool> _emulateNetwork = new("--emulate-network")
+    {
+        Description = "With --live: gives the connections the latency, bandwidth and loss of the scenario's network.",
+    };
+
+    private readonly SlowdownOption _slowdown = new(takesAuto: true);
+
     /// <summary>Adds the options to the command.</summary>
     public void AddTo(Command command)
     {
         command.Add(_file);
         foreach (Option option in (Option[])[_output, _seed, _set, _json, _stream, _junit, _force, _live, _inProcess, _keep, _compare,
-            _costs])
+            _costs, _emulateNetwork])
             command.Add(option);
+        _slowdown.AddTo(command);
         command.Validators.Add(Validate);
     }
 
@@ -63,9 +71,11 @@ internal sealed class RunArguments
     public RunRequest Read(ParseResult parsed)
     {
         string? compared = parsed.GetValue(_compare) ? parsed.GetValue(_costs) ?? "" : null;
-        return new RunRequest(parsed.GetValue(_file)!, parsed.GetValue(_output)!,
-            CommonArguments.Overrides(parsed.GetValue(_set), parsed.GetValue(_seed)))
+        string[] emulated = parsed.GetValue(_emulateNetwork) ? ["live.emulateNetwork=true"] : [];
+        string[] set = [.. parsed.GetValue(_set) ?? [], .. emulated, .. _slowdown.Overrides(parsed)];
+        return new RunRequest(parsed.GetValue(_file)!, parsed.GetValue(_output)!, CommonArguments.Overrides(set, parsed.GetValue(_seed)))
         {
+            ChoosesSlowdown = _slowdown.IsAuto(parsed.CommandResult),
             Json = parsed.GetValue(_json),
             Stream = parsed.GetValue(_stream),
             JUnit = parsed.GetValue(_junit),
@@ -78,6 +88,11 @@ internal sealed class RunArguments
     {
         if (!parsed.GetValue(_live) && (parsed.GetValue(_inProcess) || parsed.GetValue(_compare) || parsed.GetValue(_keep) is not null))
             parsed.AddError("--in-process, --keep and --compare need --live; add it or remove them.");
+        if (!parsed.GetValue(_live) && parsed.GetValue(_emulateNetwork))
+            parsed.AddError("--emulate-network needs --live, because a simulation always applies the network; add --live or remove it.");
+        if (!parsed.GetValue(_live) && _slowdown.IsAuto(parsed))
+            parsed.AddError("--slowdown auto needs --live, because a simulation does not depend on this machine; " +
+                "add --live, or name a factor such as --slowdown 10.");
         if (!parsed.GetValue(_compare) && parsed.GetValue(_costs) is not null)
             parsed.AddError("--costs needs --compare; add it or remove --costs.");
         if (parsed.GetValue(_json) && parsed.GetValue(_stream))
@@ -102,6 +117,9 @@ internal sealed record RunRequest(string File, string Output, IReadOnlyList<stri
 
     /// <summary>Whether to run however long it takes.</summary>
     public bool Force { get; init; }
+
+    /// <summary>Whether to take the smallest slowdown at which this machine carries the run.</summary>
+    public bool ChoosesSlowdown { get; init; }
 
     /// <summary>Options of a live run; null for a simulation.</summary>
     public LiveArguments? Live { get; init; }

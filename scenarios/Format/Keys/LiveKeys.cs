@@ -39,5 +39,20 @@ internal static class LiveKeys
     public static readonly Key<string> Token = new("token", TextShape.File,
         "File with the token that HTTP clients need to submit transactions.") { DefaultNote = "none: everybody who can connect" };
 
-    public static readonly GroupShape Group = new("the live group", Cluster, Listen, BasePort, CoreShare, Addresses, Tls, Secret, Token);
+    // These two have no fixed default, so that a resolved scenario holds them only if they are set.
+    public static readonly Key<bool> EmulateNetwork = new("emulateNetwork", new SwitchShape(),
+        "Whether the connections of a live run get the latency, bandwidth and loss of `network`.") { DefaultNote = "`false`" };
+    public static readonly Key<double> Slowdown = new("slowdown", Quantities.Number.Between(1, 1e6),
+        "Runs a scale model, simulated or live: timers, durations and network latencies are multiplied by this factor, and load and " +
+        "network bandwidth are divided by it. `costs` stay as they are.") { DefaultNote = "`1`" };
+
+    /// <summary>The keys that say how nodes are reached.</summary>
+    public static readonly IReadOnlyList<Key> OfConnections = [Cluster, Listen, BasePort, Addresses, Tls, Secret, Token];
+
+    public static readonly GroupShape Group = new("the live group", Cluster, Listen, BasePort, CoreShare, EmulateNetwork, Slowdown,
+        Addresses, Tls, Secret, Token)
+    {
+        // Written defaults would fix the ports of a resolved scenario that leaves them open.
+        Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown)) || OfConnections.Any(live.IsWritten),
+    };
 }
