@@ -1,4 +1,4 @@
-# Fails a pull request if a scenario's figures change or its knee drops. Copy it to .github/workflows; see docs/testing.md.
+# Fails a pull request if a scenario's figures change or its knee drops. Copy it to .github/workflows; see docs/guide/regressions.md.
 name: capacity
 
 on: pull_request

@@ -1,4 +1,4 @@
-# After the outage, the network works for clients that no longer wait: docs/metastability.md.
+# After the outage, the network works for clients that no longer wait: docs/guide/faults.md.
 schema: aurigraph.sim/1
 name: retry-storm
 description: Clients that try again after a second keep a network overloaded, long after an outage of three seconds

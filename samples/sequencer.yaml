@@ -1,4 +1,4 @@
-# What does agreement cost? docs/how-to-add-a-protocol.md compares this run with one that agrees.
+# What does agreement cost? docs/internals/extending.md compares this run with one that agrees.
 schema: aurigraph.sim/1
 name: sequencer
 description: Five validators on three continents, of which the first orders alone, without agreement

@@ -3,7 +3,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Consensus;
 
 /// <summary>The settings of the consensus group, each with its default. Scenario files, validators and the consensus core take them from
-/// here. <c>docs/how-to-add-a-consensus-key.md</c> lists what a new one needs.</summary>
+/// here. <c>docs/internals/extending.md</c> lists what a new one needs.</summary>
 public record ConsensusSettings
 {
     /// <summary>All settings at their defaults.</summary>

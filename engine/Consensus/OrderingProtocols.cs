@@ -4,7 +4,7 @@ using Aurigraph.Consensus.Sequencer;
 
 namespace Aurigraph.Consensus;
 
-/// <summary>The table of consensus protocols. The page docs/how-to-add-a-protocol.md lists the steps for a new one.</summary>
+/// <summary>The table of consensus protocols. The page docs/internals/extending.md lists the steps for a new one.</summary>
 public static class OrderingProtocols
 {
     private static readonly OrderingProtocol[] Known = [HyperRaftProtocol.Instance, SequencerProtocol.Instance];

@@ -4,7 +4,7 @@
 # From the thesis: four cores with eight hardware threads, gigabit Ethernet, a durable write of a kilobyte in about 0.25 ms, an in-memory state machine, no compaction, up to 1 MB in
 # one append, the leader's disk written beside replication, consensus state under one lock.
 # Fitted, two of fifteen points: the one-way time of a message, wire and threads of both ends, to 1 server with 1 client; the time under the lock to 1 server with 100 clients.
-# Assumed: a copy for a follower keeps the leader's one sending thread busy for as long as it is on the wire, 1,024 x 8 / 10^9 = 8.19 us. That lies near the slope that docs/logcabin.md reads from
+# Assumed: a copy for a follower keeps the leader's one sending thread busy for as long as it is on the wire, 1,024 x 8 / 10^9 = 8.19 us. That lies near the slope that follows from
 # the points of 100 clients, and was assumed with that slope in view, so for 2 to 5 servers those points test its shape more than its level. Further: one append under way at a time, as the thesis describes it for the program before it pipelined ("we are still investigating the best policy" is all it says of the one measured);
 # 300 MB/s of disk, a middle of that model's sizes; and no other cost.
 schema: aurigraph.sim/1

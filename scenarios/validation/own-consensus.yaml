@@ -1,8 +1,8 @@
-# Our own replicated log live (docs/live-measurements.md, "Comparison with another Raft implementation"): three processes on the two cores of one machine, entries of 256 B handed to the leader in
+# Our own replicated log live (commit cbf01661): three processes on the two cores of one machine, entries of 256 B handed to the leader in
 # its own process, one at a time; an entry counts when the leader commits it. The row of DotNext was measured on the same machine in turns with ours: what another implementation does there,
 # and no prediction of it.
 #
-# From the document: three processes, one flush for all that waits. Assumed: the costs of the reference table, as they stood on 2026-12-01. Nothing is fitted.
+# From the runs: three processes, one flush for all that waits. Assumed: the costs of the reference table, as they stood on 2026-12-01. Nothing is fitted.
 schema: aurigraph.sim/1
 name: own-consensus
 description: Own replicated log live, one entry at a time

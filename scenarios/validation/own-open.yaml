@@ -1,7 +1,7 @@
-# Our own node live (docs/live-measurements.md, "Throughput", second machine): four validators and a business node, each a process, on the two cores of one machine, with an open load
+# Our own node live (commit cbf01661): four validators and a business node, each a process, on the two cores of one machine, with an open load
 # of 250 B transactions without signatures. The driver of the load is left out: it takes a part of the cores that is not documented for this machine.
 #
-# From the document: two cores, batches closed at 50 ms, durable on three of four disks; core time a transaction, messages included: 0.7 us for a validator, 1.5 us for the business node.
+# From the runs: two cores, batches closed at 50 ms, durable on three of four disks; core time a transaction, messages included: 0.7 us for a validator, 1.5 us for the business node.
 # Assumed: how those two divide into kinds of work, and 0.26 ms for a durable write, the median that the reference table gives for a virtual disk. Nothing is fitted.
 schema: aurigraph.sim/1
 name: own-open

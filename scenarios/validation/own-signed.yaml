@@ -1,7 +1,7 @@
-# Our own node live (docs/live-measurements.md, "Projected and measured"): what networks of one, three, four and seven validators with a business node carry at most on the two cores of one
+# Our own node live (commit cbf01661): what networks of one, three, four and seven validators with a business node carry at most on the two cores of one
 # machine, each transaction signed with Ed25519. Rows of own-signed.csv set the number of validators; the load is more than any of them carries.
 #
-# From the document: two cores, Ed25519, batches closed at 20 ms; core time beside signatures as in own-open.yaml.
+# From the runs: two cores, Ed25519, batches closed at 20 ms; core time beside signatures as in own-open.yaml.
 # Fitted, one of four points: the check of a signature, to 42.8K TPS with one validator; what the driver of the load takes of the cores is in it.
 schema: aurigraph.sim/1
 name: own-signed

@@ -5,7 +5,6 @@ namespace Aurigraph.Architecture.Tests;
 /// <summary>Checks that links, tests and files named in the documents exist.</summary>
 public sealed class DocumentationTests
 {
-    private const int DecisionLinesMax = 60;
     private const string TranscriptFolder = "tests/Conformance.Tests/Cases";
 
     private static readonly Lazy<string> Tests = new(() =>
@@ -25,6 +24,13 @@ public sealed class DocumentationTests
         Assert.DoesNotContain(Matches(document, @"[A-Za-z0-9.]\]\((?<it>[^)#]+)"), link =>
             !link.StartsWith("https://", StringComparison.Ordinal) && !Path.Exists(Path.Combine(folder, link)));
     }
+
+    [Theory]
+    [MemberData(nameof(Documents))]
+    public void Every_link_into_a_page_leads_to_a_heading(string document) =>
+        Assert.DoesNotContain(Matches(document, @"\]\((?<it>([^):#]+\.md)?#[^)]+)").Select(link => link.Split('#')), link =>
+            !Anchors(link[0].Length == 0 ? document : Path.Combine(Path.GetDirectoryName(document)!, link[0]))
+                .Contains(link[1], StringComparer.OrdinalIgnoreCase));
 
     [Theory]
     [MemberData(nameof(Documents))]
@@ -59,21 +65,18 @@ public sealed class DocumentationTests
     public void Every_transcript_is_listed_with_the_statement_it_proves()
     {
         Assert.NotEmpty(Transcripts);
-        string list = File.ReadAllText(RepositoryFolder.PathOf("docs/raft-paper.md"));
+        string list = File.ReadAllText(RepositoryFolder.PathOf("docs/trust/raft-paper.md"));
         Assert.DoesNotContain(Transcripts, name => !list.Contains($"`{name}`", StringComparison.Ordinal));
     }
 
     [Fact]
-    public void Every_decision_is_listed_and_fits_a_screen()
-    {
-        string list = File.ReadAllText(RepositoryFolder.PathOf("docs/decisions/README.md"));
-        Assert.All(RepositoryFolder.Files("docs/decisions", "0*.md"), f =>
-        {
-            string[] lines = File.ReadAllLines(RepositoryFolder.PathOf(f));
-            Assert.Contains($"- [{lines[0][2..]}]({Path.GetFileName(f)})", list);
-            Assert.InRange(lines.Length, 1, DecisionLinesMax);
-        });
-    }
+    public void Every_page_is_in_the_index() => Assert.Empty(RepositoryFolder.Files("docs", "*.md")
+        .Except(Matches("docs/README.md", @"\]\((?<it>[^)#]+)").Select(link => "docs/" + link).Append("docs/README.md")));
+
+    [Fact]
+    public void Every_page_that_code_or_a_scenario_cites_exists() => Assert.Empty(
+        "*.cs *.csproj *.y*ml *.csv".Split(' ').SelectMany(pattern => RepositoryFolder.Files("", pattern))
+            .SelectMany(file => Matches(file, @"(?<it>docs/[a-z/-]+\.md)").Where(page => !Exists(page)).Select(page => $"{file}: {page}")));
 
     [Fact]
     public void The_readme_has_the_standard_commands()
@@ -88,6 +91,9 @@ public sealed class DocumentationTests
             lines.Where(l => l.StartsWith("dotnet run ", StringComparison.Ordinal)));
         Assert.Equal("dotnet test Aurigraph.Sim.sln -c Release", lines.First(l => l.StartsWith("dotnet test ", StringComparison.Ordinal)));
     }
+
+    private static IEnumerable<string> Anchors(string document) => Matches(document, "(?m)^#+ (?<it>.+)$")
+        .Select(heading => string.Concat(heading.Replace(' ', '-').Where(c => char.IsLetterOrDigit(c) || c is '-' or '_')));
 
     private static bool Exists(string relative) => Path.Exists(RepositoryFolder.PathOf(relative));
 

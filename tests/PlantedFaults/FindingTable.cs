@@ -4,7 +4,8 @@ using Aurigraph.PlantedFaults.Tests.Mutants;
 
 namespace Aurigraph.PlantedFaults.Tests;
 
-/// <summary>Reads and writes the table in docs/planted-faults.md. The tests check it, or rewrite it when AURIGRAPH_APPROVE=1.</summary>
+/// <summary>Reads and writes the table in docs/trust/planted-faults.md. The tests check it, or rewrite it when
+/// AURIGRAPH_APPROVE=1.</summary>
 internal static class FindingTable
 {
     private const string Head =
@@ -24,9 +25,9 @@ internal static class FindingTable
         has the first seed, counted from 1, that showed the fault. The tests try that seed first, and all others when it no longer shows the
         fault.
 
-        For faults in `engine/Consensus`, the trial is [`fuzz --core`](fuzzing.md). For all others, the last column has the first seed with
-        which `fuzz` finds the fault in the whole simulated network, or how many seeds did not find it. Faults at the end of the table have
-        no other trial.
+        For faults in `engine/Consensus`, the trial is [`fuzz --core`](../guide/debugging.md#fuzzing). For all others, the last column has
+        the first seed with which `fuzz` finds the fault in the whole simulated network, or how many seeds did not find it. Faults at the
+        end of the table have no other trial.
 
         "The node's own invariant" means that a node detected the fault and stopped before any other node could see its effect.
 
@@ -37,7 +38,7 @@ internal static class FindingTable
 
     private static readonly Lock Access = new();
 
-    private static string File { get; } = Path.Combine(RepositoryFolder.Root, "docs", "planted-faults.md");
+    private static string File { get; } = Path.Combine(RepositoryFolder.Root, "docs", "trust", "planted-faults.md");
 
     /// <summary>Whether findings are written instead of compared.</summary>
     public static bool IsApproving { get; } = Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1";

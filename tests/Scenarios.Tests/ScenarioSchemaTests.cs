@@ -8,7 +8,7 @@ public sealed class ScenarioSchemaTests
 {
     private static readonly string SchemaFile = Path.Combine(RepositoryFolder.Root, "scenarios", "catalog", "scenario.schema.json");
     private static readonly JsonObject Schema = JsonNode.Parse(ScenarioSchema.Generate())!.AsObject();
-    private static readonly string KeysFile = Path.Combine(RepositoryFolder.Root, "docs", "scenario-keys.md");
+    private static readonly string KeysFile = Path.Combine(RepositoryFolder.Root, "docs", "reference", "scenario-keys.md");
 
     public static TheoryData<string> Scenarios => [.. Catalog.BuiltIn.Scenarios().Select(s => s.Name)];
 

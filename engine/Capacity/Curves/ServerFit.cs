@@ -3,8 +3,8 @@ using Aurigraph.Capacity.Study;
 
 namespace Aurigraph.Capacity.Curves;
 
-/// <summary>Fits the law of <see cref="ServerCosts"/> (docs/laws.md, leader CPU) to simulated points, as a curve of throughput by group
-/// size.</summary>
+/// <summary>Fits the law of <see cref="ServerCosts"/> (docs/trust/laws.md, leader CPU) to simulated points, as a curve of throughput by
+/// group size.</summary>
 public static class ServerFit
 {
     private const int PointsMin = 3;

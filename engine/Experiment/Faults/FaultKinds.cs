@@ -1,6 +1,6 @@
 namespace Aurigraph.Experiment.Faults;
 
-/// <summary>The table of fault kinds. The page docs/how-to-add-a-fault.md lists the steps for a new one.</summary>
+/// <summary>The table of fault kinds. The page docs/internals/extending.md lists the steps for a new one.</summary>
 public static class FaultKinds
 {
     /// <summary>Reads a fault of each kind from a scenario. Documentation and JSON Schema list the kinds in this order.</summary>

@@ -19,8 +19,8 @@ using Microsoft.Extensions.Hosting;
 
 namespace Aurigraph.Live.Endpoints;
 
-/// <summary>Serves the HTTP endpoints of a node: health, metrics, state and submission of transactions. docs/endpoints.md describes paths
-/// and formats.</summary>
+/// <summary>Serves the HTTP endpoints of a node: health, metrics, state and submission of transactions.
+/// docs/reference/endpoints.md describes paths and formats.</summary>
 /// <remarks>The endpoints depend only on their settings, not on environment variables, files or signals, and write nothing to the console.
 /// One exception: with <see cref="EndpointSettings.OtlpEndpoint"/> set, the OpenTelemetry SDK reads its own <c>OTEL_</c>
 /// variables.</remarks>

@@ -54,7 +54,7 @@ public sealed class NetworkSecurity : IDisposable
         if (ErrorOf(_own, node) is { } error)
             throw new CertificateException(
                 $"Cannot use {certificatePath}{(node.IsNone ? "" : $" for {node}")}, since no other node would accept it: {error}; "
-                + "docs/certificates.md shows how to make them.");
+                + "docs/guide/security.md shows how to make them.");
     }
 
     /// <inheritdoc/>
@@ -190,7 +190,7 @@ public sealed class NetworkSecurity : IDisposable
             when (failure is CryptographicException or IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw new CertificateException(
-                $"Cannot use {what}: {failure.Message} Expected {expected} in PEM form; docs/certificates.md shows how to make them.",
+                $"Cannot use {what}: {failure.Message} Expected {expected} in PEM form; docs/guide/security.md shows how to make them.",
                 failure);
         }
     }

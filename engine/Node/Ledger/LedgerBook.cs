@@ -89,7 +89,7 @@ internal sealed class LedgerBook
             throw new InvariantException(
                 _self, $"batch {id} at index {index} does not follow sequence number {expected - 1} of its origin");
         mark = new OriginMark(id.Origin, id.Incarnation, id.Sequence);
-        // Leaves out the incarnation: live runs derive it from a clock (decision 32). A sequence that restarts at 1 shows a new incarnation
+        // Leaves out the incarnation: live runs derive it from a clock. A sequence that restarts at 1 shows a new incarnation
         // as well.
         ulong hash = StableHash.Mix(Hash, index.Value);
         hash = StableHash.Mix(hash, id.Origin.Key);

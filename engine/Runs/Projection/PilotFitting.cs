@@ -16,7 +16,7 @@ public sealed class PilotFitting(ExperimentDefinition pilot, CostTable costs, Li
     private const int Steps = 5;
     private const int MoreSteps = 4;
     private const double MaxSigma = 3;
-    /// <summary>Plausible range of the work factor. None of 35 pilots exceeded 2.5 (docs/live-measurements.md). CPU time beyond the range
+    /// <summary>Plausible range of the work factor (docs/internals/design/live-node.md). CPU time beyond the range
     /// counts as wake-ups.</summary>
     internal static readonly (double Min, double Max) WorkFactors = (0.5, 2.6);
     private static readonly (double Min, double Max) WakeUps = (100, 2e6);

@@ -82,7 +82,8 @@ public static class PlanText
         yield return "  " + string.Join(" ", plan.Changes.Select(c => $"--set {c.Setting}"));
         foreach (string line in RestsOn(plan.RestsOn, plan.Target.Tps))
             yield return line;
-        yield return $"price: {Euros(plan.PriceNow)} -> {Euros(plan.PricePlanned)} EUR a month (guessed prices, see docs/plan.md)";
+        yield return $"price: {Euros(plan.PriceNow)} -> {Euros(plan.PricePlanned)} EUR a month "
+            + "(guessed prices, see docs/guide/capacity.md)";
     }
 
     /// <summary>Guesses that change the gain by 10 % or more, with the gain at both ends of their range.</summary>

@@ -24,7 +24,7 @@ internal static class AccuracyCommand
         var folder = new Argument<string>("FOLDER")
         {
             Description = "Folder of measurements: CSV tables in which each row names the scenario that predicts it (see " +
-                "docs/accuracy.md).",
+                "docs/trust/accuracy.md).",
             DefaultValueFactory = _ => DefaultFolder,
         };
         var record = new Option<bool>("--record")

@@ -1,4 +1,4 @@
-# CPU time of each operation on one core, and speed of the disk. Written by `aurigraph-sim calibrate` on an idle machine. docs/calibration.md describes each cost.
+# CPU time of each operation on one core, and speed of the disk. Written by `aurigraph-sim calibrate` on an idle machine. docs/guide/calibration.md describes each cost.
 # Costs whose source begins with `guess` could not be measured. The disk belongs to a virtual machine, and its host caches it, so scenarios
 # for other machines must state the speed of their disks.
 name: reference

@@ -6,7 +6,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Benchmarks.Stores;
 
 /// <summary>Measures the cost of looking up an account and writing it back, at three ratios of state to cache. It compares the current
-/// store with the one before decision 36, which had pages of 512 balances. Device bytes are the bytes that the system read from disk for
+/// store with a baseline that has pages of 512 balances. Device bytes are the bytes that the system read from disk for
 /// this process. Files are dropped from the page cache regularly, so that no look-up is served from there.</summary>
 internal static class LookupComparison
 {

@@ -5,7 +5,7 @@ using RocksDbSharp;
 
 namespace Aurigraph.Benchmarks.Stores;
 
-/// <summary>The baseline: pages of 512 balances in RocksDB, with the options used before decision 36. Changing one balance writes its whole
+/// <summary>The baseline: pages of 512 balances in RocksDB, with an index and a filter in one piece. Changing one balance writes its whole
 /// page.</summary>
 /// <param name="accounts">Number of accounts.</param>
 internal sealed class PagedStore(long accounts) : IMeasuredStore

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Aurigraph.Capacity.Curves;
 
 namespace Aurigraph.Capacity.Tests.Curves;
@@ -30,24 +29,9 @@ public sealed class ServerCostsTests
     public void Points_that_do_not_determine_the_costs_are_rejected(int small, double fast, int large, double slow) =>
         Assert.Throws<ArgumentException>(() => ServerCosts.Through((small, fast), (large, slow)));
 
-    [Fact]
-    public void The_LogCabin_page_matches_the_fit()
-    {
-        string[] rows = [.. File.ReadLines(Path.Combine(Repository(), "docs", "logcabin.md"))
-            .Where(l => l.StartsWith("| ", StringComparison.Ordinal) && char.IsDigit(l[2]))];
-        Assert.Equal([1, 2, 3, 4, 5], rows.Select(r => int.Parse(Cell(r, 1), CultureInfo.InvariantCulture)));
-        Assert.All(rows,
-            r => Assert.Equal(Math.Round(LogCabin.Rate(int.Parse(Cell(r, 1), CultureInfo.InvariantCulture)))
-                .ToString("#,0", CultureInfo.InvariantCulture), Cell(r, 2)));
-    }
-
-    private static string Cell(string row, int index) => row.Split('|')[index].Trim();
-
-    private static string Repository()
-    {
-        string? folder = AppContext.BaseDirectory;
-        while (folder is not null && !File.Exists(Path.Combine(folder, "Aurigraph.Sim.sln")))
-            folder = Path.GetDirectoryName(folder);
-        return folder ?? throw new InvalidOperationException("The tests do not lie inside the repository.");
-    }
+    [Theory]
+    [InlineData(2, 23_564)]
+    [InlineData(4, 16_826)]
+    [InlineData(5, 14_721)]
+    public void A_fit_projects_other_numbers_of_servers(int servers, double rate) => Assert.Equal(rate, LogCabin.Rate(servers), 0);
 }

@@ -44,7 +44,7 @@ public sealed class AccuracyCommandTests : IDisposable
         Assert.All((string[])["recorded.csv", "out/accuracy/accuracy.html", "out/accuracy/accuracy.json", "out/accuracy/accuracy.csv"],
             file => Assert.True(new FileInfo(_folder[file]).Length > 0, file));
         Assert.Equal(WrittenFigures.In(_folder["out/accuracy"])["accuracy.csv"],
-            new ReferencePage("docs/accuracy.md").Rows("accuracy.csv").Select(row => row[0]));
+            new ReferencePage("docs/trust/accuracy.md").Rows("accuracy.csv").Select(row => row[0]));
         using var document =
             JsonDocument.Parse((await _folder.RunAsync("accuracy", ".", "--json", "--out", "out")).Exits(0).Output);
         Assert.All(document.RootElement.GetProperty("rows").EnumerateArray(),

@@ -8,7 +8,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
-/// <summary>For each row of docs/scenario-keys.md, leaving the key out must do the same as writing the default that the row
+/// <summary>For each row of docs/reference/scenario-keys.md, leaving the key out must do the same as writing the default that the row
 /// states.</summary>
 public sealed class DocumentedDefaultTests : IDisposable
 {
@@ -22,7 +22,7 @@ public sealed class DocumentedDefaultTests : IDisposable
 
     private static readonly string[] Short = ["warmup=300ms", "duration=1s", "drain=1s"];
 
-    private static readonly Dictionary<string, string[]> Rows = new ReferencePage("docs/scenario-keys.md").Lines
+    private static readonly Dictionary<string, string[]> Rows = new ReferencePage("docs/reference/scenario-keys.md").Lines
         .Where(l => l.StartsWith("| `", StringComparison.Ordinal)).Select(ReferencePage.Cells)
         .Where(r => r[2] is not ("required" or "not yet")).ToDictionary(r => r[0]);
 

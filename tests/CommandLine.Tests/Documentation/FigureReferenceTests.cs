@@ -69,7 +69,7 @@ public sealed class FigureReferenceTests
         await File.WriteAllTextAsync(folder["sweep.yaml"],
             $"schema: aurigraph.sim/sweep/1\nname: delays\nscenario: small.yaml\nvary: {{ {Key}: [5ms, 9ms] }}");
         (await folder.RunAsync("sweep", "sweep.yaml")).Exits(0);
-        new ReferencePage("docs/sweeps.md").Explains("sweep.csv", WrittenFigures.In(folder["results/delays"])["sweep.csv"]
+        new ReferencePage("docs/guide/sweeps.md").Explains("sweep.csv", WrittenFigures.In(folder["results/delays"])["sweep.csv"]
             .Select(name => name == Key ? "KEY" : MetricTable.All.Any(m => m.Path == name) ? "METRIC" : name));
     }
 

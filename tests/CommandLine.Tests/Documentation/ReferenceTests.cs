@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Aurigraph.Architecture.Tests;
 using Aurigraph.Checkers;
 using Aurigraph.CommandLine.Arguments;
@@ -18,10 +19,11 @@ public sealed class ReferenceTests
     public void Every_command_and_option_is_listed()
     {
         IList<Command> commands = Program.Root().Subcommands;
-        new ReferencePage("docs/commands.md").Is(
+        new ReferencePage("docs/reference/commands.md").Is(
         [
             "# Commands", "",
-            "Generated from the code. `--help` after a command prints the same. See also the [exit codes](results.md#exit-codes).", "",
+            "Generated from the code. `--help` after a command prints the same. See also the [exit codes](../guide/results.md#exit-codes).",
+            "",
             .. commands.Select(c => $"- [{c.Name}](#{c.Name}): {Meaning(c)}"), "",
             $"All commands take `--quiet`: {Meaning(CommonArguments.Quiet())}",
             .. commands.SelectMany(c => Section(c, c.Name)),
@@ -36,21 +38,21 @@ public sealed class ReferenceTests
         string[][] ofStudies = [.. MetricTable.OfStudy.Select(m => new[] { m.Path, Example(m) })];
         Assert.All(ofRuns, r => Assert.Null(ThresholdReader.Read($"{r[0]} < {r[1]}", out _)));
         Assert.All(ofStudies, r => Assert.Null(ThresholdReader.ReadOfStudy($"{r[0]} < {r[1]}", out _)));
-        var page = new ReferencePage("docs/thresholds.md");
+        var page = new ReferencePage("docs/reference/thresholds.md");
         string[] columns = ["metric", "example of a value"];
         page.HasTable("Metrics of a run", columns, ofRuns);
         page.HasTable("Metrics of a capacity study", columns, ofStudies);
     }
 
     [Fact]
-    public void Every_warning_says_what_to_do() => new ReferencePage("docs/warnings.md").Explains("Codes", TextSearch.All(Sources.Value,
-        """(Warning\(\s*|\.When\([^;]*?,\s+|NoEffect = |\((?="faults\.))"(?<it>[a-z]+\.[a-z-]+)"[,;]"""));
+    public void Every_warning_says_what_to_do() => new ReferencePage("docs/reference/warnings.md").Explains("Codes",
+        TextSearch.All(Sources.Value, """(Warning\(\s*|\.When\([^;]*?,\s+|NoEffect = |\((?="faults\.))"(?<it>[a-z]+\.[a-z-]+)"[,;]"""));
 
     [Fact]
     public void Advice_names_keys_that_exist()
     {
         string keys = ScenarioKeyTable.Markdown();
-        string advice = string.Join('\n', new ReferencePage("docs/warnings.md").Rows("Codes").Select(r => r[2]));
+        string advice = string.Join('\n', new ReferencePage("docs/reference/warnings.md").Rows("Codes").Select(r => r[2]));
         const string Key = @"`(?<it>(batching|consensus|crypto|deployment|live|mempool|network|storage|workload)\.[A-Za-z.]+)[`:]";
         Assert.DoesNotContain(TextSearch.All(advice + Sources.Value, Key),
             key => !keys.Contains($"| `{key}` |", StringComparison.Ordinal) && MetricTable.Find(key) is null);
@@ -59,27 +61,44 @@ public sealed class ReferenceTests
     [Fact]
     public void Every_safety_property_is_explained_with_the_words_of_its_violation()
     {
-        var page = new ReferencePage("docs/safety.md");
+        var page = new ReferencePage("docs/trust/safety.md");
         page.Explains("Properties", [.. SafetyMonitor.Properties, "linearizability"]);
         Assert.DoesNotContain(page.Rows("Properties"), r => !Sources.Value.Contains($"\"{r[1]}: ", StringComparison.Ordinal));
     }
 
     [Fact]
-    public void The_page_on_trust_begins_with_the_errors_of_the_accuracy_ledger()
+    public void The_page_on_trust_has_the_recorded_errors_for_other_systems()
     {
         static double Number(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);
         (string Name, double Rows, double Mean, double Bias, double Worst)[] tables =
         [
             .. File.ReadLines(RepositoryFolder.PathOf("scenarios/validation/recorded.csv")).Select(l => l.Split(','))
-                .Where(c => c[1] == "held-out").Select(c => (c[0], Number(c[2]), Number(c[3]), Number(c[4]), Number(c[5]))),
+                .Where(c => c[1] == "held-out" && !c[0].StartsWith("own-", StringComparison.Ordinal))
+                .Select(c => (c[0], Number(c[2]), Number(c[3]), Number(c[4]), Number(c[5]))),
         ];
         double rows = tables.Sum(t => t.Rows);
-        string first = $"Predictions are off by **{tables.Sum(t => t.Rows * t.Mean) / rows:0} % on average** and " +
-            $"**{tables.Max(t => Math.Abs(t.Worst)):0} % at worst**, over {rows} measurements that they were not fitted to.";
-        var page = new ReferencePage("docs/trust.md");
-        page.Is([.. page.Lines[..2], first, .. page.Lines[3..]]);
-        page.HasTable("Measured errors", ["table", "measurements", "mean error", "bias", "worst"],
+        string total = $"Predictions are off by **{tables.Sum(t => t.Rows * t.Mean) / rows:0} % on average** and " +
+            $"**{tables.Max(t => Math.Abs(t.Worst)):0} % at worst**, over {rows} published measurements that they were not fitted to.";
+        var page = new ReferencePage("docs/trust/accuracy.md");
+        const string Heading = "Errors for other systems";
+        int line = Array.IndexOf(page.Lines, "## " + Heading) + 2;
+        page.Is([.. page.Lines[..line], total, .. page.Lines[(line + 1)..]]);
+        page.HasTable(Heading, ["table", "measurements", "mean error", "bias", "worst"],
             tables.Select(t => new[] { t.Name, $"{t.Rows}", $"{t.Mean:0} %", $"{t.Bias:+0;-0} %", $"{t.Worst:+0;-0} %" }));
+    }
+
+    [Fact]
+    public void The_readme_has_the_figures_of_the_golden_files_of_the_four_plans()
+    {
+        IReadOnlyList<string[]> plans = new ReferencePage("README.md").Rows("What it found");
+        Assert.Equal(["baseline", "option-a", "option-b", "option-c"], plans.Select(p => p[0]));
+        Assert.All(plans, plan =>
+        {
+            string golden = File.ReadAllText(RepositoryFolder.PathOf($"scenarios/catalog/{plan[0]}.golden.json"));
+            JsonNode figures = JsonNode.Parse(golden)!["figures"]!;
+            Assert.Equal(((double)figures["throughput.committedTps"]! / 1000).ToString("0.0'K'", CultureInfo.InvariantCulture), plan[3]);
+            Assert.Equal(figures["throughput.lost"]!.ToJsonString(), plan[4]);
+        });
     }
 
     private static IEnumerable<string> Section(Command command, string name)

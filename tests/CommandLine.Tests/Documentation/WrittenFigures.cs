@@ -6,9 +6,9 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 /// <summary>Lists the fields and columns in the files of a result.</summary>
 internal static class WrittenFigures
 {
-    public static ReferencePage OfRuns { get; } = new("docs/run-figures.md");
+    public static ReferencePage OfRuns { get; } = new("docs/reference/run-figures.md");
 
-    public static ReferencePage OfStudies { get; } = new("docs/capacity-figures.md");
+    public static ReferencePage OfStudies { get; } = new("docs/reference/capacity-figures.md");
 
     /// <summary>The names in each JSON and CSV file of a folder, by file name.</summary>
     public static ILookup<string, string> In(string folder) =>

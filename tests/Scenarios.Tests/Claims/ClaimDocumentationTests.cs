@@ -6,7 +6,7 @@ namespace Aurigraph.Scenarios.Tests.Claims;
 
 public sealed class ClaimDocumentationTests
 {
-    private static readonly string File = Path.Combine(RepositoryFolder.Root, "docs", "claims.md");
+    private static readonly string File = Path.Combine(RepositoryFolder.Root, "docs", "reference", "claims.md");
 
     /// <summary>Updates the table if AURIGRAPH_APPROVE=1 is set.</summary>
     [Fact]
