@@ -22,8 +22,9 @@ internal static class BalanceLayout
         if (BalanceMark.In(database, folder) is not { } mark)
         {
             mark = FromPages(database, folder, accounts, rowSize);
-            if (database.Get(StateKey.Bytes) is null)
-                Fill(database, accounts, rowSize, rowsAtStart);
+            // A crash meanwhile does no harm: without a checkpoint, the next start drops all rows.
+            if (rowsAtStart > 0 && database.Get(StateKey.Bytes) is null)
+                database.Load(new InitialRows(Math.Min(rowsAtStart, accounts.Count), accounts.InitialBalance, rowSize));
             return mark;
         }
         if (mark.Accounts != accounts)
@@ -63,9 +64,7 @@ internal static class BalanceLayout
     {
         DropRows(database, AccountKey.First, AccountKey.End);
         ulong hash = 0;
-        int staged = 0;
-        byte[] rowKey = new byte[AccountKey.Size];
-        byte[] row = new byte[rowSize];
+        var rows = new RowWriter(database, rowSize);
         database.Visit(PageKey.First, PageKey.End, (key, value) =>
         {
             long first = (long)PageKey.PageOf(key) * AccountBook.PageSize;
@@ -76,16 +75,8 @@ internal static class BalanceLayout
             {
                 if (balances[i] == accounts.InitialBalance)
                     continue;
-                AccountKey.Write(rowKey, 0, first + i);
-                AccountRow.Write(row, first + i, balances[i]);
-                database.Put(rowKey, row);
+                rows.Put(0, first + i, balances[i]);
                 hash += BalanceHash.Of(accounts, first + i, balances[i]);
-                staged++;
-            }
-            if (staged >= RowsPerCommit)
-            {
-                database.Commit(isSynced: false);
-                staged = 0;
             }
             return true;
         });
@@ -97,22 +88,6 @@ internal static class BalanceLayout
             database.Commit(isSynced: true);
         }
         return mark;
-    }
-
-    /// <summary>Creates the initial rows. A crash meanwhile does no harm: without a checkpoint, the next start drops all rows.</summary>
-    private static void Fill(IKeyValueDatabase database, AccountSettings accounts, int rowSize, long count)
-    {
-        byte[] key = new byte[AccountKey.Size];
-        byte[] row = new byte[rowSize];
-        for (long account = 0; account < Math.Min(count, accounts.Count); account++)
-        {
-            AccountKey.Write(key, 0, account);
-            AccountRow.Write(row, account, accounts.InitialBalance);
-            database.Put(key, row);
-            if ((account + 1) % RowsPerCommit == 0)
-                database.Commit(isSynced: false);
-        }
-        database.Commit(isSynced: false);
     }
 
     private static void DropRows(IKeyValueDatabase database, ReadOnlySpan<byte> from, ReadOnlySpan<byte> until)

@@ -62,8 +62,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         {
             int from = (int)((long)accounts.Length * part / parts);
             int until = (int)((long)accounts.Length * (part + 1) / parts);
-            _turn = (_turn + 1) % _readers.Length;
-            _readers[_turn].Enqueue(() =>
+            NextReader().Enqueue(() =>
             {
                 LookUp(accounts.Span[from..until], balances.Span[from..until]);
                 if (Interlocked.Decrement(ref left) == 0)
@@ -79,7 +78,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     /// <inheritdoc/>
     public void Stage(long offset, ReadOnlyMemory<byte> balances) =>
         _writer.Enqueue(new QueuedWrite(() =>
-            _staged.Add((byte)(_mark.Generation + 1), offset, balances.Span), balances.Length, null, null));
+            _counters.Wrote(_staged.Add((byte)(_mark.Generation + 1), offset, balances.Span)), balances.Length, null, null));
 
     /// <inheritdoc/>
     public void Restore(LedgerState state, IActorRef replyTo, object completion) =>
@@ -98,6 +97,10 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         foreach (StateImage image in _images)
             image.Close();
     }
+
+    /// <summary>The first idle reader, so that the others start only under load; if all are busy, each in turn.</summary>
+    private ReadThread NextReader() =>
+        Array.Find(_readers, reader => reader.IsIdle) ?? _readers[_turn = (_turn + 1) % _readers.Length];
 
     private void LookUp(ReadOnlySpan<long> accounts, Span<long> balances)
     {

@@ -19,7 +19,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     private readonly GroupWriter _writer;
     private readonly DatabaseBalances? _balances;
 
-    /// <summary>Creates the store and starts its writer.</summary>
+    /// <summary>Creates the store.</summary>
     /// <param name="folder">Its folder, for errors.</param>
     /// <param name="database">The database; the store disposes of it.</param>
     /// <param name="settings">Settings of the state store.</param>

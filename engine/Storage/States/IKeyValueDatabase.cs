@@ -14,6 +14,10 @@ internal interface IKeyValueDatabase : IKeyValueReader
     /// <summary>Takes a snapshot of the database, which can be read while the database changes.</summary>
     IKeyValueImage TakeImage();
 
+    /// <summary>Writes the initial rows, in bounded memory. Nothing may be staged. They are durable after the next synced commit; a crash
+    /// before that may leave some of them.</summary>
+    void Load(InitialRows rows);
+
     /// <summary>Stages a value.</summary>
     void Put(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);
 

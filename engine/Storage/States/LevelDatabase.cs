@@ -83,6 +83,15 @@ internal sealed class LevelDatabase : IKeyValueDatabase
     public IKeyValueImage TakeImage() => new LevelImage(this);
 
     /// <inheritdoc/>
+    public void Load(InitialRows rows)
+    {
+        var writer = new RowWriter(this, rows.RowSize);
+        for (long account = 0; account < rows.Count; account++)
+            writer.Put(0, account, rows.Balance);
+        Commit(isSynced: false);
+    }
+
+    /// <inheritdoc/>
     public void Put(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
         LevelDbLibrary.Put(_batch, key, (nuint)key.Length, value, (nuint)value.Length);

@@ -1,44 +1,52 @@
-using System.Globalization;
-using RocksDbSharp;
-
 namespace Aurigraph.Storage.States;
 
 /// <summary>A RocksDB database. One thread writes while any number of threads read.</summary>
 internal sealed class RocksDatabase : IKeyValueDatabase
 {
     private readonly string _folder;
-    private readonly Cache? _cache;
-    private readonly RocksDb _database;
+    private readonly nint _database;
+    private readonly RocksOptions _options;
     private readonly RocksReads _reads;
-    private readonly WriteBatch _batch = new();
-    private readonly WriteOptions _synced = new WriteOptions().SetSync(true);
-    private readonly WriteOptions _unsynced = new WriteOptions().SetSync(false);
+    private readonly RocksTables _tables;
+    private readonly nint _writeOptions = RocksLibrary.CreateWriteOptions();
+    private nint _batch = RocksLibrary.CreateBatch();
+    private bool _isEmpty;
+    private bool _closed;
 
-    private RocksDatabase(string folder, RocksDb database, Cache? cache)
+    private RocksDatabase(string folder, nint database, StateStoreSettings settings, RocksOptions options, bool isEmpty)
     {
-        (_folder, _database, _cache) = (folder, database, cache);
-        _reads = new RocksReads(folder, database, new ReadOptions());
+        (_folder, _database, _options, _isEmpty) = (folder, database, options, isEmpty);
+        _reads = new RocksReads(folder, database, isSnapshot: false);
+        _tables = new RocksTables(folder, database, settings, options);
     }
 
-    /// <summary>Bytes in the cache, including index and filter blocks.</summary>
-    public long CachedBytes => (long)(_cache?.GetUsage() ?? 0);
-
-    /// <summary>Opens a database for writing.</summary>
+    /// <summary>Opens a database for writing; creates it if it is missing.</summary>
     /// <exception cref="StorageException">The database cannot be opened.</exception>
-    public static RocksDatabase Open(string folder, StateStoreSettings settings)
+    public static RocksDatabase Open(string folder, StateStoreSettings settings) => Translate(folder, () =>
     {
-        RocksSearchPath.RequireNoLibraryIn(Environment.CurrentDirectory);
-        var cache = Cache.CreateLru((ulong)settings.Cache.Bytes);
-        return new RocksDatabase(folder, Translate(folder, () => Open(folder, settings, cache)), cache);
-    }
+        using var own = new StoreCache(settings.Cache);
+        StoreCache cache = settings.SharedCache ?? own;
+        try
+        {
+            return Open(folder, settings, RocksOptions.Of(settings, cache, isDirect: true));
+        }
+        catch (IOException refused) when (refused.Message.Contains("irect I/O", StringComparison.Ordinal))
+        {
+            return Open(folder, settings, RocksOptions.Of(settings, cache, isDirect: false));
+        }
+    });
 
     /// <summary>Opens the database of a stopped node for reading.</summary>
     /// <exception cref="StorageException">The database cannot be opened.</exception>
-    public static RocksDatabase OpenReadOnly(string folder)
+    public static RocksDatabase OpenReadOnly(string folder) => Translate(folder, () =>
     {
-        RocksSearchPath.RequireNoLibraryIn(Environment.CurrentDirectory);
-        return new(folder, Translate(folder, () => RocksDb.OpenReadOnly(new DbOptions(), folder, false)), null);
-    }
+        var options = new RocksOptions();
+        nint database = RocksLibrary.OpenReadOnly(options.Handle, folder, refusesLogFiles: 0, out nint error);
+        if (error != 0)
+            options.Dispose();
+        RocksLibrary.Check(error);
+        return new RocksDatabase(folder, database, new StateStoreSettings(), options, isEmpty: false);
+    });
 
     /// <inheritdoc/>
     public byte[]? Get(ReadOnlySpan<byte> key) => _reads.Get(key);
@@ -51,17 +59,25 @@ internal sealed class RocksDatabase : IKeyValueDatabase
         _reads.ReadNumbers(keys, keySize, numbers, absent);
 
     /// <inheritdoc/>
-    public IKeyValueImage TakeImage() => new RocksImage(_folder, _database);
+    public IKeyValueImage TakeImage() => new RocksReads(_folder, _database, isSnapshot: true);
 
     /// <inheritdoc/>
-    public void Put(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) => _batch.Put(key, value);
+    public void Load(InitialRows rows)
+    {
+        _tables.Load(rows, _isEmpty);
+        _isEmpty = false;
+    }
 
     /// <inheritdoc/>
-    public void Remove(ReadOnlySpan<byte> key) => _batch.Delete(key);
+    public void Put(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) =>
+        RocksLibrary.Put(_batch, key, (nuint)key.Length, value, (nuint)value.Length);
+
+    /// <inheritdoc/>
+    public void Remove(ReadOnlySpan<byte> key) => RocksLibrary.Delete(_batch, key, (nuint)key.Length);
 
     /// <inheritdoc/>
     public void Clear(ReadOnlySpan<byte> from, ReadOnlySpan<byte> until) =>
-        _batch.DeleteRange(from.ToArray(), (ulong)from.Length, until.ToArray(), (ulong)until.Length);
+        RocksLibrary.DeleteRange(_batch, from, (nuint)from.Length, until, (nuint)until.Length);
 
     /// <inheritdoc/>
     public void ClearNow(ReadOnlySpan<byte> from, ReadOnlySpan<byte> until)
@@ -71,65 +87,75 @@ internal sealed class RocksDatabase : IKeyValueDatabase
     }
 
     /// <inheritdoc/>
-    public long Commit(bool isSynced)
+    public unsafe long Commit(bool isSynced)
     {
-        long bytes = _batch.AsSpan().Length;
-        try
-        {
-            _database.Write(_batch, isSynced ? _synced : _unsynced);
-        }
-        catch (RocksDbException failure)
-        {
-            throw new IOException(failure.Message, failure);
-        }
-        _batch.Clear();
-        return bytes;
+        _isEmpty = false;
+        _ = RocksLibrary.BytesOf(_batch, out nuint bytes);
+        RocksLibrary.SetSync(_writeOptions, isSynced ? (byte)1 : (byte)0);
+        RocksLibrary.Write(_database, _writeOptions, _batch, out nint error);
+        RocksLibrary.Check(error);
+        // A cleared batch would keep the memory of the largest write.
+        RocksLibrary.DestroyBatch(_batch);
+        _batch = RocksLibrary.CreateBatch();
+        return (long)bytes;
     }
 
-    /// <summary>Copies the value of a key into a buffer, without allocating memory.</summary>
-    /// <param name="key">The key.</param>
-    /// <param name="buffer">Receives the value, or as much of it as fits.</param>
-    /// <returns>Length of the value in bytes; negative if there is none.</returns>
-    public long Read(byte[] key, byte[] buffer) => _database.Get(key, buffer, 0, buffer.Length);
-
-    /// <summary>Writes the write buffers to files.</summary>
-    public void Flush() => _database.Flush(new FlushOptions().SetWaitForFlush(true));
+    /// <summary>Writes the write buffers to files, and returns when that is done.</summary>
+    public void Flush()
+    {
+        nint options = RocksLibrary.CreateFlushOptions();
+        RocksLibrary.Flush(_database, options, out nint error);
+        RocksLibrary.DestroyFlushOptions(options);
+        RocksLibrary.Check(error);
+    }
 
     /// <summary>Reads a number from the database's own statistics.</summary>
     /// <param name="property">The name of the RocksDB property.</param>
-    public long Property(string property) => long.Parse(_database.GetProperty(property), CultureInfo.InvariantCulture);
+    /// <exception cref="ArgumentException">RocksDB has no such number.</exception>
+    public long Property(string property) => RocksLibrary.Property(_database, property, out ulong value) == 0
+        ? (long)value
+        : throw new ArgumentException($"RocksDB has no numeric property '{property}'.", nameof(property));
 
     /// <summary>Compacts all files, and returns when that is done.</summary>
-    public void Merge() => _database.CompactRange((byte[]?)null, null);
+    public void Merge() => RocksLibrary.Compact(_database, 0, 0, 0, 0);
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        _batch.Dispose();
-        _database.Dispose();
-        GC.KeepAlive(_cache);
+        if (_closed)
+            return;
+        _closed = true;
+        _tables.Dispose();
+        _reads.Dispose();
+        RocksLibrary.DestroyBatch(_batch);
+        RocksLibrary.DestroyWriteOptions(_writeOptions);
+        RocksLibrary.Close(_database);
+        _options.Dispose();
     }
 
-    /// <summary>Opens the database with direct I/O, or without it if the file system does not support it.</summary>
-    private static RocksDb Open(string folder, StateStoreSettings settings, Cache cache)
+    /// <summary>Opens a database, which then owns the options.</summary>
+    private static RocksDatabase Open(string folder, StateStoreSettings settings, RocksOptions options)
     {
-        try
-        {
-            return RocksDb.Open(RocksOptions.Of(settings, cache, isDirect: true), folder);
-        }
-        catch (RocksDbException refused) when (refused.Message.Contains("irect I/O", StringComparison.Ordinal))
-        {
-            return RocksDb.Open(RocksOptions.Of(settings, cache, isDirect: false), folder);
-        }
+        bool isNew = !File.Exists(Path.Combine(folder, "CURRENT"));
+        nint database = RocksLibrary.Open(options.Handle, folder, out nint error);
+        if (error != 0)
+            options.Dispose();
+        RocksLibrary.Check(error);
+        return new RocksDatabase(folder, database, settings, options, isNew);
     }
 
-    private static RocksDb Translate(string folder, Func<RocksDb> open)
+    private static RocksDatabase Translate(string folder, Func<RocksDatabase> open)
     {
         try
         {
             return open();
         }
-        catch (RocksDbException failure)
+        catch (DllNotFoundException missing)
+        {
+            throw new StorageException(
+                folder, "the program has no RocksDB library for this machine", "Set storage.engine to leveldb or memory", missing);
+        }
+        catch (IOException failure)
         {
             StorageException meaning = RocksFailure.Of(folder, failure.Message, failure);
             if (meaning is CorruptStoreException)

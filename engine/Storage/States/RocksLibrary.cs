@@ -1,61 +1,79 @@
+using System.Reflection;
 using System.Runtime.InteropServices;
+using System.Runtime.Loader;
 
 namespace Aurigraph.Storage.States;
 
-/// <summary>Functions of RocksDB's C interface that its .NET package lacks.</summary>
+/// <summary>The C interface of RocksDB, as far as this program uses it. Only the native library of the RocksDB package is used: its .NET
+/// binding generates code for every function at each start, and looks for the library in the current folder first.</summary>
 internal static unsafe partial class RocksLibrary
 {
-    /// <summary>Performance level that counts events but measures no times.</summary>
-    public const int CountsOnly = 2;
-
-    /// <summary>Index type with partitioned indexes and filters, and an index of the partitions above them.</summary>
-    public const int TwoLevelIndex = 2;
-
     private const string Name = "rocksdb";
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_set_perf_level")]
-    internal static partial void SetCounting(int level);
+    static RocksLibrary() => AssemblyLoadContext.GetLoadContext(typeof(RocksLibrary).Assembly)?.ResolvingUnmanagedDll += LoadForMusl;
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_perfcontext_create")]
-    internal static partial nint CreateCounts();
+    /// <summary>Copies a text that the library returned, such as an error, and frees it.</summary>
+    public static string TakeText(nint text)
+    {
+        string copy = Marshal.PtrToStringUTF8(text) ?? "";
+        Free(text);
+        return copy;
+    }
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_perfcontext_reset")]
-    internal static partial void ResetCounts(nint counts);
+    /// <summary>Checks the error that a function returned.</summary>
+    /// <exception cref="IOException">There is one.</exception>
+    public static void Check(nint error)
+    {
+        if (error != 0)
+            throw new IOException(TakeText(error));
+    }
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_perfcontext_report")]
-    internal static partial nint ReportCounts(nint counts, byte withoutZeros);
+    /// <summary>The package has the library for musl under another name.</summary>
+    private static nint LoadForMusl(Assembly assembly, string name) =>
+        name == Name && NativeLibrary.TryLoad("rocksdb-musl", assembly, null, out nint library) ? library : 0;
 
     [LibraryImport(Name, EntryPoint = "rocksdb_free")]
     internal static partial void Free(nint memory);
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_block_based_options_set_partition_filters")]
-    internal static partial void SetPartitionFilters(nint options, byte value);
+    [LibraryImport(Name, EntryPoint = "rocksdb_options_create")]
+    internal static partial nint CreateOptions();
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_block_based_options_set_metadata_block_size")]
-    internal static partial void SetMetadataBlockSize(nint options, ulong bytes);
+    [LibraryImport(Name, EntryPoint = "rocksdb_options_destroy")]
+    internal static partial void DestroyOptions(nint options);
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_block_based_options_set_pin_top_level_index_and_filter")]
-    internal static partial void SetPinTopLevel(nint options, byte value);
+    [LibraryImport(Name, EntryPoint = "rocksdb_get_options_from_string", StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial void ParseOptions(nint basis, string text, nint options, out nint error);
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_block_based_options_set_cache_index_and_filter_blocks_with_high_priority")]
-    internal static partial void SetHighPriority(nint options, byte value);
+    [LibraryImport(Name, EntryPoint = "rocksdb_block_based_options_create")]
+    internal static partial nint CreateTableOptions();
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_get_default_column_family_handle")]
-    internal static partial nint DefaultFamily(nint database);
+    [LibraryImport(Name, EntryPoint = "rocksdb_block_based_options_destroy")]
+    internal static partial void DestroyTableOptions(nint table);
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_batched_multi_get_cf")]
-    internal static partial void GetMany(
-        nint database, nint readOptions, nint family, nuint count, byte** keys, nuint* lengths, nint* values, nint* errors, byte isSorted);
+    [LibraryImport(Name, EntryPoint = "rocksdb_block_based_options_set_block_cache")]
+    internal static partial void SetCache(nint table, nint cache);
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_pinnableslice_value")]
-    internal static partial nint ValueOf(nint pinned, out nuint length);
+    [LibraryImport(Name, EntryPoint = "rocksdb_options_set_block_based_table_factory")]
+    internal static partial void SetTableOptions(nint options, nint table);
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_pinnableslice_destroy")]
-    internal static partial void Unpin(nint pinned);
+    [LibraryImport(Name, EntryPoint = "rocksdb_cache_create_lru")]
+    internal static partial nint CreateCache(nuint bytes);
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_iter_get_error")]
-    internal static partial void IteratorError(nint iterator, out nint error);
+    [LibraryImport(Name, EntryPoint = "rocksdb_cache_get_usage")]
+    internal static partial nuint CachedBytes(nint cache);
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_cancel_all_background_work")]
-    internal static partial void CancelBackgroundWork(nint database, byte wait);
+    [LibraryImport(Name, EntryPoint = "rocksdb_cache_destroy")]
+    internal static partial void ReleaseCache(nint cache);
+
+    [LibraryImport(Name, EntryPoint = "rocksdb_open", StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial nint Open(nint options, string folder, out nint error);
+
+    [LibraryImport(Name, EntryPoint = "rocksdb_open_for_read_only", StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial nint OpenReadOnly(nint options, string folder, byte refusesLogFiles, out nint error);
+
+    [LibraryImport(Name, EntryPoint = "rocksdb_close")]
+    internal static partial void Close(nint database);
+
+    [LibraryImport(Name, EntryPoint = "rocksdb_property_int", StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial int Property(nint database, string name, out ulong value);
 }

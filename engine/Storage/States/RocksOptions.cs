@@ -1,4 +1,4 @@
-using RocksDbSharp;
+using System.Globalization;
 
 namespace Aurigraph.Storage.States;
 
@@ -7,42 +7,84 @@ namespace Aurigraph.Storage.States;
 /// partition of each. Without partitions they would grow with the file, and one that does not fit the cache would be read completely for
 /// every lookup.</para>
 /// <para>Reads: a lookup that misses the cache reads one small block with direct I/O, without read-ahead. The page cache would only hold
-/// the same blocks a second time.</para></summary>
-internal static class RocksOptions
+/// the same blocks a second time.</para>
+/// <para>Writes: files are written back while they grow, since dirty pages count against a container's memory limit and cannot be
+/// reclaimed.</para></summary>
+internal sealed class RocksOptions : IDisposable
 {
-    private const ulong LevelMultiplier = 4;
+    /// <summary>After how many bytes of a file the kernel is told to write them back.</summary>
+    public const int BytesPerSync = 512 << 10;
 
-    /// <summary>Creates the options.</summary>
+    private const long LevelMultiplier = 4;
+
+    /// <summary>Size of the buffer for each file that a flush or compaction reads or writes, bytes.</summary>
+    private const int FileBufferBytes = 256 << 10;
+
+    /// <summary>Creates the library's default options.</summary>
+    public RocksOptions() => Handle = RocksLibrary.CreateOptions();
+
+    /// <summary>The options, for the library.</summary>
+    public nint Handle { get; }
+
+    /// <summary>Creates the options of a store.</summary>
     /// <param name="settings">Sizes, filters, compression.</param>
     /// <param name="cache">The cache.</param>
     /// <param name="isDirect">Whether reads bypass the page cache.</param>
-    public static DbOptions Of(StateStoreSettings settings, Cache cache, bool isDirect)
+    /// <exception cref="IOException">The library refuses an option.</exception>
+    public static RocksOptions Of(StateStoreSettings settings, StoreCache cache, bool isDirect)
     {
-        BlockBasedTableOptions table = new BlockBasedTableOptions()
-            .SetBlockSize((ulong)settings.BlockSize.Bytes)
-            .SetBlockCache(cache)
-            .SetCacheIndexAndFilterBlocks(true)
-            .SetPinL0FilterAndIndexBlocksInCache(true)
-            .SetIndexType((BlockBasedTableIndexType)RocksLibrary.TwoLevelIndex);
-        RocksLibrary.SetPartitionFilters(table.Handle, 1);
-        RocksLibrary.SetMetadataBlockSize(table.Handle, (ulong)settings.BlockSize.Bytes);
-        RocksLibrary.SetPinTopLevel(table.Handle, 1);
-        RocksLibrary.SetHighPriority(table.Handle, 1);
-        if (settings.BloomFilterBits > 0)
-            table.SetFilterPolicy(BloomFilterPolicy.Create(settings.BloomFilterBits, false)).SetWholeKeyFiltering(true);
-        return new DbOptions()
-            .SetCreateIfMissing()
-            .SetBlockBasedTableFactory(table)
-            .SetWriteBufferSize((ulong)settings.WriteBuffer.Bytes)
-            .SetMaxWriteBufferNumber(Math.Max(2, settings.WriteBuffers))
-            .SetMaxBytesForLevelBase(LevelMultiplier * (ulong)settings.WriteBuffer.Bytes)
-            .SetTargetFileSizeBase((ulong)settings.WriteBuffer.Bytes)
-            .SetLevelCompactionDynamicLevelBytes(true)
-            .SetCompression(settings.IsCompressed ? Compression.Snappy : Compression.No)
-            .SetUseDirectReads(isDirect)
-            .SetAdviseRandomOnOpen(true)
-            .SetMaxOpenFiles(settings.OpenFiles)
-            .SetMaxBackgroundCompactions(1)
-            .SetKeepLogFileNum(2);
+        using var basis = new RocksOptions();
+        nint table = RocksLibrary.CreateTableOptions();
+        cache.AttachTo(table);
+        RocksLibrary.SetTableOptions(basis.Handle, table);
+        RocksLibrary.DestroyTableOptions(table);
+        var options = new RocksOptions();
+        RocksLibrary.ParseOptions(basis.Handle, TableFormat(settings) + Tree(settings) + Files(settings, isDirect), options.Handle,
+            out nint error);
+        if (error != 0)
+            options.Dispose();
+        RocksLibrary.Check(error);
+        return options;
     }
+
+    /// <summary>The options that decide what a table file looks like, in the syntax of RocksDB's option strings.</summary>
+    public static string TableFormat(StateStoreSettings settings) =>
+        Option("compression", settings.IsCompressed ? "kSnappyCompression" : "kNoCompression")
+        + "block_based_table_factory={"
+        + Option("block_size", settings.BlockSize.Bytes)
+        + Option("metadata_block_size", settings.BlockSize.Bytes)
+        + (settings.BloomFilterBits > 0 ? Option("filter_policy", $"bloomfilter:{Text(settings.BloomFilterBits)}:false") : "")
+        + "index_type=kTwoLevelIndexSearch;partition_filters=true;cache_index_and_filter_blocks=true;"
+        + "cache_index_and_filter_blocks_with_high_priority=true;pin_l0_filter_and_index_blocks_in_cache=true;"
+        + "pin_top_level_index_and_filter=true};";
+
+    /// <inheritdoc/>
+    public void Dispose() => RocksLibrary.DestroyOptions(Handle);
+
+    private static string Tree(StateStoreSettings settings)
+    {
+        // RocksDB needs a second buffer to write to while it flushes the first, so a single one is split.
+        int buffers = Math.Max(2, settings.WriteBuffers);
+        return Option("write_buffer_size", settings.WriteBuffer.Bytes * settings.WriteBuffers / buffers)
+            + Option("max_write_buffer_number", buffers)
+            + Option("max_bytes_for_level_base", LevelMultiplier * settings.WriteBuffer.Bytes)
+            + Option("target_file_size_base", settings.WriteBuffer.Bytes)
+            + "level_compaction_dynamic_level_bytes=true;max_background_compactions=1;";
+    }
+
+    private static string Files(StateStoreSettings settings, bool isDirect) =>
+        Option("use_direct_reads", isDirect ? "true" : "false")
+        + Option("max_open_files", settings.OpenFiles)
+        + Option("compaction_readahead_size", FileBufferBytes)
+        + Option("writable_file_max_buffer_size", FileBufferBytes)
+        + Option("bytes_per_sync", BytesPerSync)
+        + (settings.IsSynced ? "" : Option("wal_bytes_per_sync", BytesPerSync))
+        + "strict_bytes_per_sync=true;create_if_missing=true;advise_random_on_open=true;keep_log_file_num=2;max_file_opening_threads=1;"
+        + "stats_persist_period_sec=0";
+
+    private static string Option(string name, long value) => Option(name, Text(value));
+
+    private static string Option(string name, string value) => $"{name}={value};";
+
+    private static string Text(long value) => value.ToString(CultureInfo.InvariantCulture);
 }

@@ -1,56 +1,88 @@
 using System.Buffers.Binary;
 using System.Globalization;
-using System.Runtime.InteropServices;
-using RocksDbSharp;
 
 namespace Aurigraph.Storage.States;
 
-/// <summary>Reads of a RocksDB database, or of a snapshot of it.</summary>
-/// <param name="folder">Its folder, for errors.</param>
-/// <param name="database">The database.</param>
-/// <param name="options">Options of all reads.</param>
-internal sealed unsafe class RocksReads(string folder, RocksDb database, ReadOptions options)
+/// <summary>Reads of a RocksDB database, or of a snapshot of it. Dispose it before the database.</summary>
+internal sealed unsafe class RocksReads : IKeyValueImage
 {
     /// <summary>How many keys one call looks up. A larger number would pin more blocks at once.</summary>
     private const int KeysAtOnce = 256;
 
+    /// <summary>Performance level that counts events but measures no times.</summary>
+    private const int CountsOnly = 2;
+
+    /// <summary>The library's number for the count of blocks read from files.</summary>
+    private const int BlocksRead = 2;
+
     [ThreadStatic]
     private static nint _counts;
 
-    private readonly nint _family = RocksLibrary.DefaultFamily(database.Handle);
+    private readonly string _folder;
+    private readonly nint _database;
+    private readonly nint _family;
+    private readonly nint _snapshot;
+    private readonly nint _options = RocksLibrary.CreateReadOptions();
+    private bool _closed;
 
-    /// <inheritdoc cref="IKeyValueReader.Get"/>
-    public byte[]? Get(ReadOnlySpan<byte> key)
+    /// <summary>Prepares reads.</summary>
+    /// <param name="folder">The folder of the database, for errors.</param>
+    /// <param name="database">The open database.</param>
+    /// <param name="isSnapshot">Whether to read the database as it is now. Such reads do not change the cache, so that sending a snapshot
+    /// to another node does not evict what the node needs to apply transactions.</param>
+    public RocksReads(string folder, nint database, bool isSnapshot)
     {
-        try
-        {
-            return database.Get(key, readOptions: options);
-        }
-        catch (RocksDbException failure)
-        {
-            throw RocksFailure.Of(folder, failure.Message, failure);
-        }
+        (_folder, _database, _family) = (folder, database, RocksLibrary.DefaultFamily(database));
+        if (!isSnapshot)
+            return;
+        _snapshot = RocksLibrary.CreateSnapshot(database);
+        RocksLibrary.SetSnapshot(_options, _snapshot);
+        RocksLibrary.SetFillCache(_options, 0);
     }
 
-    /// <inheritdoc cref="IKeyValueReader.Visit"/>
+    /// <inheritdoc/>
+    public byte[]? Get(ReadOnlySpan<byte> key)
+    {
+        ObjectDisposedException.ThrowIf(_closed, this);
+        nint pinned = RocksLibrary.Get(_database, _options, key, (nuint)key.Length, out nint error);
+        Check(error);
+        if (pinned == 0)
+            return null;
+        byte[] value = new ReadOnlySpan<byte>(RocksLibrary.ValueOf(pinned, out nuint length), checked((int)length)).ToArray();
+        RocksLibrary.Unpin(pinned);
+        return value;
+    }
+
+    /// <inheritdoc/>
     public void Visit(ReadOnlySpan<byte> from, ReadOnlySpan<byte> until, KeyVisitor visitor)
     {
-        using Iterator iterator = database.NewIterator(readOptions: options);
-        for (iterator.Seek(from); iterator.Valid(); iterator.Next())
+        ObjectDisposedException.ThrowIf(_closed, this);
+        nint iterator = RocksLibrary.CreateIterator(_database, _options);
+        try
         {
-            ReadOnlySpan<byte> key = iterator.GetKeySpan();
-            if (key.SequenceCompareTo(until) >= 0 || !visitor(key, iterator.GetValueSpan()))
-                break;
+            RocksLibrary.Seek(iterator, from, (nuint)from.Length);
+            for (; RocksLibrary.IsValid(iterator) != 0; RocksLibrary.Next(iterator))
+            {
+                var key = new ReadOnlySpan<byte>(RocksLibrary.Key(iterator, out nuint keyLength), checked((int)keyLength));
+                if (key.SequenceCompareTo(until) >= 0
+                    || !visitor(key, new ReadOnlySpan<byte>(RocksLibrary.Value(iterator, out nuint length), checked((int)length))))
+                    break;
+            }
+            // A damaged block also ends the iteration; without this check, the remaining keys would seem to be missing.
+            RocksLibrary.IteratorError(iterator, out nint error);
+            Check(error);
         }
-        // A damaged block also ends the iteration; without this check, the remaining keys would seem to be missing.
-        RocksLibrary.IteratorError(iterator.Handle, out nint error);
-        Check(error);
+        finally
+        {
+            RocksLibrary.DestroyIterator(iterator);
+        }
     }
 
     /// <inheritdoc cref="IKeyValueDatabase.ReadNumbers"/>
     public LookupCost ReadNumbers(ReadOnlySpan<byte> keys, int keySize, Span<long> numbers, long absent)
     {
-        RocksLibrary.SetCounting(RocksLibrary.CountsOnly);
+        ObjectDisposedException.ThrowIf(_closed, this);
+        RocksLibrary.SetCounting(CountsOnly);
         if (_counts == 0)
             _counts = RocksLibrary.CreateCounts();
         RocksLibrary.ResetCounts(_counts);
@@ -59,7 +91,19 @@ internal sealed unsafe class RocksReads(string folder, RocksDb database, ReadOpt
             for (int at = 0; at < numbers.Length; at += KeysAtOnce)
                 ReadNumbers(first + (at * keySize), keySize, numbers.Slice(at, Math.Min(KeysAtOnce, numbers.Length - at)), absent);
         }
-        return CostSoFar();
+        return RocksLibrary.Count(_counts, BlocksRead) == 0 ? new LookupCost(0, 0, 0) : CostSoFar();
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        if (_closed)
+            return;
+        _closed = true;
+        RocksLibrary.DestroyReadOptions(_options);
+        RocksLibrary.ReleaseFamily(_family);
+        if (_snapshot != 0)
+            RocksLibrary.ReleaseSnapshot(_database, _snapshot);
     }
 
     private void ReadNumbers(byte* first, int keySize, Span<long> numbers, long absent)
@@ -74,12 +118,12 @@ internal sealed unsafe class RocksReads(string folder, RocksDb database, ReadOpt
             lengths[i] = (nuint)keySize;
             values[i] = errors[i] = 0;
         }
-        RocksLibrary.GetMany(database.Handle, options.Handle, _family, (nuint)numbers.Length, keys, lengths, values, errors, isSorted: 1);
+        RocksLibrary.GetMany(_database, _options, _family, (nuint)numbers.Length, keys, lengths, values, errors, isSorted: 1);
         nint error = 0;
         for (int i = 0; i < numbers.Length; i++)
         {
             numbers[i] = values[i] == 0 ? absent : BinaryPrimitives.ReadInt64LittleEndian(
-                new ReadOnlySpan<byte>((void*)RocksLibrary.ValueOf(values[i], out _), sizeof(long)));
+                new ReadOnlySpan<byte>(RocksLibrary.ValueOf(values[i], out _), sizeof(long)));
             if (values[i] != 0)
                 RocksLibrary.Unpin(values[i]);
             if (errors[i] != 0 && error != 0)
@@ -92,20 +136,15 @@ internal sealed unsafe class RocksReads(string folder, RocksDb database, ReadOpt
 
     private void Check(nint error)
     {
-        if (error == 0)
-            return;
-        string message = Marshal.PtrToStringUTF8(error) ?? "no reason given";
-        RocksLibrary.Free(error);
-        throw RocksFailure.Of(folder, message, null);
+        if (error != 0)
+            throw RocksFailure.Of(_folder, RocksLibrary.TakeText(error), null);
     }
 
     /// <summary>What this thread has read since its counters were reset. The library reports index and filter blocks separately only in its
     /// text report.</summary>
     private static LookupCost CostSoFar()
     {
-        nint report = RocksLibrary.ReportCounts(_counts, withoutZeros: 1);
-        string text = Marshal.PtrToStringUTF8(report) ?? "";
-        RocksLibrary.Free(report);
+        string text = RocksLibrary.TakeText(RocksLibrary.ReportCounts(_counts, withoutZeros: 1));
         long others = CountIn(text, "index_block_read_count = ") + CountIn(text, "filter_block_read_count = ");
         return new LookupCost(CountIn(text, "block_read_count = ") - others, others, CountIn(text, "block_read_byte = "));
     }

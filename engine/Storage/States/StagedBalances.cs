@@ -13,10 +13,10 @@ namespace Aurigraph.Storage.States;
 internal sealed class StagedBalances(IKeyValueDatabase database, AccountSettings accounts, int rowSize, long rowsAtStart = 0)
 {
     private readonly byte[] _cut = new byte[sizeof(long)];
-    private readonly byte[] _key = new byte[AccountKey.Size];
-    private readonly byte[] _row = new byte[rowSize];
+    private readonly RowWriter _rows = new(database, rowSize);
     private byte _generation;
     private long _received;
+    private long _written;
     private ulong _hash;
     private Int128 _total;
 
@@ -24,8 +24,10 @@ internal sealed class StagedBalances(IKeyValueDatabase database, AccountSettings
     /// <param name="generation">The generation of the new rows.</param>
     /// <param name="offset">Bytes received before this part; 0 starts over.</param>
     /// <param name="balances">The part; it may begin and end within a balance.</param>
-    public void Add(byte generation, long offset, ReadOnlySpan<byte> balances)
+    /// <returns>Bytes that it has written already, without a sync.</returns>
+    public long Add(byte generation, long offset, ReadOnlySpan<byte> balances)
     {
+        _written = 0;
         if (offset == 0)
             Begin(generation);
         if (offset != _received)
@@ -42,6 +44,7 @@ internal sealed class StagedBalances(IKeyValueDatabase database, AccountSettings
             if (_received % sizeof(long) == 0)
                 Put((_received / sizeof(long)) - 1, BinaryPrimitives.ReadInt64LittleEndian(_cut));
         }
+        return _written;
     }
 
     /// <summary>Checks the balances after the last part.</summary>
@@ -79,8 +82,6 @@ internal sealed class StagedBalances(IKeyValueDatabase database, AccountSettings
         if (balance == accounts.InitialBalance && account >= rowsAtStart)
             return;
         _hash += BalanceHash.Of(accounts, account, balance);
-        AccountKey.Write(_key, _generation, account);
-        AccountRow.Write(_row, account, balance);
-        database.Put(_key, _row);
+        _written += _rows.Put(_generation, account, balance);
     }
 }

@@ -10,10 +10,15 @@ public sealed record StateStoreSettings
     /// <summary>Size of the block cache, which also holds index and filter blocks.</summary>
     public ByteCount Cache { get; init; } = new(64_000_000);
 
+    /// <summary>A block cache that RocksDB uses in place of one of its own; null for none. LevelDB always has its own, of size
+    /// <see cref="Cache"/>.</summary>
+    public StoreCache? SharedCache { get; init; }
+
     /// <summary>Size of one write buffer.</summary>
     public ByteCount WriteBuffer { get; init; } = new(64_000_000);
 
-    /// <summary>Number of write buffers; at least 1.</summary>
+    /// <summary>Number of write buffers; at least 1. Together they take at most this many times <see cref="WriteBuffer"/>, except that the
+    /// write that fills a buffer is never split.</summary>
     public int WriteBuffers { get; init; } = 2;
 
     /// <summary>Bits per key of the Bloom filters; 0 for no filters.</summary>

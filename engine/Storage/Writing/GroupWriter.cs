@@ -26,12 +26,13 @@ internal sealed class GroupWriter : IDisposable
     private readonly List<IQueuedWrite> _group = [];
     private readonly AutoResetEvent _wakeUp = new(false);
     private readonly Thread _thread;
+    private bool _isStarted;
     private bool _isSleeping;
     private long _queuedBytes;
     private bool _stopping;
     private bool _failedAlready;
 
-    /// <summary>Starts the thread.</summary>
+    /// <summary>Creates the thread, which starts with the first write.</summary>
     /// <param name="name">Name of the thread.</param>
     /// <param name="place">The folder, for errors.</param>
     /// <param name="commit">Makes the staged writes durable.</param>
@@ -43,7 +44,6 @@ internal sealed class GroupWriter : IDisposable
     {
         (_place, _commit, _failed, _counters, _disk) = (place, commit, failed, counters, disk);
         _thread = new Thread(Run) { Name = name, IsBackground = true };
-        _thread.Start();
     }
 
     /// <summary>Queues a write. Ignores it if the store has failed or is closed.</summary>
@@ -57,6 +57,9 @@ internal sealed class GroupWriter : IDisposable
                 Monitor.Wait(_lock);
             if (_stopping || _failedAlready)
                 return;
+            if (!_isStarted)
+                _thread.UnsafeStart();
+            _isStarted = true;
             _queue.Enqueue(write);
             _queuedBytes += write.Bytes;
             if (!_isSleeping)
@@ -78,7 +81,8 @@ internal sealed class GroupWriter : IDisposable
             _isSleeping = false;
             Monitor.PulseAll(_lock);
         }
-        _thread.Join();
+        if (_isStarted)
+            _thread.Join();
         _wakeUp.Dispose();
     }
 

@@ -14,9 +14,11 @@ internal sealed class ReadThread : IDisposable
     private readonly StorageCounters _counters;
     private readonly DiskGate? _disk;
     private readonly Thread _thread;
+    private bool _isStarted;
+    private bool _isReading;
     private bool _stopping;
 
-    /// <summary>Starts the thread.</summary>
+    /// <summary>Creates the thread, which starts with the first read.</summary>
     /// <param name="name">Name of the thread.</param>
     /// <param name="failed">Called once if a read fails; no further reads are carried out.</param>
     /// <param name="counters">Counts callers that had to wait.</param>
@@ -25,7 +27,16 @@ internal sealed class ReadThread : IDisposable
     {
         (_failed, _counters, _disk) = (failed, counters, disk);
         _thread = new Thread(Run) { Name = name, IsBackground = true };
-        _thread.Start();
+    }
+
+    /// <summary>Whether no read is queued or running.</summary>
+    public bool IsIdle
+    {
+        get
+        {
+            lock (_lock)
+                return !_isReading && _queue.Count == 0;
+        }
     }
 
     /// <summary>Queues a read. Ignores it if the thread has stopped.</summary>
@@ -39,6 +50,9 @@ internal sealed class ReadThread : IDisposable
                 Monitor.Wait(_lock);
             if (_stopping)
                 return;
+            if (!_isStarted)
+                _thread.UnsafeStart();
+            _isStarted = true;
             _queue.Enqueue(read);
             Monitor.PulseAll(_lock);
         }
@@ -48,7 +62,8 @@ internal sealed class ReadThread : IDisposable
     public void Dispose()
     {
         Stop();
-        _thread.Join();
+        if (_isStarted)
+            _thread.Join();
     }
 
     private void Stop()
@@ -83,10 +98,12 @@ internal sealed class ReadThread : IDisposable
     {
         lock (_lock)
         {
+            _isReading = false;
             while (_queue.Count == 0 && !_stopping)
                 Monitor.Wait(_lock);
             if (!_queue.TryDequeue(out Action? read))
                 return null;
+            _isReading = true;
             Monitor.PulseAll(_lock);
             return read;
         }

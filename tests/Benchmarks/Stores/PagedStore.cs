@@ -29,7 +29,7 @@ internal sealed class PagedStore(long accounts) : IMeasuredStore
             .SetMaxWriteBufferNumber(settings.WriteBuffers).SetCompression(Compression.Snappy).SetMaxBackgroundCompactions(
                 1).SetKeepLogFileNum(2);
         _database = RocksDb.Open(options, folder);
-        _reads = new RocksReads(folder, _database, new ReadOptions());
+        _reads = new RocksReads(folder, _database.Handle, isSnapshot: false);
         return _database;
     }
 

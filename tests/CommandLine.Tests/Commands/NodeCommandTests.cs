@@ -100,18 +100,6 @@ public sealed class NodeCommandTests : IDisposable
             StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("--in-process")]
-    [InlineData("--json")] // a process for each node
-    public async Task A_live_run_refuses_a_RocksDB_library_in_the_current_folder(string how)
-    {
-        await File.WriteAllBytesAsync(_folder["librocksdb.so"], []);
-
-        CommandOutcome outcome = await _folder.RunAsProcessAsync("run", "alone.yaml", "--live", how, "--set", BasePort);
-
-        Assert.Matches("librocksdb.so: .*Start in another folder", outcome.Exits(ExitCode.Usage).Error);
-    }
-
     [Fact]
     public async Task A_missing_certificate_file_is_reported()
     {
