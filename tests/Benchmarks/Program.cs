@@ -9,6 +9,8 @@
 //       throughput of a lane between two nodes over loopback
 //   consensus FOLDER [--rounds N] [--seconds S] [--loads NAME,...] [--sides NAME,...]
 //       our consensus and that of DotNext, three processes each on the disk of FOLDER; about ten minutes
+//   etcd PROGRAM FOLDER [--seconds S] [--idle S] [--sides NAME,...] [--etcd PATH] ...
+//       CPU time and finality of three live nodes beside three members of etcd; two minutes
 //   stores FOLDER [NAME...]
 //       our log of batches and logs of other libraries on the disk of FOLDER; some minutes
 //   history FILE|CONNECTION
@@ -29,6 +31,7 @@
 //       wipes the disk of a validator and crashes another one at random times
 using System.Globalization;
 using Aurigraph.Benchmarks.Crashes;
+using Aurigraph.Benchmarks.Etcd;
 using Aurigraph.Benchmarks.Network;
 using Aurigraph.Benchmarks.Projection;
 using Aurigraph.Benchmarks.Replication;
@@ -42,6 +45,8 @@ using BenchmarkDotNet.Toolchains.InProcess.Emit;
 
 if (args is ["lane", .. var rest])
     return await LaneBenchmark.RunAsync(rest).ConfigureAwait(false);
+if (args is ["etcd", .. var beside])
+    return await EtcdComparison.RunAsync(beside).ConfigureAwait(false);
 if (args is ["projection", .. var study])
     return ProjectionStudy.Run(study);
 if (args is ["kills", .. var kills])

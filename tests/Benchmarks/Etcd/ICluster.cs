@@ -1,0 +1,16 @@
+namespace Aurigraph.Benchmarks.Etcd;
+
+/// <summary>Three members of one implementation, each a process on loopback.</summary>
+internal interface ICluster : IDisposable
+{
+    /// <summary>The processes, in the order of the members.</summary>
+    IReadOnlyList<ServerProcess> Members { get; }
+
+    /// <summary>Asks a member for its state; null if it does not answer or knows no leader.</summary>
+    Task<MemberStatus?> StatusAsync(int member);
+
+    /// <summary>Sends the load of one stage to a member. Fails unless all of it is acknowledged.</summary>
+    /// <param name="leader">The member that leads.</param>
+    /// <returns>The median finality after the warm-up of the stage, milliseconds.</returns>
+    Task<double> LoadAsync(int leader);
+}

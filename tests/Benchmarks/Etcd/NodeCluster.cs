@@ -1,0 +1,110 @@
+using System.Diagnostics;
+using System.Net.Http;
+using System.Text.Json.Nodes;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Runs;
+using Aurigraph.Runs.Live;
+
+namespace Aurigraph.Benchmarks.Etcd;
+
+/// <summary>Three validators, started with <c>node</c> and loaded with <c>drive</c> of the measured program.</summary>
+internal sealed class NodeCluster : ICluster
+{
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly EtcdSettings _settings;
+    private readonly IReadOnlyDictionary<string, string> _environment;
+    private readonly string _folder;
+    private readonly string _scenario;
+    private readonly int _firstPort = FreePorts.Find(3 * LiveSettings.PortsPerNode) ?? throw new IOException("No ports are free.");
+    private int _drivers;
+
+    /// <summary>Starts the nodes in an empty folder.</summary>
+    public NodeCluster(EtcdSettings settings, string folder)
+    {
+        (_settings, _folder, _scenario) = (settings, folder, Path.Combine(folder, "scenario.yaml"));
+        _environment = settings.EnvironmentFile is null
+            ? NodeEnvironment.Variables
+            : File.ReadLines(settings.EnvironmentFile).Select(l => l.Split('=', 2)).Where(p => p.Length == 2)
+                .ToDictionary(p => p[0], p => p[1], StringComparer.Ordinal);
+        File.WriteAllText(_scenario, Scenario);
+        Members = [.. Enumerable.Range(0, 3).Select(NameOf).Select(name => new ServerProcess(
+            settings.Program, ["node", "--config", _scenario, "--id", name, "--data", Path.Combine(folder, name)], _environment,
+            Path.Combine(folder, $"{name}.log")))];
+    }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<ServerProcess> Members { get; }
+
+    private string Scenario => $$"""
+        schema: aurigraph.sim/1
+        name: beside-etcd
+        warmup: {{EtcdSettings.WarmupSeconds}}s
+        duration: {{EtcdSettings.StageSeconds - EtcdSettings.WarmupSeconds}}s
+        drain: 30s
+        deployment:
+          containers:
+            - { role: validator, count: 3, cores: 2, memory: 1GB }
+        consensus: { electionTimeout: {{EtcdSettings.ElectionTimeoutMs}}ms, heartbeat: {{EtcdSettings.HeartbeatMs}}ms }
+        batching: { maxTransactions: {{_settings.BatchMax}} }
+        storage: { cache: 32MB, writeBuffer: 16MB }
+        workload:
+          submitTo: validator
+          arrival: constant
+          accounts: { count: {{EtcdSettings.Accounts}}, skew: none }
+          stages: [ { rate: {{_settings.Rate}}/s, for: rest } ]
+        live: { basePort: {{_firstPort}} }
+
+        """;
+
+    /// <inheritdoc/>
+    public async Task<MemberStatus?> StatusAsync(int member)
+    {
+        string home = $"http://127.0.0.1:{PortOf(member) + 2}";
+        try
+        {
+            // Fails until the node is ready.
+            await _http.GetStringAsync(new Uri($"{home}/q/health/ready")).ConfigureAwait(false);
+            string reply = await _http.GetStringAsync(new Uri($"{home}/api/v11/consensus/status")).ConfigureAwait(false);
+            JsonNode status = JsonNode.Parse(reply)!;
+            return new MemberStatus((string?)status["state"] == "leader", (long)status["currentTerm"]!, (long)status["commitIndex"]!);
+        }
+        catch (HttpRequestException)
+        {
+            return null;
+        }
+    }
+
+    /// <inheritdoc/>
+    public async Task<double> LoadAsync(int leader)
+    {
+        var start = new ProcessStartInfo(_settings.Program,
+        [
+            "drive", _scenario, "--target", $"{NameOf(leader)}=127.0.0.1:{PortOf(leader) + 1}", "--driver", $"{++_drivers}",
+            "--out", _folder, "--json",
+        ])
+        {
+            RedirectStandardOutput = true,
+        };
+        foreach ((string name, string value) in _environment)
+            start.Environment[name] = value;
+        using Process driver = Process.Start(start) ?? throw new InvalidOperationException($"{_settings.Program} did not start.");
+        string output = await driver.StandardOutput.ReadToEndAsync().ConfigureAwait(false);
+        await driver.WaitForExitAsync().ConfigureAwait(false);
+        JsonNode? figures = driver.ExitCode == 0 ? JsonNode.Parse(output) : null;
+        return figures is not null && (long)figures["acknowledged"]! == (long)figures["submitted"]!
+            ? (double)figures["finalityMs"]!["p50"]!
+            : throw new InvalidOperationException($"Not all transactions were acknowledged; drive exited with {driver.ExitCode}: {output}");
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        foreach (ServerProcess member in Members)
+            member.Dispose();
+        _http.Dispose();
+    }
+
+    private static string NameOf(int member) => $"validator-{member + 1}";
+
+    private int PortOf(int member) => _firstPort + (member * LiveSettings.PortsPerNode);
+}
