@@ -51,6 +51,7 @@ public sealed class LoadDriver : IAsyncDisposable
             Chunk = experiment.Network.Chunk,
             Window = experiment.Network.Window, // Must be the same as on the node, which credits an eighth of its window at a time.
             Buffer = experiment.Network.PeerBuffer,
+            ElectionTimeout = TimeSpan.FromSeconds(experiment.Consensus.ElectionTimeoutMin.Seconds),
             Secret = ClusterSecret.Load(experiment.Live.Secret),
             Security = Security,
         };

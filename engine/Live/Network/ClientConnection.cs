@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
+using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -54,8 +55,10 @@ public sealed class ClientConnection : IFrameSink, IDisposable
         var greeting = new Greeting(
             Handshake.Version, ConnectionKind.Client, 0, NodeId.None, node, 0, options.Window.Bytes,
             options.ScenarioDigest, options.Cluster, Handshake.NewChallenge());
-        (ITransport transport, GreetingAnswer answer) = await Dialer
-            .ConnectAsync(address, greeting, options.Secret, options.Security, options.HandshakeTimeout, options.Time, stop)
+        var redial = new Redial(RedialPace.ForSilence(options.ElectionTimeout), options.Time);
+        (ITransport transport, GreetingAnswer answer) = await Dialer.ConnectAsync(
+            address, greeting, options.Secret, options.Security, options.HandshakeTimeout, options.ElectionTimeout, redial,
+            options.Time, stop)
             .ConfigureAwait(false);
         var limits = new LaneLimits(
             options.Chunk.Bytes, Math.Min(options.Window.Bytes, answer.Window), options.Buffer.Bytes, (int)options.MaxFrame.Bytes);

@@ -23,6 +23,9 @@ public sealed record ClientOptions
     /// <summary>Maximum size of a frame, sent or received.</summary>
     public ByteCount MaxFrame { get; init; } = new(4_000_000);
 
+    /// <summary>The shortest election timeout. How soon a stalled connection is replaced follows from it.</summary>
+    public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(1);
+
     /// <summary>Time limit for connecting, including the handshake.</summary>
     public TimeSpan HandshakeTimeout { get; init; } = TimeSpan.FromSeconds(3);
 

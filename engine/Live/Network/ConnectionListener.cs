@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -89,6 +90,7 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             remote = socket.RemoteEndPoint;
             socket.NoDelay = true;
             (ITransport transport, Greeting greeting) = await GreetAsync(socket, expiry.Token).ConfigureAwait(false);
+            transport = StallGuard.Over(socket, transport, options.ElectionTimeout, options.Time);
             isUnknown = false;
             if (!_unknown.Remove(place))
                 throw new ConnectionException(RefusalKind.Evicted, "it had not identified itself when too many others arrived");
@@ -219,7 +221,11 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         {
             var trafficClass = (TrafficClass)greeting.Lane;
             using FramedConnection connection = network.Incoming(transport, greeting.Sender, trafficClass, window);
+            network.Reached(greeting.Sender);
             why = await _known.RunAsync(connection, (greeting.Sender, trafficClass), connection.RunAsync).ConfigureAwait(false);
+            // The peer may wait for credit on a lane that no longer exists here. A new connection makes it check its lanes.
+            if (StallGuard.IsSilence(why))
+                network.Break(greeting.Sender, TrafficClass.Control);
         }
         if (why is ConnectionException fault)
             throw fault;

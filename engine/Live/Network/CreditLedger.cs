@@ -11,6 +11,7 @@ internal sealed class CreditLedger(long window, Action wake)
     private long _parked;
     private long _pending;
     private long _announced;
+    private volatile bool _repeats;
 
     /// <summary>Bytes of complete frames that wait for delivery.</summary>
     public long Undelivered => Volatile.Read(ref _undelivered);
@@ -18,8 +19,8 @@ internal sealed class CreditLedger(long window, Action wake)
     /// <summary>Frames above this size are credited while they arrive.</summary>
     public long LargeFrame { get; } = window / 4;
 
-    /// <summary>Whether enough credit is owed to send it.</summary>
-    public bool HasNews => Volatile.Read(ref _pending) >= _threshold;
+    /// <summary>Whether enough credit is owed to send it, or it is to be repeated.</summary>
+    public bool HasNews => _repeats || Volatile.Read(ref _pending) >= _threshold;
 
     /// <summary>Counts a part of a large frame that arrived.</summary>
     public void RecordPartial(long bytes)
@@ -41,7 +42,18 @@ internal sealed class CreditLedger(long window, Action wake)
     }
 
     /// <summary>Returns all credit since the start of the connection, to be sent now.</summary>
-    public long TakeCredit() => _announced += Interlocked.Exchange(ref _pending, 0);
+    public long TakeCredit()
+    {
+        _repeats = false;
+        return _announced += Interlocked.Exchange(ref _pending, 0);
+    }
+
+    /// <summary>Sends the credit even if it has not changed. A host that no longer knows the connection answers with a reset.</summary>
+    public void Repeat()
+    {
+        _repeats = true;
+        wake();
+    }
 
     private void Unpark()
     {

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Aurigraph.Live.Network.Recovery;
 
 namespace Aurigraph.Live.Network;
 
@@ -12,26 +13,29 @@ internal static class Dialer
     /// <param name="secret">The secret of the cluster.</param>
     /// <param name="security">Certificates for TLS; null for an unencrypted connection.</param>
     /// <param name="timeout">Time limit for the whole attempt.</param>
+    /// <param name="electionTimeout">The shortest election timeout. How long the connection may stall follows from it.</param>
+    /// <param name="redial">When to send another first packet while none is answered.</param>
     /// <param name="time">Clock for the timeout.</param>
     /// <param name="stop">Cancels the attempt.</param>
     /// <exception cref="ConnectionException">The connection could not be made.</exception>
     public static async Task<(ITransport Transport, GreetingAnswer Answer)> ConnectAsync(
-        EndPoint address, Greeting greeting, ClusterSecret secret, NetworkSecurity? security, TimeSpan timeout, TimeProvider time,
-        CancellationToken stop)
+        EndPoint address, Greeting greeting, ClusterSecret secret, NetworkSecurity? security, TimeSpan timeout, TimeSpan electionTimeout,
+        Redial redial, TimeProvider time, CancellationToken stop)
     {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        Socket? socket = null;
         using var expiry = new CancellationTokenSource(timeout, time);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(expiry.Token, stop);
-        using CancellationTokenRegistration closing = ending.Token.Register(static s => ((Socket)s!).Dispose(), socket);
         bool isMade = false;
         try
         {
-            await socket.ConnectAsync(address, ending.Token).ConfigureAwait(false);
+            socket = await Connector.ConnectAsync(address, redial, ending.Token).ConfigureAwait(false);
+            using CancellationTokenRegistration closing = ending.Token.Register(static s => ((Socket)s!).Dispose(), socket);
             ITransport transport = security is null
                 ? new SocketTransport(socket)
                 : new StreamTransport(await security
                     .AsClientAsync(new NetworkStream(socket, ownsSocket: true), greeting.Receiver, ending.Token).ConfigureAwait(false));
             GreetingAnswer answer = await GreetAsync(transport, address, greeting, secret).ConfigureAwait(false);
+            transport = StallGuard.Over(socket, transport, electionTimeout, time);
             isMade = closing.Unregister();
             if (isMade)
                 return (transport, answer);
@@ -51,7 +55,7 @@ internal static class Dialer
         finally
         {
             if (!isMade)
-                socket.Dispose();
+                socket?.Dispose();
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -20,6 +21,7 @@ internal sealed class PeerLane
     private readonly TrafficClass _class;
     private readonly SendQueue _queue;
     private readonly BackOff _backOff;
+    private readonly Redial _redial;
     private readonly long _maxFrame;
     private FramedConnection? _connection;
     private Task _running = Task.CompletedTask;
@@ -34,6 +36,7 @@ internal sealed class PeerLane
         _queue = new SendQueue(options.PeerBuffer.Bytes);
         _maxFrame = options.MaxFrameOf(trafficClass).Bytes;
         _backOff = new BackOff(options.BackOffMin, options.BackOffMax, Random.Shared.NextDouble);
+        _redial = new Redial(network.SilencePace, options.Time);
     }
 
     /// <summary>Counts what arrived from the peer in this class.</summary>
@@ -71,6 +74,15 @@ internal sealed class PeerLane
     /// <summary>Breaks the connection, as a network failure would.</summary>
     public void Break() => Volatile.Read(ref _connection)?.Dispose();
 
+    /// <summary>Connects now if the lane is down, and otherwise finds out whether the peer still knows the connection.</summary>
+    public void Refresh()
+    {
+        if (Volatile.Read(ref _connection) is { } connection)
+            connection.Ledger.Repeat();
+        else
+            _redial.Hurry();
+    }
+
     public LaneCounts Count()
     {
         (long frames, long bytes, long refused, long lost, long queued) = _queue.Counts;
@@ -82,6 +94,7 @@ internal sealed class PeerLane
     {
         while (!stop.IsCancellationRequested)
         {
+            RedialPace? pace = null;
             try
             {
                 await ConnectAndRunAsync(stop).ConfigureAwait(false);
@@ -90,11 +103,24 @@ internal sealed class PeerLane
             {
                 Volatile.Write(ref _failures, _failures + 1);
                 Report(failure);
+                pace = PaceAfter(failure);
             }
             _queue.Drop();
-            await Task.Delay(_backOff.Next(), _options.Time, stop).ConfigureAwait(false);
+            await (pace is null ? _redial.PauseAsync(_backOff.Next(), stop) : _redial.PauseAsync(pace, stop)).ConfigureAwait(false);
         }
     }
+
+    /// <summary>The pace of attempts if the network may be at fault; null if haste does not help.</summary>
+    private RedialPace? PaceAfter(ConnectionException failure)
+    {
+        if (failure.Kind == RefusalKind.Silence || StallGuard.IsSilence(failure))
+            return _network.SilencePace;
+        return failure.Kind == RefusalKind.None && !IsStarting(failure) ? _network.RefusalPace : null;
+    }
+
+    /// <summary>Nodes start one after another, so a peer that has never listened is no error.</summary>
+    private bool IsStarting(ConnectionException failure) =>
+        _connections == 0 && failure.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused };
 
     private async Task ConnectAndRunAsync(CancellationToken stop)
     {
@@ -102,14 +128,15 @@ internal sealed class PeerLane
         var greeting = new Greeting(
             Handshake.Version, ConnectionKind.Peer, (byte)_class, _options.Self, _peer, _options.Incarnation,
             _options.Window.Bytes, _options.ScenarioDigest, _options.Cluster, Handshake.NewChallenge());
-        (ITransport transport, GreetingAnswer answer) = await Dialer
-            .ConnectAsync(address, greeting, _options.Secret, _options.Security, _options.HandshakeTimeout, _options.Time, stop)
-            .ConfigureAwait(false);
+        (ITransport transport, GreetingAnswer answer) = await Dialer.ConnectAsync(
+            address, greeting, _options.Secret, _options.Security, _options.HandshakeTimeout, _options.ElectionTimeout, _redial,
+            _options.Time, stop).ConfigureAwait(false);
         var limits = new LaneLimits(
             _options.Chunk.Bytes, Math.Min(_options.Window.Bytes, answer.Window), _options.PeerBuffer.Bytes, (int)_maxFrame);
         using var connection = new FramedConnection(
             _options.Shaped(transport, _peer), _queue, CreditOnlySink.Instance, limits, BufferSize, () => _network.Drained(_peer, _class));
         using CancellationTokenRegistration closing = stop.Register(connection.Dispose);
+        _network.Reached(_peer, except: this);
         Volatile.Write(ref _connections, _connections + 1);
         Volatile.Write(ref _connection, connection);
         _lastReport = null;
@@ -124,9 +151,11 @@ internal sealed class PeerLane
         {
             Volatile.Write(ref _connection, null);
         }
+        string reason = transport is StallGuard { HasGivenUp: true } || StallGuard.IsSilence(why)
+            ? "its packets get no answer"
+            : why?.Message ?? "the other side closed it";
         if (!stop.IsCancellationRequested)
-            _network.Log(new PeerLost(_peer, _class,
-                $"the {_class} lane to {_peer} at {address} is down: {why?.Message ?? "the other side closed it"}; reconnecting"));
+            _network.Log(new PeerLost(_peer, _class, $"the {_class} lane to {_peer} at {address} is down: {reason}; reconnecting"));
     }
 
     /// <summary>Reports why there is no connection, unless the reason is the same as before.</summary>
@@ -135,10 +164,7 @@ internal sealed class PeerLane
         if (failure.Message == _lastReport)
             return;
         _lastReport = failure.Message;
-
-        // Nodes start one after another, so a peer that has never listened is no error.
-        bool isStarting = _connections == 0 && failure.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused };
         _network.Log(new PeerRefused(_peer, _class, failure.Kind,
-            isStarting ? $"the {_class} lane waits for {_peer} to start at {_network.AddressOf(_peer)}" : failure.Message));
+            IsStarting(failure) ? $"the {_class} lane waits for {_peer} to start at {_network.AddressOf(_peer)}" : failure.Message));
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
+using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -35,6 +36,7 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
         (_arrivals, _log) = (arrivals, log);
         _addresses = new ConcurrentDictionary<NodeId, EndPoint>(options.Peers);
         _listener = new ConnectionListener(this, _options, clients);
+        (SilencePace, RefusalPace) = (RedialPace.ForSilence(options.ElectionTimeout), RedialPace.ForRefusal(options.ElectionTimeout));
     }
 
     /// <summary>The address it listens on. The port is known after <see cref="Start"/>.</summary>
@@ -44,6 +46,12 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     public NetworkCounts Counts => new(
         [.. _lanes.OrderBy(l => l.Key).SelectMany(l => l.Value).Select(l => l.Count())],
         _listener.Refusals, _listener.UnknownCount, _listener.KnownCount);
+
+    /// <summary>The pace of the lanes whose peers do not answer.</summary>
+    internal RedialPace SilencePace { get; }
+
+    /// <summary>The pace of the lanes whose peers no longer listen.</summary>
+    internal RedialPace RefusalPace { get; }
 
     /// <summary>Starts to listen.</summary>
     /// <exception cref="ListenException">The address cannot be used, for example because the port is in use.</exception>
@@ -95,6 +103,13 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     {
         if (_lanes.TryGetValue(peer, out PeerLane[]? lanes))
             lanes[(int)trafficClass].Break();
+    }
+
+    /// <summary>A connection to or from a peer was made, perhaps after a cut or a restart. The other lanes to it catch up.</summary>
+    internal void Reached(NodeId peer, PeerLane? except = null)
+    {
+        foreach (PeerLane lane in LanesTo(peer).Where(l => l != except))
+            lane.Refresh();
     }
 
     /// <summary>Whether a node is a peer of this one.</summary>

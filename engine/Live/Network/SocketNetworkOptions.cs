@@ -48,13 +48,16 @@ public sealed record SocketNetworkOptions
     /// <summary>Maximum size of a frame of a client.</summary>
     public ByteCount MaxClientFrame { get; init; } = new(4_000_000);
 
+    /// <summary>The shortest election timeout. How soon a stalled connection is replaced follows from it.</summary>
+    public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(1);
+
     /// <summary>Time limit for connecting, including the handshake.</summary>
     public TimeSpan HandshakeTimeout { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>Pause after the first failed attempt to connect. It doubles with each further one.</summary>
+    /// <summary>Pause after a connection has ended. It doubles with each attempt that the peer rejects, or has not started for.</summary>
     public TimeSpan BackOffMin { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>The longest pause between two attempts to connect.</summary>
+    /// <summary>The longest of those pauses.</summary>
     public TimeSpan BackOffMax { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>Maximum number of connections that have not identified themselves. When one more arrives, the oldest is closed.</summary>

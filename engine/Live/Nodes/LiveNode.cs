@@ -257,6 +257,7 @@ public sealed class LiveNode : IAsyncDisposable
             PeerBuffer = experiment.Network.PeerBuffer,
             MaxFrame = largest,
             MaxControlFrame = new ByteCount(Math.Min(control, largest.Bytes)),
+            ElectionTimeout = TimeSpan.FromSeconds(experiment.Consensus.ElectionTimeoutMin.Seconds),
             Secret = credentials.Secret,
             Security = credentials.Certificates,
             Rules = _faults?.Paths,

@@ -84,16 +84,19 @@ internal sealed class NodeCluster : ICluster
         ])
         {
             RedirectStandardOutput = true,
+            RedirectStandardError = true,
         };
         foreach ((string name, string value) in _environment)
             start.Environment[name] = value;
         using Process driver = Process.Start(start) ?? throw new InvalidOperationException($"{_settings.Program} did not start.");
+        Task<string> remarks = driver.StandardError.ReadToEndAsync();
         string output = await driver.StandardOutput.ReadToEndAsync().ConfigureAwait(false);
         await driver.WaitForExitAsync().ConfigureAwait(false);
         JsonNode? figures = driver.ExitCode == 0 ? JsonNode.Parse(output) : null;
         return figures is not null && (long)figures["acknowledged"]! == (long)figures["submitted"]!
             ? (double)figures["finalityMs"]!["p50"]!
-            : throw new InvalidOperationException($"Not all transactions were acknowledged; drive exited with {driver.ExitCode}: {output}");
+            : throw new InvalidOperationException($"Not all transactions were acknowledged; drive exited with {driver.ExitCode}: {output}"
+                + await remarks.ConfigureAwait(false));
     }
 
     /// <inheritdoc/>

@@ -1,5 +1,5 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Text;
 using System.Text.RegularExpressions;
 
 namespace Aurigraph.CommandLine.Tests.Running;
@@ -14,6 +14,7 @@ internal sealed partial class CommandProcess : IDisposable
     private readonly Process _process;
     private readonly Task<string> _output;
     private readonly Task<string> _error;
+    private readonly ConcurrentQueue<string> _errorLines = new();
     private readonly TaskCompletionSource _underWay = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private CommandProcess(Process process, bool listens)
@@ -36,6 +37,10 @@ internal sealed partial class CommandProcess : IDisposable
     public static CommandProcess StartWithShortFiles(string folder, params string[] arguments) =>
         Start(folder, arguments, [("DOTNET_EnableWriteXorExecute", "0")], listens: true,
             ["sh", "-c", "trap '' XFSZ; ulimit -f 8; exec \"$0\" \"$@\""]);
+
+    /// <summary>Starts the command through another one, which must replace itself with it.</summary>
+    public static CommandProcess StartThrough(string[] launcher, string folder, params string[] arguments) =>
+        Start(folder, arguments, [], listens: true, launcher);
 
     private static CommandProcess Start(string folder, IReadOnlyList<string> arguments,
         (string Name, string Value)[] environment, bool listens, string[] launcher)
@@ -76,6 +81,9 @@ internal sealed partial class CommandProcess : IDisposable
             Assert.Fail($"The command ended before it reported progress:\n{await _error}");
     }
 
+    /// <summary>Whether a line on standard error has contained a text so far.</summary>
+    public bool HasSaid(string text) => _errorLines.Any(line => line.Contains(text, StringComparison.Ordinal));
+
     /// <summary>Sends a signal by its short name.</summary>
     public async Task SignalAsync(string name)
     {
@@ -108,15 +116,14 @@ internal sealed partial class CommandProcess : IDisposable
 
     private async Task<string> ReadErrorAsync()
     {
-        var text = new StringBuilder();
         while (await _process.StandardError.ReadLineAsync() is { } line)
         {
-            text.Append(line).Append('\n');
+            _errorLines.Enqueue(line);
             if (Progress().Match(line) is { Success: true } progress &&
                 double.Parse(progress.Groups["seconds"].Value, System.Globalization.CultureInfo.InvariantCulture) >= SecondsUnderWay)
                 _underWay.TrySetResult();
         }
-        return text.ToString();
+        return string.Concat(_errorLines.Select(line => line + '\n'));
     }
 
     [GeneratedRegex("^progress .* (?:virtualSeconds|seconds)=(?<seconds>[0-9.]+) ", RegexOptions.CultureInvariant, 1000)]
