@@ -83,6 +83,7 @@ internal sealed class NodeCluster : ICluster
             "--out", _folder, "--json",
         ])
         {
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };

@@ -10,11 +10,13 @@ namespace Aurigraph.Live.Network.Recovery;
 internal sealed class StallGuard : ITransport
 {
     private const int TcpUserTimeout = 18;
+    private const int TcpRtoMinUs = 45;
 
     /// <summary>A limit must leave time to repair a loss, even on a path that is long compared with the election timeout.</summary>
     private const int RoundTripsMin = 4;
 
     private static readonly TimeSpan LimitMin = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan KernelRepeatMin = TimeSpan.FromMilliseconds(200);
 
     private readonly Lock _gate = new();
     private readonly Socket _socket;
@@ -49,6 +51,7 @@ internal sealed class StallGuard : ITransport
         socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, optionValue: true);
         if (!OperatingSystem.IsLinux())
             return transport;
+        RepeatSooner(socket, electionTimeout / 4);
         var guard = new StallGuard(socket, transport, electionTimeout, time);
         guard.Inspect(0);
         return guard;
@@ -73,6 +76,16 @@ internal sealed class StallGuard : ITransport
 
     /// <inheritdoc/>
     public void Dispose() => _inner.Dispose();
+
+    /// <summary>The limit starts with the first repetition of a packet, which Linux sends after 200 to 400 ms unless it is told otherwise.
+    /// That is longer than a short election timeout.</summary>
+    private static void RepeatSooner(Socket socket, TimeSpan after)
+    {
+        if (after >= KernelRepeatMin || Environment.OSVersion.Version < new Version(6, 15))
+            return;
+        int microseconds = (int)Math.Max(after.TotalMicroseconds, LimitMin.TotalMicroseconds); // Above the 40 ms of a delayed answer.
+        socket.SetRawSocketOption((int)ProtocolType.Tcp, TcpRtoMinUs, BitConverter.GetBytes(microseconds));
+    }
 
     /// <summary>Looks at the receiver's window, and returns whether bytes fit into it.</summary>
     private bool Inspect(long bytes)
