@@ -3,7 +3,9 @@ using System.Globalization;
 using System.Net.Http;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using Aurigraph.Live.Time;
 using Aurigraph.Runs.Live;
+using Aurigraph.Units;
 
 namespace Aurigraph.Benchmarks.Etcd;
 
@@ -53,7 +55,7 @@ internal sealed class EtcdCluster : ICluster
     /// <inheritdoc/>
     public async Task<double> LoadAsync(int leader)
     {
-        var clock = Stopwatch.StartNew();
+        VirtualTime start = MonotonicClock.Instance.Now;
         List<Task<double>> puts = [];
         await Task.Factory.StartNew(
             () =>
@@ -61,9 +63,7 @@ internal sealed class EtcdCluster : ICluster
                 // On a thread of its own, because Task.Delay is so coarse that puts would arrive in pairs and share a sync.
                 while (puts.Count < _settings.Rate * EtcdSettings.StageSeconds)
                 {
-                    TimeSpan early = TimeSpan.FromSeconds((double)puts.Count / _settings.Rate) - clock.Elapsed;
-                    if (early > TimeSpan.Zero)
-                        Thread.Sleep((int)Math.Ceiling(early.TotalMilliseconds));
+                    PreciseSleep.Until(start + Duration.FromSeconds((double)puts.Count / _settings.Rate));
                     puts.Add(PutAsync(leader));
                 }
             },

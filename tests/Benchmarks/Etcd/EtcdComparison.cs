@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Aurigraph.Benchmarks.Etcd;
 
 /// <summary>Measures the live node beside etcd. Both clusters run at the same time on the same disk, so that a change in the speed of the
@@ -17,7 +19,7 @@ internal static class EtcdComparison
         """;
 
     /// <summary>Runs the comparison and prints a table, row by row.</summary>
-    /// <returns>The exit code: 0 with figures, 2 for bad arguments, 3 if a cluster failed.</returns>
+    /// <returns>The exit code: 0 with figures, 2 for bad arguments, 3 if a cluster failed or the run was ended.</returns>
     public static async Task<int> RunAsync(string[] arguments)
     {
         if (arguments is not [var program, var place, .. var rest] || rest.Length % 2 != 0 || !OperatingSystem.IsLinux()
@@ -27,11 +29,17 @@ internal static class EtcdComparison
             return 2;
         }
         string folder = Directory.CreateDirectory(Path.Combine(place, $"beside-etcd-{Guid.NewGuid():N}")).FullName;
+        using var stop = new CancellationTokenSource();
+        using var termination = PosixSignalRegistration.Create(PosixSignal.SIGTERM, signal =>
+        {
+            signal.Cancel = true; // The members must be ended first.
+            stop.Cancel();
+        });
         try
         {
-            await CompareAsync(new EtcdSettings(Path.GetFullPath(program), folder, rest)).ConfigureAwait(false);
+            await CompareAsync(new EtcdSettings(Path.GetFullPath(program), folder, rest), stop.Token).ConfigureAwait(false);
         }
-        catch (InvalidOperationException problem)
+        catch (Exception problem) when (problem is InvalidOperationException or OperationCanceledException)
         {
             await Console.Error.WriteLineAsync($"{problem.Message} The logs are in {folder}.").ConfigureAwait(false);
             return 3;
@@ -40,11 +48,11 @@ internal static class EtcdComparison
         return 0;
     }
 
-    private static async Task CompareAsync(EtcdSettings settings)
+    private static async Task CompareAsync(EtcdSettings settings, CancellationToken stop)
     {
         using ICluster? nodes = settings.Has("node") ? new NodeCluster(settings, settings.Folder) : null;
         using ICluster? etcd = settings.Has("etcd") ? new EtcdCluster(settings, settings.Folder) : null;
-        MeasuredCluster?[] sides = [.. new[] { nodes, etcd }.Select(c => c is null ? null : new MeasuredCluster(c))];
+        MeasuredCluster?[] sides = [.. new[] { nodes, etcd }.Select(c => c is null ? null : new MeasuredCluster(c, stop))];
         double?[] starts = await BothAsync<double?>(sides, async s => await s.StartAsync().ConfigureAwait(false)).ConfigureAwait(false);
         Console.WriteLine($"Processes of the nodes: {sides[0]?.Roles ?? "none"}. Of etcd: {sides[1]?.Roles ?? "none"}.");
         Console.WriteLine("| figure | node | etcd | node / etcd |\n| --- | ---: | ---: | ---: |");

@@ -4,7 +4,7 @@ namespace Aurigraph.Benchmarks.Etcd;
 
 /// <summary>Measures a cluster from outside, in the same way for both implementations. Followers get no requests while they are
 /// measured.</summary>
-internal sealed class MeasuredCluster(ICluster cluster)
+internal sealed class MeasuredCluster(ICluster cluster, CancellationToken stop)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan ReadyTimeout = TimeSpan.FromSeconds(60);
@@ -33,9 +33,9 @@ internal sealed class MeasuredCluster(ICluster cluster)
     public async Task<StageFigures> LoadAsync()
     {
         Task<double> load = cluster.LoadAsync(_leader);
-        await Task.Delay(Settling).ConfigureAwait(false);
+        await Task.Delay(Settling, stop).ConfigureAwait(false);
         Reading first = await ReadAsync().ConfigureAwait(false);
-        await Task.Delay(TimeSpan.FromSeconds(EtcdSettings.StageSeconds) - Settling).ConfigureAwait(false);
+        await Task.Delay(TimeSpan.FromSeconds(EtcdSettings.StageSeconds) - Settling, stop).ConfigureAwait(false);
         Reading last = await ReadAsync().ConfigureAwait(false);
         double finalityMs = await load.ConfigureAwait(false);
         double entries = last.CommitIndex - first.CommitIndex;
@@ -47,9 +47,9 @@ internal sealed class MeasuredCluster(ICluster cluster)
     /// <summary>Returns what a follower uses per second without load.</summary>
     public async Task<Usage> IdleAsync(int seconds)
     {
-        await Task.Delay(Settling).ConfigureAwait(false);
+        await Task.Delay(Settling, stop).ConfigureAwait(false);
         Reading first = await ReadAsync().ConfigureAwait(false);
-        await Task.Delay(TimeSpan.FromSeconds(seconds)).ConfigureAwait(false);
+        await Task.Delay(TimeSpan.FromSeconds(seconds), stop).ConfigureAwait(false);
         Reading last = await ReadAsync().ConfigureAwait(false);
         return last.Follower.Since(first.Follower, Stopwatch.GetElapsedTime(first.At, last.At).TotalSeconds);
     }
@@ -58,7 +58,7 @@ internal sealed class MeasuredCluster(ICluster cluster)
     public async Task CheckFollowersAsync()
     {
         long committed = (await ReadAsync().ConfigureAwait(false)).CommitIndex;
-        await Task.Delay(3 * EtcdSettings.HeartbeatMs).ConfigureAwait(false);
+        await Task.Delay(3 * EtcdSettings.HeartbeatMs, stop).ConfigureAwait(false);
         MemberStatus?[] all = await Task.WhenAll(Enumerable.Range(0, 3).Select(cluster.StatusAsync)).ConfigureAwait(false);
         if (!all.All(status => status?.CommitIndex >= committed))
             throw new InvalidOperationException($"Not all members have the {committed} committed entries: {string.Join(", ", all)}.");
@@ -69,7 +69,7 @@ internal sealed class MeasuredCluster(ICluster cluster)
 
     private async Task<(MemberStatus, Usage)> ReadyAsync(int member)
     {
-        for (var waited = Stopwatch.StartNew(); waited.Elapsed < ReadyTimeout; await Task.Delay(Poll).ConfigureAwait(false))
+        for (var waited = Stopwatch.StartNew(); waited.Elapsed < ReadyTimeout; await Task.Delay(Poll, stop).ConfigureAwait(false))
         {
             cluster.Members[member].ThrowIfEnded();
             if (await cluster.StatusAsync(member).ConfigureAwait(false) is { } status)

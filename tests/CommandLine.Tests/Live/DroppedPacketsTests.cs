@@ -14,7 +14,7 @@ public sealed class DroppedPacketsTests : IDisposable
         schema: aurigraph.sim/1
         name: cut
         warmup: 1s
-        duration: 10min
+        duration: 10m
         deployment: { containers: [ { role: validator, cores: 2, memory: 1GB }, { role: business, cores: 2, memory: 1GB } ] }
         consensus: { electionTimeout: 300ms, heartbeat: 100ms }
         storage: { cache: 16MB, writeBuffer: 8MB, dataSize: 1MB }
@@ -60,11 +60,11 @@ public sealed class DroppedPacketsTests : IDisposable
 
     private static async Task UntilAsync(Func<bool> condition, string what)
     {
-        using var expiry = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        using var expiry = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         using var pause = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
         while (!condition())
         {
-            Assert.False(expiry.IsCancellationRequested, $"This did not happen within two minutes: {what}");
+            Assert.False(expiry.IsCancellationRequested, $"This did not happen within a minute: {what}");
             await pause.WaitForNextTickAsync(CancellationToken.None);
         }
     }
