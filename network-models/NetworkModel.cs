@@ -60,6 +60,25 @@ public sealed record NetworkModel
         return closest;
     }
 
+    /// <summary>The places between which all traffic shares the bandwidth of a link that <see cref="Between"/> returned for the same
+    /// arguments: those that its rule names. For the default link they are the two regions, or the two nodes if regions are not
+    /// given.</summary>
+    /// <returns>The index of the rule, or -1 for the default link, and the two places.</returns>
+    public (int Rule, string From, string To) EndsOf(LinkModel link, string fromNode, string? fromRegion, string toNode, string? toRegion)
+    {
+        for (int i = Links.Count - 1; i >= 0; i--)
+        {
+            LinkRule rule = Links[i];
+            if (!ReferenceEquals(rule.Link, link))
+                continue;
+            if (Closeness(rule.From, fromNode, fromRegion, rule.To, toNode, toRegion) >= 0)
+                return (i, rule.From, rule.To);
+            if (!rule.OneWay && Closeness(rule.To, fromNode, fromRegion, rule.From, toNode, toRegion) >= 0)
+                return (i, rule.To, rule.From);
+        }
+        return fromRegion is null || toRegion is null ? (-1, fromNode, toNode) : (-1, fromRegion, toRegion);
+    }
+
     /// <summary>How many ends of a matching rule are node IDs, from 0 to 2; -1 if the rule does not match.</summary>
     private static int Closeness(string ruleFrom, string fromNode, string? fromRegion, string ruleTo, string toNode, string? toRegion)
     {

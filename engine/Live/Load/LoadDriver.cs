@@ -52,6 +52,7 @@ public sealed class LoadDriver : IAsyncDisposable
             Window = experiment.Network.Window, // Must be the same as on the node, which credits an eighth of its window at a time.
             Buffer = experiment.Network.PeerBuffer,
             ElectionTimeout = TimeSpan.FromSeconds(experiment.Consensus.ElectionTimeoutMin.Seconds),
+            Latency = experiment.Live.EmulateNetwork ? experiment.Workload.ClientLatency : Duration.Zero,
             Secret = ClusterSecret.Load(experiment.Live.Secret),
             Security = Security,
         };

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using Aurigraph.Live.Network.Recovery;
+using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -62,7 +63,7 @@ public sealed class ClientConnection : IFrameSink, IDisposable
             .ConfigureAwait(false);
         var limits = new LaneLimits(
             options.Chunk.Bytes, Math.Min(options.Window.Bytes, answer.Window), options.Buffer.Bytes, (int)options.MaxFrame.Bytes);
-        var connection = new ClientConnection(transport, answer.Node, address, limits, arrivals);
+        var connection = new ClientConnection(ShapedTransport.Delayed(transport, options.Latency), answer.Node, address, limits, arrivals);
         arrivals.Opened(connection);
         connection.Completion = connection.RunAsync();
         return connection;

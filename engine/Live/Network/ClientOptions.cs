@@ -29,6 +29,9 @@ public sealed record ClientOptions
     /// <summary>Time limit for connecting, including the handshake.</summary>
     public TimeSpan HandshakeTimeout { get; init; } = TimeSpan.FromSeconds(3);
 
+    /// <summary>Emulated latency of what is sent to the node.</summary>
+    public Duration Latency { get; init; }
+
     /// <summary>The secret of the cluster.</summary>
     public ClusterSecret Secret { get; init; } = ClusterSecret.None;
 

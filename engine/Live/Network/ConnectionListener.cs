@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Aurigraph.Live.Network.Recovery;
+using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -213,7 +214,8 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         if (greeting.Kind == ConnectionKind.Client)
         {
             var limits = new LaneLimits(options.Chunk.Bytes, window, options.PeerBuffer.Bytes, (int)options.MaxClientFrame.Bytes);
-            using var client = new ClientConnection(transport, options.Self, remote, limits, clients!);
+            using var client = new ClientConnection(
+                ShapedTransport.Delayed(transport, options.ClientLatency), options.Self, remote, limits, clients!);
             clients!.Opened(client);
             why = await _known.RunAsync(client, null, client.RunAsync).ConfigureAwait(false);
         }

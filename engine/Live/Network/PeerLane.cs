@@ -134,7 +134,8 @@ internal sealed class PeerLane
         var limits = new LaneLimits(
             _options.Chunk.Bytes, Math.Min(_options.Window.Bytes, answer.Window), _options.PeerBuffer.Bytes, (int)_maxFrame);
         using var connection = new FramedConnection(
-            _options.Shaped(transport, _peer), _queue, CreditOnlySink.Instance, limits, BufferSize, () => _network.Drained(_peer, _class));
+            _options.Shaped(transport, _peer, _class), _queue, CreditOnlySink.Instance, limits, BufferSize,
+            () => _network.Drained(_peer, _class));
         using CancellationTokenRegistration closing = stop.Register(connection.Dispose);
         _network.Reached(_peer, except: this);
         Volatile.Write(ref _connections, _connections + 1);

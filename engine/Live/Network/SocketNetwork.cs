@@ -127,7 +127,9 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
         var limits = new LaneLimits(_options.Chunk.Bytes, window, _options.PeerBuffer.Bytes, (int)_options.MaxFrameOf(trafficClass).Bytes);
         LaneTally tally = _lanes.GetOrAdd(peer, NewLanes)[(int)trafficClass].Tally;
         var sink = new IncomingLane(peer, _options.Self, trafficClass, limits.MaxFrame, tally, _arrivals);
-        return new FramedConnection(_options.Shaped(transport, peer), new SendQueue(0), sink, limits, ControlBuffer, null);
+        // Only credits go back, and they do not wait behind bodies.
+        ITransport shaped = _options.Shaped(transport, peer, TrafficClass.Control);
+        return new FramedConnection(shaped, new SendQueue(0), sink, limits, ControlBuffer, null);
     }
 
     /// <summary>Runs a task until the network stops, and reports unexpected failures.</summary>

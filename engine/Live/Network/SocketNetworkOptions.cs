@@ -78,9 +78,16 @@ public sealed record SocketNetworkOptions
     /// <summary>Clock for timeouts and pauses.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
-    /// <summary>Applies the rules to a connection to a peer.</summary>
-    internal ITransport Shaped(ITransport transport, NodeId peer) =>
-        Rules is null ? transport : new ShapedTransport(transport, peer, Rules);
+    /// <summary>Emulated latency of what is sent to clients.</summary>
+    public Duration ClientLatency { get; init; }
+
+    /// <summary>The network that connections to peers emulate; null for none.</summary>
+    internal EmulatedNetwork? Emulated { get; init; }
+
+    /// <summary>Applies the emulated network and the rules to a connection to a peer.</summary>
+    internal ITransport Shaped(ITransport transport, NodeId peer, TrafficClass trafficClass) => Rules is null && Emulated is null
+        ? transport
+        : new ShapedTransport(transport, Emulated?.RouteOf(Self, peer) ?? Route.Direct, trafficClass, () => Rules?.Find(peer));
 
     /// <summary>Returns the maximum size of a frame in a traffic class.</summary>
     internal ByteCount MaxFrameOf(TrafficClass trafficClass) =>

@@ -261,6 +261,8 @@ public sealed class LiveNode : IAsyncDisposable
             Secret = credentials.Secret,
             Security = credentials.Certificates,
             Rules = _faults?.Paths,
+            Emulated = EmulatedNetwork.Of(experiment, _options.BandwidthFile),
+            ClientLatency = experiment.Live.EmulateNetwork ? experiment.Workload.ClientLatency : Duration.Zero,
         };
     }
 

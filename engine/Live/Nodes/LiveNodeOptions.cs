@@ -28,6 +28,9 @@ public sealed record LiveNodeOptions
     /// <summary>Whether <see cref="LiveNode.Obey"/> can inject faults into the node. False outside of live runs.</summary>
     public bool TakesFaults { get; init; }
 
+    /// <summary>File through which the processes of a machine share emulated bandwidths; null if only this process's nodes do.</summary>
+    public string? BandwidthFile { get; init; }
+
     /// <summary>Version of the program.</summary>
     public required string Version { get; init; }
 

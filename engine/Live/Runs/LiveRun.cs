@@ -114,9 +114,15 @@ public sealed class LiveRun : IAsyncDisposable
     {
         var watch = Stopwatch.StartNew();
         bool partial = false;
+        if (NetworkNotes.OfRun(_experiment) is { } note)
+        {
+            _options.Log($"warning: {note.Text}");
+            _warnings.Add(note);
+        }
         await Task.WhenAll(_nodes.Values.Where(n => !_faults.Down.Contains(n.Node)).Select(n => n.StartAsync(_cancellation)))
             .ConfigureAwait(false);
         await AwaitLeaderAsync().ConfigureAwait(false);
+        await PlaceLeaderAsync().ConfigureAwait(false);
         using var journal = new MappedJournal(Path.Combine(_options.WorkFolder, DriverFolder));
         var addresses = new AddressBook(_experiment);
         if (_options.WhileRunning is { } whileRunning)
@@ -170,6 +176,15 @@ public sealed class LiveRun : IAsyncDisposable
                     + $"the output of the nodes is in {_options.WorkFolder}.");
             await Task.Delay(Tick, _cancellation).ConfigureAwait(false);
         }
+    }
+
+    private async Task PlaceLeaderAsync()
+    {
+        if (_options.FirstLeader.IsNone)
+            return;
+        var placement = new LeaderPlacement(_view, _faults.SendAsync, _experiment.Consensus.ElectionTimeoutMax);
+        if (await placement.MoveToAsync(_options.FirstLeader, _cancellation).ConfigureAwait(false) is { } failed)
+            _warnings.Add(failed);
     }
 
     /// <summary>Nodes that are up and have not applied everything that others have.</summary>

@@ -28,6 +28,9 @@ public sealed record LiveRunOptions
     /// <summary>Command that starts the process of a node; null to run all nodes in this process.</summary>
     public ProgramCommand? Command { get; init; }
 
+    /// <summary>The validator that is to lead when the load starts; none to leave that to the election.</summary>
+    public NodeId FirstLeader { get; init; }
+
     /// <summary>Time without load before the load starts, to measure what idle nodes use.</summary>
     public Duration IdleTime { get; init; }
 

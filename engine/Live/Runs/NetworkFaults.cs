@@ -1,7 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Live.Network.Shaping;
-using Aurigraph.NetworkModels;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Runs;
@@ -38,19 +37,17 @@ internal sealed class NetworkFaults(Deployment deployment)
 
     private PathRule RuleOf(NodeId node, NodeId peer, Duration now)
     {
-        (Duration latency, double loss, Bandwidth bandwidth, Duration end) = LinkBetween(node, peer);
-        Duration roundTrip = latency + LinkBetween(peer, node).Latency;
-        Bandwidth limit = MathisLimit.For(loss, roundTrip);
+        (Duration? latency, double? loss, Bandwidth bandwidth, Duration end) = LinkBetween(node, peer);
         return new PathRule(
-            peer, IsCut(node, peer), IsCut(peer, node), latency, roundTrip, loss,
-            limit.BytesPerSecond < bandwidth.BytesPerSecond ? limit : bandwidth, Duration.Max(Duration.Zero, end - now));
+            peer, IsCut(node, peer), IsCut(peer, node), latency, LinkBetween(peer, node).Latency, loss, bandwidth,
+            Duration.Max(Duration.Zero, end - now));
     }
 
     private bool IsCut(NodeId from, NodeId to) => _cuts.Exists(c => c(from, to));
 
-    private (Duration Latency, double Loss, Bandwidth Bandwidth, Duration End) LinkBetween(NodeId from, NodeId to)
+    private (Duration? Latency, double? Loss, Bandwidth Bandwidth, Duration End) LinkBetween(NodeId from, NodeId to)
     {
-        (Duration latency, double loss, Bandwidth bandwidth, Duration end) = (Duration.Zero, 0, Bandwidth.Unlimited, Duration.Zero);
+        (Duration? latency, double? loss, Bandwidth bandwidth, Duration end) = (null, null, Bandwidth.Unlimited, Duration.Zero);
         foreach ((LinkFault fault, Duration faultEnd) in _links.Where(l => Affects(l.Fault, from.ToString(), to.ToString())))
         {
             latency = fault.Latency ?? latency;

@@ -9,6 +9,7 @@ using Aurigraph.Reports.Output;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Runs.Projection;
 using Aurigraph.Scenarios;
+using Aurigraph.Simulation.Elections;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
 
@@ -44,6 +45,9 @@ public static class LiveSession
         LoadedScenario scenario, string output, LiveArguments live, EventLogFile? log, IProgressDisplay display,
         CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
+        if (live.Compare is not null && scenario.Experiment.Live.EmulateNetwork)
+            throw new LiveRunException("--compare projects onto this machine's own network, not an emulated one; remove it, "
+                + "and run the scenario without --live for the comparison.") { IsRefusal = true };
         if (live.Keep is not null)
             EnsureKeepable(live.Keep);
         LiveProjection? projection = live.Compare is null ? null : PilotRun.Project(scenario, output, live, display, cancellation);
@@ -130,6 +134,8 @@ public static class LiveSession
                 Identity = new RunIdentity(ThisMachine.Version, ThisMachine.Environment),
                 WorkFolder = folder,
                 Command = inProcess ? null : ThisProgram.Command,
+                // Between regions, finality depends on where the leader is. With the simulation's leader, the two can be compared.
+                FirstLeader = experiment.Live.EmulateNetwork ? FirstLeader.Of(experiment, cancellation) : NodeId.None,
                 IdleTime = idle,
                 Progress = (Action<RunProgress>)progress.Show + watched.Add + observer,
                 WhileRunning = whileRunning,

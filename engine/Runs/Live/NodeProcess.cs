@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Nodes.Orders;
+using Aurigraph.Live.Runs;
 using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Live;
@@ -43,6 +44,8 @@ public sealed record NodeProcess
         ArgumentNullException.ThrowIfNull(up);
         // Actors, sockets and endpoints share the thread pool. It must not start too small, because it grows slowly when threads block.
         ThreadPool.SetMinThreads(PoolThreads, PoolThreads);
+        if (Scenario.Experiment.Live.EmulateNetwork && Parent is null)
+            Log($"The scenario's network is emulated, but only the nodes of this process share its bandwidths. {NetworkNotes.Limits}");
         var nodes = new List<LiveNode>();
         try
         {
@@ -71,6 +74,8 @@ public sealed record NodeProcess
         JournalFolder = JournalFolder is null ? null : FolderOf(JournalFolder, id),
         JournalsMessages = JournalsMessages,
         TakesFaults = Parent is not null,
+        // The processes of a live run read the scenario from the run's own folder.
+        BandwidthFile = Parent is null ? null : Path.ChangeExtension(Scenario.File, "bandwidths"),
         Version = ThisMachine.Version,
         OtlpEndpoint = OtlpEndpoint,
         Log = Log,

@@ -1,3 +1,4 @@
+using Aurigraph.NetworkModels;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Network;

@@ -32,13 +32,12 @@ public sealed partial class VirtualNetwork
         return new NetworkPath(from, to, link.Latency, link.Loss, LaneOf(link, from, to), _generator);
     }
 
-    /// <summary>The lane that all traffic of a link shares in one direction. Its ends are the places named by the link's rule. For the
-    /// default link they are the two regions, or the two nodes if regions are not given.</summary>
+    /// <summary>The lane that all traffic of a link shares in one direction.</summary>
     private Lane? LaneOf(LinkModel link, NetworkNode from, NetworkNode to)
     {
         if (link.Bandwidth.IsUnlimited)
             return null;
-        (int rule, string fromPlace, string toPlace) = EndsOf(link, from, to);
+        (int rule, string fromPlace, string toPlace) = _model.EndsOf(link, from.Name, from.Region, to.Name, to.Region);
         if (!_linkLanes.TryGetValue((rule, fromPlace, toPlace), out Lane? lane))
         {
             _linkLanes.Add((rule, fromPlace, toPlace), lane = new Lane(Kernel, link.Bandwidth));
@@ -46,21 +45,4 @@ public sealed partial class VirtualNetwork
         }
         return lane;
     }
-
-    private (int Rule, string From, string To) EndsOf(LinkModel link, NetworkNode from, NetworkNode to)
-    {
-        for (int rule = _model.Links.Count - 1; rule >= 0; rule--)
-        {
-            (string ruleFrom, string ruleTo, bool oneWay, LinkModel ruleLink) = _model.Links[rule];
-            if (!ReferenceEquals(ruleLink, link))
-                continue;
-            if (IsAt(from, ruleFrom) && IsAt(to, ruleTo))
-                return (rule, ruleFrom, ruleTo);
-            if (!oneWay && IsAt(from, ruleTo) && IsAt(to, ruleFrom))
-                return (rule, ruleTo, ruleFrom);
-        }
-        return from.Region is null || to.Region is null ? (-1, from.Name, to.Name) : (-1, from.Region, to.Region);
-    }
-
-    private static bool IsAt(NetworkNode node, string place) => node.Name == place || node.Region == place;
 }

@@ -29,17 +29,17 @@ public sealed class NetworkFaultsTests
     {
         _faults.Degrade(Link(Duration.FromMilliseconds(80), 0.1), Duration.Zero);
         Action newest = _faults.Degrade(Link(Duration.FromMilliseconds(20), null), Duration.FromSeconds(1));
-        Assert.Equal((20, 0.1), (RuleOf(A)!.Latency.Milliseconds, RuleOf(A)!.Loss));
+        Assert.Equal((20, 0.1), (RuleOf(A)!.Latency?.Milliseconds, RuleOf(A)!.Loss));
         newest();
-        Assert.Equal(80, RuleOf(A)!.Latency.Milliseconds);
+        Assert.Equal(80, RuleOf(A)!.Latency?.Milliseconds);
     }
 
     [Fact]
     public void A_one_way_fault_delays_only_one_direction_and_both_know_the_round_trip()
     {
         _faults.Degrade(Link(Duration.FromMilliseconds(80), null) with { OneWay = true }, Duration.Zero);
-        Assert.Equal((80, 80), (RuleOf(A)!.Latency.Milliseconds, RuleOf(A)!.RoundTrip.Milliseconds));
-        Assert.Null(RuleOf(B));
+        Assert.Equal((80, null), (RuleOf(A)!.Latency?.Milliseconds, RuleOf(A)!.ReturnLatency));
+        Assert.Equal((null, 80), (RuleOf(B)!.Latency, RuleOf(B)!.ReturnLatency?.Milliseconds));
     }
 
     private PathRule? RuleOf(NodeId node) => _faults.RulesOf(node, Duration.FromSeconds(1)).SingleOrDefault();

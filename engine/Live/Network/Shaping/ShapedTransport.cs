@@ -1,20 +1,37 @@
 using System.Net.Sockets;
 using System.Threading.Channels;
 using Aurigraph.Live.Time;
-using Aurigraph.NetworkModels;
+using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Network.Shaping;
 
-/// <summary>Delays what is sent to a peer while a rule says so. Bytes stay in order, and what was sent before the rule ended keeps its
-/// latency. The window of the connection limits how much is on the way.</summary>
-internal sealed class ShapedTransport(ITransport inner, NodeId peer, PathRules rules) : ITransport
+/// <summary>Holds back what is sent until its route and the faults let it arrive. Bytes stay in order, and what was sent before a fault
+/// ended keeps its latency. A send completes when its bytes have left, so a narrow route fills the sender's buffer. The window of the
+/// connection limits how much is on the way.</summary>
+/// <param name="inner">The real connection.</param>
+/// <param name="route">The route.</param>
+/// <param name="trafficClass">What the connection carries.</param>
+/// <param name="fault">Returns the current rule of the faults on the path, and when its loss and its limit end.</param>
+internal sealed class ShapedTransport(
+    ITransport inner, Route route, TrafficClass trafficClass, Func<(PathRule Rule, VirtualTime Ends)?> fault) : ITransport
 {
-    private readonly Channel<(byte[] Bytes, VirtualTime Arrival)> _way =
-        Channel.CreateUnbounded<(byte[], VirtualTime)>(new UnboundedChannelOptions { SingleReader = true, SingleWriter = true });
-    private readonly SeededGenerator _losses = new SeededGenerator((ulong)MonotonicClock.Instance.Now.Nanoseconds).Derive("lost packets");
-    private VirtualTime _free;
+    /// <summary>Waking a thread takes about this long, so shorter waits are left out.</summary>
+    private static readonly Duration WaitMin = new(50_000);
+
+    /// <summary>The sender continues this early, so that a line is not idle while the next piece is prepared.</summary>
+    private static readonly Duration Lead = Duration.FromMilliseconds(2);
+
+    // The reader continues on the sender's thread until it sets its alarm: a piece costs one wake-up, when it is due.
+    private readonly Channel<(byte[] Bytes, VirtualTime Arrival)> _way = Channel.CreateUnbounded<(byte[], VirtualTime)>(
+        new UnboundedChannelOptions { SingleReader = true, AllowSynchronousContinuations = true });
+    private readonly Timetable _timetable = new(route, trafficClass, new SeededGenerator((ulong)Random.Shared.NextInt64()));
+    private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool _hasWay;
+
+    /// <summary>Gives a connection between a driver and a node a constant latency.</summary>
+    public static ITransport Delayed(ITransport transport, Duration latency) =>
+        latency > Duration.Zero ? new ShapedTransport(transport, Route.Delayed(latency), TrafficClass.Bulk, () => null) : transport;
 
     /// <inheritdoc/>
     public ValueTask<int> ReceiveAsync(Memory<byte> buffer) => inner.ReceiveAsync(buffer);
@@ -22,46 +39,35 @@ internal sealed class ShapedTransport(ITransport inner, NodeId peer, PathRules r
     /// <inheritdoc/>
     public ValueTask SendAsync(List<ArraySegment<byte>> pieces)
     {
-        (PathRule Rule, VirtualTime Ends)? rule = rules.Find(peer);
-        if (!_hasWay && rule is not { Rule.IsSlow: true })
+        (PathRule Rule, VirtualTime Ends)? rule = fault();
+        if (!_hasWay && !route.HasEffect && rule is not { Rule.IsSlow: true })
             return inner.SendAsync(pieces);
-        byte[] bytes = new byte[pieces.Sum(p => p.Count)];
+        byte[] bytes = GC.AllocateUninitializedArray<byte>(pieces.Sum(p => p.Count));
         int at = 0;
         foreach (ArraySegment<byte> piece in pieces)
         {
             piece.AsSpan().CopyTo(bytes.AsSpan(at));
             at += piece.Count;
         }
-        _way.Writer.TryWrite((bytes, ArrivalOf(bytes.Length, rule)));
+        VirtualTime now = MonotonicClock.Instance.Now;
+        (VirtualTime departure, VirtualTime arrival) = _timetable.Book(now, new ByteCount(bytes.Length), rule);
+        _way.Writer.TryWrite((bytes, arrival));
         if (!_hasWay)
         {
             _hasWay = true; // From now on everything goes this way, or it would overtake.
             _ = TravelAsync();
         }
-        return ValueTask.CompletedTask;
+        return departure - now > Lead + WaitMin
+            ? new ValueTask(Task.WhenAny(Alarms.AtAsync(departure - Lead), _closed.Task))
+            : ValueTask.CompletedTask;
     }
 
-    /// <inheritdoc/>
+    /// <summary>Closes the connection. What is on the way is lost.</summary>
     public void Dispose()
     {
-        _way.Writer.TryComplete();
+        _closed.TrySetResult();
         inner.Dispose();
-    }
-
-    /// <summary>Returns when bytes that are sent now reach the peer.</summary>
-    private VirtualTime ArrivalOf(int count, (PathRule Rule, VirtualTime Ends)? applying)
-    {
-        VirtualTime now = MonotonicClock.Instance.Now;
-        if (applying is not var (rule, ends))
-            return now;
-        if (now >= ends)
-            return now + rule.Latency;
-        var bytes = new ByteCount(count);
-        _free = VirtualTime.Min(ends, VirtualTime.Max(now, _free) + rule.Bandwidth.TimeFor(bytes));
-        Duration late = RetransmissionModel.Tcp.DelayFor(bytes, rule.Loss, rule.RoundTrip, _losses);
-        if (now + late > ends)
-            late = Duration.Min(late, RetransmissionModel.Tcp.DelayUntil(ends - now, rule.RoundTrip));
-        return _free + rule.Latency + late;
+        _way.Writer.TryComplete();
     }
 
     private async Task TravelAsync()
@@ -71,9 +77,8 @@ internal sealed class ShapedTransport(ITransport inner, NodeId peer, PathRules r
         {
             await foreach ((byte[] bytes, VirtualTime arrival) in _way.Reader.ReadAllAsync().ConfigureAwait(false))
             {
-                Duration wait = arrival - MonotonicClock.Instance.Now;
-                if (wait > Duration.Zero)
-                    await Task.Delay(TimeSpan.FromMilliseconds(Math.Ceiling(wait.Milliseconds))).ConfigureAwait(false);
+                if (arrival - MonotonicClock.Instance.Now > WaitMin)
+                    await Task.WhenAny(Alarms.AtAsync(arrival), _closed.Task).ConfigureAwait(false);
                 pieces.Clear();
                 pieces.Add(bytes);
                 await inner.SendAsync(pieces).ConfigureAwait(false);

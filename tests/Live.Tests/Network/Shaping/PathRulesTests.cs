@@ -8,8 +8,7 @@ namespace Aurigraph.Live.Tests.Network.Shaping;
 
 public sealed class PathRulesTests
 {
-    private static readonly PathRule Normal = new(
-        Pair.B, false, false, Duration.Zero, Duration.Zero, 0, Bandwidth.Unlimited, Duration.FromSeconds(60));
+    private static readonly PathRule Normal = new(Pair.B, false, false, null, null, null, Bandwidth.Unlimited, Duration.FromSeconds(60));
 
     [Fact]
     public async Task Messages_sent_during_a_cut_are_lost_and_later_ones_arrive()
@@ -77,5 +76,7 @@ public sealed class PathRulesTests
         var rule = new PathRule(Pair.B, true, false, new Duration(5), new Duration(7), 0.25, Bandwidth.Unlimited, new Duration(9));
         Assert.True(PathRule.TryParse(rule.ToString(), out PathRule? read));
         Assert.Equal(rule, read);
+        Assert.True(PathRule.TryParse(Normal.ToString(), out read));
+        Assert.Equal(Normal, read);
     }
 }

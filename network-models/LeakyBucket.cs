@@ -1,18 +1,18 @@
 using Aurigraph.Units;
 
-namespace Aurigraph.Simulation.Network;
+namespace Aurigraph.NetworkModels;
 
 /// <summary>Limits a connection to a rate, except for bursts, which go at full speed (a leaky bucket in its virtual scheduling form). The
 /// bytes sent are due one after the other at the rate, and can be ahead of that by the size of a burst.</summary>
-internal struct LeakyBucket
+public struct LeakyBucket
 {
     /// <summary>Ten segments, the initial window of RFC 6928. Short messages on an idle connection are not slowed.</summary>
-    internal const long BurstBytes = 10 * 1460;
+    public const long BurstBytes = 10 * 1460;
 
     private VirtualTime _dueAt;
 
     /// <summary>The earliest start of the next piece.</summary>
-    internal VirtualTime NextAt { get; private set; }
+    public VirtualTime NextAt { get; private set; }
 
     /// <summary>Counts a piece and returns when its last byte leaves at the given rate. If the burst covers the piece, that is its
     /// start.</summary>
@@ -20,7 +20,7 @@ internal struct LeakyBucket
     /// <param name="bytes">Its size.</param>
     /// <param name="rate">The rate.</param>
     /// <param name="rateEnds">When the rate is no longer limited. What is left then is sent at once.</param>
-    internal VirtualTime LastByteAt(VirtualTime start, long bytes, Bandwidth rate, VirtualTime rateEnds)
+    public VirtualTime LastByteAt(VirtualTime start, long bytes, Bandwidth rate, VirtualTime rateEnds)
     {
         _dueAt = VirtualTime.Min(VirtualTime.Max(_dueAt, start) + rate.TimeFor(new ByteCount(bytes)), VirtualTime.Max(start, rateEnds));
         NextAt = _dueAt - rate.TimeFor(new ByteCount(BurstBytes));

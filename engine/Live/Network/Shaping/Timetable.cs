@@ -1,0 +1,38 @@
+using Aurigraph.NetworkModels;
+using Aurigraph.Node.Ports;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Network.Shaping;
+
+/// <summary>Decides when the pieces of one connection leave and arrive, by the models of the simulation. A fault replaces the latency or
+/// the loss of the route, and adds a limit to the bandwidth of the connection.</summary>
+internal sealed class Timetable(Route route, TrafficClass trafficClass, SeededGenerator draws)
+{
+    private LeakyBucket _bucket;
+
+    /// <summary>Books a piece that is sent now.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="bytes">Size of the piece.</param>
+    /// <param name="fault">The rule of the faults on this path, and when its loss and its limit end; null for none.</param>
+    /// <returns>When its last byte leaves the sender, and when that reaches the receiver unless earlier pieces are later.</returns>
+    public (VirtualTime Departure, VirtualTime Arrival) Book(VirtualTime now, ByteCount bytes, (PathRule Rule, VirtualTime Ends)? fault)
+    {
+        (PathRule? rule, VirtualTime ends) = (fault?.Rule, fault?.Ends ?? VirtualTime.Never);
+        PathRule? limiting = now < ends && rule is { IsLimiting: true } ? rule : null;
+        Duration roundTrip = (rule?.Latency ?? route.Latency.Mean) + (rule?.ReturnLatency ?? route.ReturnLatency);
+        double loss = limiting?.Loss ?? route.Loss;
+        Bandwidth limit = MathisLimit.For(loss, roundTrip);
+        if (limiting?.Bandwidth.BytesPerSecond < limit.BytesPerSecond)
+            limit = limiting!.Bandwidth;
+
+        VirtualTime departure = limit.IsUnlimited
+            ? now : _bucket.LastByteAt(now, bytes.Bytes, limit, limiting is null ? VirtualTime.Never : ends);
+        for (int i = 0; i < route.Lines.Count; i++)
+            departure = VirtualTime.Max(departure, route.Lines[i].Book(now, bytes, trafficClass));
+
+        Duration late = RetransmissionModel.Tcp.DelayFor(bytes, loss, roundTrip, draws);
+        if (limiting?.Loss is not null && now + late > ends)
+            late = Duration.Min(late, RetransmissionModel.Tcp.DelayUntil(ends - now, roundTrip));
+        return (departure, departure + (rule?.Latency ?? route.Latency.Draw(draws)) + late);
+    }
+}

@@ -1,0 +1,70 @@
+using Aurigraph.Live.Network.Shaping;
+using Aurigraph.NetworkModels;
+using Aurigraph.Node.Ports;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Tests.Network.Shaping;
+
+public sealed class TimetableTests
+{
+    private static readonly VirtualTime Now = VirtualTime.Zero + Duration.FromSeconds(100);
+    private static readonly ByteCount Small = new(100);
+    private static readonly PathRule Normal = new(Pair.B, false, false, null, null, null, Bandwidth.Unlimited, Duration.Zero);
+    private static readonly Route Far = Route.Delayed(Duration.FromMilliseconds(50));
+
+    [Fact]
+    public void Each_piece_draws_its_latency()
+    {
+        Timetable timetable = Of(Far with { Latency = new UniformLatency(Duration.FromMilliseconds(40), Duration.FromMilliseconds(60)) });
+        double[] latencies = [.. Enumerable.Range(0, 1_000).Select(_ => (timetable.Book(Now, Small, null).Arrival - Now).Milliseconds)];
+        Assert.InRange(latencies.Min(), 40, 41);
+        Assert.InRange(latencies.Max(), 59, 60);
+    }
+
+    [Fact]
+    public void A_fault_replaces_the_latency_of_the_route()
+    {
+        PathRule rule = Normal with { Latency = Duration.FromMilliseconds(20) };
+        Assert.Equal(Now + Duration.FromMilliseconds(20), Of(Far).Book(Now, Small, (rule, Now)).Arrival);
+    }
+
+    [Fact]
+    public void The_loss_of_a_fault_replaces_that_of_the_route_until_it_ends()
+    {
+        Timetable timetable = Of(Far with { Loss = 0.2 });
+        Assert.Equal(0, LateOfHundred(ends: Now + Duration.FromSeconds(1)));
+        Assert.InRange(LateOfHundred(ends: Now), 10, 30);
+
+        int LateOfHundred(VirtualTime ends) => Enumerable.Range(0, 100)
+            .Select(_ => timetable.Book(Now, Small, (Normal with { Loss = 0 }, ends)))
+            .Count(piece => piece.Arrival - piece.Departure > Far.Latency.Mean);
+    }
+
+    [Fact]
+    public void Loss_limits_a_connection_by_the_round_trip_of_its_route()
+    {
+        // 1,460 B per 100 ms, times 1.22 / sqrt(0.01), are 178 KB/s.
+        VirtualTime departure = Of(Far with { Loss = 0.01 }).Book(Now, new ByteCount(178_120 + LeakyBucket.BurstBytes), null).Departure;
+        Assert.Equal(1, (departure - Now).Seconds, precision: 3);
+    }
+
+    [Fact]
+    public void Processes_share_a_line_and_control_pieces_overtake_between_bulk_pieces()
+    {
+        string file = Path.GetTempFileName();
+        double[] departuresMs = [.. Enumerable.Range(0, 3).Select(_ => Depart(TrafficClass.Bulk, Now, 10_000))];
+        double controlMs = Depart(TrafficClass.Control, Now + Duration.FromMilliseconds(4), 1_000);
+        double behindMs = Depart(TrafficClass.Bulk, Now + Duration.FromMilliseconds(4), 10_000);
+        File.Delete(file);
+        Assert.Equal([10, 20, 30, 11, 41], [.. departuresMs, controlMs, behindMs]);
+
+        double Depart(TrafficClass trafficClass, VirtualTime at, long bytes)
+        {
+            var line = new SharedLine(new LineTable(2 * SharedLine.Cells, file), 1, new Bandwidth(1_000_000));
+            return (Of(Far with { Lines = [line] }, trafficClass).Book(at, new ByteCount(bytes), null).Departure - Now).Milliseconds;
+        }
+    }
+
+    private static Timetable Of(Route route, TrafficClass trafficClass = TrafficClass.Bulk) =>
+        new(route, trafficClass, new SeededGenerator(1));
+}
