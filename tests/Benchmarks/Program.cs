@@ -23,12 +23,13 @@
 //       projected and measured figures on this machine; an hour
 //   decisions PROGRAM FOLDER [--costs FILE]
 //       pairs of designs, ranked by projection and by live runs; a quarter of an hour
-//   kills PROGRAM FOLDER [--rounds N] [--first N] [--seed S]
+//   kills PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--shared]
 //       kills several or all nodes of a live cluster at random times; half a minute per round
-//   faults PROGRAM FOLDER [--rounds N] [--each N] [--seed S]
+//   faults PROGRAM FOLDER [--rounds N] [--each N] [--seed S] [--shared]
 //       mixed faults on five live validators, and the same schedule simulated; ten minutes
-//   wipes PROGRAM FOLDER [--losses N] [--each N] [--spacing S] [--seed S] [--live]
+//   wipes PROGRAM FOLDER [--losses N] [--each N] [--spacing S] [--seed S] [--live] [--shared]
 //       wipes the disk of a validator and crashes another one at random times
+//       With --shared, these three put several nodes into a process, and hit both single nodes and whole containers.
 using System.Globalization;
 using Aurigraph.Benchmarks.Crashes;
 using Aurigraph.Benchmarks.Etcd;

@@ -10,9 +10,17 @@ internal sealed class KillPlan
     /// <summary>Length of the load in seconds, at least 10 s longer than the last restart.</summary>
     public const int LoadSeconds = 26;
 
+    private static readonly double[] Begins = [2, 9];
+
     private static readonly string[] Nodes = ["validator-1", "validator-2", "validator-3", "business-1", "business-2", "slim-1"];
 
-    private KillPlan(string dissemination, IReadOnlyList<Kill> kills) => (Dissemination, Kills) = (dissemination, kills);
+    private static readonly string[] SharedContainers =
+        ["validator-container-1", "validator-container-2", "business-container-1", "slim-container-1"];
+
+    private readonly bool _isShared;
+
+    private KillPlan(string dissemination, IReadOnlyList<Kill> kills, bool isShared) =>
+        (Dissemination, Kills, _isShared) = (dissemination, kills, isShared);
 
     /// <summary>How bodies reach validators: <c>parallel</c> or <c>leader</c>.</summary>
     public string Dissemination { get; }
@@ -23,21 +31,23 @@ internal sealed class KillPlan
     /// <summary>Time of the last restart, seconds.</summary>
     public double LastStart => Kills.Max(k => k.At + k.Pause);
 
-    /// <summary>Draws a plan.</summary>
-    public static KillPlan Draw(ulong seed, int round)
+    /// <summary>Draws a plan. If nodes share processes, one of its two times kills nodes and the other whole containers.</summary>
+    public static KillPlan Draw(ulong seed, int round, bool isShared)
     {
         SeededGenerator draws = new SeededGenerator(seed).Derive("kills", round);
         List<Kill> kills = [];
-        foreach (double begin in new[] { 2.0, 9.0 })
+        double? containersAt = isShared ? Begins[draws.NextInt64(2)] : null;
+        foreach (double begin in Begins)
         {
+            string[] targets = begin == containersAt ? SharedContainers : Nodes;
             double at = begin + Seconds(draws, 3);
             // In about half of the cases all nodes are killed, otherwise two or more.
-            long count = draws.NextInt64(2) == 0 ? Nodes.Length : 2 + draws.NextInt64(Nodes.Length - 2);
-            long first = draws.NextInt64(Nodes.Length);
+            long count = draws.NextInt64(2) == 0 ? targets.Length : 2 + draws.NextInt64(targets.Length - 2);
+            long first = draws.NextInt64(targets.Length);
             for (long i = 0; i < count; i++)
-                kills.Add(new Kill(Nodes[(first + i) % Nodes.Length], at, 0.2 + Seconds(draws, 2)));
+                kills.Add(new Kill(targets[(first + i) % targets.Length], at, 0.2 + Seconds(draws, 2)));
         }
-        return new KillPlan(round % 2 == 0 ? "leader" : "parallel", kills);
+        return new KillPlan(round % 2 == 0 ? "leader" : "parallel", kills, isShared);
     }
 
     /// <summary>The scenario with these kills.</summary>
@@ -49,8 +59,9 @@ internal sealed class KillPlan
         drain: 30s
         deployment:
           containers:
-            - { role: validator, count: 3, cores: 2, memory: 1GB }
-            - { role: business, count: 2, cores: 2, memory: 1GB }
+            - { role: validator, {{(_isShared ? "nodes" : "count")}}: 2, cores: 2, memory: 1GB }
+            - { role: validator, cores: 2, memory: 1GB }
+            - { role: business, {{(_isShared ? "nodes" : "count")}}: 2, cores: 2, memory: 1GB }
             - { role: slim, cores: 2, memory: 1GB }
         consensus: { electionTimeout: 500ms, heartbeat: 100ms, dissemination: {{Dissemination}} }
         storage: { cache: 16MB, writeBuffer: 8MB, dataSize: 1MB }
@@ -66,8 +77,8 @@ internal sealed class KillPlan
     private static double Seconds(SeededGenerator draws, double most) =>
         Math.Round(draws.NextDuration(Duration.Zero, Duration.FromSeconds(most)).Seconds, 3);
 
-    /// <summary>The kill of one node.</summary>
-    /// <param name="Node">The node.</param>
+    /// <summary>The kill of one node or container.</summary>
+    /// <param name="Node">The node or container.</param>
     /// <param name="At">Time of the kill, seconds from the start of the load.</param>
     /// <param name="Pause">Time until its restart, seconds.</param>
     internal sealed record Kill(string Node, double At, double Pause)

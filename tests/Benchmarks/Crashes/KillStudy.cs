@@ -13,14 +13,15 @@ internal static class KillStudy
 
     /// <summary>Runs the study and prints a line per round.</summary>
     /// <param name="arguments">The program, a folder for its results, and the options <c>--rounds N</c> (default 20), <c>--first N</c>, the
-    /// number of the first round (default 1), and <c>--seed S</c> (default 1).</param>
+    /// number of the first round (default 1), <c>--seed S</c> (default 1) and <c>--shared</c>.</param>
     /// <returns>The exit code: 0 when every round passed, 3 when one failed.</returns>
     public static int Run(string[] arguments)
     {
+        bool shared = StudyOptions.Take(ref arguments, StudyOptions.Shared);
         if (arguments is not [var program, var folder, .. var rest] || rest.Length % 2 != 0)
         {
             Console.Error.WriteLine(
-                "Usage: kills PROGRAM FOLDER [--rounds N] [--first N] [--seed S]: " +
+                "Usage: kills PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--shared]: " +
                 "PROGRAM is the executable aurigraph-sim, FOLDER receives the results.");
             return 2;
         }
@@ -30,7 +31,7 @@ internal static class KillStudy
         int failed = 0;
         for (int round = first; round < first + rounds; round++)
         {
-            var plan = KillPlan.Draw((ulong)seed, round);
+            var plan = KillPlan.Draw((ulong)seed, round, shared);
             string results = Path.GetFullPath(Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"round-{round:000}")));
             IReadOnlyList<string> faults = MachineWatch.Play(() =>
             {

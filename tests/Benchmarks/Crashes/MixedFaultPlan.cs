@@ -29,14 +29,25 @@ internal sealed class MixedFaultPlan
         new("fill the leader's disk", 1_500, 5_500, _ => ["diskError: leader, for"]),
     ];
 
+    private static readonly Kind[] ContainerKinds =
+    [
+        new("kill a container of two", 500, 7_000, first => [$"crash: {Container(1 + (first % 2))}, restartAfter"]),
+        new("kill all containers", 500, 9_000, _ => [.. Enumerable.Range(0, 3).Select(i => $"crash: {Container(i)}, restartAfter")]),
+        new("pause a container of two", 1_500, 3_000, first => [$"pause: {Container(1 + (first % 2))}, for"]),
+    ];
+
     private static readonly Kind Damage = new("damage a log", 500, 4_500, _ => [$"crash: {Damaged}, disk: damaged, restartAfter"]);
 
     private readonly List<string> _faults = [];
+    private readonly bool _isShared;
 
-    /// <summary>Draws a plan with a number of rounds, at least 1.</summary>
-    public MixedFaultPlan(SeededGenerator draws, int rounds)
+    /// <summary>Draws a plan with a number of rounds, at least 1. Validators that share processes are in containers of one, two and
+    /// two.</summary>
+    public MixedFaultPlan(SeededGenerator draws, int rounds, bool isShared)
     {
-        IEnumerable<Kind> turns = Enumerable.Range(0, rounds).SelectMany(_ => Kinds.OrderBy(_ => draws.NextDouble()));
+        _isShared = isShared;
+        Kind[] kinds = isShared ? [.. Kinds, .. ContainerKinds] : Kinds;
+        IEnumerable<Kind> turns = Enumerable.Range(0, rounds).SelectMany(_ => kinds.OrderBy(_ => draws.NextDouble()));
         long at = WarmupMs;
         foreach (Kind kind in turns.Take(rounds - 1).Append(Damage))
         {
@@ -59,7 +70,8 @@ internal sealed class MixedFaultPlan
         drain: 30s
         deployment:
           containers:
-            - { role: validator, count: 5, cores: 2, memory: 1GB }
+            - { role: validator, cores: 2, memory: 1GB }
+            - { role: validator, {{(_isShared ? "count: 2, nodes: 2" : "count: 4")}}, cores: 2, memory: 1GB }
             - { role: business, cores: 2, memory: 1GB }
         consensus: { electionTimeout: {{ElectionTimeoutMs}}ms, heartbeat: 100ms }
         batching: { maxDelay: 20ms }
@@ -73,6 +85,8 @@ internal sealed class MixedFaultPlan
         """;
 
     private static NodeId Validator(int index) => NodeId.Validator(1 + (index % 5));
+
+    private static string Container(int index) => $"validator-container-{index + 1}";
 
     private static string[] Kills(int first, int count) =>
         [.. Enumerable.Range(first, count).Select(i => $"crash: {Validator(i)}, restartAfter")];

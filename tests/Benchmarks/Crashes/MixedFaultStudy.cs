@@ -11,13 +11,14 @@ internal static class MixedFaultStudy
 
     /// <summary>Runs the study and prints a table.</summary>
     /// <param name="arguments">The program, a folder for its results, and the options <c>--rounds N</c> (default 100), <c>--each N</c>
-    /// (rounds per run, default 50) and <c>--seed S</c>.</param>
+    /// (rounds per run, default 50), <c>--seed S</c> and <c>--shared</c>.</param>
     /// <returns>The exit code: 0 if nothing was lost and every round recovered in time, otherwise 3.</returns>
     public static int Run(string[] arguments)
     {
+        bool shared = StudyOptions.Take(ref arguments, StudyOptions.Shared);
         if (arguments is not [var program, var folder, .. var rest] || rest.Length % 2 != 0)
         {
-            Console.Error.WriteLine("Usage: faults PROGRAM FOLDER [--rounds N] [--each N] [--seed S]: " +
+            Console.Error.WriteLine("Usage: faults PROGRAM FOLDER [--rounds N] [--each N] [--seed S] [--shared]: " +
                 "PROGRAM is the executable aurigraph-sim, FOLDER receives the results.");
             return 2;
         }
@@ -27,7 +28,7 @@ internal static class MixedFaultStudy
         List<Outage> outages = [];
         for (int run = 1; outages.Count < rounds; run++)
         {
-            var plan = new MixedFaultPlan(draws.Derive("run", run), Math.Min(each, rounds - outages.Count));
+            var plan = new MixedFaultPlan(draws.Derive("run", run), Math.Min(each, rounds - outages.Count), shared);
             var live = FaultRun.Execute(program, MixedFaultPlan.Name, plan.Scenario, Path.Combine(folder, $"live-{run}"), "--live");
             if (!Passes(live))
                 return 3;

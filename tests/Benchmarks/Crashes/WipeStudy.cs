@@ -11,15 +11,16 @@ internal static class WipeStudy
 
     /// <summary>Runs the study and prints a line per run.</summary>
     /// <param name="arguments">The program, a folder for its results, and the options <c>--losses N</c>, <c>--each N</c> (losses per run),
-    /// <c>--spacing S</c> (seconds between losses), <c>--seed S</c> and <c>--live</c>.</param>
+    /// <c>--spacing S</c> (seconds between losses), <c>--seed S</c>, <c>--live</c> and <c>--shared</c>.</param>
     /// <returns>The exit code: 0 when every run passed, 3 when one failed.</returns>
     public static int Run(string[] arguments)
     {
-        bool live = arguments.Contains("--live");
-        if (arguments.Where(a => a != "--live").ToArray() is not [var program, var folder, .. var rest] || rest.Length % 2 != 0)
+        bool live = StudyOptions.Take(ref arguments, "--live");
+        bool shared = StudyOptions.Take(ref arguments, StudyOptions.Shared);
+        if (arguments is not [var program, var folder, .. var rest] || rest.Length % 2 != 0)
         {
             Console.Error.WriteLine(
-                "Usage: wipes PROGRAM FOLDER [--losses N] [--each N] [--spacing S] [--seed S] [--live]: " +
+                "Usage: wipes PROGRAM FOLDER [--losses N] [--each N] [--spacing S] [--seed S] [--live] [--shared]: " +
                 "PROGRAM is the executable aurigraph-sim, FOLDER receives the results. " +
                 "Each loss must be complete before the next one of the run, or a quorum loses its data: " +
                 "use a larger spacing on a busy machine.");
@@ -33,7 +34,7 @@ internal static class WipeStudy
         int done = 0;
         for (int round = 1; done < losses; round++)
         {
-            var plan = WipePlan.Draw((ulong)seed, round, Math.Min(each, losses - done), spacing);
+            var plan = WipePlan.Draw((ulong)seed, round, Math.Min(each, losses - done), spacing, shared);
             string results = Path.GetFullPath(Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"run-{round:000}")));
             IReadOnlyList<string> faults = MachineWatch.Play(() => Execute(program, plan, results, live));
             done += plan.Losses.Count;
@@ -52,8 +53,8 @@ internal static class WipeStudy
             Directory.Delete(nodes, recursive: true);
         var run = FaultRun.Execute(program, "wipes", plan.ToScenario(Rate), results, live ? ["--live", "--keep", nodes] : []);
         List<string> problems = run.Problems();
-        if (run.ExitCode == 0 && (int)run.Summary["consensus"]!["voters"]! is var voters && voters != 3)
-            problems.Add($"{voters} of 3 validators vote");
+        if (run.ExitCode == 0 && (int)run.Summary["consensus"]!["voters"]! is var voters && voters != plan.Validators)
+            problems.Add($"{voters} of {plan.Validators} validators vote");
         return (run.ExitCode, problems);
     }
 
