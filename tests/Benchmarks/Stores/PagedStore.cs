@@ -8,7 +8,7 @@ namespace Aurigraph.Benchmarks.Stores;
 /// <summary>The baseline: pages of 512 balances in RocksDB, with an index and a filter in one piece. Changing one balance writes its whole
 /// page.</summary>
 /// <param name="accounts">Number of accounts.</param>
-internal sealed class PagedStore(long accounts) : IMeasuredStore
+internal sealed class PagedStore(long accounts) : IMeasuredStore, IDisposable
 {
     private readonly byte[] _key = new byte[PageKey.Size];
     private readonly byte[] _page = new byte[AccountBook.PageSize * sizeof(long)];
@@ -30,7 +30,13 @@ internal sealed class PagedStore(long accounts) : IMeasuredStore
                 1).SetKeepLogFileNum(2);
         _database = RocksDb.Open(options, folder);
         _reads = new RocksReads(folder, _database.Handle, isSnapshot: false);
-        return _database;
+        return this;
+    }
+
+    public void Dispose()
+    {
+        _reads?.Dispose();
+        _database?.Dispose();
     }
 
     public void Write(IReadOnlyList<long> changed)

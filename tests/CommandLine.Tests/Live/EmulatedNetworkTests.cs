@@ -39,7 +39,7 @@ public sealed class EmulatedNetworkTests : IDisposable
         LiveScenario.AllIsThere(summary);
         LiveScenario.AllAgree(summary);
         // The client's latency, and at least a round trip from Tokyo to the nearest other region.
-        Assert.True(summary.GetProperty("finalityMs").GetProperty("p50").GetDouble() > 100 + (2 * 70));
+        Assert.True(summary.GetProperty("finality").GetProperty("p50").GetDouble() > 100 + (2 * 70));
         Assert.Contains("live.network-emulated", summary.GetProperty("warnings").GetRawText(), StringComparison.Ordinal);
         Assert.DoesNotContain("live.other-leader", summary.GetProperty("warnings").GetRawText(), StringComparison.Ordinal);
     }

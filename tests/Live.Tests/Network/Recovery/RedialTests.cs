@@ -1,4 +1,6 @@
-using Aurigraph.Node.Ports;
+using System.Net;
+using System.Net.Sockets;
+using Aurigraph.Live.Network;
 
 namespace Aurigraph.Live.Tests.Network.Recovery;
 
@@ -8,9 +10,12 @@ public sealed class RedialTests
     public async Task A_lane_ends_its_pause_when_the_peer_calls()
     {
         await using var pair = new Pair(o => o with { BackOffMin = TimeSpan.FromHours(1), BackOffMax = TimeSpan.FromHours(1) });
-        await pair.ConnectedAsync();
-        await pair.RestartBAsync();
-        await Wait.UntilAsync(() => !pair.NetworkA.IsConnected(Pair.B, TrafficClass.Control), "the lane is down");
+        using var refusing = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        refusing.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        pair.NetworkA.SetAddress(Pair.B, refusing.LocalEndPoint!);
+        pair.NetworkA.Connect(Pair.B);
+        await Wait.UntilAsync(() => pair.Events.Count(e => e is PeerRefused) == 2, "both lanes are refused");
+        pair.NetworkA.SetAddress(Pair.B, pair.NetworkB.EndPoint);
         pair.NetworkB.Connect(Pair.A);
         await pair.ConnectedAsync();
         pair.Send(1);
