@@ -14,7 +14,7 @@ namespace Aurigraph.Rehearsal;
 /// <summary>Rehearses live on this machine. Each run starts a new network with one process per node. Networks that differ from the scenario
 /// file run in this process. The first run also tests the HTTP endpoints.</summary>
 /// <param name="scenario">The scenario to rehearse.</param>
-/// <param name="output">Folder for the data of the nodes. The data of failed runs is kept.</param>
+/// <param name="output">Folder for the data of the nodes. Files that an error names are kept.</param>
 /// <param name="display">Shows the progress and what nodes report.</param>
 public sealed class LiveTarget(LoadedScenario scenario, string output, IProgressDisplay display) : IRehearsalTarget
 {
@@ -32,7 +32,6 @@ public sealed class LiveTarget(LoadedScenario scenario, string output, IProgress
     {
         string folder = Path.GetFullPath(Path.Combine(output, $".{scenario.Experiment.Name}-rehearsal-{Environment.ProcessId}-{++_runs}"));
         EndpointSurvey? survey = _survey is null && !isGrown ? new EndpointSurvey(experiment) : null;
-        bool isBroken = false;
         try
         {
             RunResult result = LiveSession.Execute(scenario, experiment, folder, isGrown, survey is null ? null : survey.AskAsync,
@@ -44,13 +43,7 @@ public sealed class LiveTarget(LoadedScenario scenario, string output, IProgress
         catch (Exception broken) when (broken is LiveRunException or ConnectionException or ListenException or DataFolderException
             or StorageException or EndpointsUnavailableException)
         {
-            isBroken = true;
             throw new RehearsalRunException(broken.Message, broken);
-        }
-        finally
-        {
-            if (!isBroken)
-                Directory.Delete(folder, recursive: true);
         }
     }
 }

@@ -17,9 +17,6 @@ public static class RunEstimate
     /// <summary>A slow machine simulates at least this much work per second. Shorter runs need no sample.</summary>
     private const double SlowestPace = 200_000;
 
-    /// <summary>A guess at the least memory of a live node, in bytes.</summary>
-    private const double LiveNodeBytes = 100e6;
-
     private const int SlicesMin = 5;
 
     private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(3);
@@ -36,7 +33,7 @@ public static class RunEstimate
         // The estimate of the time runs the start of the scenario, so that much must fit.
         ExperimentDefinition start = experiment with { Warmup = Duration.Zero, Duration = Duration.FromSeconds(1) };
         if (shortage is not null && MemoryShortage(start, isLive, ThisMachine.Memory) is not null)
-            return (shortage, "Use fewer nodes");
+            return (shortage, isLive ? "Use fewer nodes, smaller caches and write buffers, or a larger machine" : "Use fewer nodes");
         double seconds = isLive ? experiment.LoadTime.Seconds : IfLonger(experiment, LongTime, cancellation)?.TotalSeconds ?? 0;
         string? time = seconds > LongTime.TotalSeconds ? $"this run will take about {NumberFormat.Span(seconds)} on this machine" : null;
         string cause = string.Join("; ", new[] { time, shortage }.OfType<string>());
@@ -50,9 +47,14 @@ public static class RunEstimate
     public static string? MemoryShortage(ExperimentDefinition experiment, bool isLive, long available)
     {
         ArgumentNullException.ThrowIfNull(experiment);
-        double needed = isLive ? LiveNodeBytes * experiment.Deployment.AllNodes.Count() : SimulationMemory.Peak(experiment);
+        double needed = isLive ? LiveBytes(experiment) : SimulationMemory.Peak(experiment);
         return MemoryShortage("this run", needed, available);
     }
+
+    private static double LiveBytes(ExperimentDefinition experiment) => experiment.Deployment.Containers
+        .GroupBy(c => (c.Role, c.Nodes.Count, c.Memory, c.FixedMemory))
+        .Sum(same => (double)same.Sum(c => c.Processes)
+            * ProcessBudget.Of(experiment, ProcessBudget.ProcessesOf(same.First()).First()).Usual.Bytes);
 
     /// <summary>Says how much memory something needs if that is more than there is; otherwise null.</summary>
     /// <param name="subject">What needs it, as the subject of a sentence.</param>

@@ -5,6 +5,7 @@ using Aurigraph.CommandLine.Commands;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.History;
+using Aurigraph.Live.Nodes;
 using Aurigraph.Reports.Text;
 using Aurigraph.Runs.Workers;
 using Aurigraph.Units;
@@ -30,6 +31,8 @@ public static class Program
     {
         try
         {
+            if (arguments is ["node", ..] && ThisProcess.IsProgram)
+                NodeEnvironment.RestartIfMissing();
             StartupProfile.Start(arguments);
             return Invoke(arguments);
         }

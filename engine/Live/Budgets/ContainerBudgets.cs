@@ -12,7 +12,7 @@ internal sealed class ContainerBudgets : IDisposable
     /// <summary>Creates the control groups.</summary>
     /// <param name="deployment">The containers and their limits.</param>
     /// <param name="coreShare">Share of its cores that each container gets; 1 is all of them.</param>
-    /// <param name="isolated">Whether each node has its own process. Otherwise nothing can be limited.</param>
+    /// <param name="isolated">Whether containers have their own processes. Otherwise nothing can be limited.</param>
     /// <param name="machineCores">Number of cores of this machine.</param>
     /// <param name="groups">Creates control groups; null for the version that this machine's kernel uses.</param>
     public ContainerBudgets(Deployment deployment, double coreShare, bool isolated, int machineCores, IControlGroups? groups = null)
@@ -21,7 +21,7 @@ internal sealed class ContainerBudgets : IDisposable
         {
             _warnings.Add(new Warning("live.budgets-not-enforced",
                 "All nodes run in one process, so the core and memory limits of containers are not enforced. "
-                + "The CPU and memory figures of a node are an equal share of the whole process, including the load driver."));
+                + "The CPU and memory figures of a node are its share of the whole process, including the load driver."));
             return;
         }
         groups ??= ControlGroups.Detect();
@@ -49,6 +49,9 @@ internal sealed class ContainerBudgets : IDisposable
 
     /// <summary>Warnings for the report: limits that are not enforced, and containers that share cores.</summary>
     public IReadOnlyList<Warning> Warnings => _warnings;
+
+    /// <summary>The folders of the control groups.</summary>
+    public IEnumerable<string> Folders => _groups.Values.SelectMany(g => g.Folders);
 
     /// <summary>Puts a process into the group of a container.</summary>
     public void Enter(string container, int process) => _groups.GetValueOrDefault(container)?.Enter(process);

@@ -34,6 +34,8 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
 
     private sealed class Group(string cpu, string? memory) : IControlGroup
     {
+        public IEnumerable<string> Folders => memory is null ? [cpu] : [cpu, memory];
+
         public double ThrottledMs => (GroupFile.Counted(cpu, "cpu.stat", "throttled_time") ?? 0) / 1e6;
 
         public long? MemoryKills => memory is null ? null : GroupFile.Counted(memory, "memory.oom_control", "oom_kill");
@@ -47,7 +49,7 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
 
         public void Remove()
         {
-            foreach (string folder in new[] { cpu, memory }.OfType<string>().Where(Directory.Exists))
+            foreach (string folder in Folders.Where(Directory.Exists))
                 Directory.Delete(folder);
         }
     }

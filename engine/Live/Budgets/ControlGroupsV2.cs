@@ -38,6 +38,8 @@ internal sealed class ControlGroupsV2(string root) : IControlGroups
 
     private sealed class Group(string folder, bool holdsMemory) : IControlGroup
     {
+        public IEnumerable<string> Folders => [folder];
+
         public double ThrottledMs => (GroupFile.Counted(folder, "cpu.stat", "throttled_usec") ?? 0) / 1e3;
 
         public long? MemoryKills => holdsMemory ? GroupFile.Counted(folder, "memory.events", "oom_kill") : null;

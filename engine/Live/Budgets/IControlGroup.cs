@@ -7,6 +7,9 @@ internal interface IControlGroup
     /// <exception cref="IOException">The process has ended.</exception>
     void Enter(int process);
 
+    /// <summary>The folders that make up the group.</summary>
+    IEnumerable<string> Folders { get; }
+
     /// <summary>Time for which the group was throttled because it had used up its CPU quota, in milliseconds.</summary>
     double ThrottledMs { get; }
 

@@ -6,22 +6,23 @@ namespace Aurigraph.Live.Journal;
 /// <summary>Reads a journal while it is being written. Not thread-safe.</summary>
 public sealed class JournalTail(string folder) : IDisposable
 {
-    private const int BlockSize = 1 << 20;
+    private const int BlockSize = 1 << 18;
     private const int FirstReadBytes = 4096;
     private const int CheckInterval = 10;
 
-    private readonly byte[] _block = new byte[BlockSize];
+    private byte[] _block = new byte[BlockSize];
     private string? _path;
     private FileStream? _file;
     private long _at;
     private long _reads;
+    private bool _isClosed;
 
     /// <summary>Returns the records added since the last call. Records in a file that was started meanwhile may come a few calls
     /// later.</summary>
     public IReadOnlyList<JournalRecord> Read()
     {
-        // Look for a new file only on every tenth call: listing a folder costs more than reading.
-        return Read(looksForNext: ++_reads % CheckInterval == 0);
+        // Listing a folder costs more than reading. A closed file says that another may follow; one whose writer was killed does not.
+        return Read(looksForNext: _isClosed || ++_reads % CheckInterval == 0);
     }
 
     /// <summary>Returns all records added since the last call, in whatever file. Call it after the writer has ended.</summary>
@@ -65,6 +66,7 @@ public sealed class JournalTail(string folder) : IDisposable
         for (int wanted = FirstReadBytes; ; wanted = _block.Length)
         {
             int length = RandomAccess.Read(_file!.SafeFileHandle, _block.AsSpan(0, wanted), _at);
+            _isClosed = length == 0;
             int used = 0;
             while (used + sizeof(int) <= length)
             {
@@ -74,6 +76,8 @@ public sealed class JournalTail(string folder) : IDisposable
                     _at += used;
                     return;
                 }
+                if (sizeof(int) + size > _block.Length)
+                    Array.Resize(ref _block, sizeof(int) + size);
                 if (used + sizeof(int) + size > length)
                     break;
                 records.Add(new JournalRecord(_block.AsSpan(used + sizeof(int), size).ToArray()));

@@ -12,7 +12,9 @@ namespace Aurigraph.Live.Journal;
 public sealed class MappedJournal : IJournalFile, IDisposable
 {
     internal const string Extension = ".journal";
-    private const int FileSize = 32 << 20;
+
+    /// <summary>Usual size of a file. Its pages count against the memory limit of the container while it is mapped.</summary>
+    private const int FileSize = 2 << 20;
     private const int LengthSize = sizeof(int);
 
     private readonly string _prefix;
@@ -20,6 +22,7 @@ public sealed class MappedJournal : IJournalFile, IDisposable
     private FileStream? _file;
     private MemoryMappedFile? _map;
     private MemoryMappedViewAccessor? _view;
+    private int _size;
     private int _at;
 
     /// <summary>Creates the first file of a new incarnation.</summary>
@@ -28,20 +31,17 @@ public sealed class MappedJournal : IJournalFile, IDisposable
     {
         Directory.CreateDirectory(folder);
         _prefix = Path.Combine(folder, $"{MonotonicClock.Instance.Now.Nanoseconds:x16}");
-        Open();
+        Open(FileSize);
     }
 
     /// <inheritdoc/>
     public void Add(ReadOnlySpan<byte> record)
     {
         int needed = LengthSize + record.Length;
-        if (needed > FileSize - LengthSize)
-            throw new ArgumentException(
-                $"A record of {record.Length} bytes does not fit into a journal file of {FileSize} bytes.", nameof(record));
-        if (_at + needed > FileSize - LengthSize)
+        if (_at + needed > _size - LengthSize)
         {
             Close();
-            Open();
+            Open(Math.Max(FileSize, needed + LengthSize));
         }
         Span<byte> length = stackalloc byte[LengthSize];
         BinaryPrimitives.WriteInt32LittleEndian(length, record.Length);
@@ -78,13 +78,14 @@ public sealed class MappedJournal : IJournalFile, IDisposable
         }
     }
 
-    private void Open()
+    private void Open(int size)
     {
-        _file = new FileStream($"{_prefix}-{++_number:0000}{Extension}", FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Read);
-        _file.SetLength(FileSize);
+        _size = size;
+        _file = new FileStream($"{_prefix}-{++_number:000000}{Extension}", FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Read);
+        _file.SetLength(size);
         _map = MemoryMappedFile.CreateFromFile(
             _file, null, 0, MemoryMappedFileAccess.ReadWrite, HandleInheritability.None, leaveOpen: true);
-        _view = _map.CreateViewAccessor(0, FileSize);
+        _view = _map.CreateViewAccessor(0, size);
         _at = 0;
     }
 

@@ -2,68 +2,84 @@ using System.Globalization;
 using Akka.Configuration;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
-using Aurigraph.Live.Time;
+using Aurigraph.Live.Threads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Membership;
 
 /// <summary>Builds the configuration of Akka.Cluster, which only tracks members. Messages between nodes do not use it.</summary>
-/// <remarks>Consensus has its own timeouts, so membership need not react fast. With heartbeats every 500 ms and an acceptable pause of 2 s,
-/// a killed process is noticed after some 3 s and removed by the majority 3 s later. Heartbeats every 200 ms took a twentieth of a core in
-/// each of seven processes, and Akka's own scheduler, which wakes every 10 ms, took as much again.</remarks>
+/// <remarks>Consensus has its own timeouts, so membership need not react fast, and its messages are most of what an idle process does.
+/// A killed process is noticed after some 8 s and removed by the majority 10 s later.</remarks>
 internal static class ClusterConfiguration
 {
-    private const int SeedCount = 3;
+    private const int SeedsMax = 6;
 
-    /// <summary>Name of every node's actor system. Cluster addresses contain it.</summary>
+    /// <summary>Name of every member's actor system. Cluster addresses contain it.</summary>
     public const string SystemName = "aurigraph";
 
-    /// <summary>Cluster role that identifies a node.</summary>
+    /// <summary>Cluster role that says that a member runs a node.</summary>
     public static string RoleOf(NodeId node) => $"node-{node}";
 
-    /// <summary>Returns the configuration of one node.</summary>
-    public static Config Of(ExperimentDefinition experiment, NodeId self, AddressBook addresses, bool isSecure)
+    /// <summary>The nodes through whose ports members join: the first of several containers, taking the roles in turn. A process listens
+    /// on the port of its first node. The first seed founds the cluster if no other seed is a member.</summary>
+    public static IEnumerable<NodeId> Seeds(Deployment deployment) => deployment.Containers
+        .GroupBy(c => c.Role)
+        .SelectMany(role => role.Select((container, place) => (Place: place, Node: container.Nodes[0])))
+        .OrderBy(seed => seed.Place).ThenBy(seed => seed.Node)
+        .Take(SeedsMax)
+        .Select(seed => seed.Node);
+
+    /// <summary>Returns the configuration of a process.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="nodes">The nodes of the process, in order.</param>
+    /// <param name="addresses">Addresses of all nodes.</param>
+    /// <param name="isSecure">Whether members use TLS.</param>
+    public static Config Of(ExperimentDefinition experiment, IReadOnlyList<NodeId> nodes, AddressBook addresses, bool isSecure)
     {
         string protocol = isSecure ? "akka.ssl.tcp" : "akka.tcp";
-        NodeAddress own = addresses.Membership(self);
-        IEnumerable<string> seeds = experiment.Deployment.AllNodes.Take(SeedCount)
-            .Select(n => addresses.Membership(n))
+        NodeAddress own = addresses.Membership(nodes[0]);
+        IEnumerable<string> seeds = Seeds(experiment.Deployment)
+            .Select(addresses.Membership)
             .Select(a => $"\"{protocol}://{SystemName}@{a.Host}:{a.Port.ToString(CultureInfo.InvariantCulture)}\"");
         return ConfigurationFactory.ParseString($$"""
             akka {
-              loglevel = OFF
-              stdout-loglevel = OFF
-              loggers = []
-              log-dead-letters = off
-              log-dead-letters-during-shutdown = off
-              coordinated-shutdown.run-by-clr-shutdown-hook = off
-              coordinated-shutdown.exit-clr = off
               actor.provider = cluster
-              scheduler.implementation = "{{typeof(PreciseScheduler).AssemblyQualifiedName}}"
+              scheduler.thread-name = membership
               remote {
                 log-remote-lifecycle-events = off
+                default-remote-dispatcher { type = Dispatcher, executor = "{{typeof(LoopExecutor).AssemblyQualifiedName}}" }
+                transport-failure-detector.heartbeat-interval = 30s
                 dot-netty.tcp {
                   hostname = "{{experiment.Live.Listen}}"
                   public-hostname = "{{own.Host}}"
                   port = {{own.Port}}
                   enable-ssl = {{(isSecure ? "on" : "off")}}
                   maximum-frame-size = 128000b
+                  enable-pooling = off
+                  batching.enabled = off
+                  server-socket-worker-pool { pool-size-min = 1, pool-size-max = 1 }
+                  client-socket-worker-pool { pool-size-min = 1, pool-size-max = 1 }
                 }
+                watch-failure-detector { heartbeat-interval = 30s, unreachable-nodes-reaper-interval = 30s }
               }
               cluster {
                 seed-nodes = [{{string.Join(", ", seeds)}}]
-                roles = ["{{self.Role.ToString().ToLowerInvariant()}}", "{{RoleOf(self)}}"]
+                roles = [{{string.Join(", ", nodes.Select(n => $"\"{RoleOf(n)}\""))}}]
                 log-info = off
-                failure-detector.heartbeat-interval = 500ms
-                failure-detector.acceptable-heartbeat-pause = 2s
-                failure-detector.monitored-by-nr-of-members = 3
+                failure-detector.heartbeat-interval = 2s
+                failure-detector.acceptable-heartbeat-pause = 5s
+                failure-detector.monitored-by-nr-of-members = 2
+                unreachable-nodes-reaper-interval = 2s
+                leader-actions-interval = 2s
+                gossip-interval = 3s
                 downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
                 split-brain-resolver.active-strategy = keep-majority
-                split-brain-resolver.stable-after = 3s
-                gossip-interval = 1s
+                split-brain-resolver.stable-after = 10s
+                # On an overloaded machine, members come and go. That is no reason to remove all of them.
+                split-brain-resolver.down-all-when-unstable = off
                 seed-node-timeout = 2s
               }
             }
-            """);
+            """).WithFallback(NodeActorSystem.Settings);
     }
 }

@@ -9,8 +9,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Live.Membership;
 
-/// <summary>Keeps a node a member of the cluster. It uses a separate actor system, because a member that the others have removed can only
-/// rejoin with a new one. The node itself keeps running: it may be healthy and needed for consensus.</summary>
+/// <summary>Keeps a process a member of the cluster, for all its nodes. It uses a separate actor system, because a member that the others
+/// have removed can only rejoin with a new one. The nodes keep running: they may be healthy and needed for consensus.</summary>
 internal sealed class ClusterMembership : IAsyncDisposable
 {
     private static readonly TimeSpan RejoinAfter = TimeSpan.FromSeconds(1);
@@ -22,27 +22,26 @@ internal sealed class ClusterMembership : IAsyncDisposable
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ExperimentDefinition _experiment;
-    private readonly NodeId _self;
+    private readonly IReadOnlyList<NodeId> _nodes;
     private readonly AddressBook _addresses;
-    private readonly MembershipSecurity? _security;
+    private readonly NodeCredentials _credentials;
     private readonly Action<string> _log;
-    private readonly Task _following;
+    private readonly TaskCompletionSource _following = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _running;
+    private volatile IActorRef _actor = ActorRefs.Nobody;
 
-    /// <summary>Joins the cluster soon after the node knows a leader.</summary>
+    /// <summary>Joins the cluster soon after <see cref="OnFollowing"/>, or after 10 s without a leader.</summary>
     /// <param name="experiment">The scenario.</param>
-    /// <param name="self">The node.</param>
-    /// <param name="addresses">Addresses of the nodes.</param>
-    /// <param name="credentials">Credentials of the node.</param>
+    /// <param name="nodes">The nodes of the process, in order. It listens on the port of the first.</param>
+    /// <param name="addresses">Addresses of all nodes.</param>
+    /// <param name="credentials">Credentials of the process.</param>
     /// <param name="log">Receives log lines.</param>
-    /// <param name="following">Completes when the node knows a leader. Without a leader, the node joins after 10 s.</param>
     public ClusterMembership(
-        ExperimentDefinition experiment, NodeId self, AddressBook addresses, NodeCredentials credentials, Action<string> log,
-        Task following)
+        ExperimentDefinition experiment, IReadOnlyList<NodeId> nodes, AddressBook addresses, NodeCredentials credentials,
+        Action<string> log)
     {
-        _security = MembershipSecurity.Of(credentials, [.. addresses.All.Keys]);
-        (_experiment, _self, _addresses, _log, _following) = (experiment, self, addresses, log, following);
+        (_experiment, _nodes, _addresses, _credentials, _log) = (experiment, nodes, addresses, credentials, log);
         _running = RunAsync();
     }
 
@@ -66,39 +65,49 @@ internal sealed class ClusterMembership : IAsyncDisposable
         }
     }
 
+    /// <summary>A node of the process knows a leader.</summary>
+    public void OnFollowing() => _following.TrySetResult();
+
+    /// <summary>A node of the process has started or stopped.</summary>
+    public void SetRunning(NodeId node, bool isRunning)
+    {
+        View.SetOwn(node, isRunning);
+        _actor.Tell(MembershipActor.OwnNodesChanged);
+    }
+
     /// <summary>Leaves the cluster.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync().ConfigureAwait(false);
         await _running.ConfigureAwait(false);
         _stop.Dispose();
-        _security?.Dispose();
     }
 
     private async Task RunAsync()
     {
-        await Task.WhenAny(_following, Task.Delay(LeaderTimeout, _stop.Token)).ConfigureAwait(false);
+        await Task.WhenAny(_following.Task, Task.Delay(LeaderTimeout, _stop.Token)).ConfigureAwait(false);
         await Task.WhenAny(Task.Delay(JoinDelay, _stop.Token)).ConfigureAwait(false);
         while (!_stop.IsCancellationRequested)
         {
-            var system = ActorSystem.Create(ClusterConfiguration.SystemName, Setup());
-            system.ActorOf(Props.Create(() => new MembershipActor(View)), "membership");
+            using var security = MembershipSecurity.Of(_credentials, [.. _addresses.All.Keys]);
+            var system = ActorSystem.Create(ClusterConfiguration.SystemName, Setup(security));
+            _actor = system.ActorOf(Props.Create<MembershipActor>(View), MembershipActor.Name);
             var stopping = Task.Delay(Timeout.Infinite, _stop.Token);
             if (await Task.WhenAny(system.WhenTerminated, stopping).ConfigureAwait(false) == stopping)
             {
                 await system.Terminate().ConfigureAwait(false);
                 return;
             }
-            _log($"{_self}: the cluster removed this member; it rejoins in {RejoinAfter.TotalSeconds:0} s. The node keeps running.");
-            View.Clear();
+            _log($"{_nodes[0]}: the cluster removed this member; it rejoins in {RejoinAfter.TotalSeconds:0} s. Its nodes keep running.");
+            View.SetOthers([], []);
             await Task.WhenAny(Task.Delay(RejoinAfter, _stop.Token)).ConfigureAwait(false);
         }
     }
 
-    private ActorSystemSetup Setup()
+    private ActorSystemSetup Setup(MembershipSecurity? security)
     {
         BootstrapSetup bootstrap = BootstrapSetup.Create()
-            .WithConfig(ClusterConfiguration.Of(_experiment, _self, _addresses, isSecure: _security is not null));
-        return _security is null ? ActorSystemSetup.Create(bootstrap) : ActorSystemSetup.Create(bootstrap, _security.Setup);
+            .WithConfig(ClusterConfiguration.Of(_experiment, _nodes, _addresses, isSecure: security is not null));
+        return security is null ? ActorSystemSetup.Create(bootstrap) : ActorSystemSetup.Create(bootstrap, security.Setup);
     }
 }

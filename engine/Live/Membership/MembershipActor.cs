@@ -4,13 +4,24 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Live.Membership;
 
-/// <summary>Updates a <see cref="MembershipView"/> from the events of the cluster. Consensus does not depend on it.</summary>
-internal sealed class MembershipActor : UntypedActor
+/// <summary>Updates a <see cref="MembershipView"/> from the cluster. Consensus does not depend on it.
+/// <para>A member is a process, and its roles name the nodes that it can run. Roles never change, so a process in which one of them has
+/// ever been down tells the other members which ones run, as a line of names.</para></summary>
+internal sealed class MembershipActor(MembershipView view) : UntypedActor
 {
-    private readonly Cluster _cluster = Cluster.Get(Context.System);
-    private readonly MembershipView _view;
+    /// <summary>Name of the actor on every member.</summary>
+    public const string Name = "membership";
 
-    public MembershipActor(MembershipView view) => _view = view;
+    private const string RolePrefix = "node-";
+
+    private readonly Cluster _cluster = Cluster.Get(Context.System);
+    private readonly Dictionary<Address, Member> _members = [];
+    private readonly Dictionary<Address, NodeId[]> _running = [];
+    private readonly HashSet<Address> _unreachable = [];
+    private bool _tellsOthers;
+
+    /// <summary>Tells the actor that a node of its own process has started or stopped.</summary>
+    public static object OwnNodesChanged { get; } = new();
 
     protected override void PreStart() =>
         _cluster.Subscribe(Self, ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents,
@@ -22,29 +33,48 @@ internal sealed class MembershipActor : UntypedActor
     {
         switch (message)
         {
-            case ClusterEvent.MemberUp up:
-                Report(up.Member, isUp: true, isReachable: true);
+            case ClusterEvent.IMemberEvent { Member: var member } when member.Address == _cluster.SelfAddress:
                 break;
-            case ClusterEvent.MemberRemoved removed:
-                Report(removed.Member, isUp: false, isReachable: false);
+            case ClusterEvent.IMemberEvent { Member: { Status: MemberStatus.Up or MemberStatus.WeaklyUp } member }:
+                _members[member.Address] = member;
+                Tell(member.Address);
                 break;
-            case ClusterEvent.UnreachableMember unreachable:
-                Report(unreachable.Member, isUp: true, isReachable: false);
+            case ClusterEvent.MemberRemoved { Member.Address: var removed }:
+                _members.Remove(removed);
+                _running.Remove(removed);
+                _unreachable.Remove(removed);
                 break;
-            case ClusterEvent.ReachableMember reachable:
-                Report(reachable.Member, isUp: true, isReachable: true);
+            case ClusterEvent.UnreachableMember { Member.Address: var lost }:
+                _unreachable.Add(lost);
+                break;
+            case ClusterEvent.ReachableMember { Member.Address: var found }:
+                _unreachable.Remove(found);
+                Tell(found);
+                break;
+            case string names:
+                _running[Sender.Path.Address] = NodesIn(names.Split(' '));
+                break;
+            case var _ when message == OwnNodesChanged:
+                foreach (Address other in _members.Keys)
+                    Tell(other);
                 break;
             default:
                 break;
         }
+        view.SetOthers(_members.Keys.SelectMany(NodesOf), _members.Keys.Where(_unreachable.Contains).SelectMany(NodesOf));
     }
 
-    private void Report(Member member, bool isUp, bool isReachable)
+    private void Tell(Address other)
     {
-        foreach (string role in member.Roles)
-        {
-            if (role.StartsWith("node-", StringComparison.Ordinal) && NodeId.TryParse(role["node-".Length..], out NodeId node))
-                _view.Update(node, isUp, isReachable);
-        }
+        IReadOnlyList<NodeId> own = view.Own;
+        _tellsOthers |= own.Count != _cluster.SelfRoles.Count;
+        if (_tellsOthers)
+            Context.ActorSelection(new RootActorPath(other) / "user" / Name).Tell(string.Join(' ', own));
     }
+
+    private NodeId[] NodesOf(Address member) => _running.GetValueOrDefault(member)
+        ?? NodesIn(_members[member].Roles.Where(r => r.StartsWith(RolePrefix, StringComparison.Ordinal)).Select(r => r[RolePrefix.Length..]));
+
+    private static NodeId[] NodesIn(IEnumerable<string> names) =>
+        [.. names.Select(name => NodeId.TryParse(name, out NodeId node) ? node : NodeId.None).Where(n => !n.IsNone)];
 }

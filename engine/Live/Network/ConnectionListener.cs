@@ -82,21 +82,26 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
     private async Task ReceiveAsync(Socket socket, CancellationToken stop)
     {
         EndPoint? remote = null;
-        LinkedListNode<Socket> place = _unknown.Add(socket);
+        // TLS reads the socket itself, on the thread pool.
+        using ITransport plain = options is { Security: null, Loop: { Sockets: not null } loop }
+            ? new LoopTransport(socket, loop)
+            : new SocketTransport(socket);
+        LinkedListNode<IDisposable> place = _unknown.Add(socket, plain);
         bool isUnknown = true;
         using var expiry = new CancellationTokenSource(options.HandshakeTimeout, options.Time);
-        using CancellationTokenRegistration closing = expiry.Token.Register(static s => ((Socket)s!).Dispose(), socket);
+        using CancellationTokenRegistration closing = expiry.Token.Register(static s => ((ITransport)s!).Dispose(), plain);
         try
         {
             remote = socket.RemoteEndPoint;
             socket.NoDelay = true;
-            (ITransport transport, Greeting greeting) = await GreetAsync(socket, expiry.Token).ConfigureAwait(false);
+            (ITransport transport, Greeting greeting) = await GreetAsync(socket, plain, expiry.Token).ConfigureAwait(false);
             transport = StallGuard.Over(socket, transport, options.ElectionTimeout, options.Time);
             isUnknown = false;
             if (!_unknown.Remove(place))
                 throw new ConnectionException(RefusalKind.Evicted, "it had not identified itself when too many others arrived");
             if (!closing.Unregister())
                 throw new OperationCanceledException(expiry.Token);
+            (plain as LoopTransport)?.ContinueOnLoop();
             await HandOnAsync(transport, greeting, remote).ConfigureAwait(false);
         }
         catch (ConnectionException refused)
@@ -118,15 +123,13 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         {
             if (isUnknown)
                 _unknown.Remove(place);
-            socket.Dispose();
         }
     }
 
     /// <summary>Reads the greeting and answers it. Before the other side has proven that it knows the secret of the cluster, it learns
     /// nothing but the version.</summary>
-    private async Task<(ITransport Transport, Greeting Greeting)> GreetAsync(Socket socket, CancellationToken stop)
+    private async Task<(ITransport Transport, Greeting Greeting)> GreetAsync(Socket socket, ITransport transport, CancellationToken stop)
     {
-        ITransport transport = new SocketTransport(socket);
         X509Certificate2? certificate = null;
         if (options.Security is { } security)
         {

@@ -18,8 +18,12 @@ internal sealed partial class FramedConnection
     /// <summary>Bytes to reserve for the beginning of a large frame. More is reserved as they arrive.</summary>
     private const int FirstPart = 1_000_000;
 
-    private readonly byte[] _buffer;
+    /// <summary>Size of the buffer until the traffic fills it. Most connections of a large network carry little.</summary>
+    private const int FirstBuffer = 2048;
+
+    private readonly int _bufferMax;
     private readonly byte[] _cutStart = new byte[FrameStart];
+    private byte[] _buffer;
     private int _start;
     private int _end;
     private int _record;
@@ -59,8 +63,10 @@ internal sealed partial class FramedConnection
 
     private void Compact()
     {
-        if (_start > 0 && _end > _start)
-            _buffer.AsSpan(_start, _end - _start).CopyTo(_buffer);
+        ReadOnlySpan<byte> unread = _buffer.AsSpan(_start, _end - _start);
+        if (_end == _buffer.Length && _buffer.Length < _bufferMax)
+            _buffer = new byte[Math.Min(_bufferMax, 2 * _buffer.Length)];
+        unread.CopyTo(_buffer);
         (_start, _end) = (0, _end - _start);
     }
 

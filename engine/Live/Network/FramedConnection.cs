@@ -32,13 +32,13 @@ internal sealed partial class FramedConnection : IDisposable
     /// <param name="queue">Frames to send.</param>
     /// <param name="sink">Receives the frames.</param>
     /// <param name="limits">Window and chunk.</param>
-    /// <param name="bufferSize">Size of the receive buffer in bytes. Larger frames get their own array.</param>
+    /// <param name="bufferSize">Largest size of the receive buffer in bytes. Larger frames get their own array.</param>
     /// <param name="drained">Called when a sender that was refused may try again; null for none.</param>
     public FramedConnection(ITransport transport, SendQueue queue, IFrameSink sink, LaneLimits limits, int bufferSize, Action? drained)
     {
         (_transport, _queue, _sink, _drained) = (transport, queue, sink, drained);
         (_window, _chunk) = (limits.Window, (int)Math.Min(limits.Chunk, int.MaxValue / 2));
-        _buffer = new byte[bufferSize];
+        (_buffer, _bufferMax) = (new byte[Math.Min(FirstBuffer, bufferSize)], bufferSize);
         Ledger = new CreditLedger(_window, queue.Wake);
     }
 

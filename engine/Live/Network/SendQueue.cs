@@ -14,7 +14,7 @@ internal sealed class SendQueue(long bound)
     /// <summary>Bodies up to this size are copied behind their header: a copy costs less than another piece to send.</summary>
     private const int CopyUpTo = 4096;
     private const int MaxPieces = 64;
-    private const int FreeBlocksMax = 8;
+    private const int FreeBlocksMax = 2;
 
     private readonly Lock _gate = new();
     private readonly AsyncSignal _signal = new();
@@ -200,7 +200,7 @@ internal sealed class SendQueue(long bound)
             if (_block.Free == 0)
             {
                 QueueCopied();
-                _block = _free.TryPop(out SendBlock? free) ? free : new SendBlock(SendBlock.Size);
+                _block = _free.TryPop(out SendBlock? free) ? free : new SendBlock(_block.NextSize);
             }
             int count = Math.Min(bytes.Length, _block.Free);
             bytes[..count].CopyTo(_block.Bytes.AsSpan(_block.Used));
@@ -231,7 +231,7 @@ internal sealed class SendQueue(long bound)
         if (block.Outstanding > 0)
             return;
         block.Used = 0;
-        if (block != _block && _free.Count < FreeBlocksMax)
+        if (block != _block && block.Bytes.Length == SendBlock.SizeMax && _free.Count < FreeBlocksMax)
             _free.Push(block);
     }
 }

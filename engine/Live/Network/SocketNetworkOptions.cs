@@ -1,5 +1,6 @@
 using System.Net;
 using Aurigraph.Live.Network.Shaping;
+using Aurigraph.Live.Threads;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -74,6 +75,9 @@ public sealed record SocketNetworkOptions
 
     /// <summary>Rules that slow down connections to peers; null if no faults are injected.</summary>
     public PathRules? Rules { get; init; }
+
+    /// <summary>The loop that reads incoming connections; null to read them on the thread pool.</summary>
+    internal EventLoop? Loop { get; init; }
 
     /// <summary>Clock for timeouts and pauses.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;

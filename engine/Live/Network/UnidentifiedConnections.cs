@@ -7,32 +7,34 @@ namespace Aurigraph.Live.Network;
 internal sealed class UnidentifiedConnections(int bound, DescriptorReserve descriptors)
 {
     private readonly Lock _gate = new();
-    private readonly LinkedList<Socket> _sockets = new();
-    private readonly HashSet<Socket> _evicted = [];
+    private readonly LinkedList<IDisposable> _connections = new();
+    private readonly HashSet<IDisposable> _evicted = [];
 
     public int Count
     {
         get
         {
             lock (_gate)
-                return _sockets.Count;
+                return _connections.Count;
         }
     }
 
     /// <summary>Adds a connection.</summary>
-    public LinkedListNode<Socket> Add(Socket socket)
+    /// <param name="socket">Its socket.</param>
+    /// <param name="connection">Disposing it closes the socket.</param>
+    public LinkedListNode<IDisposable> Add(Socket socket, IDisposable connection)
     {
-        Socket? oldest = null;
-        LinkedListNode<Socket> node;
+        IDisposable? oldest = null;
+        LinkedListNode<IDisposable> node;
         lock (_gate)
         {
-            if (_sockets.Count == bound || (_sockets.Count > 0 && descriptors.IsUsedBy(socket)))
+            if (_connections.Count == bound || (_connections.Count > 0 && descriptors.IsUsedBy(socket)))
             {
-                oldest = _sockets.First!.Value;
-                _sockets.RemoveFirst();
+                oldest = _connections.First!.Value;
+                _connections.RemoveFirst();
                 _evicted.Add(oldest);
             }
-            node = _sockets.AddLast(socket);
+            node = _connections.AddLast(connection);
         }
         oldest?.Dispose();
         return node;
@@ -40,14 +42,14 @@ internal sealed class UnidentifiedConnections(int bound, DescriptorReserve descr
 
     /// <summary>Removes a connection that has identified itself or ended.</summary>
     /// <returns>False if it had already been closed to make room.</returns>
-    public bool Remove(LinkedListNode<Socket> node)
+    public bool Remove(LinkedListNode<IDisposable> node)
     {
         lock (_gate)
         {
             if (_evicted.Remove(node.Value))
                 return false;
             if (node.List is not null)
-                _sockets.Remove(node);
+                _connections.Remove(node);
             return true;
         }
     }
@@ -57,8 +59,8 @@ internal sealed class UnidentifiedConnections(int bound, DescriptorReserve descr
     {
         lock (_gate)
         {
-            foreach (Socket socket in _sockets)
-                socket.Dispose();
+            foreach (IDisposable connection in _connections)
+                connection.Dispose();
         }
     }
 }

@@ -1,6 +1,5 @@
 using Aurigraph.Live.Load;
 using Aurigraph.Live.Network;
-using Aurigraph.Node;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 
@@ -9,7 +8,7 @@ namespace Aurigraph.Live.Nodes;
 /// <summary>Passes submissions of load drivers to the node, and tells the driver when transactions are final or rejected. If the answers
 /// fill the buffer, the driver has fallen behind and its connection is closed, because no answer may be lost on an open
 /// connection.</summary>
-internal sealed class ClientSessions(NodeEntry entry, int transactionSize, Action<string> log) : IClientArrivals
+internal sealed class ClientSessions(Action<TransactionGroup> submit, int transactionSize, Action<string> log) : IClientArrivals
 {
     /// <inheritdoc/>
     public void Opened(ClientConnection connection)
@@ -24,7 +23,7 @@ internal sealed class ClientSessions(NodeEntry entry, int transactionSize, Actio
             if (frame.Type != ClientFrames.Submit)
                 throw new FormatException($"A frame of type {frame.Type} arrived; a submission was expected.");
             (long number, long[] scheduled, ReadOnlyMemory<byte> content) = ClientFrames.ReadSubmit(frame.Payload, transactionSize);
-            entry.Submit(new TransactionGroup(scheduled, content, new Session(connection, number)));
+            submit(new TransactionGroup(scheduled, content, new Session(connection, number)));
             frame.Delivered();
         }
         catch (FormatException problem)

@@ -1,18 +1,18 @@
 using System.Security.Cryptography;
 using Aurigraph.Live.Time;
-using Aurigraph.Node;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 
 namespace Aurigraph.Live.Nodes;
 
-/// <summary>Passes transactions that arrive over HTTP to the node. Remembers the last <see cref="EntriesMax"/> of them, so that clients can
-/// ask for their status.</summary>
-internal sealed class HttpSubmissions(NodeEntry entry, ITransactionVerifier? verifier, TimeProvider time)
+/// <summary>Passes transactions that arrive over HTTP to the node. Remembers the last of them, so that clients can ask for their
+/// status.</summary>
+/// <param name="submit">Passes transactions to the node.</param>
+/// <param name="verifier">Checks signatures; null if transactions are not signed.</param>
+/// <param name="entriesMax">Number of transactions remembered.</param>
+/// <param name="time">Clock for the times in a status.</param>
+internal sealed class HttpSubmissions(Action<TransactionGroup> submit, ITransactionVerifier? verifier, int entriesMax, TimeProvider time)
 {
-    /// <summary>Number of transactions remembered.</summary>
-    public const int EntriesMax = 100_000;
-
     private const int IdBytes = 16;
 
     private readonly Lock _gate = new();
@@ -38,7 +38,7 @@ internal sealed class HttpSubmissions(NodeEntry entry, ITransactionVerifier? ver
             if (IsUnderWay(id))
                 return new SubmissionOutcome(id, null);
             Remember(made);
-            entry.Submit(new TransactionGroup([MonotonicClock.Instance.Now.Nanoseconds], transaction, made));
+            submit(new TransactionGroup([MonotonicClock.Instance.Now.Nanoseconds], transaction, made));
         }
         return made.Rejection is { } refused ? new SubmissionOutcome(null, refused) : new SubmissionOutcome(id, null);
     }
@@ -57,7 +57,7 @@ internal sealed class HttpSubmissions(NodeEntry entry, ITransactionVerifier? ver
         if (!_byId.ContainsKey(made.Id))
             _order.Enqueue(made.Id);
         _byId[made.Id] = made;
-        while (_order.Count > EntriesMax)
+        while (_order.Count > entriesMax)
             _byId.Remove(_order.Dequeue());
     }
 

@@ -22,7 +22,7 @@ public interface INodeView
     Task<SubmissionOutcome> SubmitAsync(ReadOnlyMemory<byte> transaction, CancellationToken cancellation);
 
     /// <summary>Returns the status of a transaction that was submitted here; null if it is unknown, or no longer remembered. The last
-    /// 100,000 are remembered.</summary>
+    /// 100,000 are remembered, or fewer where memory is short.</summary>
     /// <param name="id">The ID: 32 hex digits, the first 128 bits of the transaction's SHA-256 digest.</param>
     TransactionStatus? Find(string id);
 }

@@ -1,17 +1,16 @@
 using System.Net;
 using Akka.Actor;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Compute;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Journal;
-using Aurigraph.Live.Membership;
 using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Nodes.Orders;
+using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
-using Aurigraph.Live.Transactions;
 using Aurigraph.Node;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -27,39 +26,36 @@ namespace Aurigraph.Live.Nodes;
 
 /// <summary>Runs one live node: the same actors as in a simulation, with real sockets, disks, threads and clocks. This class only assembles
 /// the parts.</summary>
-public sealed class LiveNode : IAsyncDisposable
+internal sealed class LiveNode : IAsyncDisposable
 {
     private const long InitialBalance = 1_000_000;
-    private static readonly TimeSpan UsageInterval = TimeSpan.FromMilliseconds(200);
 
-    private readonly LiveNodeOptions _options;
-    private readonly Stack<IAsyncDisposable> _opened = new();
-    private readonly TaskCompletionSource<Exception> _broken = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
+    private readonly NodeHostOptions _options;
+    private readonly SharedParts _shared;
+    private readonly OpenParts _opened = new();
+    private readonly DeferredNetwork _port = new();
     private readonly NodeFaults? _faults;
 
     private NodeEntry? _entry;
     private SocketNetwork? _network;
+    private LoopPause? _pause;
+    private volatile bool _hasCrashed;
+    private int _isBroken;
 
-    private LiveNode(LiveNodeOptions options) => (_options, _faults) = (options, options.TakesFaults ? new NodeFaults() : null);
+    private LiveNode(NodeId id, NodeHostOptions options, SharedParts shared) =>
+        (Id, _options, _shared, _faults) = (id, options, shared, options.TakesFaults ? new NodeFaults() : null);
 
     /// <summary>The node.</summary>
-    public NodeId Id => _options.Node;
+    public NodeId Id { get; }
 
-    /// <summary>Completes with the reason when the node cannot continue.</summary>
-    public Task<Exception> Broken => _broken.Task;
+    /// <summary>Whether the node cannot continue.</summary>
+    public bool IsBroken => Volatile.Read(ref _isBroken) != 0;
 
-    /// <summary>Starts a node: first its stores, then network and endpoints.</summary>
-    /// <param name="options">Settings of the node.</param>
-    /// <exception cref="Storage.Folders.DataFolderException">The data folder cannot be used.</exception>
-    /// <exception cref="StorageException">The stored data is damaged.</exception>
-    /// <exception cref="ListenException">The node cannot listen on one of its addresses.</exception>
-    /// <exception cref="CertificateException">The certificates cannot be used.</exception>
-    /// <exception cref="ClusterSecretException">The secret of the cluster cannot be used, or is missing.</exception>
-    /// <exception cref="EndpointsUnavailableException">The HTTP endpoints cannot listen on their address.</exception>
-    public static async Task<LiveNode> StartAsync(LiveNodeOptions options)
+    /// <summary>Starts a node: first its stores, then network and endpoints. See <see cref="NodeHost.StartAsync"/> for the
+    /// errors.</summary>
+    public static async Task<LiveNode> StartAsync(NodeId id, NodeHostOptions options, SharedParts shared)
     {
-        var node = new LiveNode(options);
+        var node = new LiveNode(id, options, shared);
         try
         {
             await node.StartAsync().ConfigureAwait(false);
@@ -72,8 +68,7 @@ public sealed class LiveNode : IAsyncDisposable
         }
     }
 
-    /// <summary>Carries out an order of the live run that the node belongs to. Faults have no effect unless the node takes them
-    /// (<see cref="LiveNodeOptions.TakesFaults"/>).</summary>
+    /// <summary>Carries out an order of the live run that the node belongs to.</summary>
     public void Obey(NodeOrder order)
     {
         switch (order)
@@ -90,6 +85,9 @@ public sealed class LiveNode : IAsyncDisposable
             case DiskOrder { Troubles: var troubles }:
                 _faults?.Disk.Set(troubles);
                 break;
+            case PauseOrder { IsPaused: var isPaused } when _faults is not null:
+                _pause?.Set(isPaused);
+                break;
             case ResetOrder { Peer: var peer } when _faults is not null:
                 _network?.Break(peer, TrafficClass.Control);
                 _network?.Break(peer, TrafficClass.Bulk);
@@ -99,111 +97,141 @@ public sealed class LiveNode : IAsyncDisposable
         }
     }
 
-    /// <summary>Closes endpoints and network, then the stores.</summary>
-    public async ValueTask DisposeAsync()
+    /// <summary>The node cannot continue. Only the first cause is reported.</summary>
+    public void Break(Exception cause)
     {
-        _faults?.Disk.Set(DiskTroubles.None); // The stores complete their writes before they close.
-        while (_opened.TryPop(out IAsyncDisposable? part))
-            await part.DisposeAsync().ConfigureAwait(false);
+        _port.Close(); // Stopping takes seconds. Heartbeats of a leader that cannot write would prevent an election meanwhile.
+        if (Interlocked.Exchange(ref _isBroken, 1) == 0 && !_hasCrashed)
+            _options.Broken(Id, cause);
+    }
+
+    /// <summary>Cuts the node off from its peers and its disk at once. Dispose of it next.</summary>
+    public void Crash()
+    {
+        _hasCrashed = true;
+        _port.Close();
+        _faults?.Disk.Cut();
+    }
+
+    /// <summary>Closes endpoints and network, then the stores.</summary>
+    public ValueTask DisposeAsync()
+    {
+        _pause?.Set(isPaused: false);
+        if (!_hasCrashed)
+            _faults?.Disk.Set(DiskTroubles.None); // The stores complete their writes before they close.
+        return _opened.DisposeAsync();
     }
 
     private async Task StartAsync()
     {
         ExperimentDefinition experiment = _options.Experiment;
-        NodeCredentials credentials = Open(NodeCredentials.Load(experiment.Live, Id));
+        NodeCredentials credentials = _opened.Add(NodeCredentials.Load(experiment.Live, Id));
         var addresses = new AddressBook(experiment);
         Container container = experiment.Deployment.ContainerOf(Id);
         NodeSettings settings = SettingsOf(experiment, container);
         var meter = new NodeMeter();
-        var port = new DeferredNetwork();
         meter.Broken += Break;
-        meter.MembershipStatusReported += status => _options.Log($"{Id}: {status}");
+        meter.MembershipStatusReported += Log;
+        _ = meter.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
 
-        NodeStorage storage = Open(StorageProvider.Open(
-            _options.DataFolder,
-            NodeStorageSettings.Of(
-                experiment.Live.Cluster, Id, container, experiment.Storage, AccountsOnDisk(experiment, settings),
-                experiment.Workload.Accounts.AtStart) with { Disk = _faults?.Disk },
-            Break, TimeProvider.System));
-        foreach (RecoveryNote note in storage.RecoveryNotes)
-            _options.Log($"{Id}: {note}");
+        // The journal closes last: the stores write to it until they have closed.
+        MappedJournal? file = _options.JournalFolder is { } folderOf ? _opened.Add(new MappedJournal(folderOf(Id))) : null;
+        NodeStorage storage = OpenStorage(container, settings);
         LedgerState state = storage.State.Recover() ?? LedgerState.Empty;
         meter.StartFrom(state);
+        JournalProbe? journal = file is null ? null : OpenJournal(file, storage, state);
 
         ActorSystem system = NodeActorSystem.Create();
-        _opened.Push(new DisposeAction(async () => await system.Terminate().ConfigureAwait(false)));
-        JournalProbe? journal = OpenJournal(storage, state);
+        _opened.OnClosing(system.Terminate);
+        EventLoop loop = NodeActorSystem.LoopOf(system);
+        _pause = new LoopPause(loop);
         INodeProbe probe = new ProbeChain(meter, new SubmitterProbe());
-        if (journal is not null)
-            probe = new ProbeChain(journal, probe);
-        ILogStore log = journal is null ? storage.Log
-            : new JournalingLogStore(storage.Log, Id, journal, ((ExtendedActorSystem)system).Provider);
-
+        var gate = new AdmissionGate(
+            Id, new AdmissionLimit(_shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment)),
+            journal is null ? probe : new ProbeChain(journal, probe));
         var memory = new CountedMemory(
             new ByteCount(Math.Max(1, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count));
-        ThreadedCompute compute = Open(new ThreadedCompute(
-            Math.Clamp(Math.Min(container.WholeCores, Environment.ProcessorCount), 1, container.Threads), Break));
-        TransferVerifier? verifier = null;
-        if (experiment.Crypto.Scheme != SignatureScheme.None)
-            verifier = new TransferVerifier(Open(new AccountKeys(experiment.Crypto.Scheme, experiment.Seed)));
-
-        var arrivals = new NodeArrivals();
         var entry = new NodeEntry(settings, new NodePorts
         {
-            Network = port,
-            Log = log,
+            Network = _port,
+            Log = journal is null ? storage.Log : new JournalingLogStore(storage.Log, Id, journal, ((ExtendedActorSystem)system).Provider),
             State = storage.State,
             Archive = storage.Archive,
-            Compute = compute,
+            Compute = _shared.Compute,
             Memory = memory,
             Clock = MonotonicClock.Instance,
             Generator = new SeededGenerator(experiment.Seed).Derive("node", Id.Key ^ MonotonicClock.Instance.Now.Nanoseconds),
-            Probe = probe,
-            Signatures = verifier,
+            Probe = gate,
+            Signatures = _shared.Verifier,
         });
-        ClientSessions? sessions = settings.IsOrigin
-            ? new ClientSessions(entry, (int)settings.Origin.TransactionBytes, text => _options.Log($"{Id}: {text}"))
-            : null;
-        var network = new SocketNetwork(
-            NetworkOptions(experiment, addresses, credentials),
-            _faults is null ? arrivals : new CutArrivals(arrivals, _faults.Paths), sessions,
-            what => _options.Log($"{Id}: {what.Text}"));
-        _opened.Push(network);
-        _network = network;
-        port.Bind(_faults is null ? network : new CutPort(network, _faults.Paths));
+        var arrivals = new NodeArrivals();
         arrivals.Bind(entry.Receiver, meter);
-        ClusterMembership.RequirePort(experiment, Id, addresses);
-        network.Start();
-        foreach (NodeId peer in addresses.All.Keys.Where(p => p != Id))
-            network.Connect(peer);
+        SocketNetwork network = OpenNetwork(
+            NetworkOptions(experiment, addresses, credentials) with { Loop = loop }, arrivals,
+            settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, Log) : null);
 
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
         system.ActorOf(entry.Props, "node");
         _entry = entry;
-        var membership = new ClusterMembership(experiment, Id, addresses, credentials, _options.Log, meter.Following);
-        _opened.Push(membership);
-        var counters = new NodeCounters(meter, memory, network, storage.Counters, membership.View, Id);
+        var counters = new NodeCounters(meter, memory, network, storage.Counters, _shared.Membership.View, Id);
         if (journal is not null)
-            _opened.Push(new UsageSampler(Id, journal, counters, UsageInterval));
-        var view = new NodeView(
-            Identity(experiment, addresses, settings), counters, Id,
-            settings.IsOrigin ? new HttpSubmissions(entry, verifier, TimeProvider.System) : null);
-        NodeAddress http = addresses.Http(Id);
-        _opened.Push(await NodeEndpoints.StartAsync(view, new EndpointSettings
-        {
-            Address = IPAddress.Parse(experiment.Live.Listen),
-            Port = http.Port,
-            Token = credentials.Token,
-            OtlpEndpoint = _options.OtlpEndpoint,
-            Failed = problem => _options.Log($"{Id}: an endpoint failed: {problem}"),
-        }).ConfigureAwait(false));
+            _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
+        HttpSubmissions? submissions = settings.IsOrigin
+            ? new HttpSubmissions(Submit, _shared.Verifier, _shared.Budget.RememberedSubmissions, TimeProvider.System)
+            : null;
+        await OpenEndpointsAsync(new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions), addresses, credentials)
+            .ConfigureAwait(false);
 
-        void Break(Exception cause)
+        void Submit(TransactionGroup group)
         {
-            port.Close(); // Stopping takes seconds. Heartbeats of a leader that cannot write would prevent an election meanwhile.
-            _broken.TrySetResult(cause);
+            if (gate.Admits(group))
+                entry.Submit(group);
         }
     }
+
+    private NodeStorage OpenStorage(Container container, NodeSettings settings)
+    {
+        ExperimentDefinition experiment = _options.Experiment;
+        double share = _shared.Budget.StoreShare;
+        Container fitted = container with
+        {
+            StateCache = new ByteCount((long)(container.StateCache.Bytes * share)),
+            WriteBuffer = new ByteCount((long)(container.WriteBuffer.Bytes * share)),
+        };
+        var stored = NodeStorageSettings.Of(
+            experiment.Live.Cluster, Id, fitted, experiment.Storage, AccountsOnDisk(experiment, settings),
+            experiment.Workload.Accounts.AtStart);
+        stored = stored with { Disk = _faults?.Disk, State = stored.State with { SharedCache = _shared.Cache } };
+        NodeStorage storage = _opened.Add(StorageProvider.Open(_options.DataFolder(Id), stored, Break, TimeProvider.System));
+        foreach (RecoveryNote note in storage.RecoveryNotes)
+            Log(note.ToString());
+        return storage;
+    }
+
+    private SocketNetwork OpenNetwork(SocketNetworkOptions options, NodeArrivals arrivals, ClientSessions? sessions)
+    {
+        SocketNetwork network = _opened.Add(new SocketNetwork(
+            options, _faults is null ? arrivals : new CutArrivals(arrivals, _faults.Paths), sessions, what => Log(what.Text)));
+        _network = network;
+        _port.Bind(_faults is null ? network : new CutPort(network, _faults.Paths));
+        network.Start();
+        // Business and slim nodes talk to each other only along a tree. Such a lane connects with its first message.
+        foreach (NodeId peer in options.Peers.Keys.Where(p => Id.Role == NodeRole.Validator || p.Role == NodeRole.Validator))
+            network.Connect(peer);
+        return network;
+    }
+
+    private async Task OpenEndpointsAsync(NodeView view, AddressBook addresses, NodeCredentials credentials) =>
+        _opened.Add(await NodeEndpoints.StartAsync(view, new EndpointSettings
+        {
+            Address = IPAddress.Parse(_options.Experiment.Live.Listen),
+            Port = addresses.Http(Id).Port,
+            Token = credentials.Token,
+            OtlpEndpoint = _options.OtlpEndpoint,
+            Failed = problem => Log($"an endpoint failed: {problem}"),
+        }).ConfigureAwait(false));
+
+    private void Log(string text) => _options.Log($"{Id}: {text}");
 
     /// <summary>Returns the accounts for a state store on disk; null if the scenario keeps accounts in memory, or the node keeps
     /// none.</summary>
@@ -216,17 +244,16 @@ public sealed class LiveNode : IAsyncDisposable
         NodeSettings settings = new NodeSettingsBuilder(experiment).Build(container, index);
         return settings with
         {
-            Replica = settings.Replica with { GathersInbox = true },
+            Replica = settings.Replica with { GathersInbox = true, RetainedEntries = _shared.Budget.RetainedEntries },
+            StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
             Accounts = new AccountSettings(experiment.Workload.Accounts.Count, InitialBalance),
         };
     }
 
-    /// <summary>Opens the journal, if there is one, and records first what the node found on its disk.</summary>
-    private JournalProbe? OpenJournal(NodeStorage storage, LedgerState state)
+    /// <summary>Opens the journal, and records first what the node found on its disk.</summary>
+    private JournalProbe OpenJournal(MappedJournal file, NodeStorage storage, LedgerState state)
     {
-        if (_options.JournalFolder is null)
-            return null;
-        var probe = new JournalProbe(MonotonicClock.Instance, Open(new MappedJournal(_options.JournalFolder)), _options.JournalsMessages);
+        var probe = new JournalProbe(MonotonicClock.Instance, file, _options.JournalsMessages);
         RecoveredLog recovered = storage.Log.Recover();
         if (Id.Role == NodeRole.Validator)
         {
@@ -285,20 +312,4 @@ public sealed class LiveNode : IAsyncDisposable
         IPAddress.TryParse(address.Host, out IPAddress? ip)
             ? new IPEndPoint(ip, address.Port)
             : new DnsEndPoint(address.Host, address.Port);
-
-    private T Open<T>(T part)
-        where T : class
-    {
-        _opened.Push(part as IAsyncDisposable ?? new DisposeAction(() =>
-        {
-            ((IDisposable)part).Dispose();
-            return Task.CompletedTask;
-        }));
-        return part;
-    }
-
-    private sealed class DisposeAction(Func<Task> close) : IAsyncDisposable
-    {
-        public async ValueTask DisposeAsync() => await close().ConfigureAwait(false);
-    }
 }

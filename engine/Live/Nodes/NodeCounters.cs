@@ -33,14 +33,15 @@ internal sealed class NodeCounters(
         };
     }
 
-    /// <summary>Reads the resources used so far, for the journal.</summary>
+    /// <summary>Reads the resources used so far, for the journal. CPU time and resident memory are left to
+    /// <see cref="UsageSampler"/>.</summary>
     public UsageSample Sample()
     {
         NetworkCounts counts = network.Counts;
         return new UsageSample
         {
-            CpuNanoseconds = (long)Environment.CpuUsage.TotalTime.TotalNanoseconds,
-            ResidentBytes = Environment.WorkingSet,
+            CpuNanoseconds = 0,
+            ResidentBytes = 0,
             SentBytes = counts.Lanes.Sum(l => l.SentBytes),
             ReceivedBytes = counts.Lanes.Sum(l => l.ReceivedBytes),
             WrittenBytes = storage.BytesWritten,

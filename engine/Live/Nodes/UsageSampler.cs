@@ -1,39 +1,89 @@
+using Aurigraph.Live.Memory;
+using Aurigraph.Live.Threads;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
 namespace Aurigraph.Live.Nodes;
 
-/// <summary>Records in the journal at regular intervals what a node has used so far, and once more at the end.</summary>
-internal sealed class UsageSampler : IAsyncDisposable
+/// <summary>Records in the journals at regular intervals what the nodes of a process have used so far. Thread-safe.
+/// <para>The system measures CPU time and memory per process, and the shares of the nodes add up to that. CPU time is divided in
+/// proportion to that of their loops. Of the memory, each node has what its accounts hold, and an equal share of the rest.</para></summary>
+internal sealed class UsageSampler : IDisposable
 {
-    private readonly CancellationTokenSource _stop = new();
-    private readonly Task _sampling;
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
-    public UsageSampler(NodeId node, JournalProbe journal, NodeCounters counters, TimeSpan interval) =>
-        _sampling = SampleAsync(node, journal, counters, interval);
+    private readonly Lock _gate = new();
+    private readonly List<Sampled> _nodes = [];
+    private readonly Timer _timer;
+    private long _cpu;
 
-    /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
+    /// <summary>Starts to sample.</summary>
+    public UsageSampler() => _timer = new Timer(_ => Sample(), null, Interval, Interval);
+
+    /// <summary>Samples a node from now on.</summary>
+    /// <returns>Records that the node holds no memory any more. Call it before its journal closes.</returns>
+    public Action Add(NodeId node, JournalProbe journal, NodeCounters counters, EventLoop loop)
     {
-        await _stop.CancelAsync().ConfigureAwait(false);
-        await _sampling.ConfigureAwait(false);
-        _stop.Dispose();
+        var sampled = new Sampled(node, journal, counters, loop);
+        lock (_gate)
+            _nodes.Add(sampled);
+        Sample();
+        return () =>
+        {
+            lock (_gate)
+            {
+                Sample();
+                _nodes.Remove(sampled);
+                UsageSample last = counters.Sample();
+                journal.On(new ResourcesUsed(node, last with { CpuNanoseconds = sampled.Cpu, Memory = new long[last.Memory.Count] }));
+            }
+        };
     }
 
-    private async Task SampleAsync(NodeId node, JournalProbe journal, NodeCounters counters, TimeSpan interval)
+    /// <inheritdoc/>
+    public void Dispose() => _timer.Dispose();
+
+    private void Sample()
     {
-        using var timer = new PeriodicTimer(interval);
-        try
+        lock (_gate)
         {
-            do
+            if (_nodes.Count == 0)
+                return;
+            long cpu = (long)Environment.CpuUsage.TotalTime.TotalNanoseconds;
+            long[] weights = _nodes.ConvertAll(n => 1 + n.TakeLoopTime()).ToArray();
+            UsageSample[] samples = _nodes.ConvertAll(n => n.Counters.Sample()).ToArray();
+            double cpuPerWeight = (double)(cpu - _cpu) / weights.Sum();
+            long rest = Math.Max(0, ProcessMemory.Held - samples.Sum(s => s.Memory.Sum())) / _nodes.Count;
+            _cpu = cpu;
+            for (int i = 0; i < _nodes.Count; i++)
             {
-                journal.On(new ResourcesUsed(node, counters.Sample()));
+                Sampled node = _nodes[i];
+                node.Cpu += (long)(weights[i] * cpuPerWeight);
+                node.Journal.On(new ResourcesUsed(
+                    node.Id, samples[i] with { CpuNanoseconds = node.Cpu, ResidentBytes = samples[i].Memory.Sum() + rest }));
             }
-            while (await timer.WaitForNextTickAsync(_stop.Token).ConfigureAwait(false));
         }
-        catch (OperationCanceledException) when (_stop.IsCancellationRequested)
+    }
+
+    private sealed class Sampled(NodeId id, JournalProbe journal, NodeCounters counters, EventLoop loop)
+    {
+        private long _loopTime;
+
+        public NodeId Id => id;
+
+        public JournalProbe Journal => journal;
+
+        public NodeCounters Counters => counters;
+
+        /// <summary>The node's share of the CPU time so far, in nanoseconds.</summary>
+        public long Cpu { get; set; }
+
+        /// <summary>Returns the CPU time of its loop since the last call, in nanoseconds.</summary>
+        public long TakeLoopTime()
         {
-            journal.On(new ResourcesUsed(node, counters.Sample()));
+            long before = _loopTime;
+            _loopTime = Math.Max(before, loop.CpuNanoseconds);
+            return _loopTime - before;
         }
     }
 }

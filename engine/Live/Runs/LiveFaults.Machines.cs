@@ -12,29 +12,29 @@ internal sealed partial class LiveFaults
     private readonly Dictionary<NodeId, Warning> _refusals = [];
 
     /// <summary>Gives an order to a node.</summary>
-    public Task SendAsync(NodeId node, NodeOrder order) => _nodes[node].SendAsync(order);
+    public Task SendAsync(NodeId node, NodeOrder order)
+    {
+        _nodes.Of(node).Send(node, order);
+        return Task.CompletedTask;
+    }
 
     /// <summary>Tells all nodes what the network faults do to their connections now.</summary>
     public async Task SendRulesAsync(Duration now)
     {
-        foreach ((NodeId node, INodeHandle handle) in _nodes)
-            await handle.SendAsync(new PathsOrder(Network.RulesOf(node, now))).ConfigureAwait(false);
+        foreach (NodeId node in _nodes.Nodes)
+            await SendAsync(node, new PathsOrder(Network.RulesOf(node, now))).ConfigureAwait(false);
     }
 
-    /// <summary>Freezes the processes of nodes.</summary>
+    /// <summary>Holds up nodes.</summary>
     /// <returns>Ends the pause.</returns>
-    public Action Pause(IReadOnlyList<NodeId> nodes)
-    {
-        Action[] ends = [.. nodes.Select(n => _nodes[n].Pause())];
-        return () => Array.ForEach(ends, end => end());
-    }
+    public Action Pause(IReadOnlyList<NodeId> nodes) => _nodes.Pause(nodes);
 
     /// <summary>Changes the disks of killed nodes to what they find at their restart.</summary>
     public void ChangeDisks(IReadOnlyList<NodeId> killed, DiskAfterCrash disk)
     {
-        foreach (NodeId node in killed.Where(n => !_nodes[n].IsUp))
+        foreach (NodeId node in killed.Where(n => !_nodes.IsUp(n)))
         {
-            string folder = _nodes[node].DataFolder;
+            string folder = _nodes.Folder.DataOf(node);
             if (disk == DiskAfterCrash.Wiped)
             {
                 Directory.Delete(folder, recursive: true);

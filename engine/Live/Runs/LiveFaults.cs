@@ -16,7 +16,7 @@ internal sealed partial class LiveFaults
 {
     private readonly Deployment _deployment;
     private readonly ClusterView _view;
-    private readonly IReadOnlyDictionary<NodeId, INodeHandle> _nodes;
+    private readonly RunProcesses _nodes;
     private readonly PriorityQueue<Func<Duration, Task>, (long At, int Order)> _due = new();
     private readonly Queue<(Fault Fault, Func<Duration, Task> Inject)> _awaitingLeader = new();
     private readonly FaultRecords _records = new();
@@ -31,8 +31,7 @@ internal sealed partial class LiveFaults
     private int _endsPlanned;
 
     /// <summary>Schedules the faults of a scenario.</summary>
-    public LiveFaults(
-        ExperimentDefinition experiment, ClusterView view, IReadOnlyDictionary<NodeId, INodeHandle> nodes, CancellationToken cancellation)
+    public LiveFaults(ExperimentDefinition experiment, ClusterView view, RunProcesses nodes, CancellationToken cancellation)
     {
         (_deployment, _view, _nodes, _cancellation) = (experiment.Deployment, view, nodes, cancellation);
         Network = new NetworkFaults(_deployment);
@@ -141,20 +140,18 @@ internal sealed partial class LiveFaults
     /// <returns>The killed nodes.</returns>
     public async Task<IReadOnlyList<NodeId>> KillAsync(IReadOnlyList<NodeId> nodes)
     {
-        NodeId[] killed = [.. nodes.Where(n => _nodes[n].IsUp)];
+        NodeId[] killed = [.. nodes.Where(_nodes.IsUp)];
+        Down.UnionWith(killed);
+        await _nodes.KillAsync(killed).ConfigureAwait(false);
         foreach (NodeId node in killed)
-        {
-            Down.Add(node);
-            await _nodes[node].KillAsync().ConfigureAwait(false);
             Died?.Invoke(node);
-        }
         return killed;
     }
 
     /// <summary>Starts those of the nodes that are down, apart from those that are not members.</summary>
     public void Start(IReadOnlyList<NodeId> nodes)
     {
-        foreach (NodeId node in nodes.Where(n => !_nodes[n].IsUp && !_members.NonMembers.Contains(n)))
+        foreach (NodeId node in nodes.Where(n => !_nodes.IsUp(n) && !_members.NonMembers.Contains(n)))
         {
             Restarts++;
             _underWay.Add(StartAsync(node));
@@ -183,7 +180,7 @@ internal sealed partial class LiveFaults
     public void Note(Fault fault, IReadOnlyList<NodeId> nodes, Duration now)
     {
         VirtualTime start = VirtualTime.Zero + now;
-        FaultBegan began = _records.Add(fault, start, nodes, n => _nodes[n].IsUp);
+        FaultBegan began = _records.Add(fault, start, nodes, _nodes.IsUp);
         _events.Add((start, began));
         if (began.End > start)
             _events.Add((began.End, new FaultEnded(began.Node, began.What)));
@@ -229,7 +226,7 @@ internal sealed partial class LiveFaults
         bool isUp;
         try
         {
-            isUp = await _nodes[node].StartAsync(_cancellation).ConfigureAwait(false);
+            isUp = await _nodes.Of(node).StartAsync(node, _cancellation).ConfigureAwait(false);
         }
         catch (LiveRunException refusal) when (refusal.IsRefusal && Damaged.Contains(node))
         {
@@ -238,7 +235,7 @@ internal sealed partial class LiveFaults
         startup.Stop();
         return async () =>
         {
-            if (!isUp || !_nodes[node].IsUp)
+            if (!isUp || !_nodes.IsUp(node))
                 return; // It was killed again meanwhile.
             if (Damaged.Remove(node))
                 Violations.Add($"damage is detected: {node} started although its log was damaged");
@@ -252,7 +249,7 @@ internal sealed partial class LiveFaults
 
     private async Task<Func<Task>> EndAsync(NodeId node)
     {
-        await _nodes[node].KillAsync().ConfigureAwait(false);
+        await _nodes.KillAsync([node]).ConfigureAwait(false);
         return () =>
         {
             Died?.Invoke(node);
@@ -264,18 +261,18 @@ internal sealed partial class LiveFaults
     private async Task SendStandingOrdersAsync(NodeId node)
     {
         if (_members.IsChanged && node.Role == NodeRole.Validator)
-            await _nodes[node].SendAsync(new VotersOrder(_members.TargetVoters)).ConfigureAwait(false);
+            await SendAsync(node, new VotersOrder(_members.TargetVoters)).ConfigureAwait(false);
         if (Network.RulesOf(node, _now) is { Count: > 0 } rules)
-            await _nodes[node].SendAsync(new PathsOrder(rules)).ConfigureAwait(false);
+            await SendAsync(node, new PathsOrder(rules)).ConfigureAwait(false);
         if (_disks.Of(node) is not DiskTroubles.None and var troubles)
-            await _nodes[node].SendAsync(new DiskOrder(troubles)).ConfigureAwait(false);
+            await SendAsync(node, new DiskOrder(troubles)).ConfigureAwait(false);
     }
 
     /// <summary>Tells all running validators which voters the cluster should have. The others are told after they start.</summary>
     private async Task SetVotersAsync()
     {
-        foreach (INodeHandle node in _nodes.Values.Where(n => n.Node.Role == NodeRole.Validator && !Down.Contains(n.Node)))
-            await node.SendAsync(new VotersOrder(_members.TargetVoters)).ConfigureAwait(false);
+        foreach (NodeId node in _nodes.Nodes.Where(n => n.Role == NodeRole.Validator && !Down.Contains(n)))
+            await SendAsync(node, new VotersOrder(_members.TargetVoters)).ConfigureAwait(false);
     }
 
     private void Plan(Duration at, Func<Duration, Task> action) => _due.Enqueue(action, (at.Nanoseconds, _order++));

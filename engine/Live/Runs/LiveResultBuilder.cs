@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Live.Nodes;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -84,7 +85,7 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
             {
                 Id = node,
                 Container = container.Id,
-                CpuUtilisation = CpuOf(used) / (run.Window.Length.Nanoseconds * CoresOf(container)),
+                CpuUtilisation = used.CpuNanoseconds / (run.Window.Length.Nanoseconds * CoresOf(container)),
                 MemoryPeak = memory.Total,
                 Memory = memory,
                 EgressBytes = used.SentBytes,
@@ -106,7 +107,7 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
         {
             UsageLog[] logs = [.. container.Nodes.Select(n => run.Usage.GetValueOrDefault(n)).OfType<UsageLog>()];
             UsageSample[] used = [.. logs.Select(l => l.Between(run.Window.Start, run.Window.End))];
-            MemoryByAccount[] memory = [.. logs.Select(Memory)];
+            MemoryByAccount[] memory = [.. UsageLog.AtCommonPeak(logs).Select(Memory)];
             double window = run.Window.Length.Seconds;
             figures.Add(new ContainerFigures
             {
@@ -114,7 +115,7 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
                 Cores = container.Cores,
                 Host = container.Host,
                 Nodes = container.Nodes.Count,
-                CpuUtilisation = used.Sum(CpuOf) / (run.Window.Length.Nanoseconds * CoresOf(container)),
+                CpuUtilisation = used.Sum(u => u.CpuNanoseconds) / (run.Window.Length.Nanoseconds * CoresOf(container)),
                 EgressUtilisation = used.Sum(u => u.SentBytes) / window / nic,
                 IngressUtilisation = used.Sum(u => u.ReceivedBytes) / window / nic,
                 DiskUtilisation = used.Length == 0 ? 0 : used.Max(u => u.DiskBusyNanoseconds) / (double)run.Window.Length.Nanoseconds,
@@ -149,7 +150,7 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
         double received = used.Sum(u => u.ReceivedBytes) / row.Seconds;
         return row with
         {
-            Cpu = used.Sum(CpuOf) / (row.Seconds * 1e9 * CoresOf(container)),
+            Cpu = used.Sum(u => u.CpuNanoseconds) / (row.Seconds * 1e9 * CoresOf(container)),
             Disk = used.Length == 0 ? 0 : used.Max(u => u.DiskBusyNanoseconds) / (row.Seconds * 1e9),
             Egress = sent / experiment.Network.Nic.BytesPerSecond,
             Ingress = received / experiment.Network.Nic.BytesPerSecond,
@@ -158,9 +159,6 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
             Memory = Sum([.. used.Select(Memory)]),
         };
     }
-
-    /// <summary>CPU time of a node: its share of the CPU time of its process.</summary>
-    private double CpuOf(UsageSample used) => (double)used.CpuNanoseconds / facts.NodesPerProcess;
 
     private double CoresOf(Container container) => experiment.Live.CoresOf(container, identity.Environment.Cores);
 
@@ -176,7 +174,7 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
         return new MemoryByAccount(
             held[(int)MemoryAccount.Mempool], held[(int)MemoryAccount.Bodies], held[(int)MemoryAccount.Log],
             held[(int)MemoryAccount.StateCache], held[(int)MemoryAccount.WriteBuffer], held[(int)MemoryAccount.Network],
-            Math.Max(0, (sample.ResidentBytes / facts.NodesPerProcess) - accounted));
+            Math.Max(0, sample.ResidentBytes - accounted));
     }
 
     private static MemoryByAccount Sum(MemoryByAccount[] parts) => new(
@@ -190,7 +188,7 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
         ContainerFigures? fullest = containers.MaxBy(c => (c.MemoryKills, c.MemoryPeak / (double)c.MemoryLimit));
         if (fullest is not null && (fullest.MemoryKills > 0 || _recorder.Transactions.Rejections.GetValueOrDefault("memory") > 0))
             return new Bottleneck("memory", fullest.Id, Math.Min(1, fullest.MemoryPeak / (double)fullest.MemoryLimit));
-        double machine = run.Usage.Values.Sum(u => CpuOf(u.Between(run.Window.Start, run.Window.End))) + facts.DriverCpuNanoseconds;
+        double machine = run.Usage.Values.Sum(u => u.Between(run.Window.Start, run.Window.End).CpuNanoseconds) + facts.DriverCpuNanoseconds;
         var found = new List<Bottleneck>
         {
             new("cpu", "this machine", machine / (run.Window.Length.Nanoseconds * (double)identity.Environment.Cores))
@@ -217,6 +215,10 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
         if (_recorder.Transactions.InFlight > 0)
             yield return new Warning("run.not-drained",
                 $"{Counted.With(_recorder.Transactions.InFlight, "transaction", "was", "were")} still in flight when the run ended.");
+        if (_recorder.Transactions.Rejections.GetValueOrDefault("overloaded") > 0)
+            yield return new Warning("live.backlog-limited",
+                $"An overloaded live node rejects what would wait longer than about {AdmissionGate.HorizonOf(experiment)}. "
+                + "A simulated node first fills its mempool, so its finality under overload is longer.");
         if (!_recorder.Leadership.CanCommit)
             yield return new Warning("consensus.no-leader", "No leader had a quorum behind it when the run ended.");
     }

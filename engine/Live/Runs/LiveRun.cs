@@ -3,6 +3,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Budgets;
 using Aurigraph.Live.Journal;
 using Aurigraph.Live.Load;
+using Aurigraph.Live.Memory;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
@@ -22,9 +23,10 @@ public sealed class LiveRun : IAsyncDisposable
 
     private readonly LiveRunOptions _options;
     private readonly ExperimentDefinition _experiment;
-    private readonly SortedDictionary<NodeId, INodeHandle> _nodes = [];
+    private readonly RunProcesses _nodes;
     private readonly List<(NodeId Node, VirtualTime At, bool Died)> _turns = [];
     private readonly ContainerBudgets _budgets;
+    private readonly Janitor _janitor;
     private readonly LiveFaults _faults;
     private readonly ClusterView _view;
     private readonly CancellationToken _cancellation;
@@ -37,9 +39,10 @@ public sealed class LiveRun : IAsyncDisposable
         (_options, _experiment, _cancellation) = (options, options.Experiment, cancellation);
         _budgets = new ContainerBudgets(
             _experiment.Deployment, _experiment.Live.CoreShare, isolated: options.Command is not null, Environment.ProcessorCount);
-        foreach (NodeId node in _experiment.Deployment.AllNodes)
-            _nodes.Add(node, Handle(node));
-        _view = new ClusterView(_nodes.Keys.ToDictionary(n => n, JournalOf), [.. _experiment.FirstVoters], _experiment.Consensus.Quorum);
+        _janitor = new Janitor(options.KeepsFolder ? null : options.WorkFolder, _budgets.Folders);
+        _nodes = new RunProcesses(options, _budgets);
+        _view = new ClusterView(
+            _nodes.Nodes.ToDictionary(n => n, _nodes.Folder.JournalOf), [.. _experiment.FirstVoters], _experiment.Consensus.Quorum);
         _faults = new LiveFaults(_experiment, _view, _nodes, cancellation);
         _faults.Died += OnDied;
         _faults.Started += node => _turns.Add((node, MonotonicClock.Instance.Now, false));
@@ -68,46 +71,10 @@ public sealed class LiveRun : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        foreach (INodeHandle node in _nodes.Values)
-            await node.DisposeAsync().ConfigureAwait(false);
+        await _nodes.DisposeAsync().ConfigureAwait(false);
         _view.Dispose();
         _budgets.Dispose();
-    }
-
-    private string FolderOf(NodeId node) => Path.Combine(_options.WorkFolder, node.ToString());
-
-    private string DataOf(NodeId node) => Path.Combine(FolderOf(node), "data");
-
-    private string JournalOf(NodeId node) => Path.Combine(FolderOf(node), "journal");
-
-    private INodeHandle Handle(NodeId node)
-    {
-        Directory.CreateDirectory(FolderOf(node));
-        if (_options.Command is not { } command)
-        {
-            return new HostedNode(new LiveNodeOptions
-            {
-                Experiment = _experiment,
-                Digest = _options.Digest,
-                Node = node,
-                DataFolder = DataOf(node),
-                JournalFolder = JournalOf(node),
-                JournalsMessages = _options.JournalsMessages,
-                TakesFaults = true,
-                Version = _options.Identity.Version,
-                Log = _options.Log,
-            });
-        }
-        string container = _experiment.Deployment.ContainerOf(node).Id;
-        string[] arguments =
-        [
-            "node", "--config", _options.ScenarioFile, "--id", node.ToString(),
-            "--data", DataOf(node), "--journal", JournalOf(node), "--with-parent",
-            .. _options.JournalsMessages ? ["--journal-messages"] : Array.Empty<string>()
-        ];
-        return new ChildNode(
-            node, command, arguments, DataOf(node), Path.Combine(FolderOf(node), "node.log"),
-            process => _budgets.Enter(container, process));
+        _janitor.Dispose();
     }
 
     private async Task<LiveOutcome> RunAsync()
@@ -119,8 +86,7 @@ public sealed class LiveRun : IAsyncDisposable
             _options.Log($"warning: {note.Text}");
             _warnings.Add(note);
         }
-        await Task.WhenAll(_nodes.Values.Where(n => !_faults.Down.Contains(n.Node)).Select(n => n.StartAsync(_cancellation)))
-            .ConfigureAwait(false);
+        await _nodes.StartAsync(_nodes.Nodes.Except(_faults.Down), _cancellation).ConfigureAwait(false);
         await AwaitLeaderAsync().ConfigureAwait(false);
         await PlaceLeaderAsync().ConfigureAwait(false);
         using var journal = new MappedJournal(Path.Combine(_options.WorkFolder, DriverFolder));
@@ -173,7 +139,10 @@ public sealed class LiveRun : IAsyncDisposable
             if (timeout.Elapsed > ReadyTimeout)
                 throw new LiveRunException($"After {ReadyTimeout.TotalSeconds:0} s "
                     + $"{(_view.CanCommit ? "not all nodes follow the leader" : "no leader is elected")}; "
-                    + $"the output of the nodes is in {_options.WorkFolder}.");
+                    + (_nodes.Logs.Count == 0 ? "this machine may be too busy." : $"the output of the nodes is in {_options.WorkFolder}."))
+                {
+                    Evidence = _nodes.Logs,
+                };
             await Task.Delay(Tick, _cancellation).ConfigureAwait(false);
         }
     }
@@ -191,7 +160,7 @@ public sealed class LiveRun : IAsyncDisposable
     private IEnumerable<NodeId> Lagging => _view.Lagging(Followers.Where(n => !_faults.Down.Contains(n)));
 
     /// <summary>Validators that are up and do not vote yet.</summary>
-    private IEnumerable<NodeId> Rejoining => _view.Rejoining(_nodes.Keys.Where(n => !_faults.Down.Contains(n)));
+    private IEnumerable<NodeId> Rejoining => _view.Rejoining(_nodes.Nodes.Where(n => !_faults.Down.Contains(n)));
 
     /// <summary>Nodes that apply committed entries.</summary>
     private IEnumerable<NodeId> Followers => _experiment.Deployment.Containers
@@ -261,7 +230,7 @@ public sealed class LiveRun : IAsyncDisposable
 
     private async Task StopAsync()
     {
-        await Task.WhenAll(_nodes.Values.Where(n => n.IsUp).Select(n => n.StopAsync())).ConfigureAwait(false);
+        await _nodes.StopAsync().ConfigureAwait(false);
         _view.Update();
         ThrowIfFailed();
     }
@@ -269,12 +238,14 @@ public sealed class LiveRun : IAsyncDisposable
     private LiveOutcome Result(LoadDriver driver, VirtualTime end, double seconds, bool partial)
     {
         var replay = new RunReplay(_experiment, _start, _faults.Events, _options.Events);
-        replay.Replay([.. _nodes.Keys.Select(JournalOf), Path.Combine(_options.WorkFolder, DriverFolder)], _turns, end);
-        var audit = new LogAudit(_experiment, [.. replay.Recorder.Members.Voters.Select(DataOf)], [.. _faults.Damaged.Select(DataOf)]);
+        RunFolder folder = _nodes.Folder;
+        replay.Replay([.. _nodes.Nodes.Select(folder.JournalOf), Path.Combine(_options.WorkFolder, DriverFolder)], _turns, end);
+        var audit = new LogAudit(
+            _experiment, [.. replay.Recorder.Members.Voters.Select(folder.DataOf)], [.. _faults.Damaged.Select(folder.DataOf)]);
         AuditFindings findings = audit.Run(replay.Recorder, driver.Acknowledged, replay.Up);
         foreach (string violation in findings.Violations.Concat(_faults.Violations))
             replay.Recorder.Safety.Note(violation);
-        var warnings = new List<Warning>([.. _budgets.Warnings, .. _faults.Warnings, .. _warnings]);
+        var warnings = new List<Warning>([.. _budgets.Warnings, .. _faults.Warnings, .. _warnings, .. BudgetCuts.Warnings(_experiment)]);
         if (findings.IsByBatchAlone)
             warnings.Add(new Warning("live.audit-by-batch",
                 "The logs were compacted during the run, so acknowledgements were compared with them by batch, not by transaction. "
@@ -282,8 +253,7 @@ public sealed class LiveRun : IAsyncDisposable
         if (driver.Lateness > Duration.FromMilliseconds(50))
             warnings.Add(new Warning("live.driver-late", FormattableString.Invariant(
                 $"The load driver was up to {driver.Lateness.Milliseconds:0} ms late for lack of CPU time. Finality includes it.")));
-        int nodesPerProcess = _options.Command is null ? _nodes.Count : 1;
-        var usage = new ProcessorUsage([.. replay.Usage.Values], _driverUsage, nodesPerProcess, replay.IdleCores / nodesPerProcess);
+        var usage = new ProcessorUsage([.. replay.Usage.Values], _options.Command is null ? null : _driverUsage, replay.IdleCores);
         RunResult result = new LiveResultBuilder(_experiment, _options.Identity, replay, new LiveRunFacts
         {
             Partial = partial,
@@ -296,7 +266,6 @@ public sealed class LiveRun : IAsyncDisposable
             Lost = findings.Lost,
             ThrottledMs = _budgets.ThrottledMs(),
             MemoryKills = _budgets.MemoryKills(),
-            NodesPerProcess = nodesPerProcess,
             DriverCpuNanoseconds = usage.Driver(_experiment.Warmup, _experiment.LoadTime) * _experiment.Duration.Nanoseconds,
             Warnings = warnings,
         }).Build();
@@ -316,25 +285,26 @@ public sealed class LiveRun : IAsyncDisposable
         _view.Died(node);
     }
 
-    private string WhyEnded(NodeId node) => _budgets.MemoryKills().GetValueOrDefault(_experiment.Deployment.ContainerOf(node).Id) > 0
-        ? "was killed by the system because its container ran out of memory: "
-            + "give it more `memory`, or set `deployment.onMemoryLimit: reject`"
-        : "ended unexpectedly";
-
     private void ThrowIfFailed()
     {
         if (_view.Failures.Count > 0)
             throw new LiveRunException(
-                $"A node stopped because an invariant was violated: {_view.Failures[0]}. Data and journals are in {_options.WorkFolder}.");
+                $"A node stopped because an invariant was violated: {_view.Failures[0]}. Data and journals are in {_options.WorkFolder}.")
+            {
+                Evidence = [_options.WorkFolder],
+            };
     }
 
     private void ThrowIfBroken()
     {
         ThrowIfFailed();
-        foreach (INodeHandle node in _nodes.Values)
+        foreach (NodeId node in _nodes.Nodes)
         {
-            if (!node.IsUp && !_faults.Down.Contains(node.Node) && _start != VirtualTime.Zero && !_faults.Explain(node.Node))
-                throw new LiveRunException($"{node.Node} {WhyEnded(node.Node)}; its output is in {FolderOf(node.Node)}.");
+            if (_faults.Down.Contains(node) || _nodes.IsUp(node) || _faults.Explain(node))
+                continue;
+            _view.Update(); // Its journal may name a violation by now.
+            ThrowIfFailed();
+            throw _nodes.Of(node).WhyEnded(node);
         }
     }
 }

@@ -13,6 +13,12 @@ public sealed class LiveRunException : Exception
     /// happened during the run.</summary>
     public bool IsRefusal { get; init; }
 
+    /// <summary>Whether the system killed a container at its memory limit.</summary>
+    public bool IsOutOfMemory { get; init; }
+
+    /// <summary>The files and folders of the run that the message names. They are kept, and all others are deleted.</summary>
+    public IReadOnlyList<string> Evidence { get; init; } = [];
+
     /// <summary>Creates the exception with its message and cause.</summary>
     public LiveRunException(string message, Exception cause)
         : base(message, cause)

@@ -25,7 +25,10 @@ public sealed record LiveRunOptions
     /// <summary>Folder for the data, journals and output of the nodes. It must be on the disk that is measured.</summary>
     public required string WorkFolder { get; init; }
 
-    /// <summary>Command that starts the process of a node; null to run all nodes in this process.</summary>
+    /// <summary>Whether the folder stays if this process is killed.</summary>
+    public bool KeepsFolder { get; init; }
+
+    /// <summary>Command that starts a process for nodes; null to run all nodes in this process.</summary>
     public ProgramCommand? Command { get; init; }
 
     /// <summary>The validator that is to lead when the load starts; none to leave that to the election.</summary>

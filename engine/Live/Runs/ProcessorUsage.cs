@@ -6,11 +6,14 @@ namespace Aurigraph.Live.Runs;
 public sealed class ProcessorUsage
 {
     private readonly IReadOnlyList<UsageLog> _nodes;
-    private readonly UsageLog _driver;
-    private readonly int _nodesPerProcess;
+    private readonly UsageLog? _driver;
 
-    internal ProcessorUsage(IReadOnlyList<UsageLog> nodes, UsageLog driver, int nodesPerProcess, double idleCores) =>
-        (_nodes, _driver, _nodesPerProcess, IdleCores) = (nodes, driver, nodesPerProcess, idleCores);
+    /// <summary>Wraps the samples of a run.</summary>
+    /// <param name="nodes">What each node used.</param>
+    /// <param name="driver">What the load driver used; null if it shares a process with the nodes.</param>
+    /// <param name="idleCores">See <see cref="IdleCores"/>.</param>
+    internal ProcessorUsage(IReadOnlyList<UsageLog> nodes, UsageLog? driver, double idleCores) =>
+        (_nodes, _driver, IdleCores) = (nodes, driver, idleCores);
 
     /// <summary>Cores used by all nodes together in the last 1.5 s before the load.</summary>
     public double IdleCores { get; }
@@ -18,12 +21,12 @@ public sealed class ProcessorUsage
     /// <summary>Cores used by all nodes together. If they share a process with the load driver, it is included.</summary>
     /// <param name="from">Start of the span, measured from the start of the run.</param>
     /// <param name="until">End of the span, measured from the start of the run.</param>
-    public double Nodes(Duration from, Duration until) => _nodes.Sum(n => Cores(n, from, until)) / _nodesPerProcess;
+    public double Nodes(Duration from, Duration until) => _nodes.Sum(n => Cores(n, from, until));
 
     /// <summary>Cores used by the load driver; 0 if it shares a process with the nodes.</summary>
     /// <param name="from">Start of the span, measured from the start of the run.</param>
     /// <param name="until">End of the span, measured from the start of the run.</param>
-    public double Driver(Duration from, Duration until) => _nodesPerProcess > 1 ? 0 : Cores(_driver, from, until);
+    public double Driver(Duration from, Duration until) => _driver is null ? 0 : Cores(_driver, from, until);
 
     private static double Cores(UsageLog log, Duration from, Duration until) =>
         log.Between(VirtualTime.Zero + from, VirtualTime.Zero + until).CpuNanoseconds / (double)(until - from).Nanoseconds;

@@ -59,12 +59,35 @@ internal sealed class UsageLog
         };
     }
 
+    /// <summary>Returns a sample of each node from the time when they held the most memory together.</summary>
+    public static IEnumerable<UsageSample> AtCommonPeak(IReadOnlyList<UsageLog> logs)
+    {
+        VirtualTime peak = logs.SelectMany(l => l._samples).Select(s => s.At).DefaultIfEmpty()
+            .MaxBy(time => logs.Sum(l => l.LatestAt(time).ResidentBytes));
+        return logs.Select(l => l.LatestAt(peak));
+    }
+
+    private UsageSample LatestAt(VirtualTime time) =>
+        FirstFrom(new VirtualTime(time.Nanoseconds + 1)) is > 0 and int later ? _samples[later - 1].Sum : Nothing;
+
+    /// <summary>The position of the first sample that is not before an instant; the number of samples if there is none.</summary>
+    private int FirstFrom(VirtualTime time)
+    {
+        (int low, int high) = (0, _samples.Count);
+        while (low < high)
+        {
+            int middle = (low + high) / 2;
+            (low, high) = _samples[middle].At < time ? (middle + 1, high) : (low, middle);
+        }
+        return low;
+    }
+
     private UsageSample At(VirtualTime time)
     {
         if (_samples.Count == 0)
             return Nothing;
-        int next = _samples.FindIndex(s => s.At >= time);
-        if (next < 0)
+        int next = FirstFrom(time);
+        if (next == _samples.Count)
             return _samples[^1].Sum;
         if (next == 0)
             return _samples[0].Sum;

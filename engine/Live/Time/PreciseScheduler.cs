@@ -1,31 +1,28 @@
 using Akka.Actor;
 using Akka.Configuration;
+using Akka.Dispatch;
 using Akka.Event;
+using Aurigraph.Live.Threads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Time;
 
 /// <summary>An Akka scheduler whose timers fire within about 0.1 ms of their time. Akka's own scheduler has ticks of 10 ms at best, too
-/// coarse for heartbeats and for the age of batches. One thread waits for the earliest timer.</summary>
+/// coarse for heartbeats and for the age of batches. They fire on an <see cref="EventLoop"/>.</summary>
 public sealed class PreciseScheduler : SchedulerBase, IDisposable
 {
-    private const long Millisecond = 1_000_000;
-    private static readonly Duration SpinThreshold = Duration.FromMilliseconds(2);
-
-    private readonly Lock _gate = new();
-    private readonly PriorityQueue<Timer, (long Due, long Order)> _timers = new();
-    private readonly AutoResetEvent _earlier = new(false);
     private readonly ILoggingAdapter _log;
-    private long _order;
-    private volatile bool _stopped;
 
     /// <summary>Called by Akka.</summary>
     public PreciseScheduler(Config scheduler, ILoggingAdapter log)
         : base(scheduler, log)
     {
         _log = log;
-        new Thread(Run) { IsBackground = true, Name = "timers" }.Start();
+        Loop = new EventLoop(scheduler.GetString("akka.scheduler.thread-name", "timers"));
     }
+
+    /// <summary>The loop that fires the timers. It ends with the actor system.</summary>
+    internal EventLoop Loop { get; }
 
     /// <inheritdoc/>
     public override TimeSpan MonotonicClock =>
@@ -38,105 +35,63 @@ public sealed class PreciseScheduler : SchedulerBase, IDisposable
     protected override DateTimeOffset TimeNow => DateTimeOffset.UtcNow;
 
     /// <inheritdoc/>
-    public void Dispose()
-    {
-        _stopped = true;
-        _earlier.Set();
-    }
+    public void Dispose() => Loop.Stop();
 
     /// <inheritdoc/>
     protected override void InternalScheduleTellOnce(
         TimeSpan delay, ICanTell receiver, object message, IActorRef sender, ICancelable? cancelable) =>
-        Arm(delay, new Timer(() => receiver.Tell(message, sender), TimeSpan.Zero, cancelable));
+        Arm(delay, () => receiver.Tell(message, sender), TimeSpan.Zero, cancelable);
 
     /// <inheritdoc/>
     protected override void InternalScheduleTellRepeatedly(
         TimeSpan initialDelay, TimeSpan interval, ICanTell receiver, object message, IActorRef sender, ICancelable? cancelable) =>
-        Arm(initialDelay, new Timer(() => receiver.Tell(message, sender), interval, cancelable));
+        Arm(initialDelay, () => receiver.Tell(message, sender), interval, cancelable);
 
     /// <inheritdoc/>
     protected override void InternalScheduleOnce(TimeSpan delay, Action action, ICancelable? cancelable) =>
-        Arm(delay, new Timer(action, TimeSpan.Zero, cancelable));
+        Arm(delay, action, TimeSpan.Zero, cancelable);
 
     /// <inheritdoc/>
-    protected override void InternalScheduleOnce(TimeSpan delay, Akka.Dispatch.IRunnable action, ICancelable? cancelable) =>
-        Arm(delay, new Timer(action.Run, TimeSpan.Zero, cancelable));
+    protected override void InternalScheduleOnce(TimeSpan delay, IRunnable action, ICancelable? cancelable) =>
+        Arm(delay, action.Run, TimeSpan.Zero, cancelable);
 
     /// <inheritdoc/>
     protected override void InternalScheduleRepeatedly(TimeSpan initialDelay, TimeSpan interval, Action action, ICancelable? cancelable) =>
-        Arm(initialDelay, new Timer(action, interval, cancelable));
+        Arm(initialDelay, action, interval, cancelable);
 
     /// <inheritdoc/>
     protected override void InternalScheduleRepeatedly(
-        TimeSpan initialDelay, TimeSpan interval, Akka.Dispatch.IRunnable action, ICancelable? cancelable) =>
-        Arm(initialDelay, new Timer(action.Run, interval, cancelable));
+        TimeSpan initialDelay, TimeSpan interval, IRunnable action, ICancelable? cancelable) =>
+        Arm(initialDelay, action.Run, interval, cancelable);
 
-    private void Arm(TimeSpan delay, Timer timer) =>
-        Arm(Time.MonotonicClock.Instance.Now.Nanoseconds + (delay.Ticks * TimeSpan.NanosecondsPerTick), timer);
+    private void Arm(TimeSpan delay, Action action, TimeSpan interval, ICancelable? cancelable) =>
+        new Timer(this, action, interval, cancelable).Arm(Time.MonotonicClock.Instance.Now + DurationOf(delay));
 
-    private void Arm(long due, Timer timer)
+    private static Duration DurationOf(TimeSpan span) => new(span.Ticks * TimeSpan.NanosecondsPerTick);
+
+    private sealed class Timer(PreciseScheduler scheduler, Action action, TimeSpan interval, ICancelable? cancelable) : IRunnable
     {
-        bool isEarliest;
-        lock (_gate)
-        {
-            isEarliest = !_timers.TryPeek(out _, out (long Due, long Order) first) || due < first.Due;
-            _timers.Enqueue(timer, (due, ++_order));
-        }
-        if (isEarliest)
-            _earlier.Set();
-    }
+        private VirtualTime _due;
 
-    private void Run()
-    {
-        while (!_stopped)
+        public void Arm(VirtualTime due) => scheduler.Loop.PostAt(_due = due, this);
+
+        public void Execute() => Run();
+
+        public void Run()
         {
-            Timer? timer = null;
-            long due;
-            lock (_gate)
+            if (cancelable is { IsCancellationRequested: true })
+                return;
+            if (interval > TimeSpan.Zero)
+                Arm(_due + DurationOf(interval));
+            try
             {
-                due = _timers.TryPeek(out _, out (long Due, long Order) first) ? first.Due : long.MaxValue;
-                if (due <= Time.MonotonicClock.Instance.Now.Nanoseconds)
-                    timer = _timers.Dequeue();
+                action();
             }
-            if (timer is null)
-                Await(due);
-            else
-                Fire(timer, due);
+            catch (Exception problem)
+            {
+                // A timer that fails must not stop the others.
+                scheduler._log.Error(problem, "A timer failed.");
+            }
         }
     }
-
-    /// <summary>Waits until a timer is due or an earlier one is set. The last 2 ms are a precise sleep that an earlier timer does not
-    /// interrupt.</summary>
-    private void Await(long due)
-    {
-        if (due == long.MaxValue)
-        {
-            _earlier.WaitOne();
-            return;
-        }
-        var left = new Duration(due - Time.MonotonicClock.Instance.Now.Nanoseconds);
-        if (left > SpinThreshold)
-            _earlier.WaitOne((int)Math.Min(int.MaxValue, (left.Nanoseconds / Millisecond) - 1));
-        else if (!_earlier.WaitOne(0))
-            PreciseSleep.Until(new VirtualTime(due));
-    }
-
-    private void Fire(Timer timer, long due)
-    {
-        if (timer.Cancelable is { IsCancellationRequested: true })
-            return;
-        if (timer.Interval > TimeSpan.Zero)
-            Arm(due + (timer.Interval.Ticks * TimeSpan.NanosecondsPerTick), timer);
-        try
-        {
-            timer.Action();
-        }
-        catch (Exception problem)
-        {
-            // A timer that fails must not stop the others.
-            _log.Error(problem, "A timer failed.");
-        }
-    }
-
-    private sealed record Timer(Action Action, TimeSpan Interval, ICancelable? Cancelable);
 }

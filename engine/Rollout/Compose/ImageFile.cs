@@ -1,3 +1,5 @@
+using Aurigraph.Experiment;
+
 namespace Aurigraph.Rollout.Compose;
 
 /// <summary>The Dockerfile of a node: built with the SDK in a first stage, run without it.</summary>
@@ -13,7 +15,7 @@ internal static class ImageFile
     public const string Tag = "aurigraph-sim:local";
 
     /// <summary>The content of the Dockerfile.</summary>
-    public static string Text => """
+    public static string Text => $$"""
         # Build it: docker build -t aurigraph-sim:local --build-arg REGISTRY=HOST -f THIS_FILE PATH_OF_THE_SOURCES
         # HOST is a registry with the official .NET images: that of Microsoft, or your mirror of it.
         ARG REGISTRY
@@ -31,9 +33,8 @@ internal static class ImageFile
         # A new volume takes over the owner and permissions of this folder.
         RUN mkdir -p /var/lib/aurigraph && chown "$APP_UID" /var/lib/aurigraph
         USER $APP_UID
-        # The heaps of the server garbage collector do not fit into the memory limits of small containers.
-        ENV DOTNET_gcServer=0 \
-            DOTNET_EnableDiagnostics=0
+        # The runtime settings of every node. Without them, a node would set them and start again.
+        ENV {{string.Join(" \\\n    ", NodeVariables.All.Select(v => $"{v.Key}={v.Value}"))}}
         ENTRYPOINT ["dotnet", "/program/aurigraph-sim.dll"]
 
         """.ReplaceLineEndings("\n");

@@ -26,7 +26,10 @@ public static class LiveSession
     /// <param name="scenario">The scenario.</param>
     /// <param name="inProcess">Whether all nodes run in this process.</param>
     public static IReadOnlyList<string> Refusals(LoadedScenario scenario, bool inProcess = false) =>
-        [.. LiveSupport.Faults(scenario.Experiment, inProcess).Select(f => $"{scenario.File}: {f}")];
+    [
+        .. LiveSupport.Faults(scenario.Experiment, inProcess).Concat(LiveSupport.MemoryShortages(scenario.Experiment))
+            .Select(f => $"{scenario.File}: {f}"),
+    ];
 
     /// <summary>Runs a scenario, after a projection if requested.</summary>
     /// <param name="scenario">The scenario.</param>
@@ -72,36 +75,23 @@ public static class LiveSession
         EventLogFile? log, IProgressDisplay display, CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
         string folder = Path.GetFullPath(live.Keep ?? Path.Combine(output, $".{scenario.Experiment.Name}-live-{Environment.ProcessId}"));
-        bool isBroken = false;
-        try
-        {
-            return RunIn(folder, scenario, scenario.Experiment, live.InProcess, idle, null, log, display, cancellation, observer);
-        }
-        catch (Exception problem) when (problem is not OperationCanceledException)
-        {
-            isBroken = true; // The files of the nodes may explain why.
-            throw;
-        }
-        finally
-        {
-            if (live.Keep is null && !isBroken)
-                Directory.Delete(folder, recursive: true);
-        }
+        return RunIn(
+            folder, live.Keep is not null, scenario, scenario.Experiment, live.InProcess, idle, null, log, display, cancellation, observer);
     }
 
     /// <summary>Runs a scenario, or a variant of it with another load and other faults.</summary>
     /// <param name="scenario">The scenario that node processes read.</param>
     /// <param name="experiment">The variant. It must have the network of the scenario, unless all nodes run in this process.</param>
-    /// <param name="folder">Folder for the files of the nodes.</param>
+    /// <param name="folder">Folder for the files of the nodes. It is deleted, except for files that an error names.</param>
     /// <param name="inProcess">Whether all nodes run in this process.</param>
     /// <param name="whileRunning">Called once before the load starts; may be null.</param>
     /// <param name="display">Shows the progress and what nodes report.</param>
     /// <param name="cancellation">Cancels the run.</param>
-    /// <exception cref="LiveRunException">The scenario cannot be run on this machine. The files of the nodes are kept.</exception>
+    /// <exception cref="LiveRunException">The scenario cannot be run on this machine.</exception>
     public static RunResult Execute(LoadedScenario scenario, ExperimentDefinition experiment, string folder, bool inProcess,
         Func<AddressBook, CancellationToken, Task>? whileRunning, IProgressDisplay display, CancellationToken cancellation) =>
         Completed(scenario, experiment,
-            RunIn(folder, scenario, experiment, inProcess, Duration.Zero, whileRunning, null, display, cancellation).Result);
+            RunIn(folder, keeps: false, scenario, experiment, inProcess, Duration.Zero, whileRunning, null, display, cancellation).Result);
 
     /// <summary>Checks before a run that the files of the nodes can be kept in a folder, and creates it.</summary>
     private static void EnsureKeepable(string folder)
@@ -115,7 +105,29 @@ public static class LiveSession
     }
 
     private static LiveOutcome RunIn(
-        string folder, LoadedScenario scenario, ExperimentDefinition experiment, bool inProcess, Duration idle,
+        string folder, bool keeps, LoadedScenario scenario, ExperimentDefinition experiment, bool inProcess, Duration idle,
+        Func<AddressBook, CancellationToken, Task>? whileRunning, EventLogFile? log, IProgressDisplay display,
+        CancellationToken cancellation, Action<RunProgress>? observer = null)
+    {
+        Exception? failure = null;
+        try
+        {
+            return RunKept(folder, keeps, scenario, experiment, inProcess, idle, whileRunning, log, display, cancellation, observer);
+        }
+        catch (Exception problem)
+        {
+            failure = problem;
+            throw;
+        }
+        finally
+        {
+            if (!keeps)
+                new RunFolder(folder).Clear(failure);
+        }
+    }
+
+    private static LiveOutcome RunKept(
+        string folder, bool keeps, LoadedScenario scenario, ExperimentDefinition experiment, bool inProcess, Duration idle,
         Func<AddressBook, CancellationToken, Task>? whileRunning, EventLogFile? log, IProgressDisplay display,
         CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
@@ -133,6 +145,7 @@ public static class LiveSession
                 Digest = ScenarioDigest.Of(reading.ResolvedYaml),
                 Identity = new RunIdentity(ThisMachine.Version, ThisMachine.Environment),
                 WorkFolder = folder,
+                KeepsFolder = keeps,
                 Command = inProcess ? null : ThisProgram.Command,
                 // Between regions, finality depends on where the leader is. With the simulation's leader, the two can be compared.
                 FirstLeader = experiment.Live.EmulateNetwork ? FirstLeader.Of(experiment, cancellation) : NodeId.None,

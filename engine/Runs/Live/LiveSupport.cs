@@ -9,6 +9,12 @@ public static class LiveSupport
 {
     private const long MaxAccounts = 100_000_000;
 
+    /// <summary>Returns an error for each kind of container that cannot run within its memory limit.</summary>
+    public static IEnumerable<string> MemoryShortages(ExperimentDefinition experiment) => experiment.Deployment.Containers
+        .DistinctBy(c => (c.Role, c.Nodes.Count, c.Memory, c.FixedMemory))
+        .Select(c => ProcessBudget.Shortage(experiment, c))
+        .OfType<string>();
+
     /// <summary>Returns an error for each unsupported setting.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="inProcess">Whether all nodes run in one process.</param>

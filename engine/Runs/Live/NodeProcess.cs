@@ -1,4 +1,3 @@
-using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Runs;
@@ -9,8 +8,6 @@ namespace Aurigraph.Runs.Live;
 /// <summary>Runs nodes of a scenario in this process until it is stopped.</summary>
 public sealed record NodeProcess
 {
-    private const int PoolThreads = 16;
-
     /// <summary>The scenario.</summary>
     public required LoadedScenario Scenario { get; init; }
 
@@ -32,50 +29,53 @@ public sealed record NodeProcess
     /// <summary>Input with the commands of the parent process. The nodes stop when it ends. Null without a parent process.</summary>
     public Stream? Parent { get; init; }
 
+    /// <summary>Whether the process runs nothing else, so that the nodes may limit its memory.</summary>
+    public bool OwnsProcess { get; init; }
+
     /// <summary>Receives log lines.</summary>
     public required Action<string> Log { get; init; }
 
-    /// <summary>Runs the nodes.</summary>
+    /// <summary>Runs all nodes. If one of them cannot continue, all stop. See <see cref="NodeHost.StartAsync"/> for the errors.</summary>
     /// <param name="up">Called when all nodes are up.</param>
     /// <param name="cancellation">Stops the nodes.</param>
     /// <returns>Why a node stopped by itself; null if the nodes were stopped.</returns>
     public async Task<Exception?> RunAsync(Action up, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(up);
-        // Actors, sockets and endpoints share the thread pool. It must not start too small, because it grows slowly when threads block.
-        ThreadPool.SetMinThreads(PoolThreads, PoolThreads);
         if (Scenario.Experiment.Live.EmulateNetwork && Parent is null)
             Log($"The scenario's network is emulated, but only the nodes of this process share its bandwidths. {NetworkNotes.Limits}");
-        var nodes = new List<LiveNode>();
-        try
-        {
-            foreach (NodeId id in Nodes)
-                nodes.Add(await LiveNode.StartAsync(OptionsOf(id)));
-            up();
-            var cancelled = Task.Delay(Timeout.Infinite, cancellation);
-            Task stopped = Parent is null ? cancelled : Task.WhenAny(FollowAsync(Parent, nodes), cancelled);
-            Task ended = await Task.WhenAny([stopped, .. nodes.Select(n => n.Broken)]);
-            return ended == stopped ? null : await (Task<Exception>)ended;
-        }
-        finally
-        {
-            foreach (LiveNode node in nodes)
-                await node.DisposeAsync();
-        }
+        var broken = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var host = new NodeHost(Options() with { Broken = (_, cause) => broken.TrySetResult(cause) });
+        foreach (NodeId node in Nodes)
+            await host.StartAsync(node);
+        up();
+        Task stopped = FollowAsync(line => ObeyAll(host, line), cancellation);
+        return await Task.WhenAny(stopped, broken.Task) == stopped ? null : await broken.Task;
     }
 
-    private LiveNodeOptions OptionsOf(NodeId id) => new()
+    /// <summary>Runs the nodes as the live run in the parent process orders: see <see cref="RunLines"/>.</summary>
+    /// <param name="folder">The folder of the run. It replaces the folders for data and journals.</param>
+    /// <param name="answer">Writes a line to the run.</param>
+    /// <param name="cancellation">Stops the nodes.</param>
+    public async Task RunAsOrderedAsync(RunFolder folder, Action<string> answer, CancellationToken cancellation)
+    {
+        await using var nodes = new OrderedNodes(Options() with { DataFolder = folder.DataOf, JournalFolder = folder.JournalOf }, answer);
+        await await Task.WhenAny(FollowAsync(nodes.Take, cancellation), nodes.Failure);
+    }
+
+    private NodeHostOptions Options() => new()
     {
         // Without a parent process, no validator joins later.
         Experiment = Parent is null ? Scenario.Experiment with { Faults = [] } : Scenario.Experiment,
         Digest = ScenarioDigest.Of(Scenario.Reading.ResolvedYaml),
-        Node = id,
-        DataFolder = FolderOf(DataFolder, id),
-        JournalFolder = JournalFolder is null ? null : FolderOf(JournalFolder, id),
+        Nodes = Nodes,
+        DataFolder = node => FolderOf(DataFolder, node),
+        JournalFolder = JournalFolder is { } journals ? node => FolderOf(journals, node) : null,
         JournalsMessages = JournalsMessages,
         TakesFaults = Parent is not null,
         // The processes of a live run read the scenario from the run's own folder.
         BandwidthFile = Parent is null ? null : Path.ChangeExtension(Scenario.File, "bandwidths"),
+        OwnsProcess = OwnsProcess,
         Version = ThisMachine.Version,
         OtlpEndpoint = OtlpEndpoint,
         Log = Log,
@@ -83,21 +83,31 @@ public sealed record NodeProcess
 
     private string FolderOf(string folder, NodeId id) => Nodes.Count == 1 ? folder : Path.Combine(folder, id.ToString());
 
-    /// <summary>Follows the commands of the parent process until it ends. It runs on its own thread, because reading blocks.</summary>
-    private Task FollowAsync(Stream parent, IReadOnlyList<LiveNode> nodes) => Task.Factory.StartNew(
-        () =>
-        {
-            using var input = new StreamReader(parent);
-            while (input.ReadLine() is { } line)
+    private bool ObeyAll(NodeHost host, string line)
+    {
+        if (NodeOrder.Read(line) is not { } order || order.Named.Except(Scenario.Experiment.Deployment.AllNodes).Any())
+            return false;
+        foreach (NodeId node in Nodes)
+            host.Obey(node, order);
+        return true;
+    }
+
+    /// <summary>Follows the lines of the parent process until it ends or the nodes are stopped. Reading blocks, so it has a thread.</summary>
+    /// <param name="take">Carries out a line; false if it is not understood.</param>
+    /// <param name="cancellation">Stops the nodes.</param>
+    private Task FollowAsync(Func<string, bool> take, CancellationToken cancellation)
+    {
+        var cancelled = Task.Delay(Timeout.Infinite, cancellation);
+        return Parent is not { } parent ? cancelled : Task.WhenAny(cancelled, Task.Factory.StartNew(
+            () =>
             {
-                if (NodeOrder.Read(line) is not { } order || order.Named.Except(Scenario.Experiment.Deployment.AllNodes).Any())
+                using var input = new StreamReader(parent);
+                while (input.ReadLine() is { } line)
                 {
-                    Log($"standard input: '{line}' was not understood; an order of the live run was expected");
-                    continue;
+                    if (!take(line))
+                        Log($"standard input: '{line}' was not understood; an order of the live run was expected");
                 }
-                foreach (LiveNode node in nodes)
-                    node.Obey(order);
-            }
-        },
-        CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            },
+            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default));
+    }
 }

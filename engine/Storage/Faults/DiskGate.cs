@@ -21,6 +21,9 @@ public sealed class DiskGate
         }
     }
 
+    /// <summary>Makes all requests fail from now on, also those that hang: the node has crashed.</summary>
+    public void Cut() => Set(DiskTroubles.Full | DiskTroubles.Unreadable);
+
     /// <summary>Call it before a write. Blocks while the disk hangs.</summary>
     /// <exception cref="IOException">The disk is full.</exception>
     internal void BeforeWrite() => Pass(DiskTroubles.Full, "No space left on device", NoSpace);

@@ -1,12 +1,12 @@
 namespace Aurigraph.Worlds.Journal;
 
-/// <summary>The resources that a node and its process have used since their start.</summary>
+/// <summary>The resources that a node has used since its start.</summary>
 public sealed record UsageSample
 {
-    /// <summary>CPU time of the process, in nanoseconds.</summary>
+    /// <summary>Its share of the CPU time of its process, in nanoseconds.</summary>
     public required long CpuNanoseconds { get; init; }
 
-    /// <summary>Resident memory of the process, in bytes.</summary>
+    /// <summary>Its share of the memory that its process holds, in bytes.</summary>
     public required long ResidentBytes { get; init; }
 
     /// <summary>Bytes sent to other nodes.</summary>

@@ -26,7 +26,7 @@ internal sealed class RunArguments
 
     private readonly Option<bool> _live = new("--live")
     {
-        Description = "Runs on this machine with real sockets, disks and clocks, and one process per node.",
+        Description = "Runs on this machine with real sockets, disks and clocks, in the processes that the scenario deploys.",
     };
 
     private readonly Option<bool> _inProcess = new("--in-process") { Description = "With --live: runs all nodes in this process." };

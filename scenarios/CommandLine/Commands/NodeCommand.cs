@@ -3,12 +3,11 @@ using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Endpoints;
-using Aurigraph.Live.Network;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Runs;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Live;
 using Aurigraph.Storage;
-using Aurigraph.Storage.Folders;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -56,11 +55,16 @@ internal static class NodeCommand
         {
             Description = "Stops when standard input ends, which happens when the parent process ends.",
         };
+        var runFolder = new Option<string?>("--run-folder")
+        {
+            Description = "For `run --live`: starts and stops the nodes as standard input says, with their files in this folder.",
+            HelpName = "DIR",
+        };
         Option<string[]> set = CommonArguments.Set();
         Option<bool> json = CommonArguments.Json("Reports as JSON that the nodes are up.");
         var command = new Command("node", "Runs nodes of a scenario on real sockets, disks and clocks.")
         {
-            config, id, data, journal, messages, otlp, parent, set, json,
+            config, id, data, journal, messages, otlp, parent, runFolder, set, json,
         };
         command.SetAction(parsed =>
         {
@@ -68,17 +72,20 @@ internal static class NodeCommand
                 return ExitCode.Usage;
             if (Problem(scenario, parsed.GetValue(id)!, parsed.GetValue(otlp)) is { } problem)
                 return Terminal.Refuse($"aurigraph-sim: {problem}");
-            return Run(new NodeProcess
+            string? run = parsed.GetValue(runFolder);
+            var nodes = new NodeProcess
             {
                 Scenario = scenario,
-                Nodes = [.. parsed.GetValue(id)!.Select(i => NodeOf(scenario, i)!.Value)],
+                Nodes = [.. parsed.GetValue(id)!.Select(i => NodeOf(scenario, i)!.Value).Distinct()],
                 DataFolder = parsed.GetValue(data)!,
                 JournalFolder = parsed.GetValue(journal),
                 JournalsMessages = parsed.GetValue(messages),
                 OtlpEndpoint = parsed.GetValue(otlp) is { } url ? new Uri(url) : null,
-                Parent = parsed.GetValue(parent) ? Console.OpenStandardInput() : null,
+                Parent = parsed.GetValue(parent) || run is not null ? Console.OpenStandardInput() : null,
+                OwnsProcess = ThisProcess.IsProgram,
                 Log = text => Terminal.Warn(text),
-            }, parsed.GetValue(json) ? """{ "up": true }""" : "up");
+            };
+            return run is null ? Run(nodes, parsed.GetValue(json) ? """{ "up": true }""" : "up") : RunAsOrdered(nodes, run);
         });
         return command;
     }
@@ -97,6 +104,13 @@ internal static class NodeCommand
     private static NodeId? NodeOf(LoadedScenario scenario, string id) =>
         NodeId.TryParse(id, out NodeId node) && scenario.Experiment.Deployment.AllNodes.Contains(node) ? node : null;
 
+    private static int RunAsOrdered(NodeProcess nodes, string folder)
+    {
+        using var interrupt = new Interrupt();
+        nodes.RunAsOrderedAsync(new RunFolder(folder), Console.Out.WriteLine, interrupt.Token).GetAwaiter().GetResult();
+        return ExitCode.Done;
+    }
+
     private static int Run(NodeProcess nodes, string upLine)
     {
         using var interrupt = new Interrupt();
@@ -113,9 +127,7 @@ internal static class NodeCommand
                 _ => ExitCode.Violation,
             };
         }
-        catch (Exception problem) when (
-            problem is DataFolderException or StorageException or ListenException or CertificateException or ClusterSecretException
-                or EndpointsUnavailableException)
+        catch (Exception problem) when (NodeHost.IsRefusal(problem))
         {
             return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
         }

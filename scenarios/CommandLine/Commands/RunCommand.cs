@@ -82,7 +82,7 @@ internal static class RunCommand
         catch (LiveRunException problem)
         {
             Terminal.Warn($"aurigraph-sim: {problem.Message}");
-            return problem.IsRefusal ? ExitCode.Usage : ExitCode.Internal;
+            return problem.IsRefusal ? ExitCode.Usage : problem.IsOutOfMemory ? ExitCode.Failed : ExitCode.Internal;
         }
         catch (ReportFolderException problem)
         {

@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Runtime;
 
 namespace Aurigraph.CommandLine.Execution;
@@ -15,8 +14,7 @@ internal static class StartupProfile
     /// <summary>Starts to compile if the command line asks for a simulation and the build left a profile.</summary>
     public static void Start(string[] arguments)
     {
-        if (arguments is not ["run", ..] || Array.IndexOf(arguments, "--live") >= 0
-            || Assembly.GetEntryAssembly() != typeof(StartupProfile).Assembly)
+        if (arguments is not ["run", ..] || Array.IndexOf(arguments, "--live") >= 0 || !ThisProcess.IsProgram)
             return;
         string recorded = Path.Combine(AppContext.BaseDirectory, FileName);
         if (Environment.GetEnvironmentVariable(RecordVariable) is { Length: > 0 } folder)

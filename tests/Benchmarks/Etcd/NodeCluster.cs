@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Net.Http;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Runs;
 using Aurigraph.Runs.Live;
 
 namespace Aurigraph.Benchmarks.Etcd;
@@ -23,7 +22,7 @@ internal sealed class NodeCluster : ICluster
     {
         (_settings, _folder, _scenario) = (settings, folder, Path.Combine(folder, "scenario.yaml"));
         _environment = settings.EnvironmentFile is null
-            ? NodeEnvironment.Variables
+            ? NodeVariables.All.ToDictionary(StringComparer.Ordinal)
             : File.ReadLines(settings.EnvironmentFile).Select(l => l.Split('=', 2)).Where(p => p.Length == 2)
                 .ToDictionary(p => p[0], p => p[1], StringComparer.Ordinal);
         File.WriteAllText(_scenario, Scenario);

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using Aurigraph.Live.Runs;
+using Aurigraph.Experiment;
 
 namespace Aurigraph.Benchmarks.Replication;
 
@@ -27,7 +27,7 @@ internal sealed class MemberProcess : IAsyncDisposable
         foreach (string argument in (string[])["consensus-member", side, number.ToString(CultureInfo.InvariantCulture),
             string.Join(',', ports), folder, load.Name])
             start.ArgumentList.Add(argument);
-        foreach ((string name, string value) in NodeEnvironment.Variables)
+        foreach ((string name, string value) in NodeVariables.All)
             start.Environment[name] = value;
         Process process = Process.Start(start) ?? throw new InvalidOperationException($"{self} could not be started.");
         var member = new MemberProcess(process, $"{side} {number}");

@@ -63,7 +63,8 @@ internal sealed class RaftMember : IMember
         origin.Bind(entry.Receiver);
         var arrivals = new NodeArrivals();
         var meter = new NodeMeter();
-        var network = new SocketNetwork(OwnSettings.Network(self, validators, ports), arrivals, null,
+        var network = new SocketNetwork(
+            OwnSettings.Network(self, validators, ports) with { Loop = NodeActorSystem.LoopOf(system) }, arrivals, null,
             what => Console.Error.WriteLine($"{self}: {what.Text}"));
         late.Bind(network);
         arrivals.Bind(entry.Receiver, meter);

@@ -27,7 +27,7 @@ public sealed class DriveCommandTests : IDisposable
     [Fact]
     public async Task A_running_node_acknowledges_all_of_the_load()
     {
-        (LiveNode node, int port) = await StartAsync();
+        (NodeHost node, int port) = await StartAsync();
         await using (node)
         {
             CommandOutcome outcome =
@@ -47,7 +47,7 @@ public sealed class DriveCommandTests : IDisposable
     [Fact]
     public async Task A_node_with_another_scenario_is_rejected()
     {
-        (LiveNode node, int port) = await StartAsync();
+        (NodeHost node, int port) = await StartAsync();
         await using (node)
         {
             CommandOutcome outcome = (await _folder.RunAsync("drive", "alone.yaml", "--target", $"127.0.0.1:{port}", "--set",
@@ -86,21 +86,22 @@ public sealed class DriveCommandTests : IDisposable
     }
 
     /// <summary>The one node of the scenario, in this process, when it is ready; and its port for drivers.</summary>
-    private async Task<(LiveNode Node, int Port)> StartAsync()
+    private async Task<(NodeHost Node, int Port)> StartAsync()
     {
         int first = FreePorts.Find(3)!.Value;
         ScenarioReading reading = ScenarioReader.Read(_folder["alone.yaml"],
             [$"live.basePort={first.ToString(CultureInfo.InvariantCulture)}"]);
         var addresses = new AddressBook(reading.Experiment!);
         NodeId id = reading.Experiment!.Deployment.AllNodes.Single();
-        LiveNode node = await LiveNode.StartAsync(new LiveNodeOptions
+        var node = new NodeHost(new NodeHostOptions
         {
             Experiment = reading.Experiment,
             Digest = ScenarioDigest.Of(reading.ResolvedYaml),
-            Node = id,
-            DataFolder = _data.FullName,
+            Nodes = [id],
+            DataFolder = _ => _data.FullName,
             Version = "0",
         });
+        await node.StartAsync(id);
         using var client = new HttpClient();
         Uri ready = new UriBuilder(Uri.UriSchemeHttp, "127.0.0.1", addresses.Http(id).Port, "/q/health/ready").Uri;
         var waited = Stopwatch.StartNew();

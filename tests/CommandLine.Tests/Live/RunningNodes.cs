@@ -19,7 +19,8 @@ internal sealed class RunningNodes : IAsyncDisposable
 
     // A new connection per request: a node under attack could close a kept one.
     private readonly HttpClient _client = new(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.Zero });
-    private readonly List<LiveNode> _nodes = [];
+    private readonly List<(NodeId Id, NodeHost Host)> _nodes = [];
+    private readonly ConcurrentQueue<string> _failures = new();
     private readonly ConcurrentQueue<string> _log = new();
     private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("aurigraph-nodes-");
 
@@ -58,22 +59,28 @@ internal sealed class RunningNodes : IAsyncDisposable
     /// <summary>Starts a node on its own data.</summary>
     /// <param name="node">The node.</param>
     /// <param name="digest">The scenario digest that it announces; null: the right one.</param>
-    public async Task StartAsync(NodeId node, byte[]? digest = null) => _nodes.Add(await LiveNode.StartAsync(new LiveNodeOptions
+    public Task StartAsync(NodeId node, byte[]? digest = null)
     {
-        Experiment = Experiment,
-        Digest = digest ?? Digest,
-        Node = node,
-        DataFolder = Path.Combine(_data.FullName, node.ToString()),
-        Version = "0",
-        Log = _log.Enqueue,
-    }));
+        var host = new NodeHost(new NodeHostOptions
+        {
+            Experiment = Experiment,
+            Digest = digest ?? Digest,
+            Nodes = [node],
+            DataFolder = _ => Path.Combine(_data.FullName, node.ToString()),
+            Version = "0",
+            Broken = (_, cause) => _failures.Enqueue($"{node} stopped: {cause}"),
+            Log = _log.Enqueue,
+        });
+        _nodes.Add((node, host));
+        return host.StartAsync(node);
+    }
 
     /// <summary>Stops a node.</summary>
     public async Task StopAsync(NodeId node)
     {
-        LiveNode found = _nodes.Single(n => n.Id == node);
+        (NodeId Id, NodeHost Host) found = _nodes.Single(n => n.Id == node);
         _nodes.Remove(found);
-        await found.DisposeAsync();
+        await found.Host.DisposeAsync();
     }
 
     /// <summary>Waits until the given nodes are ready.</summary>
@@ -111,8 +118,7 @@ internal sealed class RunningNodes : IAsyncDisposable
         using PeriodicTimer pause = new(Pause);
         while (!await condition())
         {
-            foreach (LiveNode node in _nodes.Where(n => n.Broken.IsCompleted))
-                Assert.Fail($"{node.Id} failed: {await node.Broken}");
+            Assert.Empty(_failures);
             if (waited.Elapsed > Timeout)
                 Assert.Fail(
                     $"This did not happen within {Timeout.TotalSeconds} s: {what}. Nodes: {string.Join(' ', await Task.WhenAll(_nodes.Select(n => _client.GetStringAsync(At(n.Id, "/api/v11/consensus/status")))))}");
@@ -123,8 +129,8 @@ internal sealed class RunningNodes : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _client.Dispose();
-        foreach (LiveNode node in _nodes)
-            await node.DisposeAsync();
+        foreach ((_, NodeHost host) in _nodes)
+            await host.DisposeAsync();
         _data.Delete(recursive: true);
     }
 

@@ -20,8 +20,8 @@ public sealed class DescriptorReserveTests
         var connections = new UnidentifiedConnections(100, new DescriptorReserve(0));
         using var first = new Socket(SocketType.Stream, ProtocolType.Tcp);
         using var second = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        connections.Add(first);
-        connections.Add(second);
+        connections.Add(first, first);
+        connections.Add(second, second);
         Assert.Equal(1, connections.Count);
         await Assert.ThrowsAsync<ObjectDisposedException>(async () => await first.ReceiveAsync(new byte[1]));
     }

@@ -1,14 +1,16 @@
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Threads;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Tests.Network;
 
-/// <summary>Two connected nodes on loopback.</summary>
+/// <summary>Two connected nodes on loopback. The first reads its sockets on the thread pool, the second on a loop.</summary>
 internal sealed class Pair : IAsyncDisposable
 {
     public static readonly NodeId A = NodeId.Validator(1);
     public static readonly NodeId B = NodeId.Validator(2);
+    private readonly EventLoop _loop = new("B");
     private readonly Lock _gate = new();
     private readonly List<NetworkEvent> _events = [];
 
@@ -16,7 +18,7 @@ internal sealed class Pair : IAsyncDisposable
         Func<SocketNetworkOptions, SocketNetworkOptions>? changeB = null, IClientArrivals? clients = null)
     {
         OptionsA = (change ?? (o => o))(Options(A));
-        OptionsB = (changeB ?? change ?? (o => o))(Options(B));
+        OptionsB = (changeB ?? change ?? (o => o))(Options(B)) with { Loop = _loop };
         NetworkA = new SocketNetwork(OptionsA, InboxA, clients, Log);
         NetworkB = new SocketNetwork(OptionsB, InboxB, clients, Log);
         NetworkA.Start();
@@ -80,6 +82,7 @@ internal sealed class Pair : IAsyncDisposable
     {
         await NetworkA.DisposeAsync();
         await NetworkB.DisposeAsync();
+        _loop.Stop();
         Assert.DoesNotContain(Events, e => e is NetworkFailed);
     }
 

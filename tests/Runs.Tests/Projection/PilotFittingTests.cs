@@ -103,6 +103,6 @@ public sealed class PilotFittingTests
             node.Add(VirtualTime.Zero + Duration.FromSeconds(second), (long)(nodes * 1e9));
             driver.Add(VirtualTime.Zero + Duration.FromSeconds(second), (long)(drivers * 1e9));
         }
-        return new ProcessorUsage([node], driver, 1, idle);
+        return new ProcessorUsage([node], driver, idle);
     }
 }

@@ -29,6 +29,7 @@ public abstract record NodeOrder
             [HandOverOrder.Name, _] when NodesIn(words) is [{ Role: NodeRole.Validator } to] => new HandOverOrder(to),
             [ResetOrder.Name, _] when NodesIn(words) is [var peer] => new ResetOrder(peer),
             [DiskOrder.Name, var troubles] when Enum.TryParse(troubles, out DiskTroubles found) => new DiskOrder(found),
+            [PauseOrder.Name, var state] when bool.TryParse(state, out bool isPaused) => new PauseOrder(isPaused),
             [PathsOrder.Name, ..] when RulesIn(words) is { } rules => new PathsOrder(rules),
             _ => null,
         };

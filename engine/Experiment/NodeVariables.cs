@@ -1,0 +1,34 @@
+namespace Aurigraph.Experiment;
+
+/// <summary>The runtime settings of every process that runs nodes: in a live run, started with <c>node</c>, or in a rollout. The runtime
+/// and the C library read them before any code runs, so they are environment variables. Numbers for .NET are hexadecimal.</summary>
+public static class NodeVariables
+{
+    /// <summary>Names and values, in a fixed order.</summary>
+    public static IReadOnlyList<KeyValuePair<string, string>> All { get; } =
+    [
+        // Start from precompiled code, and compile again with all optimizations only what is hot.
+        new("DOTNET_TieredCompilation", "1"),
+        new("DOTNET_TieredPGO", "0"),
+        // Hot means 1,000 calls: with the default of 30, seven processes on two cores compile for half a minute.
+        new("DOTNET_TC_CallCountThreshold", "3E8"),
+        // Count calls only after 100 ms without new methods, so that code which runs only at the start is not counted.
+        new("DOTNET_TC_CallCountingDelayMs", "64"),
+        // Do not map pages of compiled code twice: compiling takes a tenth less time, and profilers can resolve names.
+        new("DOTNET_EnableWriteXorExecute", "0"),
+        // No threads for debuggers, and none of their files left behind after a kill.
+        new("DOTNET_EnableDiagnostics", "0"),
+        // Idle threads sleep at once instead of spinning: other processes need the cores.
+        new("DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0"),
+        // The heaps of the server garbage collector do not fit into small containers.
+        new("DOTNET_gcServer", "0"),
+        new("DOTNET_gcConcurrent", "0"),
+        // 8 MiB of new objects between collections, so that the same memory is used again.
+        new("DOTNET_GCgen0size", "800000"),
+        // Keep memory that a collection has emptied: getting it from the system again costs a fault for each page.
+        new("DOTNET_GCRetainVM", "1"),
+        // By default glibc has up to eight arenas per core, and each keeps what was freed in it. Large blocks go back to the system.
+        new("MALLOC_ARENA_MAX", "2"),
+        new("MALLOC_MMAP_THRESHOLD_", "131072"),
+    ];
+}

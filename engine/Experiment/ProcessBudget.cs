@@ -1,0 +1,164 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Experiment;
+
+/// <summary>Divides the memory limit of a live process among what its nodes need. Pure.
+/// <para>The runtime comes first, then what the windows of the scenario may put in flight, then the stores at their stated sizes. The
+/// rest is managed heap. Mempools, logs and remembered submissions get shares of it and leave room for the garbage collector.</para>
+/// <para>The constants are rounded up from what nodes use on Linux x86-64.</para></summary>
+public sealed record ProcessBudget
+{
+    // Outside the managed heap: the runtime, compiled code and the pages of the program that are in use; stacks; kernel memory.
+    private const long RuntimeBytes = 64_000_000;
+    private const long NodeBytes = 2_000_000;
+    private const long PeerBytes = 24_000;
+
+    // What an open store allocates beside its cache and write buffers, and the least that it works with.
+    private const long StoreBytes = 2_000_000;
+    private const long MergeBytes = 8_000_000;
+    private const long CacheBytesMin = 1_000_000;
+    private const long WriteBufferBytesMin = 256_000;
+
+    /// <summary>While it is written, a checkpoint exists about four times: in a batch, in the store's log and in a write buffer. That
+    /// may take this part of the limit. A checkpoint has at most half of a node's <see cref="StateBuffer"/>.</summary>
+    private const int CheckpointsPerLimit = 16;
+
+    /// <summary>Bytes that the native allocator holds per byte of cache or write buffer.</summary>
+    private const double AllocatorFactor = 1.15;
+
+    // The managed heap without load, including the room for new objects.
+    private const long HeapBytes = 28_000_000;
+    private const long NodeHeapBytes = 4_000_000;
+
+    private const long LogEntryBytes = 450;
+
+    /// <summary>For lagging nodes a log keeps up to this multiple of its retained entries.</summary>
+    private const long LogFactor = 4;
+
+    private const int RetainedEntriesMin = 256;
+    private const int SubmissionsMin = 1_000;
+
+    /// <summary>Objects that belong to a transaction which was submitted alone.</summary>
+    private const long SubmissionBytes = 320;
+
+    /// <summary>Most transactions whose status a node remembers for HTTP clients.</summary>
+    private const int RememberedMax = 100_000;
+
+    /// <summary>The memory limit.</summary>
+    public required ByteCount Limit { get; init; }
+
+    /// <summary>The smallest limit with which the nodes can run. If it is above <see cref="Limit"/>, the other values mean
+    /// nothing.</summary>
+    public required ByteCount Least { get; init; }
+
+    /// <summary>What the process needs with the stated caches and write buffers, before mempools and logs grow.</summary>
+    public required ByteCount Usual { get; init; }
+
+    /// <summary>Limit of the managed heap.</summary>
+    public required ByteCount Heap { get; init; }
+
+    /// <summary>Size of the block cache that the stores share.</summary>
+    public required ByteCount Cache { get; init; }
+
+    /// <summary>The part of the stated caches and write buffers that fits, in (0, 1].</summary>
+    public required double StoreShare { get; init; }
+
+    /// <summary>Most bytes of changed state that a node lets wait for its disk.</summary>
+    public required ByteCount StateBuffer { get; init; }
+
+    /// <summary>Most transactions that an admitting node holds from submission until they are final.</summary>
+    public required long OpenTransactions { get; init; }
+
+    /// <summary>Transactions whose status an admitting node remembers for HTTP clients, at most 100,000.</summary>
+    public required int RememberedSubmissions { get; init; }
+
+    /// <summary>Entries that a validator keeps behind its checkpoint: at most <c>consensus.retainedEntries</c>.</summary>
+    public required int RetainedEntries { get; init; }
+
+    /// <summary>The nodes of each process of a container.</summary>
+    public static IEnumerable<IReadOnlyList<NodeId>> ProcessesOf(Container container) =>
+        container.Processes == 1 ? [container.Nodes] : container.Nodes.Select(n => (IReadOnlyList<NodeId>)[n]);
+
+    /// <summary>Says why the processes of a container cannot run within its memory limit, with figures and a remedy; null if they
+    /// can.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="container">One of its containers.</param>
+    public static string? Shortage(ExperimentDefinition experiment, Container container)
+    {
+        if (container.FixedMemory > container.Memory)
+            return $"{container.Id} needs {Text(container.FixedMemory)} before the first transaction, but its limit is "
+                + $"{Text(container.Memory)}; give it more `memory`, or a smaller cache and write buffers";
+        ByteCount least = Of(experiment, ProcessesOf(container).First()).Least * container.Processes;
+        return least <= container.Memory ? null
+            : $"{container.Id} needs at least {Text(least)} to run live, but its limit is {Text(container.Memory)}; "
+                + "give it more `memory`, or fewer nodes";
+    }
+
+    /// <summary>Returns the budget of a process.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="nodes">The nodes of the process, at least one. They may belong to several containers, whose limits then add up.</param>
+    /// <param name="systemLimit">The limit that the system sets for the process; null for none. The lower limit counts.</param>
+    public static ProcessBudget Of(ExperimentDefinition experiment, IReadOnlyList<NodeId> nodes, ByteCount? systemLimit = null)
+    {
+        Container[] containers = [.. nodes.Select(experiment.Deployment.ContainerOf)];
+        long stated = containers.GroupBy(c => c.Id).Sum(g => g.First().Processes == 1 ? g.First().Memory.Bytes : g.Sum(MemoryPerNode));
+        long limit = Math.Min(stated, systemLimit?.Bytes ?? long.MaxValue);
+        int stores = experiment.Storage.Engine == StateEngine.Memory ? 0 : nodes.Count;
+        long outside = RuntimeBytes + (nodes.Count * (NodeBytes + (PeerBytes * experiment.Deployment.AllNodes.Count())))
+            + (stores == 0 ? 0 : MergeBytes + (stores * StoreBytes));
+        long heapLeast = HeapBytes + containers.Sum(c => NodeHeapBytes + BalanceBytes(experiment, c) + InFlightBytes(experiment, c));
+        long cache = stores == 0 ? 0 : containers.Sum(c => CachePerNode(experiment, c));
+        long buffers = stores == 0 ? 0 : containers.Sum(WriteBuffersPerNode);
+        long storeWanted = (long)((cache + buffers) * AllocatorFactor);
+        long storeLeast = Math.Min(storeWanted, stores * (CacheBytesMin + WriteBufferBytesMin));
+        long checkpoints = Math.Min(limit / CheckpointsPerLimit, 2 * buffers);
+        long store = Math.Clamp(limit - outside - checkpoints - heapLeast, storeLeast, storeWanted);
+        double storeShare = storeWanted == 0 ? 1 : (double)store / storeWanted;
+        long heap = Math.Max(heapLeast, limit - outside - checkpoints - store);
+
+        int validators = nodes.Count(n => n.Role == NodeRole.Validator);
+        int origins = nodes.Count(n => n.Role == experiment.Workload.SubmitTo);
+        double share = 0.7 * (heap - heapLeast) / Math.Max(1, validators + origins);
+        long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        return new ProcessBudget
+        {
+            Limit = new ByteCount(limit),
+            Least = new ByteCount(outside + heapLeast + storeLeast),
+            Usual = new ByteCount(outside + heapLeast + store),
+            Heap = new ByteCount(heap),
+            Cache = new ByteCount(Math.Max(stores * CacheBytesMin, (long)(cache * storeShare))),
+            StoreShare = storeShare,
+            StateBuffer = new ByteCount(stores == 0 ? long.MaxValue : Math.Max(WriteBufferBytesMin, checkpoints / 2 / stores)),
+            // A transaction is held twice: as it arrived, and in its batch.
+            OpenTransactions = Math.Max(SubmissionsMin, (long)(0.75 * share / ((2 * size) + SubmissionBytes))),
+            RememberedSubmissions = (int)Math.Clamp(0.25 * share / (size + SubmissionBytes), SubmissionsMin, RememberedMax),
+            RetainedEntries = (int)Math.Min(
+                experiment.Consensus.RetainedEntries, Math.Max(RetainedEntriesMin, share / (LogFactor * LogEntryBytes))),
+        };
+    }
+
+    /// <summary>Writes a size in whole megabytes, rounded up.</summary>
+    public static string Text(ByteCount size) => FormattableString.Invariant($"{Math.Ceiling(size.Bytes / 1e6):0}MB");
+
+    private static long MemoryPerNode(Container container) => container.Memory.Bytes / container.Nodes.Count;
+
+    private static long CachePerNode(ExperimentDefinition experiment, Container container) =>
+        experiment.Storage.IsOnDisk ? container.StateCache.Bytes * container.Processes / container.Nodes.Count : CacheBytesMin;
+
+    private static long WriteBuffersPerNode(Container container) =>
+        (container.WriteBuffer * container.WriteBuffers).Bytes * container.Processes / container.Nodes.Count;
+
+    /// <summary>Balances that a node holds in memory, and the copy of them for a checkpoint or a snapshot.</summary>
+    private static long BalanceBytes(ExperimentDefinition experiment, Container container) =>
+        experiment.Storage.IsOnDisk || container.Role == NodeRole.Slim ? 0 : 2 * sizeof(long) * experiment.Workload.Accounts.Count;
+
+    /// <summary>The bodies that windows let a node hold, with half as much again for the frames that they arrive in.</summary>
+    private static long InFlightBytes(ExperimentDefinition experiment, Container container)
+    {
+        long windows = container.Role == NodeRole.Validator
+            ? LoadWindows.OfBodies(experiment).Bytes * experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count()
+            : LoadWindows.OfStream(experiment, container).Bytes;
+        // Whatever the windows allow, a node refuses bodies beyond its share of what the container has left.
+        return Math.Min(windows * 3 / 2, Math.Max(0, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count);
+    }
+}

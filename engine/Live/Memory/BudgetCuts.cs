@@ -1,0 +1,40 @@
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Memory;
+
+/// <summary>Says where a live process has less than the scenario states and a simulation assumes.</summary>
+internal static class BudgetCuts
+{
+    /// <summary>A warning for the result of a run; none if no budget cuts anything.</summary>
+    public static IEnumerable<Warning> Warnings(ExperimentDefinition experiment)
+    {
+        string[] cuts =
+        [
+            .. from container in experiment.Deployment.Containers
+               let nodes = ProcessBudget.ProcessesOf(container).First()
+               let cut = Of(experiment, nodes, ProcessBudget.Of(experiment, nodes))
+               where cut is not null
+               group container.Id by cut into same
+               select $"In {same.First()}{(same.Count() > 1 ? $" to {same.Last()}" : "")}, {same.Key}.",
+        ];
+        return cuts.Length == 0 ? [] : [new Warning("live.memory-budget", $"{string.Join(' ', cuts)} A simulation has the stated sizes.")];
+    }
+
+    /// <summary>Describes what the budget of a process cuts; null if it cuts nothing.</summary>
+    public static string? Of(ExperimentDefinition experiment, IReadOnlyList<NodeId> nodes, ProcessBudget budget)
+    {
+        long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        long mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / size);
+        List<FormattableString> cuts = [];
+        if (budget.StoreShare < 1)
+            cuts.Add($"cache and write buffers have {budget.StoreShare * 100:0} % of their size");
+        if (nodes.Any(n => n.Role == experiment.Workload.SubmitTo) && budget.OpenTransactions < mempool)
+            cuts.Add($"a mempool holds {budget.OpenTransactions:N0} transactions instead of {mempool:N0}");
+        if (nodes.Any(n => n.Role == NodeRole.Validator) && budget.RetainedEntries < experiment.Consensus.RetainedEntries)
+            cuts.Add($"a log retains {budget.RetainedEntries:N0} entries instead of {experiment.Consensus.RetainedEntries:N0}");
+        return cuts.Count == 0 ? null
+            : $"to stay within {ProcessBudget.Text(budget.Limit)}, {string.Join(", and ", cuts.Select(FormattableString.Invariant))}";
+    }
+}

@@ -1,0 +1,62 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Nodes;
+
+/// <summary>Decides whether a live node takes more transactions. It limits those that are open, from submission until they are final or
+/// rejected. Pure, and not thread-safe.
+/// <para>Normally the limit is what fits into memory. That can be minutes of work for an overloaded network, which every later
+/// transaction would wait for. So while a backlog persists although transactions become final, the limit is what becomes final within a
+/// horizon (Little's law). A standstill, such as an election, is no overload and leaves the limit as it is.</para></summary>
+/// <param name="most">The transactions that fit into memory.</param>
+/// <param name="horizon">How long a transaction may wait under overload; positive.</param>
+internal sealed class AdmissionLimit(long most, Duration horizon)
+{
+    /// <summary>A standstill can spoil two periods: the one in which it begins, and the one in which it ends.</summary>
+    private const int PeriodsUntilOverload = 3;
+
+    private const long LimitMin = 100;
+
+    private readonly long _most = most;
+    private VirtualTime? _periodStart;
+    private long _open;
+    private long _openBefore;
+    private long _final;
+    private int _periodsBehind;
+    private bool _hasRefused;
+
+    /// <summary>No transactions are taken while this many are open.</summary>
+    public long Limit { get; private set; } = most;
+
+    /// <summary>Takes a group of transactions, or none of them.</summary>
+    public bool TryTake(int count, VirtualTime now)
+    {
+        Duration period = now - (_periodStart ??= now);
+        if (period * 2 >= horizon)
+            EndPeriod(period, now);
+        if (_open >= Limit)
+        {
+            _hasRefused = true;
+            return false;
+        }
+        _open += count;
+        return true;
+    }
+
+    /// <summary>Transactions that were taken are final.</summary>
+    public void OnFinal(int count) => (_open, _final) = (_open - count, _final + count);
+
+    /// <summary>Transactions that were taken are rejected after all.</summary>
+    public void OnRejected(int count) => _open -= count;
+
+    private void EndPeriod(Duration period, VirtualTime now)
+    {
+        if (_final > 0)
+        {
+            long carried = Math.Max(LimitMin, (long)(_final * horizon.Seconds / period.Seconds));
+            _periodsBehind = _open > carried && _open > 0.9 * _openBefore ? _periodsBehind + 1 : 0;
+            bool isOverloaded = _periodsBehind >= PeriodsUntilOverload || (_hasRefused && Limit < _most);
+            Limit = Math.Min(_most, isOverloaded ? carried : 2 * Limit);
+        }
+        (_periodStart, _openBefore, _final, _hasRefused) = (now, _open, 0, false);
+    }
+}

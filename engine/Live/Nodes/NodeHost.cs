@@ -1,0 +1,140 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Compute;
+using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Membership;
+using Aurigraph.Live.Memory;
+using Aurigraph.Live.Network;
+using Aurigraph.Live.Nodes.Orders;
+using Aurigraph.Live.Transactions;
+using Aurigraph.Storage;
+using Aurigraph.Storage.States;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Nodes;
+
+/// <summary>Runs the live nodes of one process. They share a memory budget, the cache of their stores, the threads for long work and one
+/// membership of the cluster. Each has its own loop, stores and ports, so it can start and crash alone.
+/// <para>Calls for different nodes may overlap; those for one node must not.</para></summary>
+/// <param name="options">The nodes and their settings.</param>
+public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
+{
+    private readonly ConcurrentDictionary<NodeId, LiveNode> _running = new();
+    private readonly OpenParts _opened = new();
+
+    // Nodes start one at a time: opening a store takes memory that the budget has only once.
+    [SuppressMessage("Usage", "CA2213", Justification = "Starts may still wait for it, and it has no handle.")]
+    private readonly SemaphoreSlim _starting = new(1);
+    private SharedParts? _shared;
+    private volatile bool _isClosed;
+
+    /// <summary>Whether an exception of <see cref="StartAsync"/> means that the settings, the data or the machine do not let the node
+    /// start. Its message then says what to do.</summary>
+    public static bool IsRefusal(Exception problem) => problem is StorageException or ListenException or CertificateException
+        or ClusterSecretException or EndpointsUnavailableException or MemoryLimitException;
+
+    /// <summary>Whether a node runs and can continue.</summary>
+    public bool IsUp(NodeId node) => _running.TryGetValue(node, out LiveNode? running) && !running.IsBroken;
+
+    /// <summary>Starts a node that does not run, from its durable data.</summary>
+    /// <exception cref="MemoryLimitException">The nodes of the process do not fit into its memory limit.</exception>
+    /// <exception cref="StorageException">The data folder cannot be used, or its data is damaged.</exception>
+    /// <exception cref="ListenException">The node cannot listen on one of its addresses.</exception>
+    /// <exception cref="CertificateException">The certificates cannot be used.</exception>
+    /// <exception cref="ClusterSecretException">The secret of the cluster cannot be used, or is missing.</exception>
+    /// <exception cref="EndpointsUnavailableException">The HTTP endpoints cannot listen on their address.</exception>
+    public async Task StartAsync(NodeId node)
+    {
+        await _starting.WaitAsync().ConfigureAwait(false);
+        try
+        {
+            ObjectDisposedException.ThrowIf(_isClosed, this);
+            _shared ??= Share();
+            _running[node] = await LiveNode.StartAsync(node, options, _shared).ConfigureAwait(false);
+            _shared.Membership.SetRunning(node, isRunning: true);
+        }
+        finally
+        {
+            _starting.Release();
+        }
+    }
+
+    /// <summary>Carries out an order of a live run, if the node runs. Faults have no effect unless the nodes take them
+    /// (<see cref="NodeHostOptions.TakesFaults"/>).</summary>
+    public void Obey(NodeId node, NodeOrder order) => _running.GetValueOrDefault(node)?.Obey(order);
+
+    /// <summary>Stops a node as a crash would, if it runs: it sends nothing more, and its queued writes are lost. Without
+    /// <see cref="NodeHostOptions.TakesFaults"/> they are completed.</summary>
+    public async Task CrashAsync(NodeId node)
+    {
+        if (!_running.TryRemove(node, out LiveNode? running))
+            return;
+        running.Crash();
+        _shared!.Membership.SetRunning(node, isRunning: false);
+        await running.DisposeAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>Stops all nodes in an orderly way.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        _isClosed = true;
+        await _starting.WaitAsync().ConfigureAwait(false);
+        _starting.Release();
+        await Task.WhenAll(_running.Values.Select(n => n.DisposeAsync().AsTask())).ConfigureAwait(false);
+        _running.Clear();
+        await _opened.DisposeAsync().ConfigureAwait(false);
+    }
+
+    private SharedParts Share()
+    {
+        ExperimentDefinition experiment = options.Experiment;
+        NodeId[] nodes = [.. options.Nodes.Order()];
+        Container[] containers = [.. nodes.Select(experiment.Deployment.ContainerOf).DistinctBy(c => c.Id)];
+        ProcessBudget budget = Budget(nodes, containers);
+        NodeCredentials credentials = _opened.Add(NodeCredentials.Load(experiment.Live, nodes[0]));
+        var addresses = new AddressBook(experiment);
+        ClusterMembership.RequirePort(experiment, nodes[0], addresses);
+        int threads = Math.Min(Environment.ProcessorCount, containers.Sum(c => Math.Min(c.WholeCores, c.Threads)));
+        return new SharedParts(
+            budget,
+            _opened.Add(new StoreCache(budget.Cache)),
+            _opened.Add(new ThreadedCompute(threads, BreakAll)),
+            Verifier(nodes),
+            _opened.Add(new ClusterMembership(experiment, nodes, addresses, credentials, options.Log)),
+            options.JournalFolder is null ? null : _opened.Add(new UsageSampler()));
+    }
+
+    private ProcessBudget Budget(NodeId[] nodes, Container[] containers)
+    {
+        if (containers.Select(c => ProcessBudget.Shortage(options.Experiment, c)).FirstOrDefault(s => s is not null) is { } shortage)
+            throw new MemoryLimitException($"{shortage}.");
+        var budget = ProcessBudget.Of(options.Experiment, nodes, options.OwnsProcess ? ProcessMemory.Limit : null);
+        if (budget.Least > budget.Limit)
+            throw new MemoryLimitException($"the process of {string.Join(", ", nodes)} needs at least {ProcessBudget.Text(budget.Least)}, "
+                + $"but its limit is {ProcessBudget.Text(budget.Limit)}; raise the limit of its container, or run fewer nodes in it.");
+        if (options.OwnsProcess)
+            ProcessMemory.LimitHeap(budget.Heap);
+        if (BudgetCuts.Of(options.Experiment, nodes, budget) is { } cuts)
+            options.Log($"{string.Join(", ", nodes)}: {cuts}");
+        return budget;
+    }
+
+    /// <summary>Deriving the keys takes time, so only processes that check signatures do it.</summary>
+    private TransferVerifier? Verifier(NodeId[] nodes)
+    {
+        ExperimentDefinition experiment = options.Experiment;
+        bool verifies = nodes.Any(n => n.Role == experiment.Workload.SubmitTo
+            || (n.Role == NodeRole.Validator && experiment.Crypto.Verify != VerifyAt.Ingress));
+        return verifies && experiment.Crypto.Scheme != SignatureScheme.None
+            ? new TransferVerifier(_opened.Add(new AccountKeys(experiment.Crypto.Scheme, experiment.Seed)))
+            : null;
+    }
+
+    /// <summary>A job of the shared threads threw. That is a bug, and no node of the process can be trusted any more.</summary>
+    private void BreakAll(Exception cause)
+    {
+        foreach (LiveNode node in _running.Values)
+            node.Break(cause);
+    }
+}

@@ -1,0 +1,48 @@
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Nodes;
+
+/// <summary>Settings of the live nodes of one process.</summary>
+public sealed record NodeHostOptions
+{
+    /// <summary>The scenario.</summary>
+    public required ExperimentDefinition Experiment { get; init; }
+
+    /// <summary>SHA-256 of the resolved scenario without its section <c>live</c>. Nodes only connect to nodes with the same
+    /// digest.</summary>
+    public required ReadOnlyMemory<byte> Digest { get; init; }
+
+    /// <summary>The nodes that may run in the process; at least one.</summary>
+    public required IReadOnlyList<NodeId> Nodes { get; init; }
+
+    /// <summary>Returns the folder for the log and state of a node.</summary>
+    public required Func<NodeId, string> DataFolder { get; init; }
+
+    /// <summary>Returns the folder for a journal of what a node did, which reports are made from; null for no journals.</summary>
+    public Func<NodeId, string>? JournalFolder { get; init; }
+
+    /// <summary>Whether journals also keep each message of the ordering protocol.</summary>
+    public bool JournalsMessages { get; init; }
+
+    /// <summary>Whether <see cref="NodeHost.Obey"/> can inject faults into the nodes. False outside of live runs.</summary>
+    public bool TakesFaults { get; init; }
+
+    /// <summary>File through which the processes of a machine share emulated bandwidths; null if only this process's nodes do.</summary>
+    public string? BandwidthFile { get; init; }
+
+    /// <summary>Whether the process runs nothing but these nodes. They then follow its memory limit, and limit its managed heap.</summary>
+    public bool OwnsProcess { get; init; }
+
+    /// <summary>Version of the program.</summary>
+    public required string Version { get; init; }
+
+    /// <summary>OpenTelemetry collector for metrics and traces; null for none.</summary>
+    public Uri? OtlpEndpoint { get; init; }
+
+    /// <summary>Called, from any thread, when a node cannot continue. The node is silent from then on, and should be stopped.</summary>
+    public Action<NodeId, Exception> Broken { get; init; } = (_, _) => { };
+
+    /// <summary>Receives log lines.</summary>
+    public Action<string> Log { get; init; } = _ => { };
+}

@@ -1,0 +1,82 @@
+using Aurigraph.Live.Nodes;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Tests.Nodes;
+
+public sealed class AdmissionLimitTests
+{
+    private const int Most = 1_000_000;
+
+    private readonly AdmissionLimit _limit = new(Most, Duration.FromSeconds(2));
+    private VirtualTime _now;
+    private int _open;
+
+    [Fact]
+    public void A_load_that_is_carried_is_never_refused() => Assert.Equal(0, Run(seconds: 60, offered: 990, carried: 1_000));
+
+    [Theory]
+    [InlineData(0.3, 1.5)]
+    [InlineData(0.0, 30)]
+    [InlineData(0.9, 2.2)]
+    public void A_standstill_is_no_overload(double before, double length)
+    {
+        int refused = Run(5 + before, offered: 1_000, carried: 3_000) + Run(length, offered: 1_000, carried: 0)
+            + Run(30, offered: 1_000, carried: 30_000);
+
+        Assert.Equal((0, 0), (refused, _open));
+    }
+
+    [Fact]
+    public void Under_lasting_overload_the_backlog_is_what_becomes_final_within_the_horizon()
+    {
+        Assert.True(Run(seconds: 90, offered: 10_000, carried: 1_000) > 0);
+
+        Assert.InRange(_open, 1_500, 2_200);
+    }
+
+    [Fact]
+    public void After_an_overload_nothing_is_refused_and_the_limit_returns()
+    {
+        Run(seconds: 90, offered: 10_000, carried: 1_000);
+        Run(seconds: 1, offered: 500, carried: 1_000);
+
+        Assert.Equal(0, Run(seconds: 15, offered: 500, carried: 1_000));
+        Assert.Equal((0, Most), (_open, _limit.Limit));
+    }
+
+    [Fact]
+    public void Memory_limits_the_backlog_even_in_a_standstill()
+    {
+        Run(seconds: 20, offered: 100_000, carried: 0);
+
+        Assert.Equal(Most, _open);
+    }
+
+    [Fact]
+    public void Transactions_that_the_node_rejects_make_room()
+    {
+        Assert.True(_limit.TryTake(Most, _now));
+        Assert.False(_limit.TryTake(1, _now));
+
+        _limit.OnRejected(1);
+
+        Assert.True(_limit.TryTake(1, _now));
+    }
+
+    /// <summary>Offers and finalizes transactions at rates per second, and returns how many were refused.</summary>
+    private int Run(double seconds, int offered, int carried)
+    {
+        int refused = 0;
+        for (int step = 0; step < seconds * 10; step++, _now += Duration.FromMilliseconds(100))
+        {
+            if (_limit.TryTake(offered / 10, _now))
+                _open += offered / 10;
+            else
+                refused += offered / 10;
+            int final = Math.Min(_open, carried / 10);
+            _limit.OnFinal(final);
+            _open -= final;
+        }
+        return refused;
+    }
+}

@@ -1,0 +1,67 @@
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Scenarios.Tests;
+
+public sealed class ProcessBudgetTests
+{
+    [Theory]
+    [InlineData("baseline")]
+    [InlineData("option-a")]
+    [InlineData("option-b")]
+    [InlineData("option-c")]
+    public void Each_container_of_a_plan_fits_with_its_stated_stores_and_room_for_the_runtime(string plan)
+    {
+        ExperimentDefinition experiment = Read(plan);
+
+        Assert.All(experiment.Deployment.Containers, container =>
+        {
+            var budget = ProcessBudget.Of(experiment, container.Nodes);
+            Assert.Null(ProcessBudget.Shortage(experiment, container));
+            Assert.Equal(1, budget.StoreShare);
+            Assert.InRange((container.Memory - budget.Heap - budget.Cache - container.WriteBuffer).Bytes, 64e6, 200e6);
+        });
+    }
+
+    [Fact]
+    public void A_lower_limit_of_the_system_shrinks_stores_and_logs_until_nothing_fits()
+    {
+        ExperimentDefinition experiment = Read("option-b");
+        IReadOnlyList<NodeId> nodes = experiment.Deployment.Containers[0].Nodes;
+        var stated = ProcessBudget.Of(experiment, nodes);
+
+        var tight = ProcessBudget.Of(experiment, nodes, stated.Least + new ByteCount(20_000_000));
+        var tooSmall = ProcessBudget.Of(experiment, nodes, stated.Least - new ByteCount(1));
+
+        Assert.InRange(tight.StoreShare, 0.1, 0.5);
+        Assert.True(tight.RetainedEntries < stated.RetainedEntries && tight.Usual <= tight.Limit);
+        Assert.True(tooSmall.Least > tooSmall.Limit);
+    }
+
+    [Fact]
+    public void A_roomy_process_keeps_what_the_scenario_states()
+    {
+        ExperimentDefinition experiment = Read("live-4-validators");
+
+        var budget = ProcessBudget.Of(experiment, [NodeId.Validator(1)]);
+
+        Assert.Equal(
+            (1, experiment.Consensus.RetainedEntries, 100_000), (budget.StoreShare, budget.RetainedEntries, budget.RememberedSubmissions));
+    }
+
+    [Fact]
+    public void A_simulation_warns_with_the_words_of_the_refusal_of_a_live_run()
+    {
+        ScenarioReading reading = ScenarioReader.Read("live-4-validators",
+        [
+            "runtime.base=10MB", "storage.cache=1MB", "storage.writeBuffer=1MB", "deployment.containers[2].memory=50MB",
+        ]);
+
+        string? refusal = ProcessBudget.Shortage(reading.Experiment!, reading.Experiment!.Deployment.Containers[^1]);
+
+        Assert.Matches(@"^slim-container-1 needs at least \d+MB to run live, but its limit is 50MB; give it more `memory`", refusal);
+        Assert.StartsWith(refusal, reading.Warnings.Single(w => w.Code == "memory.too-little-for-live").Text, StringComparison.Ordinal);
+    }
+
+    private static ExperimentDefinition Read(string name) => ScenarioReader.Read(name, []).Experiment!;
+}
