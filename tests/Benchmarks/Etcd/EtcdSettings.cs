@@ -24,7 +24,8 @@ internal sealed record EtcdSettings(string Program, string Folder, string[] Opti
     public const int Accounts = 100_000;
 
     /// <summary>The names of all options. Each takes a value.</summary>
-    public static IReadOnlyList<string> Names { get; } = ["--seconds", "--idle", "--rate", "--batch", "--sides", "--etcd", "--environment"];
+    public static IReadOnlyList<string> Names { get; } =
+        ["--seconds", "--idle", "--rate", "--batch", "--sides", "--etcd", "--environment", "--set"];
 
     /// <summary>Number of stages of load.</summary>
     public int Stages => (StudyOptions.Number(Options, "--seconds", 80) + StageSeconds - 1) / StageSeconds;
@@ -43,6 +44,9 @@ internal sealed record EtcdSettings(string Program, string Folder, string[] Opti
 
     /// <summary>A file with lines <c>NAME=VALUE</c>: the environment of a build whose runtime settings differ from this one's.</summary>
     public string? EnvironmentFile => Text("--environment");
+
+    /// <summary>The options <c>--set</c> with their values, for the nodes and their driver.</summary>
+    public IEnumerable<string> Overrides => Options.Chunk(2).Where(option => option[0] == "--set").SelectMany(option => option);
 
     /// <summary>Whether a side, <c>node</c> or <c>etcd</c>, is measured.</summary>
     public bool Has(string side) => Text("--sides")?.Split(',').Contains(side) ?? true;

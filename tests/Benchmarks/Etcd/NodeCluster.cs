@@ -27,8 +27,8 @@ internal sealed class NodeCluster : ICluster
                 .ToDictionary(p => p[0], p => p[1], StringComparer.Ordinal);
         File.WriteAllText(_scenario, Scenario);
         Members = [.. Enumerable.Range(0, 3).Select(NameOf).Select(name => new ServerProcess(
-            settings.Program, ["node", "--config", _scenario, "--id", name, "--data", Path.Combine(folder, name)], _environment,
-            Path.Combine(folder, $"{name}.log")))];
+            settings.Program, ["node", "--config", _scenario, "--id", name, "--data", Path.Combine(folder, name), .. settings.Overrides],
+            _environment, Path.Combine(folder, $"{name}.log")))];
     }
 
     /// <inheritdoc/>
@@ -79,7 +79,7 @@ internal sealed class NodeCluster : ICluster
         var start = new ProcessStartInfo(_settings.Program,
         [
             "drive", _scenario, "--target", $"{NameOf(leader)}=127.0.0.1:{PortOf(leader) + 1}", "--driver", $"{++_drivers}",
-            "--out", _folder, "--json",
+            "--out", _folder, "--json", .. _settings.Overrides,
         ])
         {
             UseShellExecute = false,
