@@ -21,21 +21,19 @@ public sealed record ProcessBudget
 
     /// <summary>While it is written, a checkpoint exists about four times: in a batch, in the store's log and in a write buffer. That
     /// may take this part of the limit. A checkpoint has at most half of a node's <see cref="StateBuffer"/>.</summary>
-    private const int CheckpointsPerLimit = 16;
+    private const int CheckpointsPerLimit = 32;
 
     /// <summary>Bytes that the native allocator holds per byte of cache or write buffer.</summary>
-    private const double AllocatorFactor = 1.15;
+    private const double AllocatorFactor = 1.1;
 
     // The managed heap without load, including the room for new objects.
     private const long HeapBytes = 28_000_000;
-    private const long NodeHeapBytes = 4_000_000;
+    private const long NodeHeapBytes = 2_500_000;
 
     private const long LogEntryBytes = 450;
 
-    /// <summary>For lagging nodes a log keeps up to this multiple of its retained entries.</summary>
-    private const long LogFactor = 4;
-
-    private const int RetainedEntriesMin = 256;
+    private const int LogEntriesMin = 1_500;
+    private const long BatchBytesMin = 64_000;
     private const int SubmissionsMin = 1_000;
 
     /// <summary>Objects that belong to a transaction which was submitted alone.</summary>
@@ -74,6 +72,18 @@ public sealed record ProcessBudget
 
     /// <summary>Entries that a validator keeps behind its checkpoint: at most <c>consensus.retainedEntries</c>.</summary>
     public required int RetainedEntries { get; init; }
+
+    /// <summary>Most entries that the log of a validator keeps for lagging nodes; above <see cref="RetainedEntries"/>.</summary>
+    public required int LogEntries { get; init; }
+
+    /// <summary>Largest size of a batch: at most <c>batching.maxBytes</c>. A window always lets one batch pass, and a validator holds
+    /// it while it arrives, before its memory is counted. So it must be small beside what validators have left for each origin.</summary>
+    public static ByteCount BatchBytes(ExperimentDefinition experiment)
+    {
+        int origins = Math.Max(1, experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count());
+        long share = experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Min(SparePerNode) / origins;
+        return ByteCount.Min(experiment.Batching.MaxBytes, new ByteCount(Math.Max(BatchBytesMin, share / 8)));
+    }
 
     /// <summary>The nodes of each process of a container.</summary>
     public static IEnumerable<IReadOnlyList<NodeId>> ProcessesOf(Container container) =>
@@ -120,6 +130,7 @@ public sealed record ProcessBudget
         int origins = nodes.Count(n => n.Role == experiment.Workload.SubmitTo);
         double share = 0.7 * (heap - heapLeast) / Math.Max(1, validators + origins);
         long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        int logEntries = (int)Math.Clamp(share / LogEntryBytes, LogEntriesMin, int.MaxValue);
         return new ProcessBudget
         {
             Limit = new ByteCount(limit),
@@ -132,8 +143,9 @@ public sealed record ProcessBudget
             // A transaction is held twice: as it arrived, and in its batch.
             OpenTransactions = Math.Max(SubmissionsMin, (long)(0.75 * share / ((2 * size) + SubmissionBytes))),
             RememberedSubmissions = (int)Math.Clamp(0.25 * share / (size + SubmissionBytes), SubmissionsMin, RememberedMax),
-            RetainedEntries = (int)Math.Min(
-                experiment.Consensus.RetainedEntries, Math.Max(RetainedEntriesMin, share / (LogFactor * LogEntryBytes))),
+            // A log is compacted in steps of a quarter, and only behind its checkpoint.
+            RetainedEntries = (int)Math.Min(experiment.Consensus.RetainedEntries, logEntries / 1.5),
+            LogEntries = logEntries,
         };
     }
 
@@ -152,13 +164,23 @@ public sealed record ProcessBudget
     private static long BalanceBytes(ExperimentDefinition experiment, Container container) =>
         experiment.Storage.IsOnDisk || container.Role == NodeRole.Slim ? 0 : 2 * sizeof(long) * experiment.Workload.Accounts.Count;
 
-    /// <summary>The bodies that windows let a node hold, with half as much again for the frames that they arrive in.</summary>
+    private static long SparePerNode(Container container) =>
+        Math.Max(0, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count;
+
+    /// <summary>The bodies that windows let a node hold, and a quarter more for those that are arriving. A validator also holds its share
+    /// of the committed stream while it sends it.</summary>
     private static long InFlightBytes(ExperimentDefinition experiment, Container container)
     {
-        long windows = container.Role == NodeRole.Validator
-            ? LoadWindows.OfBodies(experiment).Bytes * experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count()
-            : LoadWindows.OfStream(experiment, container).Bytes;
+        Deployment deployment = experiment.Deployment;
+        long windows = container.Role != NodeRole.Validator
+            ? LoadWindows.OfStream(experiment, container).Bytes
+            : (LoadWindows.OfBodies(experiment).Bytes * deployment.Nodes(experiment.Workload.SubmitTo).Count())
+                + (StreamWindows(experiment) / deployment.Nodes(NodeRole.Validator).Count());
         // Whatever the windows allow, a node refuses bodies beyond its share of what the container has left.
-        return Math.Min(windows * 3 / 2, Math.Max(0, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count);
+        return Math.Min(windows * 5 / 4, SparePerNode(container));
     }
+
+    private static long StreamWindows(ExperimentDefinition experiment) => experiment.Deployment.Containers
+        .Where(c => c.Role == NodeRole.Business || (c.Role == NodeRole.Slim && experiment.Observers.FanOut is null))
+        .Sum(c => LoadWindows.OfStream(experiment, c).Bytes * c.Nodes.Count);
 }

@@ -148,6 +148,9 @@ public sealed record ReplicaSettings : ConsensusSettings
     /// one write then carry many entries. An idle validator only pays for one message to itself.</summary>
     public bool GathersInbox { get; init; }
 
+    /// <summary>Most entries that the log keeps for lagging nodes, where memory allows fewer than usual.</summary>
+    public int EntriesForLaggards { get; init; } = int.MaxValue;
+
     /// <summary>The maximum number of transactions in a leader's log that it has not applied, over all origins. Further references wait at
     /// the leader. 0 means no limit.</summary>
     public int MaxInFlight { get; init; }

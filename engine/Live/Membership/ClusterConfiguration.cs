@@ -55,7 +55,6 @@ internal static class ClusterConfiguration
                   port = {{own.Port}}
                   enable-ssl = {{(isSecure ? "on" : "off")}}
                   maximum-frame-size = 128000b
-                  enable-pooling = off
                   batching.enabled = off
                   server-socket-worker-pool { pool-size-min = 1, pool-size-max = 1 }
                   client-socket-worker-pool { pool-size-min = 1, pool-size-max = 1 }

@@ -106,6 +106,8 @@ internal sealed class ClusterMembership : IAsyncDisposable
 
     private ActorSystemSetup Setup(MembershipSecurity? security)
     {
+        // Akka's transport takes buffers from the heap 16 MB at a time, unless this variable says otherwise: 2^3 pages of 8 KB.
+        Environment.SetEnvironmentVariable("io.netty.allocator.maxOrder", "3");
         BootstrapSetup bootstrap = BootstrapSetup.Create()
             .WithConfig(ClusterConfiguration.Of(_experiment, _nodes, _addresses, isSecure: security is not null));
         return security is null ? ActorSystemSetup.Create(bootstrap) : ActorSystemSetup.Create(bootstrap, security.Setup);

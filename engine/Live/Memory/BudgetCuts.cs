@@ -27,14 +27,18 @@ internal static class BudgetCuts
     {
         long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
         long mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / size);
+        long stated = Math.Min(mempool, Math.Min(experiment.Batching.MaxTransactions, experiment.Batching.MaxBytes.Bytes / size));
         List<FormattableString> cuts = [];
         if (budget.StoreShare < 1)
             cuts.Add($"cache and write buffers have {budget.StoreShare * 100:0} % of their size");
         if (nodes.Any(n => n.Role == experiment.Workload.SubmitTo) && budget.OpenTransactions < mempool)
             cuts.Add($"a mempool holds {budget.OpenTransactions:N0} transactions instead of {mempool:N0}");
+        long batch = ProcessBudget.BatchBytes(experiment).Bytes / size;
+        if (nodes.Any(n => n.Role == experiment.Workload.SubmitTo) && batch < stated)
+            cuts.Add($"a batch has at most {batch:N0} transactions instead of {stated:N0}");
         if (nodes.Any(n => n.Role == NodeRole.Validator) && budget.RetainedEntries < experiment.Consensus.RetainedEntries)
             cuts.Add($"a log retains {budget.RetainedEntries:N0} entries instead of {experiment.Consensus.RetainedEntries:N0}");
         return cuts.Count == 0 ? null
-            : $"to stay within {ProcessBudget.Text(budget.Limit)}, {string.Join(", and ", cuts.Select(FormattableString.Invariant))}";
+            : $"to stay within the memory limits, {string.Join(", and ", cuts.Select(FormattableString.Invariant))}";
     }
 }

@@ -6,7 +6,7 @@ namespace Aurigraph.Live.Nodes;
 /// rejected. Pure, and not thread-safe.
 /// <para>Normally the limit is what fits into memory. That can be minutes of work for an overloaded network, which every later
 /// transaction would wait for. So while a backlog persists although transactions become final, the limit is what becomes final within a
-/// horizon (Little's law). A standstill, such as an election, is no overload and leaves the limit as it is.</para></summary>
+/// horizon (Little's law). A standstill, such as an election, is no overload.</para></summary>
 /// <param name="most">The transactions that fit into memory.</param>
 /// <param name="horizon">How long a transaction may wait under overload; positive.</param>
 internal sealed class AdmissionLimit(long most, Duration horizon)
@@ -50,12 +50,16 @@ internal sealed class AdmissionLimit(long most, Duration horizon)
 
     private void EndPeriod(Duration period, VirtualTime now)
     {
-        if (_final > 0)
+        long carried = Math.Max(LimitMin, (long)(_final * horizon.Seconds / period.Seconds));
+        if (_hasRefused && Limit < _most)
         {
-            long carried = Math.Max(LimitMin, (long)(_final * horizon.Seconds / period.Seconds));
+            // An overloaded network finalizes in bursts. A limit that followed each of them would let in the next one.
+            Limit = Math.Min(_most, Limit + ((carried - Limit) / 4));
+        }
+        else if (_final > 0)
+        {
             _periodsBehind = _open > carried && _open > 0.9 * _openBefore ? _periodsBehind + 1 : 0;
-            bool isOverloaded = _periodsBehind >= PeriodsUntilOverload || (_hasRefused && Limit < _most);
-            Limit = Math.Min(_most, isOverloaded ? carried : 2 * Limit);
+            Limit = Math.Min(_most, _periodsBehind >= PeriodsUntilOverload ? carried : 2 * Limit);
         }
         (_periodStart, _openBefore, _final, _hasRefused) = (now, _open, 0, false);
     }

@@ -102,7 +102,7 @@ internal sealed class LiveNode : IAsyncDisposable
     {
         _port.Close(); // Stopping takes seconds. Heartbeats of a leader that cannot write would prevent an election meanwhile.
         if (Interlocked.Exchange(ref _isBroken, 1) == 0 && !_hasCrashed)
-            _options.Broken(Id, cause);
+            _options.Broken(Id, cause is OutOfMemoryException ? OutOfHeap() : cause);
     }
 
     /// <summary>Cuts the node off from its peers and its disk at once. Dispose of it next.</summary>
@@ -231,6 +231,9 @@ internal sealed class LiveNode : IAsyncDisposable
             Failed = problem => Log($"an endpoint failed: {problem}"),
         }).ConfigureAwait(false));
 
+    private MemoryLimitException OutOfHeap() => new($"its process has filled the {ProcessBudget.Text(_shared.Budget.Heap)} that a limit of "
+        + $"{ProcessBudget.Text(_shared.Budget.Limit)} leaves for the managed heap; give its container more `memory`.");
+
     private void Log(string text) => _options.Log($"{Id}: {text}");
 
     /// <summary>Returns the accounts for a state store on disk; null if the scenario keeps accounts in memory, or the node keeps
@@ -244,7 +247,13 @@ internal sealed class LiveNode : IAsyncDisposable
         NodeSettings settings = new NodeSettingsBuilder(experiment).Build(container, index);
         return settings with
         {
-            Replica = settings.Replica with { GathersInbox = true, RetainedEntries = _shared.Budget.RetainedEntries },
+            Replica = settings.Replica with
+            {
+                GathersInbox = true,
+                RetainedEntries = _shared.Budget.RetainedEntries,
+                EntriesForLaggards = _shared.Budget.LogEntries,
+            },
+            Origin = settings.Origin with { BatchBytes = ProcessBudget.BatchBytes(experiment) },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
             Accounts = new AccountSettings(experiment.Workload.Accounts.Count, InitialBalance),
         };

@@ -35,7 +35,7 @@ internal sealed class ReplicaLog
         NodeSettings settings, NodePorts ports, IOrderingCore core, BatchOrdering ordering, IActorRef self, Action<DurableWrite> stored)
     {
         (_settings, _ports, _core, _ordering, _self, _stored) = (settings, ports, core, ordering, self, stored);
-        _compaction = new LogCompaction(core, settings.Replica.RetainedEntries);
+        _compaction = new LogCompaction(core, settings.Replica.RetainedEntries, settings.Replica.EntriesForLaggards);
         _memory = new LogMemory(ports.Memory);
         _end = core.LastIndex;
     }

@@ -6,7 +6,8 @@ namespace Aurigraph.Ordering.Snapshots;
 /// <summary>Decides up to where a validator compacts its log.</summary>
 /// <param name="core">The consensus core.</param>
 /// <param name="keptEntries">Entries that the log keeps behind the durable state, for lagging nodes.</param>
-public sealed class LogCompaction(IOrderingCore core, int keptEntries)
+/// <param name="laggardEntries">Most entries that it keeps for a node that still needs them.</param>
+public sealed class LogCompaction(IOrderingCore core, int keptEntries, int laggardEntries = int.MaxValue)
 {
     /// <summary>Limits how many entries the log keeps for lagging subscribers and for nodes that are receiving a snapshot, as a multiple of
     /// the entries it always keeps.</summary>
@@ -18,7 +19,7 @@ public sealed class LogCompaction(IOrderingCore core, int keptEntries)
     public LogIndex? UpTo(LogIndex stored, LogIndex needed)
     {
         LogIndex upTo = stored - keptEntries;
-        needed = LogIndex.Max(needed, core.LastIndex - (LaggardTimeout * (long)keptEntries));
+        needed = LogIndex.Max(needed, core.LastIndex - Math.Min(laggardEntries, LaggardTimeout * (long)keptEntries));
         upTo = LogIndex.Min(LogIndex.Min(upTo, needed.Previous), LogIndex.Min(core.AppliedIndex, core.DurableIndex));
         return upTo - core.FirstIndex < keptEntries / 4 ? null : upTo;
     }

@@ -9,7 +9,7 @@ internal sealed class StagedBytes
     private const int CopyUpTo = 4096;
 
     private readonly List<ReadOnlyMemory<byte>> _pieces = [];
-    private readonly byte[] _buffer = GC.AllocateUninitializedArray<byte>(1 << 20, pinned: true);
+    private readonly byte[] _buffer = GC.AllocateUninitializedArray<byte>(1 << 18, pinned: true);
 
     // The part of the buffer that is filled but not yet among the pieces.
     private int _start;

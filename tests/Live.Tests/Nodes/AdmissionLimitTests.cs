@@ -35,6 +35,19 @@ public sealed class AdmissionLimitTests
     }
 
     [Fact]
+    public void Bursts_of_finality_do_not_raise_the_backlog_above_their_mean()
+    {
+        Run(seconds: 90, offered: 10_000, carried: 1_000);
+        for (int burst = 0; burst < 20; burst++)
+        {
+            Run(seconds: 1, offered: 10_000, carried: 5_000);
+            Run(seconds: 4, offered: 10_000, carried: 0);
+        }
+
+        Assert.InRange(_open, 1, 3_000);
+    }
+
+    [Fact]
     public void After_an_overload_nothing_is_refused_and_the_limit_returns()
     {
         Run(seconds: 90, offered: 10_000, carried: 1_000);
