@@ -35,6 +35,9 @@ public sealed record NetworkModel
     /// <summary>Compression of messages; null for none.</summary>
     public Compression? Compression { get; init; }
 
+    /// <summary>How lost packets are sent again.</summary>
+    public RetransmissionModel Retransmission { get; init; } = RetransmissionModel.Tcp;
+
     /// <summary>The link between two nodes in different containers: the most specific rule, or the default. Searches all rules, so keep the
     /// result for each pair of nodes.</summary>
     /// <param name="fromNode">Node ID, for example <c>validator-1</c>.</param>

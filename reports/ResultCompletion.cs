@@ -14,7 +14,11 @@ public static class ResultCompletion
         ArgumentNullException.ThrowIfNull(result);
         ArgumentNullException.ThrowIfNull(experiment);
         RateInterval rate = PoissonInterval.PerHour(result.Consensus.Elections, ObservedSeconds(result, experiment));
-        RunResult rated = result with { Consensus = result.Consensus with { ElectionsPerHour = rate } };
+        RunResult rated = result with
+        {
+            Slowdown = experiment.Live.Slowdown,
+            Consensus = result.Consensus with { ElectionsPerHour = rate },
+        };
         return rated with { Thresholds = ThresholdEvaluator.Evaluate(rated, experiment) };
     }
 

@@ -16,7 +16,8 @@ public sealed record BatchingSettings(int MaxTransactions, ByteCount MaxBytes, D
 
     /// <summary>Whether batches wait longer for more transactions than by default, so that batches that do not fill add to
     /// finality.</summary>
-    public bool WaitsLong => Policy == BatchingPolicy.Age && MaxDelay > UsualDelay;
+    /// <param name="slowdown">The factor of a scale model, which stretches the default, too.</param>
+    public bool WaitsLong(double slowdown) => Policy == BatchingPolicy.Age && MaxDelay > UsualDelay * slowdown;
 
     private static Duration UsualDelay => Duration.FromMilliseconds(10);
 

@@ -9,6 +9,9 @@ public sealed record Threshold(string Expression, string Metric, string Comparis
 {
     private const string Finality = "finality.";
 
+    /// <summary>Whether <see cref="Limit"/> is that of a <see cref="ScaleModel"/>, and so differs from the expression.</summary>
+    public bool IsScaled { get; init; }
+
     /// <summary>The time of finality that has this upper limit, such as <c>p95</c> or <c>mean</c>; null if the threshold limits anything
     /// else.</summary>
     public string? LimitedFinality => Comparison is "<" or "<="

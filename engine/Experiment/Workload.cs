@@ -37,6 +37,9 @@ public sealed record Workload
     /// time.</summary>
     public IReadOnlyList<double>? Trace { get; init; }
 
+    /// <summary>How long each value of <see cref="Trace"/> applies: a second, or longer in a scale model.</summary>
+    public Duration TraceStep { get; init; } = Duration.FromSeconds(1);
+
     /// <summary>Clients that wait for an answer; null for an open load. The rates of the stages are then an upper limit.</summary>
     public ClosedLoop? Closed { get; init; }
 

@@ -14,6 +14,9 @@ public sealed record RunResult
     /// <summary>"simulation" or "live".</summary>
     public required string Mode { get; init; }
 
+    /// <summary>The factor by which the run was a slowed scale model; 1 at full speed. Figures are as measured.</summary>
+    public double Slowdown { get; init; } = 1;
+
     /// <summary>Version of the program.</summary>
     public required string Version { get; init; }
 
@@ -396,6 +399,9 @@ public sealed record ThresholdOutcome(string Expression, double? Actual, bool Pa
 {
     /// <summary>Whether the measured value is a lower bound, because not everything had finished at the end.</summary>
     public bool IsAtLeast { get; init; }
+
+    /// <summary>The limit that applied in a scale model, in the unit of the summary; null if it is that of the expression.</summary>
+    public double? ScaledLimit { get; init; }
 
     /// <summary>The virtual time that would decide, or what the lower bound refers to; else null.</summary>
     public string? Remark { get; init; }

@@ -36,6 +36,13 @@ public sealed record NodeSettings
     /// <summary>The observers to which this node relays the committed stream.</summary>
     public NodeList Children { get; init; } = [];
 
+    /// <summary>The factor of a scale model; at least 1. The times in these settings include it. Every timer that is a constant must be
+    /// multiplied by it.</summary>
+    public double Slowdown { get; init; } = 1;
+
+    /// <summary>How long a validator collects entries for one message to a business node.</summary>
+    internal Duration StreamDelay => StreamPublisher.CollectTime * Slowdown;
+
     /// <summary>How long a validator collects entries for one message to an observer.</summary>
     public Duration ObserverDelay { get; init; } = StreamPublisher.CollectTime;
 
@@ -111,6 +118,7 @@ public sealed record NodeSettings
         MaxParkedAppends = Replica.MaxInflightAppends,
         MaxInFlight = Replica.MaxInFlight,
         Heartbeat = Replica.Heartbeat,
+        Slowdown = Slowdown,
         Verify = Origin.Signed ? Replica.Verify : null,
         ContainerSlot = Replica.ContainerSlot,
         ContainerSlots = Replica.ContainerSlots,
@@ -118,7 +126,7 @@ public sealed record NodeSettings
 
     /// <summary>The bytes that fill a message of the committed stream. Observers that accept a longer delay get fewer and larger ones, up
     /// to 1 MB. Relays pass them on as they are, so eight must fit into the smallest window.</summary>
-    internal ByteCount StreamPartOf(NodeId subscriber) => subscriber.Role == NodeRole.Slim && ObserverDelay > StreamPublisher.CollectTime
+    internal ByteCount StreamPartOf(NodeId subscriber) => subscriber.Role == NodeRole.Slim && ObserverDelay > StreamDelay
         ? new(Math.Clamp(ObserverWindow.Bytes / 8, StreamPublisher.CollectBytes, 1_000_000))
         : new(StreamPublisher.CollectBytes);
 

@@ -39,6 +39,10 @@ public sealed record OrderingSettings
     /// <summary>The time between heartbeats.</summary>
     public required Duration Heartbeat { get; init; }
 
+    /// <summary>The factor of a scale model; at least 1. The times in these settings include it. Every timer that is a constant must be
+    /// multiplied by it.</summary>
+    public double Slowdown { get; init; } = 1;
+
     /// <summary>Where signatures are checked; null if transactions are not signed.</summary>
     public required VerifyAt? Verify { get; init; }
 

@@ -15,8 +15,14 @@ public static class ReplayCommand
     /// <param name="overrides">Overrides of the run. <paramref name="seed"/> replaces an override of the seed.</param>
     /// <param name="live">Options of a live run; null for a simulation. <c>--keep</c> is left out, because it needs a new folder each
     /// time.</param>
-    public static string For(string file, ulong seed, IReadOnlyList<string> overrides, LiveArguments? live = null) =>
-        $"aurigraph-sim run {Scenario(file, seed, overrides)}{(live is null ? "" : Live(live))}";
+    public static string For(string file, ulong seed, IReadOnlyList<string> overrides, LiveArguments? live = null)
+    {
+        // The option applies after every --set, so it can stand only for the last override of `live`.
+        string? factor = overrides.LastOrDefault(o => o.StartsWith("live", StringComparison.Ordinal)) is { } last ? FactorOf(last) : null;
+        string slowdown = factor is null ? "" : $" --slowdown {factor}";
+        IReadOnlyList<string> others = factor is null ? overrides : [.. overrides.Where(o => FactorOf(o) is null)];
+        return $"aurigraph-sim run {Scenario(file, seed, others)}{(live is null ? "" : Live(live))}{slowdown}";
+    }
 
     /// <summary>Describes the safety violations and how to reproduce them; empty if there are none.</summary>
     /// <param name="result">Result of the run.</param>
@@ -39,6 +45,9 @@ public static class ReplayCommand
         IEnumerable<string> set = overrides.Where(o => !o.StartsWith("seed=", StringComparison.Ordinal)).Select(o => $" --set {Word(o)}");
         return $"{Word(file)} --seed {seed}{string.Concat(set)}";
     }
+
+    private static string? FactorOf(string change) =>
+        change.Split('=') is ["live.slowdown", var factor] && factor.All(c => char.IsAsciiDigit(c) || c == '.') ? factor : null;
 
     private static string Live(LiveArguments live) =>
         $" --live{(live.InProcess ? " --in-process" : "")}{(live.Compare is null ? "" : " --compare")}"

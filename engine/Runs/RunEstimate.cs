@@ -35,7 +35,9 @@ public static class RunEstimate
         if (shortage is not null && MemoryShortage(start, isLive, ThisMachine.Memory) is not null)
             return (shortage, isLive ? "Use fewer nodes, smaller caches and write buffers, or a larger machine" : "Use fewer nodes");
         double seconds = isLive ? experiment.LoadTime.Seconds : IfLonger(experiment, LongTime, cancellation)?.TotalSeconds ?? 0;
-        string? time = seconds > LongTime.TotalSeconds ? $"this run will take about {NumberFormat.Span(seconds)} on this machine" : null;
+        string slowed = experiment.Live.Slowdown == 1 ? "" : FormattableString.Invariant($" at a slowdown of {experiment.Live.Slowdown}");
+        string? time = seconds > LongTime.TotalSeconds
+            ? $"this run will take about {NumberFormat.Span(seconds)} on this machine{slowed}" : null;
         string cause = string.Join("; ", new[] { time, shortage }.OfType<string>());
         return cause.Length == 0 || cancellation.IsCancellationRequested ? null : (cause, "Set a shorter `duration` or a lower load");
     }
@@ -76,7 +78,7 @@ public static class RunEstimate
     public static double Work(ExperimentDefinition experiment, Duration until)
     {
         ArgumentNullException.ThrowIfNull(experiment);
-        double idle = IdleWork * experiment.Deployment.AllNodes.Count();
+        double idle = IdleWork * experiment.Deployment.AllNodes.Count() / experiment.Live.Slowdown;
         return until <= Duration.Zero ? 0 : until.Seconds * (experiment.Workload.MeanRate(Duration.Zero, until) + idle);
     }
 

@@ -59,6 +59,8 @@ public sealed class NodeSettingsBuilder
         DirectSubscribers = _direct,
         Parent = _parents.GetValueOrDefault(container.Nodes[index]),
         Children = [.. _children[container.Nodes[index]]],
+        Slowdown = _experiment.Live.Slowdown,
+        CheckpointInterval = StoreModel.CheckpointInterval * _experiment.Live.Slowdown,
         ObserverDelay = _experiment.Observers.MaxDelay,
         ObserverWindow = _observerWindow,
         ApplyParallelism = _experiment.ApplyParallelism,
@@ -101,7 +103,7 @@ public sealed class NodeSettingsBuilder
         RequestsCost = _experiment.Costs.RequestPerTransactionNs > 0,
         HasSerialSection = _experiment.Costs.SerialNs(_validators.Count) > 0,
         Window = _window,
-        CreditDelay = LoadWindows.CreditDelay(_origins.Count),
+        CreditDelay = LoadWindows.CreditDelay(_origins.Count) * _experiment.Live.Slowdown,
         VerifyParallelism = Math.Min(_experiment.Deployment.CoresAtOnce(container), container.Threads),
     };
 }

@@ -163,6 +163,8 @@ public sealed class ResultComparison
         {
             if (of.Document["partial"] is JsonValue value && value.GetValueKind() == System.Text.Json.JsonValueKind.True)
                 notes.Add($"{label} was cut short.");
+            if (MetricLookup.Number(of.Document["slowdown"]) is { } slowdown)
+                notes.Add(FormattableString.Invariant($"{label} is a scale model, slowed {slowdown} times."));
             if ((of.Document["safety"] as JsonObject)?["violations"] is JsonArray { Count: > 0 })
                 notes.Add($"{label} violated safety.");
         }

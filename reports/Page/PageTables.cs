@@ -62,7 +62,7 @@ internal static class PageTables
         {
             string measured = (outcome.IsAtLeast ? "≥ " : "") + MetricText.Format(Verdict.MetricOf(outcome.Expression), outcome.Actual);
             string remark = outcome.Remark is null ? "" : $"<div class=\"note\">{Html.Escape(outcome.Remark)}</div>";
-            html.Append(FormattableString.Invariant($"<tr><td><code>{Html.Escape(outcome.Expression)}</code>{remark}</td>"))
+            html.Append("<tr><td><code>").Append(Html.Escape(ScaleModelText.Threshold(outcome))).Append("</code>" + remark + "</td>")
                 .Append(FormattableString.Invariant($"<td class=\"num\">{Html.Escape(measured)}</td>"))
                 .Append(FormattableString.Invariant($"<td class=\"{VerdictMark.Css(outcome)}\" style=\"white-space:nowrap\">"))
                 .Append(VerdictMark.Of(outcome)).Append("</td></tr>\n");

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
 
 namespace Aurigraph.Reports.Page;
@@ -36,6 +37,27 @@ internal static class ProjectionTable
             html.Append("</ul>\n");
         }
         return html.ToString();
+    }
+
+    /// <summary>The main figures alone, for the top of the page; empty without a projection.</summary>
+    public static string Brief(RunResult result)
+    {
+        if (ProjectionBrief.Rows(result) is not [var names, ..] rows)
+            return "";
+        StringBuilder html = new("<div class=\"scroll compared\">\n<table>\n");
+        html.Append(Page.Html.Caption("Projection and measurement", "The error is the projection's, relative to the measurement"))
+            .Append("<thead><tr><td></td>");
+        foreach (string name in names.Skip(1))
+            html.Append("<th scope=\"col\" class=\"num\">").Append(Page.Html.Escape(name)).Append("</th>");
+        html.Append("</tr></thead>\n<tbody>\n");
+        foreach (string[] row in rows.Skip(1))
+        {
+            html.Append("<tr><th scope=\"row\">").Append(row[0]).Append("</th>");
+            foreach (string cell in row.Skip(1))
+                html.Append("<td class=\"num\">").Append(Page.Html.Prose(cell)).Append("</td>");
+            html.Append("</tr>\n");
+        }
+        return html.Append("</tbody>\n</table>\n</div>\n").ToString();
     }
 
     /// <summary>The error in percent with its sign.</summary>

@@ -20,7 +20,11 @@ internal static class RunPage
         Header(html, result, options);
         html.Append("<main>\n<h1 class=\"verdict\">").Append(Page.Html.Headline(verdict.Sentence)).Append("</h1>\n<p class=\"beneath\">")
             .Append(Page.Html.Prose($"{verdict.Beneath} {FirstFull.Sentence(result, experiment)}".Trim())).Append("</p>\n");
-        html.Append(KeyFigures.Html(result, experiment)).Append(PageLists.Violations(result)).Append(PageLists.Events(result));
+        if (result.Slowdown != 1)
+            html.Append("<p class=\"scale\"><b>This is a scale model.</b> ").Append(Page.Html.Prose(ScaleModelText.Meaning(result)))
+                .Append("</p>\n");
+        html.Append(KeyFigures.Html(result, experiment)).Append(ProjectionTable.Brief(result))
+            .Append(PageLists.Violations(result)).Append(PageLists.Events(result));
         Dictionary<string, TimeChart> charts = new(StringComparer.Ordinal)
         {
             [Transactions] = TransactionPanels.Of(result, experiment),

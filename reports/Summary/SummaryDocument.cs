@@ -103,6 +103,8 @@ public static class SummaryDocument
             },
             ["thresholds"] = List(result.Thresholds, Of),
         };
+        if (result.Slowdown != 1)
+            document.Insert(document.IndexOf("version"), "slowdown", result.Slowdown);
         if (result.FinalityCorrected is { } corrected)
             document.Insert(document.IndexOf("intervals"), "finalityCorrected", Of(corrected));
         if (result.Operations is { } operations)
@@ -296,6 +298,8 @@ public static class SummaryDocument
         };
         if (outcome.IsAtLeast)
             document["isAtLeast"] = true;
+        if (outcome.ScaledLimit is { } limit)
+            document["scaledLimit"] = Number(limit);
         if (outcome.Remark is not null)
             document["remark"] = outcome.Remark;
         return document;

@@ -28,6 +28,7 @@ public static class ConsoleSummary
         List<string> lines =
         [
             Plain(verdict.Sentence),
+            .. result.Slowdown == 1 ? [] : (string[])[$"  scale       {ScaleModelText.Meaning(result)}"],
             $"  committed   {NumberFormat.Short(t.CommittedTps)} TPS of {NumberFormat.Short(t.OfferedTps)} offered; rejected "
                 + NumberFormat.Count(t.Rejected)
                 + (t.Rejected > 0 ? $" ({NumberFormat.Percent((double)t.Rejected / Math.Max(1, t.Submitted))})" : "")
@@ -50,13 +51,21 @@ public static class ConsoleSummary
         ];
         if (result.Operations is not null)
             lines.Add($"  operations  {Findings.Operations(result)}");
-        lines.AddRange(Thresholds(result));
-        lines.AddRange(Warnings(result));
-        lines.Add(Speed(result, peakMemory));
-        lines.Add($"  report      {reportPath}");
+        lines.AddRange(Compared(result));
+        List<string> last = [Speed(result, peakMemory), $"  report      {reportPath}"];
         if (result.LastEvents.Count > 0)
-            lines.Add($"  events      {Path.Combine(Path.GetDirectoryName(reportPath) ?? "", EventPage.FileName)}");
-        return lines;
+            last.Add($"  events      {Path.Combine(Path.GetDirectoryName(reportPath) ?? "", EventPage.FileName)}");
+        int room = LinesMax - last.Count;
+        lines.AddRange(Thresholds(result, Math.Clamp(room - lines.Count - Math.Min(1, result.Warnings.Count), 1, ThresholdsMax)));
+        lines.AddRange(Warnings(result, Math.Clamp(room - lines.Count, 1, WarningsMax)));
+        return [.. lines, .. last];
+    }
+
+    private static IEnumerable<string> Compared(RunResult result)
+    {
+        IReadOnlyList<string[]> rows = ProjectionBrief.Rows(result);
+        return rows.Select(row => $"  {row[0],-12}"
+            + string.Join("  ", row.Index().Skip(1).Select(cell => cell.Item.PadRight(rows.Max(r => r[cell.Index].Length)))).TrimEnd());
     }
 
     private static string Finality(RunResult result)
@@ -75,7 +84,7 @@ public static class ConsoleSummary
             : $"  finality    no transaction due in the window became final{before}";
     }
 
-    private static IEnumerable<string> Thresholds(RunResult result)
+    private static IEnumerable<string> Thresholds(RunResult result, int linesMax)
     {
         var failed = result.Thresholds.Where(o => !o.Passed).ToList();
         int held = result.Thresholds.Count - failed.Count;
@@ -92,25 +101,26 @@ public static class ConsoleSummary
                 + $"{Verdict.AllPassed(held, "The one threshold")[1..]}"
                 + $"{(Verdict.IsCarried(result) ? "" : ", but the load was not carried")}"
             : $"  thresholds  {NumberFormat.Count(held)} of {NumberFormat.Plural(result.Thresholds.Count, "threshold")} "
-                + $"{(held == 1 ? "holds" : "hold")}{(failed.Count > ThresholdsMax - 1 ? $"; {failed.Count} do not, the first are" : "")}";
-        foreach (ThresholdOutcome outcome in failed.Take(ThresholdsMax - 1))
+                + $"{(held == 1 ? "holds" : "hold")}"
+                + (failed.Count < linesMax ? "" : linesMax == 1 ? "; see the report" : $"; {failed.Count} do not, the first are");
+        foreach (ThresholdOutcome outcome in failed.Take(linesMax - 1))
         {
             string state = outcome.Undecided ? "undecided" : "fails";
             string remark = outcome.Remark is null ? "" : ". " + outcome.Remark;
             yield return Plain(
-                $"    {state}: {outcome.Expression}, measured "
+                $"    {state}: {ScaleModelText.Threshold(outcome)}, measured "
                     + $"{(outcome.IsAtLeast ? "at least " : "")}"
                     + $"{Reports.Thresholds.MetricText.Format(Verdict.MetricOf(outcome.Expression), outcome.Actual)}{remark}");
         }
     }
 
-    private static IEnumerable<string> Warnings(RunResult result)
+    private static IEnumerable<string> Warnings(RunResult result, int linesMax)
     {
-        int shown = result.Warnings.Count > WarningsMax ? WarningsMax - 1 : result.Warnings.Count;
+        int shown = result.Warnings.Count > linesMax ? linesMax - 1 : result.Warnings.Count;
         foreach (Warning warning in result.Warnings.Take(shown))
             yield return Plain($"  warning     {warning.Code}: {warning.Text}");
         if (shown < result.Warnings.Count)
-            yield return $"  warning     {result.Warnings.Count - shown} more in the report";
+            yield return $"  warning     {result.Warnings.Count - shown}{(shown > 0 ? " more" : "")} in the report";
     }
 
     private static string Speed(RunResult result, long? peakMemory)

@@ -21,7 +21,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         string system = SystemName.Of(experiment);
         // A run that was stopped leaves the plan undecided, like its thresholds.
         string sentence = IsUnmeasured(result, experiment) ? "The run was interrupted before anything could be measured."
-            : Cut(result) + (IsCarried(result) || IsSelfExplanatory(result) || result.Partial ? "" : "The plan fails. ")
+            : Cut(result) + (FailsPlan(result) ? "The plan fails. " : "") + ScaleModelText.Lead(result.Slowdown)
                 + Main(result, system, experiment) + Standstill(result, experiment);
         string[] details = [Cause(result), Thresholds(result), Undecided(result), Omitted(result), Next(result)];
         string beneath = string.Join(' ', details.Where(s => s.Length > 0));
@@ -60,6 +60,10 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     /// <summary>Whether the load was carried, regardless of thresholds: committed as fast as offered, and final in the end.</summary>
     internal static bool IsCarried(RunResult result) => !Saturated(result) && result.MemoryShortages.Count == 0 && Kills(result) == 0
         && result.Finality.Unfinished <= (1 - Findings.CarriedShare) * (result.Finality.Count + result.Finality.Unfinished);
+
+    /// <summary>Whether the verdict is that the load was not carried. A scale model does not judge the plan.</summary>
+    private static bool FailsPlan(RunResult result) =>
+        !IsCarried(result) && !IsSelfExplanatory(result) && !result.Partial && result.Slowdown == 1;
 
     /// <summary>Whether the sentence reports something more serious than a load that was not carried.</summary>
     private static bool IsSelfExplanatory(RunResult result) =>
@@ -181,8 +185,8 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         string exit = result.Safety.Violations.Count > 0 ? "" : " (exit code 3)";
         ThresholdOutcome first = failed[0];
         string why = first.Undecided
-            ? $"{first.Expression} is undecided, which counts as failed"
-            : $"{first.Expression} fails at "
+            ? $"{ScaleModelText.Threshold(first)} is undecided, which counts as failed"
+            : $"{ScaleModelText.Threshold(first)} fails at "
                 + $"{(first.IsAtLeast ? "at least " : "")}{MetricText.Format(MetricOf(first.Expression), first.Actual)}";
         string rest = failed.Count > 1 ? $", and {NumberFormat.WordInside(failed.Count - 1)} more" : "";
         int held = all - failed.Count;

@@ -19,7 +19,8 @@ public static class ThresholdEvaluator
         ArgumentNullException.ThrowIfNull(experiment);
         JsonObject summary = SummaryDocument.Build(result);
         double observed = ResultCompletion.ObservedSeconds(result, experiment);
-        IEnumerable<ThresholdOutcome> outcomes = experiment.Thresholds.Select(threshold => Evaluate(summary, threshold, observed));
+        IEnumerable<ThresholdOutcome> outcomes = experiment.Thresholds.Select(threshold =>
+            Evaluate(summary, threshold, observed) with { ScaledLimit = threshold.IsScaled ? threshold.Limit : null });
         return [.. result.Partial ? outcomes.Select(o => Stopped(o, observed, experiment)) : outcomes];
     }
 

@@ -11,8 +11,14 @@ using Aurigraph.Scenarios.Yaml;
 namespace Aurigraph.Scenarios;
 
 /// <summary>A valid scenario: the values of all keys, and the experiment built from them.</summary>
-internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Experiment)
+/// <param name="Root">The values. They are those of full speed, with the slowdown beside them.</param>
+/// <param name="FullSpeed">The experiment without its slowdown.</param>
+internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition FullSpeed)
 {
+    /// <summary>The experiment to run. This is the only place that applies <c>live.slowdown</c>.</summary>
+    public ExperimentDefinition Experiment =>
+        ScaleModel.Of(FullSpeed, Root.GetOr(ScenarioKeys.Live, null)?.GetOr(LiveKeys.Slowdown, 1) ?? 1);
+
     /// <summary>The values before <c>chaos</c> was replaced by faults; null without that key.</summary>
     public KeyValues? WithChaos { get; private init; }
 

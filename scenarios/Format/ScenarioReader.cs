@@ -93,7 +93,7 @@ public static class ScenarioReader
         {
             Experiment = experiment,
             Errors = [],
-            Warnings = [.. ScenarioWarnings.Of(experiment, root), .. context.Warnings.Warnings],
+            Warnings = [.. ScenarioWarnings.Of(resolved.FullSpeed, root), .. context.Warnings.Warnings],
             ContainerGroups = DeploymentBuilder.GroupSizes(root),
             LeavesPortsOpen = !root.TryGet(ScenarioKeys.Live, out KeyValues? live) || !LiveKeys.OfConnections.Any(live.IsWritten),
             ResolvedYaml = Written(root),

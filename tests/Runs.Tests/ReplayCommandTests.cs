@@ -11,6 +11,11 @@ public class ReplayCommandTests
             ReplayCommand.For("a/b.yaml", 7, ["batching.maxDelay=5ms", "seed=9"]));
 
     [Fact]
+    public void The_replay_command_names_the_slowdown_that_applied() =>
+        Assert.Equal("aurigraph-sim run a.yaml --seed 7 --set duration=5s --live --slowdown 12",
+            ReplayCommand.For("a.yaml", 7, ["live.slowdown=3", "duration=5s", "live.slowdown=12"], new LiveArguments(false, null, null)));
+
+    [Fact]
     public void Arguments_are_quoted_for_the_shell() =>
         Assert.Equal(
             @"aurigraph-sim run 'my file.yaml' --seed 1 --set 'workload.stages[0].rate=1/s' --set 'description=it'\''s $HOME'",

@@ -39,7 +39,10 @@ public sealed record EndpointSettings
     public TimeSpan PeerTimeout { get; init; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Time limit for the node to admit or reject a transaction.</summary>
-    public TimeSpan SubmissionTimeout { get; init; } = TimeSpan.FromSeconds(5);
+    public TimeSpan SubmissionTimeout { get; init; } = UsualSubmissionTimeout;
+
+    /// <summary>The <see cref="SubmissionTimeout"/> at full speed.</summary>
+    public static TimeSpan UsualSubmissionTimeout => TimeSpan.FromSeconds(5);
 
     /// <summary>Time limit for requests in progress when the endpoints close.</summary>
     public TimeSpan CloseTimeout { get; init; } = TimeSpan.FromSeconds(2);

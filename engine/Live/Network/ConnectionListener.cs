@@ -194,7 +194,7 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         if (!greeting.Digest.Span.SequenceEqual(options.ScenarioDigest.Span))
             return (RefusalKind.Scenario,
                 $"{who} runs another scenario (digest {Convert.ToHexStringLower(options.ScenarioDigest.Span[..4])}.. here, "
-                + $"{Convert.ToHexStringLower(greeting.Digest.Span[..4])}.. there): start both with the same file");
+                + $"{Convert.ToHexStringLower(greeting.Digest.Span[..4])}.. there): start both with the same file and slowdown");
         if (greeting.Receiver != options.Self && !(greeting.Kind == ConnectionKind.Client && greeting.Receiver.IsNone))
             return (RefusalKind.WrongNode, $"{who} expects {greeting.Receiver} here; this is {options.Self}");
         if (greeting.Kind == ConnectionKind.Client)

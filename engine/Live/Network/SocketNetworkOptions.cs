@@ -1,6 +1,7 @@
 using System.Net;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Threads;
+using Aurigraph.NetworkModels;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -88,10 +89,14 @@ public sealed record SocketNetworkOptions
     /// <summary>The network that connections to peers emulate; null for none.</summary>
     internal EmulatedNetwork? Emulated { get; init; }
 
+    /// <summary>How packets that the emulated network or a rule loses are sent again.</summary>
+    internal RetransmissionModel Retransmission { get; init; } = RetransmissionModel.Tcp;
+
     /// <summary>Applies the emulated network and the rules to a connection to a peer.</summary>
     internal ITransport Shaped(ITransport transport, NodeId peer, TrafficClass trafficClass) => Rules is null && Emulated is null
         ? transport
-        : new ShapedTransport(transport, Emulated?.RouteOf(Self, peer) ?? Route.Direct, trafficClass, () => Rules?.Find(peer));
+        : new ShapedTransport(transport, (Emulated?.RouteOf(Self, peer) ?? Route.Direct) with { Retransmission = Retransmission },
+            trafficClass, () => Rules?.Find(peer));
 
     /// <summary>Returns the maximum size of a frame in a traffic class.</summary>
     internal ByteCount MaxFrameOf(TrafficClass trafficClass) =>

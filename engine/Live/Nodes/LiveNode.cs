@@ -129,7 +129,7 @@ internal sealed class LiveNode : IAsyncDisposable
         var addresses = new AddressBook(experiment);
         Container container = experiment.Deployment.ContainerOf(Id);
         NodeSettings settings = SettingsOf(experiment, container);
-        var meter = new NodeMeter();
+        var meter = new NodeMeter(experiment.Live.Slowdown);
         meter.Broken += Break;
         meter.MembershipStatusReported += Log;
         _ = meter.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
@@ -227,6 +227,7 @@ internal sealed class LiveNode : IAsyncDisposable
             Address = IPAddress.Parse(_options.Experiment.Live.Listen),
             Port = addresses.Http(Id).Port,
             Token = credentials.Token,
+            SubmissionTimeout = EndpointSettings.UsualSubmissionTimeout * _options.Experiment.Live.Slowdown,
             OtlpEndpoint = _options.OtlpEndpoint,
             Failed = problem => Log($"an endpoint failed: {problem}"),
         }).ConfigureAwait(false));
@@ -297,6 +298,7 @@ internal sealed class LiveNode : IAsyncDisposable
             Secret = credentials.Secret,
             Security = credentials.Certificates,
             Rules = _faults?.Paths,
+            Retransmission = experiment.Network.Retransmission,
             Emulated = EmulatedNetwork.Of(experiment, _options.BandwidthFile),
             ClientLatency = experiment.Live.EmulateNetwork ? experiment.Workload.ClientLatency : Duration.Zero,
         };

@@ -10,7 +10,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Live.Nodes;
 
 /// <summary>Collects the measurements that a node's own endpoints report. Counts start with its process. Thread-safe.</summary>
-internal sealed class NodeMeter : INodeProbe
+/// <param name="slowdown">The factor of a scale model.</param>
+internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
 {
     private static readonly double[] Bounds =
         [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, double.PositiveInfinity];
@@ -241,7 +242,7 @@ internal sealed class NodeMeter : INodeProbe
         VirtualTime now = MonotonicClock.Instance.Now;
         lock (_gate)
         {
-            if (now - _committedBeforeAt >= Duration.FromSeconds(1))
+            if (now - _committedBeforeAt >= Duration.FromSeconds(slowdown))
                 (_committedBefore, _committedBeforeAt) = (_commitIndex, now);
             _commitIndex = LogIndex.Max(_commitIndex, index);
         }

@@ -17,6 +17,7 @@ namespace Aurigraph.Live.Runs;
 public sealed class LiveRun : IAsyncDisposable
 {
     private const string DriverFolder = "driver";
+    private const int ReadyElections = 10;
     private static readonly TimeSpan ReadyTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
     private static readonly Duration Lead = Duration.FromMilliseconds(500);
@@ -128,6 +129,8 @@ public sealed class LiveRun : IAsyncDisposable
 
     private async Task AwaitLeaderAsync()
     {
+        // In a scale model, a single election may take minutes.
+        TimeSpan patience = ReadyTimeout + (_experiment.Consensus.ElectionTimeoutMax.ToTimeSpan() * ReadyElections);
         var timeout = Stopwatch.StartNew();
         while (true)
         {
@@ -136,8 +139,8 @@ public sealed class LiveRun : IAsyncDisposable
             // All nodes have applied the first entry of the leader's term, so business and slim nodes receive the committed stream too.
             if (_view.CanCommit && _view.Committed > 0 && Followers.All(n => _view.AppliedBy(n) > 0 || _faults.Down.Contains(n)))
                 return;
-            if (timeout.Elapsed > ReadyTimeout)
-                throw new LiveRunException($"After {ReadyTimeout.TotalSeconds:0} s "
+            if (timeout.Elapsed > patience)
+                throw new LiveRunException($"After {patience.TotalSeconds:0} s "
                     + $"{(_view.CanCommit ? "not all nodes follow the leader" : "no leader is elected")}; "
                     + (_nodes.Logs.Count == 0 ? "this machine may be too busy." : $"the output of the nodes is in {_options.WorkFolder}."))
                 {

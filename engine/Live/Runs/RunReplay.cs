@@ -22,12 +22,12 @@ internal sealed class RunReplay
     private readonly SortedSet<NodeId> _up = [];
     private readonly Queue<(VirtualTime At, NodeEvent Event)> _faults;
     private readonly RunWindow _window;
+    private readonly RecentCommits _commits;
     private readonly VirtualTime _start;
     private readonly Dictionary<NodeId, ((VirtualTime At, long Cpu) First, (VirtualTime At, long Cpu) Last)> _idle = [];
     private VirtualTime _replayedAt;
     private VirtualTime _nextSlice = VirtualTime.Zero + SteadinessRecorder.Slice;
     private VirtualTime _nextSecond = VirtualTime.Zero + Second;
-    private LogIndex _committedBefore;
     private long _probes;
     private long _passes;
 
@@ -41,6 +41,7 @@ internal sealed class RunReplay
     {
         _faults = new(faults);
         _experiment = experiment;
+        _commits = new RecentCommits(experiment.Live.Slowdown);
         _window = new RunWindow(VirtualTime.Zero + experiment.Warmup, VirtualTime.Zero + experiment.LoadTime);
         Recorder = new Recorder(_clock, _window, new VotingConfiguration(experiment.FirstVoters, experiment.Consensus.Quorum),
             new SafetySettings(experiment.SafetyChecks, experiment.Consensus.Dissemination == DisseminationMode.Parallel),
@@ -159,7 +160,7 @@ internal sealed class RunReplay
             Resources.Add(_nextSecond);
             if (_nextSecond > _window.Start && _nextSecond <= _window.End)
                 Probe();
-            _committedBefore = Recorder.Commits.Committed;
+            _commits.Add(Recorder.Commits.Committed);
         }
     }
 
@@ -171,7 +172,7 @@ internal sealed class RunReplay
             {
                 _probes++;
                 bool follows = container.Follow != StreamContent.None || container.Role != NodeRole.Slim;
-                bool caughtUp = !follows || Recorder.Commits.AppliedBy(node).Index >= _committedBefore;
+                bool caughtUp = !follows || Recorder.Commits.AppliedBy(node).Index >= _commits.Due;
                 if (_up.Contains(node) && caughtUp && Recorder.Leadership.CanCommit)
                     _passes++;
             }

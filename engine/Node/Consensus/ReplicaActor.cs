@@ -64,7 +64,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         _ordering = new BatchOrdering(rules, _core, new BodyMemory(ports.Memory), ports.Clock.Now, ProcessOutput);
         _members = new MembershipPlanner(rules, _core, settings.DiskGeneration.Founders!.Count == 0, ProcessOutput);
         _shell = new OrderingShell(settings, ports, link, _core, _ordering, _members, Context);
-        _operations = new ClientOperations(settings.Self, _core, ports.Clients);
+        _operations = new ClientOperations(settings.Self, _core, ports.Clients, settings.Slowdown);
         _log = new ReplicaLog(settings, ports, _core, _ordering, Self, _driver.Complete);
         _states = new StateTransfer(settings, ports, link, _core, Context, _ledger);
         _finality = new FinalityNotices(settings.Self, _core, link);
@@ -79,7 +79,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     protected override void PreStart()
     {
         _ledger.Start();
-        _checkTimer.Set(CheckInterval);
+        _checkTimer.Set(CheckInterval * _settings.Slowdown);
         _driver.ProcessOutput();
         _members.Announce();
         HandleReports();
@@ -324,7 +324,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         _stream.KeepAlive();
         _ordering.CheckTimeouts(_ports.Clock.Now);
         _operations.DropOld(_ports.Clock.Now);
-        _checkTimer.Set(CheckInterval);
+        _checkTimer.Set(CheckInterval * _settings.Slowdown);
     }
 
     private void QueueEndOfInbox()

@@ -50,8 +50,10 @@ internal sealed class OriginActor : UntypedActor
             sendsToAll: settings.Replica.Dissemination == DisseminationMode.Parallel)
         {
             CreditDelay = settings.Origin.CreditDelay,
+            Slowdown = settings.Slowdown,
         };
-        _retransmission = new RetransmissionTimer(Duration.Min(Duration.FromSeconds(1), settings.Replica.ElectionTimeoutMin));
+        _retransmission = new RetransmissionTimer(
+            Duration.Min(Duration.FromSeconds(1) * settings.Slowdown, settings.Replica.ElectionTimeoutMin), settings.Slowdown);
     }
 
     private bool ThroughLeader => _settings.Replica.Dissemination == DisseminationMode.Leader;

@@ -48,12 +48,15 @@ internal sealed class OriginWindow
     /// <summary>How long validators collect small credits. Nobody counts as silent within three times as long.</summary>
     public Duration CreditDelay { get; init; }
 
+    /// <summary>The factor of a scale model, which stretches the time-outs; at least 1.</summary>
+    public double Slowdown { get; init; } = 1;
+
     /// <summary>Bytes not yet released by a quorum.</summary>
     public long InFlight => _total - _released;
 
     /// <summary>How long one validator may block the node: twice the usual time to release, at least 100 ms. A validator below its
     /// limit that credits nothing has three times as long.</summary>
-    public Duration BlockTimeout => Duration.Max(BlockTimeoutMin, new Duration((long)(_releaseNanoseconds * 2)));
+    public Duration BlockTimeout => Duration.Max(BlockTimeoutMin * Slowdown, new Duration((long)(_releaseNanoseconds * 2)));
 
     /// <summary>Whether a validator is sent bodies. Laggards are not.</summary>
     public bool Reaches(int validator) => !_receivers[validator].IsLaggard;
@@ -80,7 +83,7 @@ internal sealed class OriginWindow
             bool isSlow = receiver.IsBehind && (now < receiver.ProbationEnds || receiver.BehindFor >= BlockTimeout);
             bool isSilent = receiver.CreditedBytes < _released && now - receiver.OwesSince >= silence;
             if (isSlow || isSilent)
-                receiver.FallBehind(now);
+                receiver.FallBehind(now, Slowdown);
             else if (blocks)
                 admits = false;
         }
@@ -178,9 +181,9 @@ internal sealed class OriginWindow
 
         /// <summary>Turns the validator into a laggard. Its next probation lasts 5 s, or twice as long as the last one (at most 60 s) if
         /// that ended only recently.</summary>
-        public void FallBehind(VirtualTime now)
+        public void FallBehind(VirtualTime now, double slowdown)
         {
-            Probation = now < ProbationEnds + Probation ? Duration.Min(Probation * 2, ProbationMax) : ProbationMin;
+            Probation = now < ProbationEnds + Probation ? Duration.Min(Probation * 2, ProbationMax * slowdown) : ProbationMin * slowdown;
             ProbationEnds = now + Probation;
             IsLaggard = true;
             IsBehind = false;

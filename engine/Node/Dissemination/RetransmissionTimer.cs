@@ -6,9 +6,10 @@ namespace Aurigraph.Node.Dissemination;
 /// 6298), this is the usual time to finality plus four times its deviation, at least 200 ms. It doubles after each timeout, up to a limit.
 /// Pure.</summary>
 /// <param name="most">The longest wait.</param>
-internal sealed class RetransmissionTimer(Duration most)
+/// <param name="slowdown">The factor of a scale model.</param>
+internal sealed class RetransmissionTimer(Duration most, double slowdown = 1)
 {
-    private static readonly Duration TimeoutMin = Duration.FromMilliseconds(200);
+    private readonly Duration _least = Duration.FromMilliseconds(200) * slowdown;
 
     private double _mean;
     private double _deviation;
@@ -22,7 +23,7 @@ internal sealed class RetransmissionTimer(Duration most)
     {
         get
         {
-            Duration usual = _isMeasured ? Duration.Max(TimeoutMin, new Duration((long)(_mean + (4 * _deviation)))) : most;
+            Duration usual = _isMeasured ? Duration.Max(_least, new Duration((long)(_mean + (4 * _deviation)))) : most;
             return Duration.Min(Duration.Max(most, usual), usual * (1L << Math.Min(Attempts, 16)));
         }
     }

@@ -17,6 +17,7 @@ namespace Aurigraph.Node.Membership;
 /// Model: a disk generation ends at once and never returns.</para></remarks>
 internal sealed class FoundingActor : UntypedActor
 {
+    /// <summary>Not stretched in a scale model: founding waits for processes to start, which takes real time.</summary>
     private static readonly Duration Interval = Duration.FromMilliseconds(100);
 
     private readonly NodeSettings _settings;

@@ -7,13 +7,13 @@ namespace Aurigraph.Node.Operations;
 
 /// <summary>Serves operations on the key-value store. The leader orders writes and answers once it has applied them. Any validator answers
 /// reads from its own state, once that includes everything acknowledged before the read arrived (thesis, section 6.4).</summary>
-internal sealed class ClientOperations(NodeId self, IOrderingCore core, IClientPort clients)
+internal sealed class ClientOperations(NodeId self, IOrderingCore core, IClientPort clients, double slowdown = 1)
 {
     /// <summary>The maximum number of waiting reads, and of waiting writes.</summary>
     internal const int MaxWaiting = 1024;
 
     /// <summary>After this time a request without a result is dropped; its client gave up long before.</summary>
-    private static readonly Duration Patience = Duration.FromSeconds(10);
+    private readonly Duration _patience = Duration.FromSeconds(10) * slowdown;
 
     private readonly SortedDictionary<LogIndex, WaitingWrite> _writes = [];
     private readonly SortedDictionary<long, WaitingRead> _reads = [];
@@ -83,9 +83,9 @@ internal sealed class ClientOperations(NodeId self, IOrderingCore core, IClientP
     /// <summary>Drops old requests that will get no result, for example reads whose message to the leader was lost.</summary>
     public void DropOld(VirtualTime now)
     {
-        foreach ((LogIndex index, _) in _writes.Where(w => now - w.Value.Arrived >= Patience).ToArray())
+        foreach ((LogIndex index, _) in _writes.Where(w => now - w.Value.Arrived >= _patience).ToArray())
             _writes.Remove(index);
-        foreach ((long read, _) in _reads.Where(r => !r.Value.IsSettled && now - r.Value.Arrived >= Patience).ToArray())
+        foreach ((long read, _) in _reads.Where(r => !r.Value.IsSettled && now - r.Value.Arrived >= _patience).ToArray())
             _reads.Remove(read);
     }
 

@@ -34,7 +34,7 @@ internal sealed class StreamPublisher(
         foreach (Subscriber subscriber in _subscribers.Values)
         {
             CatchUp(subscriber);
-            if (now - subscriber.SentAt < KeepAliveInterval)
+            if (now - subscriber.SentAt < KeepAliveInterval * settings.Slowdown)
                 continue;
             subscriber.SentAt = now;
             link.Send(subscriber.Node, new StreamBatch([], _applied, StreamContent.None, now), TrafficClass.Control);
@@ -127,11 +127,12 @@ internal sealed class StreamPublisher(
             else if (HasOwnDelay(subscriber))
                 (_observerTimer ??= new ActorTimer(context, () => Flush(withOwnDelay: true))).Set(settings.ObserverDelay);
             else
-                (_usualTimer ??= new ActorTimer(context, () => Flush(withOwnDelay: false))).Set(CollectTime);
+                (_usualTimer ??= new ActorTimer(context, () => Flush(withOwnDelay: false))).Set(settings.StreamDelay);
         }
     }
 
-    private bool HasOwnDelay(Subscriber subscriber) => subscriber.Node.Role == NodeRole.Slim && settings.ObserverDelay != CollectTime;
+    private bool HasOwnDelay(Subscriber subscriber) =>
+        subscriber.Node.Role == NodeRole.Slim && settings.ObserverDelay != settings.StreamDelay;
 
     /// <summary>Sends the collected entries.</summary>
     private void Flush(bool withOwnDelay)

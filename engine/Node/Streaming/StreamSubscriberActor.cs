@@ -50,7 +50,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _ledger.Start();
         if (!_settings.Parent.IsNone)
             _subscription.Subscribe();
-        _checkTimer.Set(CheckInterval);
+        _checkTimer.Set(CheckInterval * _settings.Slowdown);
     }
 
     protected override void OnReceive(object message)
@@ -312,7 +312,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _subscription.Check(_applied);
         if (_subscription.IsFed)
             _relay?.KeepAlive(_subscription.Reported);
-        _checkTimer.Set(CheckInterval);
+        _checkTimer.Set(CheckInterval * _settings.Slowdown);
     }
 
     private sealed record Archived(StreamPart Part);

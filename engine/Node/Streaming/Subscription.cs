@@ -10,8 +10,8 @@ namespace Aurigraph.Node.Streaming;
 /// keeps its own children meanwhile, and returns once both it and its parent have caught up.</remarks>
 internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink link, LogIndex received)
 {
-    private static readonly Duration Silence = Duration.FromMilliseconds(1500);
-    private static readonly Duration Standstill = Duration.FromMilliseconds(6000);
+    private readonly Duration _silence = Duration.FromMilliseconds(1500) * settings.Slowdown;
+    private readonly Duration _standstill = Duration.FromMilliseconds(6000) * settings.Slowdown;
 
     private bool _followsParent = !settings.Parent.IsNone;
     private bool _trustsParent = !settings.Parent.IsNone;
@@ -38,7 +38,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     public LogIndex Reported { get; private set; }
 
     /// <summary>Whether a publisher was heard recently. It stays true for as long as a change of publisher takes.</summary>
-    public bool IsFed => clock.Now - _heardAt < Silence * 2;
+    public bool IsFed => clock.Now - _heardAt < _silence * 2;
 
     /// <summary>Whether a validator sends older entries, as fast as credit allows.</summary>
     public bool IsCatchingUp => !_followsParent && Reported > Received;
@@ -113,10 +113,10 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <param name="applied">The last index that this node has applied.</param>
     public void Check(LogIndex applied)
     {
-        bool isStuck = Reported > Received && applied == Received && clock.Now - _progressAt >= Standstill + settings.ObserverDelay;
+        bool isStuck = Reported > Received && applied == Received && clock.Now - _progressAt >= _standstill + settings.ObserverDelay;
         if (Publisher.IsNone)
             Subscribe();
-        else if (isStuck || clock.Now - VirtualTime.Max(_heardAt, _subscribedAt) >= Silence)
+        else if (isStuck || clock.Now - VirtualTime.Max(_heardAt, _subscribedAt) >= _silence)
             MoveOn();
         else if (_trustsParent && !_followsParent && _heardAt >= _subscribedAt)
             AskParent();

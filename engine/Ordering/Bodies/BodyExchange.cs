@@ -13,7 +13,8 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
 {
     private static readonly Duration UnreferencedRetention = Duration.FromSeconds(30);
 
-    private readonly PushDelay _lateness = new(Duration.Max(settings.Heartbeat, Duration.FromMilliseconds(10)));
+    private readonly PushDelay _lateness =
+        new(Duration.Max(settings.Heartbeat, Duration.FromMilliseconds(10) * settings.Slowdown), settings.Slowdown);
     private readonly CreditTracker _credits = new(settings.Origins, settings.Window);
     private readonly PullTracker _pulls = new(settings.Window);
     private readonly SetTimer _creditLater = new(OrderingTimer.Credits, settings.CreditDelay);
@@ -241,10 +242,11 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
     /// <param name="now">The current time.</param>
     public void DropUnreferencedBodies(Func<BatchId, bool> isNamed, VirtualTime now)
     {
-        if (now - _sweptAt < UnreferencedRetention)
+        Duration retention = UnreferencedRetention * settings.Slowdown;
+        if (now - _sweptAt < retention)
             return;
         _sweptAt = now;
-        foreach (BatchId id in bodies.Expire(now - UnreferencedRetention, isNamed))
+        foreach (BatchId id in bodies.Expire(now - retention, isNamed))
             output(new DropBody(id));
     }
 

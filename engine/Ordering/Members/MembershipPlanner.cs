@@ -116,14 +116,14 @@ public sealed class MembershipPlanner(
             return;
         }
         Announce();
-        foreach (NodeId node in _announced.Keys.Where(n => now - _announced[n].At > AnnouncementRetention).ToArray())
+        foreach (NodeId node in _announced.Keys.Where(n => now - _announced[n].At > AnnouncementRetention * settings.Slowdown).ToArray())
             _announced.Remove(node);
         Report();
         if (_announced.Count > 0)
             AnnounceLater();
     }
 
-    private void AnnounceLater() => output(new SetTimer(OrderingTimer.DiskGenerations, AnnouncementInterval));
+    private void AnnounceLater() => output(new SetTimer(OrderingTimer.DiskGenerations, AnnouncementInterval * settings.Slowdown));
 
     /// <summary>Proposes the next change, if any is needed. Retries later if it cannot be made now.</summary>
     private void ProposeNext()

@@ -6,13 +6,14 @@ namespace Aurigraph.Ordering.Snapshots;
 /// after an interruption and gives up when nothing arrives any more.</summary>
 /// <param name="total">Size of the snapshot in bytes.</param>
 /// <param name="rate">The maximum rate, in bytes per second.</param>
-internal sealed class OutgoingSnapshot(long total, long rate)
+/// <param name="slowdown">The factor of a scale model.</param>
+internal sealed class OutgoingSnapshot(long total, long rate, double slowdown = 1)
 {
     private const long PartBytes = 256_000;
     private const long WindowBytes = 4 * PartBytes;
     private const int RetriesMax = 10;
-    private static readonly Duration RetryAfter = Duration.FromMilliseconds(500);
 
+    private readonly Duration _retryAfter = Duration.FromMilliseconds(500) * slowdown;
     private long _sent;
 
     // The part being read from disk; null when none is.
@@ -74,7 +75,7 @@ internal sealed class OutgoingSnapshot(long total, long rate)
     /// <summary>Checks for a timeout: parts that were not answered in time count as lost.</summary>
     public void Check(VirtualTime now)
     {
-        if (now - _progressAt < RetryAfter)
+        if (now - _progressAt < _retryAfter)
             return;
         _progressAt = now;
         _retries++;
@@ -82,5 +83,5 @@ internal sealed class OutgoingSnapshot(long total, long rate)
     }
 
     /// <summary>How long to wait before the next check.</summary>
-    public Duration Wait(VirtualTime now) => now < _nextAt ? Duration.Min(_nextAt - now, RetryAfter) : RetryAfter;
+    public Duration Wait(VirtualTime now) => now < _nextAt ? Duration.Min(_nextAt - now, _retryAfter) : _retryAfter;
 }

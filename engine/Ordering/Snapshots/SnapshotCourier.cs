@@ -9,8 +9,9 @@ namespace Aurigraph.Ordering.Snapshots;
 /// <param name="send">Sends a part of a state to a node. If the part must be read from disk first, <see cref="PartRead"/> follows, which
 /// calls this again.</param>
 /// <param name="ended">Learns that a delivery to a node ended, and whether everything arrived.</param>
+/// <param name="slowdown">The factor of a scale model, which stretches the time-outs.</param>
 public sealed class SnapshotCourier<TState>(
-    ByteCount rate, Func<NodeId, TState, SnapshotPart, PartOutcome> send, Action<NodeId, bool> ended)
+    ByteCount rate, Func<NodeId, TState, SnapshotPart, PartOutcome> send, Action<NodeId, bool> ended, double slowdown = 1)
     where TState : class, IDisposable
 {
     private readonly SortedDictionary<NodeId, Delivery> _deliveries = [];
@@ -29,7 +30,7 @@ public sealed class SnapshotCourier<TState>(
     public void Begin(NodeId node, SnapshotMark mark, long total, TState state)
     {
         Cancel(node);
-        _deliveries[node] = new Delivery(mark, state, new OutgoingSnapshot(total, rate.Bytes));
+        _deliveries[node] = new Delivery(mark, state, new OutgoingSnapshot(total, rate.Bytes, slowdown));
     }
 
     /// <summary>Ends a delivery, if there is one, without a report.</summary>

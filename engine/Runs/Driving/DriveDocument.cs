@@ -24,6 +24,7 @@ public static class DriveDocument
             ["partial"] = partial,
             ["driver"] = order.Driver,
             ["targets"] = new JsonArray([.. order.Targets.Select(Target)]),
+            ["slowdown"] = order.Experiment.Live.Slowdown,
             ["warmupSeconds"] = order.Experiment.Warmup.Seconds,
             ["windowSeconds"] = figures.WindowSeconds,
             ["offeredTps"] = figures.OfferedTps,

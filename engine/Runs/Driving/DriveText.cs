@@ -22,8 +22,12 @@ public static class DriveText
         int admitting = experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count();
         Distribution f = figures.Finality;
         string cancelled = partial ? " (cancelled)" : "";
-        yield return PrintableText.Of($"{experiment.Name}: {NumberFormat.Short(figures.AcknowledgedTps)} of " +
+        double slowdown = experiment.Live.Slowdown;
+        yield return PrintableText.Of($"{ScaleModelText.Lead(slowdown)}{experiment.Name}: " +
+            $"{NumberFormat.Short(figures.AcknowledgedTps)} of " +
             $"{NumberFormat.Short(figures.OfferedTps)} TPS acknowledged over {figures.WindowSeconds:0.#} s{cancelled}");
+        if (slowdown != 1)
+            yield return $"  scale         {ScaleModelText.Meaning(slowdown)}";
         yield return $"  driven        {order.Targets.Count} of {NumberFormat.Plural(admitting, "admitting node")}, " +
             $"as driver {order.Driver}";
         yield return $"  submitted     {NumberFormat.Count(figures.Submitted)}";

@@ -54,7 +54,8 @@ public static class LiveSession
         if (live.Keep is not null)
             EnsureKeepable(live.Keep);
         LiveProjection? projection = live.Compare is null ? null : PilotRun.Project(scenario, output, live, display, cancellation);
-        RunResult measured = Run(scenario, output, live, Duration.Zero, log, display, cancellation, observer).Result;
+        RunResult measured =
+            Run(scenario, scenario.Experiment, output, live, Duration.Zero, log, display, cancellation, observer).Result;
         if (projection is not null && !measured.Partial)
             measured = projection.AddTo(measured, cancellation);
         return Completed(scenario, scenario.Experiment, measured);
@@ -62,6 +63,7 @@ public static class LiveSession
 
     /// <summary>Runs a scenario and returns the bare measurements.</summary>
     /// <param name="scenario">The scenario.</param>
+    /// <param name="experiment">Its experiment, or a variant of it with another load and other faults.</param>
     /// <param name="output">Folder for the results. Nodes write their files there, too, unless <paramref name="live"/> names another
     /// folder.</param>
     /// <param name="live">Options of the live run.</param>
@@ -71,12 +73,12 @@ public static class LiveSession
     /// <param name="cancellation">Cancels the run.</param>
     /// <param name="observer">Receives the figures of each second as the run goes on; null for none.</param>
     /// <exception cref="LiveRunException">The scenario cannot be run on this machine.</exception>
-    internal static LiveOutcome Run(LoadedScenario scenario, string output, LiveArguments live, Duration idle,
+    internal static LiveOutcome Run(
+        LoadedScenario scenario, ExperimentDefinition experiment, string output, LiveArguments live, Duration idle,
         EventLogFile? log, IProgressDisplay display, CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
         string folder = Path.GetFullPath(live.Keep ?? Path.Combine(output, $".{scenario.Experiment.Name}-live-{Environment.ProcessId}"));
-        return RunIn(
-            folder, live.Keep is not null, scenario, scenario.Experiment, live.InProcess, idle, null, log, display, cancellation, observer);
+        return RunIn(folder, live.Keep is not null, scenario, experiment, live.InProcess, idle, null, log, display, cancellation, observer);
     }
 
     /// <summary>Runs a scenario, or a variant of it with another load and other faults.</summary>

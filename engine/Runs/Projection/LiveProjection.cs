@@ -73,7 +73,7 @@ public sealed class LiveProjection
             {
                 Hosts = [host],
                 Containers = [.. experiment.Deployment.Containers.Select(c => c with { Host = host.Id, CpuLimit = CpuLimit.Quota,
-                    CoreShare = Remaining(QuotaOf(c, experiment), background * c.Nodes.Count) / c.Cores, Processes = c.Nodes.Count })],
+                    CoreShare = Remaining(QuotaOf(c, experiment), background * c.Nodes.Count) / c.Cores })],
                 Infrastructure = [new Reservation("driver and background of processes", host.Id,
                     Math.Min(fit.BackgroundCores + fit.DriverCores, host.Cores * ReservedMax), new ByteCount(0))],
             },

@@ -37,7 +37,8 @@ public static class PilotRun
         ExperimentDefinition experiment = reading.Experiment;
         LoadedScenario pilot = PilotOf(scenario);
         (LiveOutcome seen, PilotTail? passedOver) = CalmOf(
-            () => LiveSession.Run(pilot, output, live with { Keep = null }, IdleTime, null, display, cancellation), display);
+            () => LiveSession.Run(pilot, pilot.Experiment, output, live with { Keep = null }, IdleTime, null, display, cancellation),
+            display);
         PilotFit fit = new PilotFitting(pilot.Experiment, experiment.Costs, seen, cancellation).Fit(experiment)
             with { Tail = PilotTail.Of(seen.Result), PassedOver = passedOver };
         display.Say(fit.ToString());
@@ -69,15 +70,19 @@ public static class PilotRun
     }
 
     /// <summary>Creates the pilot: the scenario with small loads, without faults, for a short time. Containers have all their cores,
-    /// because otherwise the processes would still compile code at the end of the pilot.</summary>
+    /// because otherwise the processes would still compile code at the end of the pilot. The pilot of a scale model has the
+    /// same slowdown, and takes the same real time as any other.</summary>
     private static LoadedScenario PilotOf(LoadedScenario scenario)
     {
-        double peak = Math.Max(200, scenario.Experiment.Workload.PeakRate);
+        // Overrides state times and rates at full speed.
+        double slowdown = scenario.Experiment.Live.Slowdown;
+        double peak = Math.Max(200, scenario.Experiment.Workload.PeakRate * slowdown);
+        string Time(Duration real) => $"{Text(real.Milliseconds / slowdown)}ms";
         string[] overrides =
         [
-            .. scenario.Overrides, $"warmup={Text(Warmup.Seconds)}s", $"duration={Text(StageTime.Seconds * 2)}s", "faults=[]",
+            .. scenario.Overrides, $"warmup={Time(Warmup)}", $"duration={Time(StageTime * 2)}", "faults=[]",
             "thresholds=[]", "live.coreShare=1",
-            $"workload.stages=[{{rate: {Text(peak * Shares.Low)}/s, for: {Text((Warmup + StageTime).Seconds)}s}}, " +
+            $"workload.stages=[{{rate: {Text(peak * Shares.Low)}/s, for: {Time(Warmup + StageTime)}}}, " +
             $"{{rate: {Text(peak * Shares.High)}/s, for: rest}}]",
         ];
         ScenarioReading reading = ScenarioReader.Read(scenario.File, overrides);

@@ -37,6 +37,9 @@ internal sealed class NetworkPath
     /// <summary>The link's own bandwidth, shared with other paths; null when only the NICs limit the path.</summary>
     internal Lane? Link { get; }
 
+    /// <summary>How lost packets are sent again.</summary>
+    internal RetransmissionModel Retransmission { get; init; } = RetransmissionModel.Tcp;
+
     /// <summary>The number of active faults that cut the path.</summary>
     internal int Cuts { get; set; }
 
@@ -73,8 +76,8 @@ internal sealed class NetworkPath
     {
         if (Loss == 0)
             return Duration.Zero;
-        Duration delay = RetransmissionModel.Tcp.DelayFor(new ByteCount(lastPiece), Loss, RoundTrip, Draws(trafficClass));
-        return now + delay > _lossEnds ? Duration.Min(delay, RetransmissionModel.Tcp.DelayUntil(_lossEnds - now, RoundTrip)) : delay;
+        Duration delay = Retransmission.DelayFor(new ByteCount(lastPiece), Loss, RoundTrip, Draws(trafficClass));
+        return now + delay > _lossEnds ? Duration.Min(delay, Retransmission.DelayUntil(_lossEnds - now, RoundTrip)) : delay;
     }
 
     /// <summary>Measures how long connections of a class wait for credits.</summary>

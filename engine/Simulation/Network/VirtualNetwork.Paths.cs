@@ -27,9 +27,12 @@ public sealed partial class VirtualNetwork
     private NetworkPath MakePath(NetworkNode from, NetworkNode to)
     {
         if (from.Container.Host == to.Container.Host)
-            return new NetworkPath(from, to, _model.Local.Latency, 0, null, _generator);
+            return new NetworkPath(from, to, _model.Local.Latency, 0, null, _generator) { Retransmission = _model.Retransmission };
         LinkModel link = _model.Between(from.Name, from.Region, to.Name, to.Region);
-        return new NetworkPath(from, to, link.Latency, link.Loss, LaneOf(link, from, to), _generator);
+        return new NetworkPath(from, to, link.Latency, link.Loss, LaneOf(link, from, to), _generator)
+        {
+            Retransmission = _model.Retransmission,
+        };
     }
 
     /// <summary>The lane that all traffic of a link shares in one direction.</summary>

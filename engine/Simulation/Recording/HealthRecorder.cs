@@ -14,13 +14,14 @@ internal sealed class HealthRecorder : IKernelEvent
     private static readonly Duration Interval = Duration.FromSeconds(1);
 
     private readonly SimulatedWorld _world;
-    private LogIndex _committedBefore;
+    private readonly RecentCommits _commits;
     private long _probes;
     private long _passes;
 
     public HealthRecorder(SimulatedWorld world)
     {
         _world = world;
+        _commits = new RecentCommits(world.Experiment.Live.Slowdown);
         world.Kernel.PostAfter(Interval, this);
     }
 
@@ -39,12 +40,12 @@ internal sealed class HealthRecorder : IKernelEvent
             foreach (SimulatedNode node in _world.Nodes.Where(n => recorder.Members.Counts(n.Id)))
             {
                 _probes++;
-                bool caughtUp = !node.Follows || recorder.Commits.AppliedBy(node.Id).Index >= _committedBefore;
+                bool caughtUp = !node.Follows || recorder.Commits.AppliedBy(node.Id).Index >= _commits.Due;
                 if (node.IsUp && caughtUp && recorder.Leadership.CanCommit)
                     _passes++;
             }
         }
-        _committedBefore = recorder.Commits.Committed;
+        _commits.Add(recorder.Commits.Committed);
         _world.Kernel.PostAfter(Interval, this);
     }
 }

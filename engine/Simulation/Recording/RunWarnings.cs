@@ -18,7 +18,7 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
         Memory(warnings);
         BatchFigures batches = world.Recorder.Batches.Figures();
         BatchingSettings batching = world.Experiment.Batching;
-        if (batching.WaitsLong && batches.Count > 0 && batches.ClosedBy.Delay == batches.Count
+        if (batching.WaitsLong(world.Experiment.Live.Slowdown) && batches.Count > 0 && batches.ClosedBy.Delay == batches.Count
             && batches.MeanTransactions < batching.MaxTransactions / 2.0)
         {
             string count = Counted.Of(batches.Count, "batch", "batches");

@@ -180,7 +180,10 @@ internal sealed class SimulatedWorld : IDisposable
                 Experiment.Workload.ClientLatency,
                 Window.End,
                 Nodes.Where(n => n.Id.Role == NodeRole.Validator),
-                seeds.Derive("operations"));
+                seeds.Derive("operations"))
+            {
+                Slowdown = Experiment.Live.Slowdown,
+            };
         }
     }
 

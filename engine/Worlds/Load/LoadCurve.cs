@@ -6,14 +6,13 @@ namespace Aurigraph.Worlds.Load;
 /// <summary>Computes the offered rate of all nodes over time from the load stages and a burst pattern or trace.</summary>
 public static class LoadCurve
 {
-    private const long Second = 1_000_000_000;
-
     /// <summary>Returns intervals in which the rate changes linearly, contiguous from 0.</summary>
     public static IReadOnlyList<LoadStage> Of(Workload workload)
     {
         if (workload.Burst is { } burst)
             return Scaled(workload.Stages, Bursts(burst));
-        return workload.Trace is { } trace ? Scaled(workload.Stages, Trace(trace, workload.Stages[^1].End)) : workload.Stages;
+        return workload.Trace is { } trace
+            ? Scaled(workload.Stages, Trace(trace, workload.TraceStep.Nanoseconds, workload.Stages[^1].End)) : workload.Stages;
     }
 
     /// <summary>Multiplies the stages by piecewise constant factors. The factors must cover the whole length of the stages.</summary>
@@ -55,15 +54,16 @@ public static class LoadCurve
         }
     }
 
-    /// <summary>The values of the trace, one per second, relative to their mean over the load time. The last second may count only in
-    /// part.</summary>
-    private static IEnumerable<(Duration End, double Factor)> Trace(IReadOnlyList<double> values, Duration loadTime)
+    /// <summary>The values of the trace, one per step of nanoseconds, relative to their mean over the load time. The last step may count
+    /// only in part.</summary>
+    private static IEnumerable<(Duration End, double Factor)> Trace(IReadOnlyList<double> values, long step, Duration loadTime)
     {
         double sum = 0;
-        for (int second = 0; second < values.Count && second * Second < loadTime.Nanoseconds; second++)
-            sum += values[second] * Math.Min(1, (double)(loadTime.Nanoseconds - (second * Second)) / Second);
-        double mean = sum / loadTime.Seconds;
-        for (int second = 0; second < values.Count; second++)
-            yield return (new Duration((second + 1) * Second), values[second] / mean);
+        for (int i = 0; i < values.Count && i * step < loadTime.Nanoseconds; i++)
+            sum += values[i] * Math.Min(1, (double)(loadTime.Nanoseconds - (i * step)) / step);
+        double mean = sum / (loadTime.Nanoseconds / (double)step);
+        // A step is rounded to nanoseconds, so the steps may end just before the load does.
+        for (int i = 0; i < values.Count; i++)
+            yield return (i + 1 < values.Count ? new Duration((i + 1) * step) : loadTime, values[i] / mean);
     }
 }

@@ -32,7 +32,7 @@ internal static class DriveCommand
         };
         var time = new Option<string?>("--for")
         {
-            Description = "Length of the load after the warm-up, for example 30s. Default: the duration of the scenario.",
+            Description = "Length of the load after the warm-up, in real time, for example 30s. Default: the duration of the scenario.",
             HelpName = "TIME",
         };
         var number = new Option<string?>("--driver")
@@ -48,6 +48,8 @@ internal static class DriveCommand
         {
             file, target, time, number, output, json, set, seed,
         };
+        var slowdown = new SlowdownOption(takesAuto: false);
+        slowdown.AddTo(command);
         command.Validators.Add(parsed =>
         {
             var reading = new ArgumentReading(parsed);
@@ -58,8 +60,8 @@ internal static class DriveCommand
         command.SetAction(parsed =>
         {
             (Duration? window, uint driver) = Read(new ArgumentReading(parsed.CommandResult), time, number);
-            if (ScenarioLoading.Load(parsed.GetValue(file)!,
-                CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed))) is not { } scenario)
+            string[] changes = [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)];
+            if (ScenarioLoading.Load(parsed.GetValue(file)!, CommonArguments.Overrides(changes, parsed.GetValue(seed))) is not { } scenario)
                 return ExitCode.Usage;
             if (LiveSession.Refusals(scenario) is { Count: > 0 } refusals)
                 return Terminal.Refuse(refusals);

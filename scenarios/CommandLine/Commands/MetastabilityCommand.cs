@@ -57,7 +57,7 @@ internal static class MetastabilityCommand
 
     private static int Run(string file, IReadOnlyList<string> overrides, Duration longest, Duration within, bool json)
     {
-        if (ScenarioLoading.Load(file, overrides) is not { } scenario)
+        if (ScenarioLoading.LoadAtFullSpeed(file, overrides) is not { } scenario)
             return ExitCode.Usage;
         ExperimentDefinition experiment = scenario.Experiment;
         if (experiment.Workload.Retry?.Timeout is null)

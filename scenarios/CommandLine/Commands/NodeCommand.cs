@@ -66,9 +66,12 @@ internal static class NodeCommand
         {
             config, id, data, journal, messages, otlp, parent, runFolder, set, json,
         };
+        var slowdown = new SlowdownOption(takesAuto: false);
+        slowdown.AddTo(command);
         command.SetAction(parsed =>
         {
-            if (ScenarioLoading.Load(parsed.GetValue(config)!, CommonArguments.Overrides(parsed.GetValue(set), null)) is not { } scenario)
+            if (ScenarioLoading.Load(parsed.GetValue(config)!, [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)])
+                is not { } scenario)
                 return ExitCode.Usage;
             if (Problem(scenario, parsed.GetValue(id)!, parsed.GetValue(otlp)) is { } problem)
                 return Terminal.Refuse($"aurigraph-sim: {problem}");

@@ -54,7 +54,8 @@ internal static class PlanCommand
 
     private static int Run(string file, string text, IReadOnlyList<string> overrides, bool json, bool simulates)
     {
-        if (ScenarioLoading.Load(file, overrides) is not { } scenario || TargetReading.Read(text, out _) is not { } target)
+        if (ScenarioLoading.LoadAtFullSpeed(file, overrides) is not { } scenario
+            || TargetReading.Read(text, out _) is not { } target)
             return ExitCode.Usage;
         using var interrupt = new Interrupt();
         try

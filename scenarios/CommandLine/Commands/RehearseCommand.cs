@@ -46,7 +46,8 @@ internal static class RehearseCommand
 
     private static int Run(string file, string? then, string output, bool live, IReadOnlyList<string> overrides, bool json)
     {
-        LoadedScenario? scenario = ScenarioLoading.Load(file, overrides), next = then is null ? null : ScenarioLoading.Load(then, []);
+        LoadedScenario? scenario = ScenarioLoading.LoadAtFullSpeed(file, overrides);
+        LoadedScenario? next = then is null ? null : ScenarioLoading.LoadAtFullSpeed(then, []);
         if (scenario is null || (then is not null && next is null))
             return ExitCode.Usage;
         if (live

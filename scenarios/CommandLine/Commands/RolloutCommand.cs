@@ -34,7 +34,7 @@ internal static class RolloutCommand
 
     private static int Write(string file, string output, IReadOnlyList<string> overrides, bool json)
     {
-        if (ScenarioLoading.Load(file, overrides) is not { } scenario)
+        if (ScenarioLoading.LoadAtFullSpeed(file, overrides) is not { } scenario)
             return ExitCode.Usage;
         string folder = Path.Combine(output, $"{scenario.Experiment.Name}-rollout");
         try

@@ -54,8 +54,9 @@ internal static class RunCommand
             RunReport.EnsureWritable(folder);
             history.EnsureUsable(folder);
             JUnitFile.EnsureWritable(request.JUnit);
-            if (!request.Force && LargeRun.Refusal(scenario, request.Live is not null, interrupt.Token) is { } refusal)
-                return Terminal.Refuse(refusal);
+            if (RunPlanning.Plan(scenario, request, interrupt.Token) is not { } planned)
+                return ExitCode.Usage;
+            scenario = planned;
             // Only now, because this empties an earlier log.
             (EventLogFile? opened, string? problemOfLog) = openLog(scenario.Experiment);
             if (problemOfLog is not null)
@@ -67,7 +68,7 @@ internal static class RunCommand
             JUnitFile.Write(request.JUnit, "run", RunConditions.Of(result), TimeSpan.FromSeconds(result.Wall.Seconds ?? 0));
             RunReport.Write(folder, result, scenario.Experiment, scenario.Reading.ResolvedYaml, RunReportOptions.Default with
             {
-                ReplayCommand = ReplayCommand.For(request.File, result.Seed, request.Overrides, request.Live),
+                ReplayCommand = ReplayCommand.For(request.File, result.Seed, scenario.Overrides, request.Live),
                 Date = DateOnly.FromDateTime(DateTime.Now),
             });
             int code = Judgement.Of(result);

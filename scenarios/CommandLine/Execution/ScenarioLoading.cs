@@ -18,4 +18,15 @@ internal static class ScenarioLoading
             [.. reading.Errors.Select(f => f.ToString()), $"{Counted.Of(reading.Errors.Count, "error")}; nothing was run."]);
         return null;
     }
+
+    /// <summary>Reads a scenario for a command whose answer is about full speed. A scale model is an error, too.</summary>
+    public static LoadedScenario? LoadAtFullSpeed(string file, IReadOnlyList<string> overrides)
+    {
+        LoadedScenario? scenario = Load(file, overrides);
+        if (scenario is null || scenario.Experiment.Live.Slowdown == 1)
+            return scenario;
+        Terminal.Warn($"aurigraph-sim: {file}: live.slowdown: this command is about full speed and takes no scale model; " +
+            "remove the key, or add --set live.slowdown=1.");
+        return null;
+    }
 }

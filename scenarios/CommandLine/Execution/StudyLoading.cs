@@ -10,7 +10,7 @@ internal static class StudyLoading
     /// <summary>Returns the scenarios. If one has errors, or two have the same name, prints this and returns null.</summary>
     public static IReadOnlyList<LoadedScenario>? Load(StudyRequest order)
     {
-        List<LoadedScenario?> scenarios = [.. order.Files.Select(f => ScenarioLoading.Load(f, order.Overrides))];
+        List<LoadedScenario?> scenarios = [.. order.Files.Select(f => ScenarioLoading.LoadAtFullSpeed(f, order.Overrides))];
         if (scenarios.Any(s => s is null))
             return null;
         List<LoadedScenario> loaded = [.. scenarios.OfType<LoadedScenario>()];

@@ -8,7 +8,7 @@ namespace Aurigraph.Scenarios.Building;
 /// <summary>Builds the settings of live runs.</summary>
 internal static class LiveBuilder
 {
-    /// <summary>Builds the settings. Returns the defaults if the scenario has no <c>live</c>.</summary>
+    /// <summary>Builds the settings for full speed. Returns the defaults if the scenario has no <c>live</c>.</summary>
     public static LiveSettings Build(KeyValues? live)
     {
         if (live is null)
@@ -20,7 +20,6 @@ internal static class LiveBuilder
             BasePort = live.Get(LiveKeys.BasePort),
             CoreShare = live.Get(LiveKeys.CoreShare),
             EmulateNetwork = live.GetOr(LiveKeys.EmulateNetwork, false),
-            Slowdown = live.GetOr(LiveKeys.Slowdown, 1),
             Addresses = live.Get(LiveKeys.Addresses).Where(a => NodeId.TryParse(a.Value.Get(LiveKeys.Node), out _))
                 .ToDictionary(a => NodeId.TryParse(a.Value.Get(LiveKeys.Node), out NodeId id) ? id : NodeId.None,
                     a => Endpoint(a.Value.Get(LiveKeys.At))),

@@ -28,7 +28,7 @@ internal static class ChaosPlan
     public static MappingNode? Apply(MappingNode map, ResolvedScenario scenario, ReadContext context)
     {
         KeyValues chaos = scenario.Root.Get(ScenarioKeys.Chaos);
-        ExperimentDefinition experiment = scenario.Experiment;
+        ExperimentDefinition experiment = scenario.FullSpeed;
         Duration from = chaos.TryGet(ChaosKeys.From, out Duration start) ? start : experiment.Warmup;
         Duration until = chaos.TryGet(ChaosKeys.Until, out Duration end) ? end : experiment.LoadTime;
         if (until <= from || until > experiment.LoadTime)

@@ -6,7 +6,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Checks;
 
-/// <summary>Checks the nodes and ports in <c>live</c>.</summary>
+/// <summary>Checks the slowdown, the nodes and the ports in <c>live</c>.</summary>
 internal static class LiveChecks
 {
     private const int LastPort = 65_535;
@@ -17,6 +17,7 @@ internal static class LiveChecks
     {
         if (!root.TryGet(ScenarioKeys.Live, out KeyValues? live))
             return;
+        RunTime(root, live, context);
         NodeId[] nodes = [.. deployment.AllNodes];
         if (live.TryGet(LiveKeys.BasePort, out int first) && first + (nodes.Length * LiveSettings.PortsPerNode) - 1 > LastPort)
             context.Errors.Add(live.At(LiveKeys.BasePort), live.PathOf(LiveKeys.BasePort),
@@ -39,5 +40,18 @@ internal static class LiveChecks
                 context.Errors.Add(item.Value.At(LiveKeys.At), item.Value.PathOf(LiveKeys.At),
                     $"the port must be from 1 to {LastPort - More}, because the node also uses the next {More}");
         }
+    }
+
+    private static void RunTime(KeyValues root, KeyValues live, ReadContext context)
+    {
+        if (!live.TryGet(LiveKeys.Slowdown, out double factor) || factor == 1 || !root.TryGet(ScenarioKeys.Warmup, out Duration warmup)
+            || !root.TryGet(ScenarioKeys.Duration, out Duration duration) || !root.TryGet(ScenarioKeys.Drain, out Duration drain))
+            return;
+        double seconds = (warmup + duration + drain).Seconds;
+        double most = Math.Max(1, Math.Floor(ScaleModel.RunTimeMax.Seconds / seconds));
+        if (seconds * factor > ScaleModel.RunTimeMax.Seconds)
+            context.Errors.Add(live.At(LiveKeys.Slowdown), live.PathOf(LiveKeys.Slowdown), FormattableString.Invariant(
+                $"a slowdown of {factor} makes a run of {NumberFormat.Span(seconds)} take {NumberFormat.Span(seconds * factor)}, ")
+                + FormattableString.Invariant($"more than a day; use at most {most}, or shorten `warmup`, `duration` and `drain`"));
     }
 }

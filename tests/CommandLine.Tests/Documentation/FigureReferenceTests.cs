@@ -23,6 +23,7 @@ public sealed class FigureReferenceTests
     {
         RunResult result = SampleResult.Result with
         {
+            Slowdown = 2,
             FinalityCorrected = SampleResult.Result.Finality,
             Operations = SampleResult.Operations,
             Projection = Projection,
@@ -30,7 +31,7 @@ public sealed class FigureReferenceTests
             Standstills = [new(6_000, 7_000)],
             MemoryShortages = [new("validator-container-1", 2, 1)],
             Warnings = [new("run.not-drained", "Text.")],
-            Thresholds = [new("finality.p95 < 1ms", 2, false, false) { IsAtLeast = true, Remark = "Text." }],
+            Thresholds = [new("finality.p95 < 1ms", 2, false, false) { IsAtLeast = true, Remark = "Text.", ScaledLimit = 2 }],
             Hosts =
             [
                 new()

@@ -13,7 +13,8 @@ public sealed class HandshakeTests
     public static TheoryData<RefusalKind, string> Differences => new()
     {
         { RefusalKind.Scenario,
-            "validator-2 at {0} runs another scenario (digest 00000000.. here, cd340000.. there): start both with the same file" },
+            "validator-2 at {0} runs another scenario (digest 00000000.. here, cd340000.. there): "
+                + "start both with the same file and slowdown" },
         { RefusalKind.Cluster,
             "validator-2 at {0} belongs to another cluster ('test' here, 'prod' there): correct the address or the name of the cluster" },
         { RefusalKind.WrongNode, "validator-2 at {0} is validator-3: correct the address of validator-2" },

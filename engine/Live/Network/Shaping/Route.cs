@@ -13,6 +13,9 @@ internal sealed record Route(LatencyModel Latency, Duration ReturnLatency, doubl
     /// <summary>Nothing is emulated.</summary>
     public static Route Direct { get; } = Delayed(Duration.Zero);
 
+    /// <summary>How lost packets are sent again.</summary>
+    public RetransmissionModel Retransmission { get; init; } = RetransmissionModel.Tcp;
+
     /// <summary>Whether the route changes anything.</summary>
     public bool HasEffect => Latency.Mean > Duration.Zero || Loss > 0 || Lines.Count > 0;
 

@@ -30,9 +30,9 @@ internal sealed class Timetable(Route route, TrafficClass trafficClass, SeededGe
         for (int i = 0; i < route.Lines.Count; i++)
             departure = VirtualTime.Max(departure, route.Lines[i].Book(now, bytes, trafficClass));
 
-        Duration late = RetransmissionModel.Tcp.DelayFor(bytes, loss, roundTrip, draws);
+        Duration late = route.Retransmission.DelayFor(bytes, loss, roundTrip, draws);
         if (limiting?.Loss is not null && now + late > ends)
-            late = Duration.Min(late, RetransmissionModel.Tcp.DelayUntil(ends - now, roundTrip));
+            late = Duration.Min(late, route.Retransmission.DelayUntil(ends - now, roundTrip));
         return (departure, departure + (rule?.Latency ?? route.Latency.Draw(draws)) + late);
     }
 }

@@ -101,8 +101,9 @@ internal sealed class OperationClient : IKernelEvent
         else
             Turn();
         // Shortly before the timeout, another request would get no answer in time and would only make the outcome unknown.
-        if (_load.Kernel.Now + PauseAfterRefusal + PauseAfterRefusal < _givesUpAt)
-            WakeAfter(PauseAfterRefusal, Wake.Retry, _attempt);
+        Duration pause = PauseAfterRefusal * _load.Slowdown;
+        if (_load.Kernel.Now + pause + pause < _givesUpAt)
+            WakeAfter(pause, Wake.Retry, _attempt);
     }
 
     private void Begin()

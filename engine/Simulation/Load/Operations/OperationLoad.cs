@@ -46,6 +46,9 @@ internal sealed class OperationLoad : IClientPort
     /// <summary>Provides time and events.</summary>
     public Kernel Kernel { get; }
 
+    /// <summary>The factor of a scale model, which stretches the pauses of clients; at least 1.</summary>
+    public double Slowdown { get; init; } = 1;
+
     /// <summary>The number of clients and their operations.</summary>
     public ClientOperations Settings { get; }
 

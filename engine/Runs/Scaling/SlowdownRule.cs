@@ -1,0 +1,45 @@
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Units;
+
+namespace Aurigraph.Runs.Scaling;
+
+/// <summary>Decides the slowdown at which a machine carries a run. Pure.</summary>
+public static class SlowdownRule
+{
+    /// <summary>The share of cores and disk that a run may use. The rest is left for peaks, and for times when the machine is only half as
+    /// fast.</summary>
+    public const double ShareMax = 0.5;
+
+    /// <summary>Guess: the real time that a process needs on a busy machine to start again and catch up.</summary>
+    private const double RestartSeconds = 15;
+
+    /// <summary>The smallest whole factor that brings the use of a resource down to <see cref="ShareMax"/>; at least 1.</summary>
+    /// <param name="slowdown">The factor at which the use was seen.</param>
+    /// <param name="share">The share of the resource that was used; may be above 1.</param>
+    /// <param name="idleShare">The part of it that no slowdown reduces. At most half of the budget counts as such, so that there is an
+    /// answer for every machine.</param>
+    public static double For(double slowdown, double share, double idleShare = 0)
+    {
+        double idle = Math.Min(Math.Min(idleShare, share), ShareMax / 2);
+        return Math.Max(1, Math.Ceiling(slowdown * (share - idle) / (ShareMax - idle)));
+    }
+
+    /// <summary>The smallest whole factor that leaves every restarted process the real time to start before the drain is over; at least 1.
+    /// Restarts after the load has ended are ignored.</summary>
+    /// <param name="experiment">The experiment, with any slowdown.</param>
+    public static double ForRestarts(ExperimentDefinition experiment)
+    {
+        ArgumentNullException.ThrowIfNull(experiment);
+        IEnumerable<Duration?> starts = experiment.Faults.Select(fault => fault switch
+        {
+            CrashFault crash => crash.At + crash.Length,
+            RestartFault or JoinFault => fault.At,
+            _ => null,
+        });
+        if (starts.Where(at => at < experiment.LoadTime).Max() is not { } last)
+            return 1;
+        double left = (experiment.LoadTime + experiment.Drain - last).Seconds;
+        return Math.Max(1, Math.Ceiling(experiment.Live.Slowdown * RestartSeconds / left));
+    }
+}

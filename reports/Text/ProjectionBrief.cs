@@ -1,0 +1,29 @@
+using Aurigraph.Measurement;
+using Aurigraph.Reports.Page;
+
+namespace Aurigraph.Reports.Text;
+
+/// <summary>The main figures of a projection beside their measurements, for the first screen.</summary>
+internal static class ProjectionBrief
+{
+    private static readonly (string Metric, string Name)[] Columns =
+    [
+        ("throughput.committedTps", "TPS"), ("finality.p50", "p50"), ("finality.p95", "p95"),
+        ("node.cpuUtilisation.mean", "CPU per node"), ("node.memoryPeak.mean", "memory per node"),
+    ];
+
+    /// <summary>A row of names, then the rows projected, measured and error. Each starts with its label. Empty without a
+    /// projection.</summary>
+    public static IReadOnlyList<string[]> Rows(RunResult result)
+    {
+        (string Name, ProjectedFigure Figure)[] shown =
+            [.. Columns.Join(result.Projection, c => c.Metric, p => p.Metric, (column, figure) => (column.Name, figure))];
+        return shown.Length == 0 ? [] :
+        [
+            ["compared", .. shown.Select(c => c.Name)],
+            ["projected", .. shown.Select(c => ProjectionTable.ValueText(c.Figure.Metric, c.Figure.Projected))],
+            ["measured", .. shown.Select(c => ProjectionTable.ValueText(c.Figure.Metric, c.Figure.Measured))],
+            ["error", .. shown.Select(c => ProjectionTable.ErrorText(c.Figure))],
+        ];
+    }
+}

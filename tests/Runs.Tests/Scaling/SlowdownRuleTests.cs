@@ -1,0 +1,23 @@
+using Aurigraph.Runs.Scaling;
+using Aurigraph.Scenarios;
+
+namespace Aurigraph.Runs.Tests.Scaling;
+
+public sealed class SlowdownRuleTests
+{
+    [Theory]
+    [InlineData(1, 0.5, 0, 1)]
+    [InlineData(1, 4.1, 0, 9)]
+    [InlineData(10, 0.25, 0, 5)]
+    [InlineData(10, 0.75, 0.25, 20)]
+    [InlineData(10, 0.75, 0.7, 20)]
+    public void The_factor_is_the_smallest_that_leaves_half_of_the_machine(double seenAt, double share, double idle, double expected) =>
+        Assert.Equal(expected, SlowdownRule.For(seenAt, share, idle));
+
+    [Theory]
+    [InlineData("[]", 1)]
+    [InlineData("[{ at: 100ms, crash: validator-1 }]", 1)]
+    [InlineData("[{ at: 100ms, crash: validator-1, restartAfter: 100ms }]", 8)]
+    public void A_restart_gets_real_time_before_the_drain_is_over(string faults, double expected) => Assert.Equal(
+        expected, SlowdownRule.ForRestarts(ScenarioReader.ReadText(ScenarioFolder.Small, "a.yaml", [$"faults={faults}"]).Experiment!));
+}
