@@ -50,7 +50,8 @@ public static class Program
     {
         // Values may begin with @. Response files are not supported.
         Option<bool> quiet = CommonArguments.Quiet();
-        RootCommand root = Root();
+        // A live run starts many nodes at once, and they need no other command.
+        RootCommand root = arguments is ["node", ..] ? RootOf([NodeCommand.Create()]) : Root();
         root.Add(quiet);
         ParseResult parsed = root.Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
         // A shell asks for the words that can follow an unfinished command line.
@@ -73,41 +74,45 @@ public static class Program
     }
 
     /// <summary>All commands with their options.</summary>
-    internal static RootCommand Root()
+    internal static RootCommand Root() => RootOf(
+    [
+        InitCommand.Create(),
+        RunCommand.Create(),
+        ValidateCommand.Create(),
+        ListCommand.Create(),
+        RecordCommand.Create(),
+        CheckCommand.Create(),
+        ReplayEventsCommand.Create(),
+        DivergeCommand.Create(),
+        SchemaCommand.Create(),
+        LinearizabilityCommand.Create(),
+        ElectionsCommand.Create(),
+        MetastabilityCommand.Create(),
+        FuzzCommand.Create(),
+        ShrinkCommand.Create(),
+        ConformanceCommand.Create(),
+        CapacityCommand.Create(),
+        CalibrateCommand.Create(),
+        PlanCommand.Create(),
+        SweepCommand.Create(),
+        WorkerCommand.Create(),
+        CompareCommand.Create(),
+        HistoryCommand.Create(),
+        AccuracyCommand.Create(),
+        NodeCommand.Create(),
+        RolloutCommand.Create(),
+        RehearseCommand.Create(),
+        DriveCommand.Create(),
+        ServeCommand.Create(),
+        DoctorCommand.Create(),
+        CompletionCommand.Create(),
+    ]);
+
+    private static RootCommand RootOf(Command[] commands)
     {
-        var root = new RootCommand(Description)
-        {
-            InitCommand.Create(),
-            RunCommand.Create(),
-            ValidateCommand.Create(),
-            ListCommand.Create(),
-            RecordCommand.Create(),
-            CheckCommand.Create(),
-            ReplayEventsCommand.Create(),
-            DivergeCommand.Create(),
-            SchemaCommand.Create(),
-            LinearizabilityCommand.Create(),
-            ElectionsCommand.Create(),
-            MetastabilityCommand.Create(),
-            FuzzCommand.Create(),
-            ShrinkCommand.Create(),
-            ConformanceCommand.Create(),
-            CapacityCommand.Create(),
-            CalibrateCommand.Create(),
-            PlanCommand.Create(),
-            SweepCommand.Create(),
-            WorkerCommand.Create(),
-            CompareCommand.Create(),
-            HistoryCommand.Create(),
-            AccuracyCommand.Create(),
-            NodeCommand.Create(),
-            RolloutCommand.Create(),
-            RehearseCommand.Create(),
-            DriveCommand.Create(),
-            ServeCommand.Create(),
-            DoctorCommand.Create(),
-            CompletionCommand.Create(),
-        };
+        var root = new RootCommand(Description);
+        foreach (Command command in commands)
+            root.Add(command);
         foreach (Option option in root.Subcommands.SelectMany(c => c.Options))
             option.Validators.Add(CommonArguments.RefuseEmptyPath);
         root.SetAction(_ => Terminal.Refuse(

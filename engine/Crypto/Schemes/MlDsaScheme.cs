@@ -8,19 +8,17 @@ namespace Aurigraph.Crypto.Schemes;
 /// one.</summary>
 internal sealed class MlDsaScheme : ISignatureScheme
 {
-    private readonly MLDsaParameters _parameters;
-
-    private MlDsaScheme(SignatureScheme scheme, MLDsaParameters parameters, int publicKeySize, int signatureSize) =>
-        (Scheme, _parameters, PublicKeySize, SignatureSize) = (scheme, parameters, publicKeySize, signatureSize);
+    private MlDsaScheme(SignatureScheme scheme, int publicKeySize, int signatureSize) =>
+        (Scheme, PublicKeySize, SignatureSize) = (scheme, publicKeySize, signatureSize);
 
     /// <summary>Security category 2. The sizes of all three are from FIPS 204, table 2.</summary>
-    public static MlDsaScheme MlDsa44 { get; } = new(SignatureScheme.MlDsa44, MLDsaParameters.ml_dsa_44, 1_312, 2_420);
+    public static MlDsaScheme MlDsa44 { get; } = new(SignatureScheme.MlDsa44, 1_312, 2_420);
 
     /// <summary>Security category 3.</summary>
-    public static MlDsaScheme MlDsa65 { get; } = new(SignatureScheme.MlDsa65, MLDsaParameters.ml_dsa_65, 1_952, 3_309);
+    public static MlDsaScheme MlDsa65 { get; } = new(SignatureScheme.MlDsa65, 1_952, 3_309);
 
     /// <summary>Security category 5.</summary>
-    public static MlDsaScheme MlDsa87 { get; } = new(SignatureScheme.MlDsa87, MLDsaParameters.ml_dsa_87, 2_592, 4_627);
+    public static MlDsaScheme MlDsa87 { get; } = new(SignatureScheme.MlDsa87, 2_592, 4_627);
 
     /// <inheritdoc/>
     public SignatureScheme Scheme { get; }
@@ -34,21 +32,29 @@ internal sealed class MlDsaScheme : ISignatureScheme
     /// <inheritdoc/>
     public int SeedSize => 32;
 
+    /// <summary>Not a field, so that a node with another scheme never loads BouncyCastle.</summary>
+    private MLDsaParameters Parameters => Scheme switch
+    {
+        SignatureScheme.MlDsa44 => MLDsaParameters.ml_dsa_44,
+        SignatureScheme.MlDsa65 => MLDsaParameters.ml_dsa_65,
+        _ => MLDsaParameters.ml_dsa_87,
+    };
+
     /// <inheritdoc/>
     public ISigningKey SigningKey(ReadOnlySpan<byte> seed)
     {
         Length.Require(seed.Length, SeedSize, "A seed", nameof(seed));
-        return new Signing(this, MLDsaPrivateKeyParameters.FromSeed(_parameters, seed.ToArray()));
+        return new Signing(this, MLDsaPrivateKeyParameters.FromSeed(Parameters, seed.ToArray()));
     }
 
     /// <inheritdoc/>
     public IVerifyingKey VerifyingKey(ReadOnlySpan<byte> publicKey)
     {
         Length.Require(publicKey.Length, PublicKeySize, "A public key", nameof(publicKey));
-        return new Verifying(this, MLDsaPublicKeyParameters.FromEncoding(_parameters, publicKey.ToArray()));
+        return new Verifying(this, MLDsaPublicKeyParameters.FromEncoding(Parameters, publicKey.ToArray()));
     }
 
-    private MLDsaSigner Signer() => new(_parameters, deterministic: true);
+    private MLDsaSigner Signer() => new(Parameters, deterministic: true);
 
     private sealed class Signing(MlDsaScheme scheme, MLDsaPrivateKeyParameters key) : ISigningKey
     {

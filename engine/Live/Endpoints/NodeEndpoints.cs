@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Aurigraph.Live.Endpoints.Connections;
@@ -6,16 +5,18 @@ using Aurigraph.Live.Endpoints.Health;
 using Aurigraph.Live.Endpoints.Metrics;
 using Aurigraph.Live.Endpoints.Network;
 using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Endpoints.Telemetry;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 
 namespace Aurigraph.Live.Endpoints;
 
@@ -26,13 +27,15 @@ namespace Aurigraph.Live.Endpoints;
 /// variables.</remarks>
 public sealed class NodeEndpoints : IAsyncDisposable
 {
-    private readonly WebApplication _server;
+    private readonly KestrelServer _server;
     private readonly EndpointContext _context;
+    private readonly OtlpExport? _export;
 
-    private NodeEndpoints(WebApplication server, EndpointContext context, Uri address)
+    private NodeEndpoints(KestrelServer server, EndpointContext context, OtlpExport? export, Uri address)
     {
         _server = server;
         _context = context;
+        _export = export;
         Address = address;
     }
 
@@ -56,61 +59,58 @@ public sealed class NodeEndpoints : IAsyncDisposable
         ArgumentOutOfRangeException.ThrowIfGreaterThan(settings.Port, IPEndPoint.MaxPort);
 
         EndpointContext context = new(view, settings);
-        WebApplication server = Build(context);
+        ConnectionGate gate = new(settings.ConcurrentConnectionsMax, DescriptorReserve.OfProcess, context.Refusals);
+        KestrelServer server = new(
+            Options.Create(Bounded(settings, gate)),
+            new SocketTransportFactory(Options.Create(new SocketTransportOptions()), NullLoggerFactory.Instance),
+            new BadRequestLog(context.Refusals));
+        OtlpExport? export = null;
         try
         {
-            await server.StartAsync(cancellation).ConfigureAwait(false);
+            if (settings.OtlpEndpoint is { } collector)
+                export = new OtlpExport(context, collector);
+            var replies = new ErrorReplies(Routes(context).InvokeAsync, context);
+            await server.StartAsync(new RequestPipeline(gate.Before(replies.InvokeAsync)), cancellation).ConfigureAwait(false);
         }
         catch (Exception e)
         {
-            await server.DisposeAsync().ConfigureAwait(false);
+            server.Dispose();
+            export?.Dispose();
             context.Dispose();
             if (WhyUnavailable(e) is not var (cause, remedy))
                 throw;
             throw new EndpointsUnavailableException(settings.Address, settings.Port, cause, remedy, e);
         }
-        string address = server.Urls.Single();
-        return new NodeEndpoints(server, context, context.ListeningAt(new Uri(address)));
+        string address = server.Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.Single();
+        return new NodeEndpoints(server, context, export, context.ListeningAt(new Uri(address)));
     }
 
     /// <summary>Ends requests in progress and closes the port.</summary>
     public async ValueTask DisposeAsync()
     {
-        await _server.StopAsync().ConfigureAwait(false);
-        await _server.DisposeAsync().ConfigureAwait(false);
+        using (var patience = new CancellationTokenSource(_context.Settings.CloseTimeout))
+            await _server.StopAsync(patience.Token).ConfigureAwait(false);
+        _server.Dispose();
+        _export?.Dispose();
         _context.Dispose();
     }
 
-    private static WebApplication Build(EndpointContext context)
+    private static RouteTable Routes(EndpointContext context)
     {
-        EndpointSettings settings = context.Settings;
-        ConnectionGate gate = new(settings.ConcurrentConnectionsMax, DescriptorReserve.OfProcess, context.Refusals);
-        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(server => Bound(server, settings, gate));
-        builder.Services.AddRoutingCore();
-        builder.Services.AddSingleton<IHostLifetime, OwnedLifetime>();
-        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = settings.CloseTimeout);
-        if (settings.OtlpEndpoint is { } collector)
-            OtlpExport.Add(builder.Services, context, collector);
-
-        WebApplication server = builder.Build();
-        // The server owns the listener and disposes of it.
-        server.Services.GetRequiredService<DiagnosticListener>().Subscribe(context.Refusals, EndpointRefusals.IsCounted);
-        server.Use(gate.Before);
-        server.Use(next => new ErrorReplies(next, context).InvokeAsync);
-        HealthEndpoints.Map(server, context);
-        MetricsEndpoint.Map(server, context);
-        InfoEndpoint.Map(server, context);
-        StatsEndpoint.Map(server, context);
-        ConsensusEndpoints.Map(server, context);
-        StateEndpoint.Map(server, context);
-        TransactionEndpoints.Map(server, context);
-        return server;
+        RouteTable routes = new();
+        HealthEndpoints.Map(routes, context);
+        MetricsEndpoint.Map(routes, context);
+        InfoEndpoint.Map(routes, context);
+        StatsEndpoint.Map(routes, context);
+        ConsensusEndpoints.Map(routes, context);
+        StateEndpoint.Map(routes, context);
+        TransactionEndpoints.Map(routes, context);
+        return routes;
     }
 
-    private static void Bound(KestrelServerOptions server, EndpointSettings settings, ConnectionGate gate)
+    private static KestrelServerOptions Bounded(EndpointSettings settings, ConnectionGate gate)
     {
-        server.AddServerHeader = false;
+        KestrelServerOptions server = new() { AddServerHeader = false };
         server.Limits.MaxConcurrentUpgradedConnections = 0;
         server.Limits.MaxRequestBodySize = settings.BodyBytesMax;
         server.Limits.MaxRequestBufferSize = Math.Max(settings.BodyBytesMax, settings.HeaderBytesMax);
@@ -124,6 +124,7 @@ public sealed class NodeEndpoints : IAsyncDisposable
             listen.Protocols = HttpProtocols.Http1;
             listen.Use(gate.Before);
         });
+        return server;
     }
 
     private static (string Cause, string Remedy)? WhyUnavailable(Exception failure) => failure switch
@@ -137,12 +138,4 @@ public sealed class NodeEndpoints : IAsyncDisposable
         SocketException socket => ($"the system reports {socket.SocketErrorCode}", "Give another address or port."),
         _ => null,
     };
-
-    /// <summary>Leaves signals and the console to the program that hosts the endpoints.</summary>
-    private sealed class OwnedLifetime : IHostLifetime
-    {
-        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-    }
 }

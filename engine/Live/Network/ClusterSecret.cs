@@ -90,9 +90,12 @@ public sealed class ClusterSecret
         string name = Convert.ToHexStringLower(Prove(ProvingSide.Certificate, request.PublicKey.EncodedKeyValue.RawData));
         request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
         // Only the proof counts, so that clocks need not agree.
-        using X509Certificate2 made = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(200));
-        // Converts the key to a form that TLS can use on every system.
-        return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pkcs12), null);
+        X509Certificate2 made = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(200));
+        if (OperatingSystem.IsLinux())
+            return made;
+        // TLS of other systems cannot use a key that exists only in memory.
+        using (made)
+            return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pkcs12), null);
     }
 
     /// <summary>Whether a certificate was made by someone who knows the secret.</summary>

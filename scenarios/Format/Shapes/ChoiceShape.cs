@@ -46,8 +46,16 @@ internal sealed class ChoiceShape<T> : ScalarShape<T>
     }
 
     /// <inheritdoc/>
-    public override OutputNode Write(T value) =>
-        new OutputScalar(_choices.First(c => EqualityComparer<T>.Default.Equals(c.Value, value)).Name, false);
+    public override OutputNode Write(T value)
+    {
+        // No LINQ and no EqualityComparer: each start would compile them again for every enumeration.
+        foreach ((string name, T meaning) in _choices)
+        {
+            if (Equals(meaning, value))
+                return new OutputScalar(name, false);
+        }
+        throw new ArgumentOutOfRangeException(nameof(value), value, $"Expected the value of {Expected}.");
+    }
 
     /// <inheritdoc/>
     public override JsonObject ValueSchema() => new() { ["enum"] = new JsonArray([.. _choices.Select(c => (JsonNode)c.Name)]) };

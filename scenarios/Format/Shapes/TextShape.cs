@@ -12,14 +12,15 @@ internal sealed class TextShape : Shape<string>
 {
     private readonly string _expected;
     private readonly string _term;
-    private readonly Regex? _pattern;
+    private readonly string? _pattern;
     private readonly int _maxLength;
     private readonly Predicate<string>? _isPossible;
+    private Regex? _regex;
 
     private TextShape(string expected, string term, string? pattern, int maxLength, Predicate<string>? isPossible = null)
     {
         (_expected, _term, _maxLength, _isPossible) = (expected, term, maxLength, isPossible);
-        _pattern = pattern is null ? null : new Regex(pattern, RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1));
+        _pattern = pattern;
     }
 
     /// <summary>Free text.</summary>
@@ -108,13 +109,14 @@ internal sealed class TextShape : Shape<string>
     {
         JsonObject schema = new() { ["type"] = "string" };
         if (_pattern is not null)
-            schema["pattern"] = _pattern.ToString();
+            schema["pattern"] = _pattern;
         return schema;
     }
 
     /// <summary>Checks the pattern. <c>$</c> also matches before a final line break, so line breaks are refused separately.</summary>
     private bool Matches(string text) => _pattern is null
-        || (_pattern.IsMatch(text) && (this == Words || !text.Contains('\n', StringComparison.Ordinal))
+        || ((_regex ??= new Regex(_pattern, RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1))).IsMatch(text)
+            && (this == Words || !text.Contains('\n', StringComparison.Ordinal))
             && _isPossible?.Invoke(text) != false);
 
     /// <summary>Turns a text into a similar valid name; empty if that is impossible.</summary>

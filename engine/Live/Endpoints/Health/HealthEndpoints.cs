@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Nodes;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Health;
@@ -9,11 +9,11 @@ namespace Aurigraph.Live.Endpoints.Health;
 /// <summary>Liveness and readiness of a node, in the format of MicroProfile Health: a status and the checks behind it.</summary>
 internal static class HealthEndpoints
 {
-    public static void Map(WebApplication server, EndpointContext context)
+    public static void Map(RouteTable routes, EndpointContext context)
     {
-        server.MapGet("/q/health/live", http => SendAsync(http, Alive(context.View)));
-        server.MapGet("/q/health/ready", http => SendAsync(http, Ready(context.View)));
-        server.MapGet("/q/health", http => SendAsync(http, Alive(context.View), Ready(context.View)));
+        routes.MapGet("/q/health/live", http => SendAsync(http, Alive(context.View)));
+        routes.MapGet("/q/health/ready", http => SendAsync(http, Ready(context.View)));
+        routes.MapGet("/q/health", http => SendAsync(http, Alive(context.View), Ready(context.View)));
     }
 
     private static HealthCheck Alive(INodeView view)

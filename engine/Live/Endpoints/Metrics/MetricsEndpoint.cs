@@ -1,4 +1,4 @@
-using Microsoft.AspNetCore.Builder;
+using Aurigraph.Live.Endpoints.Serving;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Metrics;
@@ -6,14 +6,14 @@ namespace Aurigraph.Live.Endpoints.Metrics;
 /// <summary>Serves the metrics to Prometheus.</summary>
 internal static class MetricsEndpoint
 {
-    public static void Map(WebApplication server, EndpointContext context)
+    public static void Map(RouteTable routes, EndpointContext context)
     {
         PrometheusText format = new(
         [
             (NodeMetrics.NodeLabel, context.View.Id.ToString()),
             (NodeMetrics.RoleLabel, context.View.Id.Role.ToString().ToLowerInvariant())
         ]);
-        server.MapGet("/q/metrics", http =>
+        routes.MapGet("/q/metrics", http =>
         {
             http.Response.ContentType = PrometheusText.ContentType;
             return http.Response.WriteAsync(format.Write(NodeMetrics.All, context.Measure()), http.RequestAborted);

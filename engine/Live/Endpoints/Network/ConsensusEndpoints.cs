@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Live.Endpoints.Replies;
-using Microsoft.AspNetCore.Builder;
+using Aurigraph.Live.Endpoints.Serving;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Network;
@@ -11,11 +11,11 @@ internal static class ConsensusEndpoints
     /// <summary>Path of a node's own consensus state.</summary>
     public const string StatusPath = "/api/v11/consensus/status";
 
-    public static void Map(WebApplication server, EndpointContext context)
+    public static void Map(RouteTable routes, EndpointContext context)
     {
-        server.MapGet(StatusPath, http => JsonReply.SendAsync(http, StatusCodes.Status200OK,
+        routes.MapGet(StatusPath, http => JsonReply.SendAsync(http, StatusCodes.Status200OK,
             ConsensusStatus.Of(context).ToJson(context.View.Identity.Nodes.Count)));
-        server.MapGet("/api/v11/consensus/nodes", async http =>
+        routes.MapGet("/api/v11/consensus/nodes", async http =>
         {
             IReadOnlyList<PeerAnswer> answers = await context.Peers.AskAsync(http.RequestAborted).ConfigureAwait(false);
             await JsonReply.SendAsync(http, StatusCodes.Status200OK, Of(context, answers)).ConfigureAwait(false);

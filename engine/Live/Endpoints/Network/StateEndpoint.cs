@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Nodes;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Network;
@@ -9,8 +9,8 @@ namespace Aurigraph.Live.Endpoints.Network;
 /// <summary>Hashes of the node's state. Nodes can be compared when they have applied the same log index.</summary>
 internal static class StateEndpoint
 {
-    public static void Map(WebApplication server, EndpointContext context) =>
-        server.MapGet("/api/v11/state/hash", http => JsonReply.SendAsync(http, StatusCodes.Status200OK, Of(context)));
+    public static void Map(RouteTable routes, EndpointContext context) =>
+        routes.MapGet("/api/v11/state/hash", http => JsonReply.SendAsync(http, StatusCodes.Status200OK, Of(context)));
 
     private static JsonObject Of(EndpointContext context)
     {

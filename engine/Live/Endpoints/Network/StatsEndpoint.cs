@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Live.Endpoints.Metrics;
 using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Units;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Network;
@@ -13,8 +13,8 @@ internal static class StatsEndpoint
 {
     private const double BytesPerMegabyte = 1e6;
 
-    public static void Map(WebApplication server, EndpointContext context) =>
-        server.MapGet("/api/v11/stats", http => JsonReply.SendAsync(http, StatusCodes.Status200OK, Of(context)));
+    public static void Map(RouteTable routes, EndpointContext context) =>
+        routes.MapGet("/api/v11/stats", http => JsonReply.SendAsync(http, StatusCodes.Status200OK, Of(context)));
 
     private static JsonObject Of(EndpointContext context)
     {

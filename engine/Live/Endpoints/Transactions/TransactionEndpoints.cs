@@ -4,10 +4,10 @@ using System.Text;
 using System.Text.Json;
 using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Endpoints.Telemetry;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Units;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
@@ -20,11 +20,11 @@ internal sealed class TransactionEndpoints(EndpointContext context)
     private const int IdLength = 32;
     private const int RetryAfterSeconds = 1;
 
-    public static void Map(WebApplication server, EndpointContext context)
+    public static void Map(RouteTable routes, EndpointContext context)
     {
         TransactionEndpoints endpoints = new(context);
-        server.MapPost(Path, endpoints.SubmitAsync);
-        server.MapGet(Path + "/{id}", endpoints.FindAsync);
+        routes.MapPost(Path, endpoints.SubmitAsync);
+        routes.MapGet(Path + "/{id}", endpoints.FindAsync);
     }
 
     private async Task SubmitAsync(HttpContext http)
