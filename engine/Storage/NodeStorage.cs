@@ -63,9 +63,9 @@ public sealed class NodeStorage : IAsyncDisposable
         {
             _folder.Touch();
         }
-        catch (IOException failure)
+        catch (StoreFailedException failure)
         {
-            failed(new StoreFailedException(_folder.Path, $"cannot record that the folder is in use: {failure.Message}", failure));
+            failed(failure);
         }
     }
 }

@@ -6,14 +6,17 @@ namespace Aurigraph.Calibration.Probes;
 /// <summary>A temporary file on the disk to measure. Disposing deletes it.</summary>
 internal sealed class DiskFile : IDisposable
 {
+    private readonly string _path;
     private readonly SafeFileHandle _handle;
 
     /// <summary>Creates the file.</summary>
     /// <exception cref="IOException">The file cannot be created.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to the folder is denied.</exception>
-    public DiskFile(string folder, string purpose) => _handle = File.OpenHandle(
-        Path.Combine(folder, $".aurigraph-calibrate-{purpose}.{Environment.ProcessId}"),
-        FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None, FileOptions.DeleteOnClose);
+    public DiskFile(string folder, string purpose)
+    {
+        _path = Path.Combine(folder, $".aurigraph-calibrate-{purpose}.{Environment.ProcessId}");
+        _handle = File.OpenHandle(_path, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None, FileOptions.DeleteOnClose);
+    }
 
     /// <summary>Writes bytes at an offset.</summary>
     public void Write(ReadOnlySpan<byte> bytes, long at) => RandomAccess.Write(_handle, bytes, at);
@@ -29,7 +32,7 @@ internal sealed class DiskFile : IDisposable
     public void DropFromCache() => Durable.Uncache(_handle);
 
     /// <summary>Makes the written bytes durable.</summary>
-    public void Sync() => RandomAccess.FlushToDisk(_handle);
+    public void Sync() => Durable.SyncWhole(_handle, _path);
 
     /// <inheritdoc/>
     public void Dispose() => _handle.Dispose();

@@ -140,7 +140,17 @@ public sealed class DataFolder : IDisposable
             (BitConverter.ToInt64(RandomNumberGenerator.GetBytes(sizeof(long))) & long.MaxValue) | 1, founders,
             now.ToUnixTimeMilliseconds());
 
-    private void Write() => Durable.Replace(System.IO.Path.Combine(Path, IdentityFile), Encoding.UTF8.GetBytes(Identity.ToText()));
+    private void Write()
+    {
+        try
+        {
+            Durable.Replace(System.IO.Path.Combine(Path, IdentityFile), Encoding.UTF8.GetBytes(Identity.ToText()));
+        }
+        catch (IOException failure)
+        {
+            throw new StoreFailedException(Path, $"cannot write the identity of the node: {failure.Message}", failure);
+        }
+    }
 
     private static NodeIdentity? Find(string path)
     {

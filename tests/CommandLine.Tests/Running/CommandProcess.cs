@@ -42,6 +42,14 @@ internal sealed partial class CommandProcess : IDisposable
     public static CommandProcess StartThrough(string[] launcher, string folder, params string[] arguments) =>
         Start(folder, arguments, [], listens: true, launcher);
 
+    /// <summary>Starts the command where each sync of one file or folder fails. Needs strace.</summary>
+    public static CommandProcess StartWithFailingSync(string folder, string path, params string[] arguments) =>
+        Start(folder, arguments, [], listens: true,
+        [
+            "strace", "-f", "--seccomp-bpf", "-o", "/dev/null", "-P", Path.Combine(folder, path),
+            "-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:error=EIO",
+        ]);
+
     private static CommandProcess Start(string folder, IReadOnlyList<string> arguments,
         (string Name, string Value)[] environment, bool listens, string[] launcher)
     {

@@ -29,7 +29,8 @@ public sealed class FullDiskTests : IDisposable
         using SmallDisk disk = SmallDisk.TryMount(1)!;
         File.WriteAllBytes(Path.Combine(disk.Path, "filler"), new byte[new DriveInfo(disk.Path).AvailableFreeSpace]);
         string data = Path.Combine(disk.Path, "data");
-        Assert.Throws<IOException>(() => DataFolder.Open(data, "cluster", NodeId.Validator(1), null, TimeProvider.System));
+        Assert.True(Assert.Throws<StoreFailedException>(
+            () => DataFolder.Open(data, "cluster", NodeId.Validator(1), null, TimeProvider.System)).IsDiskFull);
         Assert.False(Directory.Exists(data));
     }
 
