@@ -57,4 +57,7 @@ public sealed class NodeEntry
 
     /// <summary>Asks the node to hand over leadership to another validator. It does nothing if it does not lead.</summary>
     public void HandOver(NodeId to) => _link.Replica.Tell(new HandOver(to));
+
+    /// <summary>Reports a new connection to a peer, which may have missed what was sent before. A leader announces itself again.</summary>
+    public void Connected(NodeId peer) => _link.Replica.Tell(new Connected(peer));
 }

@@ -211,7 +211,7 @@ internal sealed class LiveNode : IAsyncDisposable
     private SocketNetwork OpenNetwork(SocketNetworkOptions options, NodeArrivals arrivals, ClientSessions? sessions)
     {
         SocketNetwork network = _opened.Add(new SocketNetwork(
-            options, _faults is null ? arrivals : new CutArrivals(arrivals, _faults.Paths), sessions, what => Log(what.Text)));
+            options, _faults is null ? arrivals : new CutArrivals(arrivals, _faults.Paths), sessions, OnNetworkEvent));
         _network = network;
         _port.Bind(_faults is null ? network : new CutPort(network, _faults.Paths));
         network.Start();
@@ -234,6 +234,13 @@ internal sealed class LiveNode : IAsyncDisposable
 
     private MemoryLimitException OutOfHeap() => new($"its process has filled the {ProcessBudget.Text(_shared.Budget.Heap)} that a limit of "
         + $"{ProcessBudget.Text(_shared.Budget.Limit)} leaves for the managed heap; give its container more `memory`.");
+
+    private void OnNetworkEvent(NetworkEvent what)
+    {
+        Log(what.Text);
+        if (what is PeerConnected { Class: TrafficClass.Control, Peer: var peer })
+            _entry?.Connected(peer);
+    }
 
     private void Log(string text) => _options.Log($"{Id}: {text}");
 

@@ -23,8 +23,8 @@ internal sealed class NodeArrivals : IArrivals
         arrival.Delivered();
     }
 
-    /// <summary>Tells the meter of a business or slim node who leads. A leader announces itself only once, after its election. A node that
-    /// started later learns of it from other messages, or only sees that a validator sends it the committed stream.</summary>
+    /// <summary>Tells the meter of a business or slim node who leads. A leader announces itself after its election and on each new
+    /// connection. A slim node below a relay hears no announcement, and only sees that it gets the committed stream.</summary>
     private void ReportLeader(in Arrival arrival)
     {
         switch (arrival.Message)

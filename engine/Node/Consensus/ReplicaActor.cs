@@ -136,6 +136,10 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
                 break;
             case HandOver:
                 break;
+            case Connected { Peer: var peer }:
+                if (_view.Leads && (_settings.Origins.Contains(peer) || _settings.DirectSubscribers.Contains(peer)))
+                    _link.Send(peer, new LeaderAnnouncement(_view.Term), TrafficClass.Control);
+                break;
             case List<EntryApplied> group:
                 foreach (EntryApplied applied in group)
                     OnApplied(applied, now);

@@ -31,6 +31,18 @@ public sealed class ReplicaActorProposalsTests : IDisposable
     }
 
     [Fact]
+    public void Only_a_leader_announces_itself_on_a_new_connection_and_not_to_validators()
+    {
+        using var follower = new NodeBench(Given.Node(Given.V2));
+        _node.Forget();
+        _node.Connected(Given.S1);
+        _node.Connected(Given.V2);
+        follower.Connected(Given.S1);
+        Assert.Equal([Given.S1], _node.Network.Sent.Where(s => s.Message is LeaderAnnouncement).Select(s => s.To));
+        Assert.Empty(follower.Sent<LeaderAnnouncement>());
+    }
+
+    [Fact]
     public void The_leader_appends_the_batches_of_an_origin_without_gaps()
     {
         foreach (BatchReference reference in new[] { Third, First, Second })

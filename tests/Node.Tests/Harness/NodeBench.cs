@@ -115,6 +115,12 @@ internal sealed class NodeBench : IDisposable
 
     public void Receive(ProtocolMessage message) => Receive(message.From, new ConsensusMessage(message));
 
+    public void Connected(NodeId peer)
+    {
+        _entry!.Connected(peer);
+        Settle();
+    }
+
     public void Drained(NodeId peer, TrafficClass trafficClass)
     {
         Network.Full.Remove((peer, trafficClass));
