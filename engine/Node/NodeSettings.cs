@@ -88,6 +88,10 @@ public sealed record NodeSettings
     /// <summary>The disk generation of this node and the founders of its cluster, as stored on its disk.</summary>
     public DiskGeneration DiskGeneration { get; init; } = DiskGeneration.Preset;
 
+    /// <summary>The node numbers its incarnations above this. A batch with a lower incarnation is of ledger version 1. Must be the same on
+    /// all nodes; 0 where no log can hold such batches, as in a simulation.</summary>
+    public long IncarnationFloor { get; init; }
+
     /// <summary>The initial members.</summary>
     public MemberConfiguration Configuration
     {

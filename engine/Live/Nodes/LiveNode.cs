@@ -264,6 +264,7 @@ internal sealed class LiveNode : IAsyncDisposable
             Origin = settings.Origin with { BatchBytes = ProcessBudget.BatchBytes(experiment) },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
             Accounts = new AccountSettings(experiment.Workload.Accounts.Count, InitialBalance),
+            IncarnationFloor = Storage.Folders.NodeIdentity.IncarnationFloor,
         };
     }
 

@@ -60,7 +60,8 @@ internal sealed class OriginActor : UntypedActor
 
     protected override void PreStart()
     {
-        _incarnation = Math.Max(_ports.Log.Recover().Incarnation, _ports.Log.DiskGeneration.StartedAt) + 1;
+        long last = Math.Max(_ports.Log.Recover().Incarnation, _settings.IncarnationFloor);
+        _incarnation = Math.Max(last, _ports.Log.DiskGeneration.StartedAt) + 1;
         _ports.Log.RaiseIncarnation(_incarnation, Self, IncarnationDurable.Instance);
     }
 

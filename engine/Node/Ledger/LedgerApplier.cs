@@ -21,7 +21,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// <summary>A checkpoint is due after this many entries, because the log keeps them in memory until then.</summary>
     private const int CheckpointEntries = 16_384;
 
-    private LedgerBook _book = new(settings.Self, ports.State.Recover() ?? LedgerState.Empty, () => settings.Configuration);
+    private LedgerBook _book = LedgerBook.Of(settings, ports.State.Recover() ?? LedgerState.Empty);
     private ILedgerBalances? _balances;
     private readonly Queue<CommittedEntry> _backlog = new();
     private readonly Queue<object> _reports = new();
@@ -369,7 +369,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// <summary>Replaces the state with a snapshot, and drops waiting entries that the snapshot includes.</summary>
     public void Restore(RestoreState restore)
     {
-        _book = new LedgerBook(settings.Self, restore.State, () => settings.Configuration);
+        _book = LedgerBook.Of(settings, restore.State);
         ports.Probe.On(new SnapshotRestored(settings.Self, restore.State));
         _applying = _prefetched = LogIndex.Zero;
         _applyingBody = null;

@@ -6,19 +6,24 @@ namespace Aurigraph.Node.Ledger;
 
 /// <summary>The replicated state machine: the last applied batch of each origin, a key-value store, and a chained hash of everything
 /// applied.</summary>
+/// <remarks>A log may begin with batches of ledger version 1, which hashes the incarnation and executes repeated transfers again. The
+/// version follows from the incarnation in the batch ID (<see cref="NodeSettings.IncarnationFloor"/>). So a node applies an entry as the
+/// others did, whichever checkpoint or snapshot it starts from.</remarks>
 internal sealed class LedgerBook
 {
     private readonly NodeId _self;
     private readonly NodeMap<OriginMark> _marks = new();
     private readonly Func<MemberConfiguration>? _initial;
     private readonly KeyValueStore _store;
-    private readonly RecentTransfers _recent;
+    private readonly long _incarnationFloor;
+    private RecentTransfers _recent;
     private MemberConfiguration? _configuration;
     private Term _term;
 
-    public LedgerBook(NodeId self, LedgerState state, Func<MemberConfiguration>? initial = null)
+    public LedgerBook(NodeId self, LedgerState state, Func<MemberConfiguration>? initial = null, long incarnationFloor = 0)
     {
         _self = self;
+        _incarnationFloor = incarnationFloor;
         _initial = initial;
         Applied = state.Applied;
         _term = state.Term;
@@ -36,12 +41,26 @@ internal sealed class LedgerBook
     /// <summary>The chained hash of everything applied.</summary>
     public ulong Hash { get; private set; }
 
+    /// <summary>Opens the book of a node at a state.</summary>
+    public static LedgerBook Of(NodeSettings settings, LedgerState state) =>
+        new(settings.Self, state, () => settings.Configuration, settings.IncarnationFloor);
+
     /// <summary>Returns whether a batch comes after the last applied one of its origin, so that applying it has an effect.</summary>
     public bool IsNew(BatchId id) => _marks[id.Origin] is not { Origin.IsNone: false } mark
         || id.Incarnation > mark.Incarnation || (id.Incarnation == mark.Incarnation && id.Sequence > mark.Sequence);
 
     /// <summary>Leaves transactions that were already executed out of a new batch.</summary>
-    public void Prepare(Execution execution) => execution.SkipRepeated(_recent);
+    public void Prepare(Execution execution)
+    {
+        BatchId id = execution.Body.Reference.Id;
+        // Version 1 remembers no transfers. A state that has some comes from a program that skips them in these batches, too.
+        if (IsOfVersion1(id.Incarnation) && _recent.IsEmpty)
+            return;
+        // Such a program began to remember at each node's own checkpoint, so the nodes must forget together.
+        if (BeginsVersion2(id))
+            _recent = new RecentTransfers([]);
+        execution.SkipRepeated(_recent);
+    }
 
     /// <summary>Returns the value of a key in the store.</summary>
     public StoreResult Read(string key) => _store.Read(key);
@@ -83,16 +102,20 @@ internal sealed class LedgerBook
         if (reference is null || !IsNew(reference.Id))
             return false;
         BatchId id = reference.Id;
+        if (BeginsVersion2(id) || LeavesVersion1(id))
+            Hash = HashOfMarks();
         ref OriginMark mark = ref _marks.At(id.Origin);
         long expected = mark.Incarnation == id.Incarnation ? mark.Sequence + 1 : 1;
         if (id.Sequence != expected)
             throw new InvariantException(
                 _self, $"batch {id} at index {index} does not follow sequence number {expected - 1} of its origin");
         mark = new OriginMark(id.Origin, id.Incarnation, id.Sequence);
-        // Leaves out the incarnation: live runs derive it from a clock. A sequence that restarts at 1 shows a new incarnation
-        // as well.
         ulong hash = StableHash.Mix(Hash, index.Value);
         hash = StableHash.Mix(hash, id.Origin.Key);
+        // Version 2 leaves out the incarnation: live runs derive it from a clock. A sequence that restarts at 1 shows a new incarnation
+        // as well.
+        if (IsOfVersion1(id.Incarnation))
+            hash = StableHash.Mix(hash, id.Incarnation);
         hash = StableHash.Mix(hash, id.Sequence);
         hash = StableHash.Mix(hash, reference.Count);
         Hash = StableHash.Mix(hash, reference.Bytes);
@@ -107,4 +130,24 @@ internal sealed class LedgerBook
         Store = _store.State,
         Recent = _recent.OldestFirst,
     };
+
+    private bool IsOfVersion1(long incarnation) => incarnation < _incarnationFloor;
+
+    /// <summary>Whether a batch is the first of version 2 after batches of version 1.</summary>
+    private bool BeginsVersion2(BatchId id) => id.Sequence == 1 && _incarnationFloor > 0 && !IsOfVersion1(id.Incarnation)
+        && _marks.Values() is [_, ..] marks && marks.All(m => IsOfVersion1(m.Incarnation));
+
+    /// <summary>Whether a batch is of version 2, and the last one of its origin was of version 1.</summary>
+    private bool LeavesVersion1(BatchId id) =>
+        !IsOfVersion1(id.Incarnation) && _marks[id.Origin] is { Origin.IsNone: false } mark && IsOfVersion1(mark.Incarnation);
+
+    /// <summary>A new beginning for the chain. It cannot continue the hash: that differs between nodes if a program has hashed batches of
+    /// version 1 by version 2, from each node's own checkpoint on. The marks are the same on all nodes.</summary>
+    private ulong HashOfMarks()
+    {
+        ulong hash = StableHash.Empty;
+        foreach (OriginMark mark in _marks.Values())
+            hash = StableHash.Mix(StableHash.Mix(hash, mark.Origin.Key), mark.Sequence);
+        return hash;
+    }
 }

@@ -31,6 +31,9 @@ public sealed class RecentTransfers
         Commit();
     }
 
+    /// <summary>Whether no transfer is remembered.</summary>
+    public bool IsEmpty => _added == 0;
+
     /// <summary>The transfers remembered as of the last applied entry, oldest first. Excludes those of the batch that is being
     /// executed.</summary>
     public IReadOnlyList<Transfer> OldestFirst

@@ -16,8 +16,13 @@ public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioD
 {
     private const char Separator = ' ';
 
-    /// <summary>The folder format that this program writes, and the newest that it reads.</summary>
-    public const int Format = 2;
+    /// <summary>The folder format that this program writes, and the newest that it reads. Format 3 has the files of format 2; its log
+    /// may hold batches of two ledger versions, which a program of format 2 would apply alike.</summary>
+    public const int Format = 3;
+
+    /// <summary>Separates the incarnations of ledger version 1, which count the starts of a node from 1, from later ones, which count from
+    /// the milliseconds since 1970. Part of the format.</summary>
+    public const long IncarnationFloor = 1L << 32;
 
     /// <summary>The text of the identity file: a name, a colon and a value on each line.</summary>
     internal string ToText()
