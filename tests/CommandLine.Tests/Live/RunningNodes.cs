@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net.Http;
+using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
@@ -34,6 +35,9 @@ internal sealed class RunningNodes : IAsyncDisposable
 
     public AddressBook Addresses { get; }
 
+    /// <summary>The folder that holds the data folders of all nodes.</summary>
+    public string Data => _data.FullName;
+
     /// <summary>All log lines of the nodes so far.</summary>
     public IReadOnlyCollection<string> Log => _log;
 
@@ -50,11 +54,15 @@ internal sealed class RunningNodes : IAsyncDisposable
     }
 
     /// <summary>Reserves free ports without starting any node.</summary>
-    public static RunningNodes Of(string scenario, int count)
+    public static RunningNodes Of(string scenario, int count, params string[] overrides)
     {
         int port = FreePorts.Find(count * LiveSettings.PortsPerNode)!.Value;
-        return new RunningNodes(ScenarioReader.Read(scenario, [$"live.basePort={port.ToString(CultureInfo.InvariantCulture)}"]));
+        return new RunningNodes(
+            ScenarioReader.Read(scenario, [.. overrides, $"live.basePort={port.ToString(CultureInfo.InvariantCulture)}"]));
     }
+
+    /// <summary>The data folder of a node.</summary>
+    public string FolderOf(NodeId node) => Path.Combine(Data, node.ToString());
 
     /// <summary>Starts a node on its own data.</summary>
     /// <param name="node">The node.</param>
@@ -66,7 +74,7 @@ internal sealed class RunningNodes : IAsyncDisposable
             Experiment = Experiment,
             Digest = digest ?? Digest,
             Nodes = [node],
-            DataFolder = _ => Path.Combine(_data.FullName, node.ToString()),
+            DataFolder = FolderOf,
             Version = "0",
             Broken = (_, cause) => _failures.Enqueue($"{node} stopped: {cause}"),
             Log = _log.Enqueue,
@@ -96,6 +104,17 @@ internal sealed class RunningNodes : IAsyncDisposable
         string status = await _client.GetStringAsync(At(_nodes[0].Id, "/api/v11/consensus/status"));
         return NodeId.TryParse((string?)JsonNode.Parse(status)!["leaderId"], out NodeId leader)
             ? leader : throw new InvalidOperationException($"No leader is known: {status}");
+    }
+
+    /// <summary>The reply of an endpoint.</summary>
+    public async Task<JsonNode> GetAsync(NodeId node, string path) => JsonNode.Parse(await _client.GetStringAsync(At(node, path)))!;
+
+    /// <summary>Posts a transaction, and waits until it is final.</summary>
+    public async Task FinalizeAsync<T>(NodeId node, T transaction)
+    {
+        using HttpResponseMessage reply = await _client.PostAsJsonAsync(At(node, "/api/v11/transactions"), transaction);
+        string status = reply.EnsureSuccessStatusCode().Headers.Location!.OriginalString;
+        await UntilAsync(async () => (string?)(await GetAsync(node, status))["status"] == "FINALIZED", $"{transaction} is final");
     }
 
     /// <summary>The sum of a metric over all labels and nodes.</summary>

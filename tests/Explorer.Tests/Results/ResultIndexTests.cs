@@ -20,6 +20,16 @@ public sealed class ResultIndexTests(ExplorerFixture explorer) : IClassFixture<E
     }
 
     [Fact]
+    public void Results_of_earlier_releases_are_listed_with_their_figures()
+    {
+        IReadOnlyList<ListedResult> listed = new ResultIndex(Path.Combine(RepositoryFolder.Root, "tests", "Releases")).List();
+
+        Assert.Contains(listed, r => r is { Id: "cbf01661/result", Kind: "run", CommittedTps: 525, FinalityP95: 11.755519 });
+        Assert.Contains(listed, r => r is { Id: "5d65203d/result", Kind: "run", CommittedTps: 525, FinalityP95: 11.509759 });
+        Assert.Contains(listed, r => r is { Id: "5d65203d/sweep", Kind: "sweep", Scenario: "delays" });
+    }
+
+    [Fact]
     public void A_link_to_a_summary_elsewhere_is_not_followed()
     {
         using var folder = new TemporaryFolder();

@@ -1,0 +1,151 @@
+#!/usr/bin/env python3
+"""Lets a release write the data folders of cluster.yaml, and keeps them with what its nodes reported. See README.md."""
+import argparse
+import json
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+import urllib.error
+import urllib.request
+import zipfile
+from pathlib import Path
+from typing import Any, Callable
+
+SCENARIO = Path(__file__).resolve().with_name("cluster.yaml")
+NODES = ["validator-1", "validator-2", "validator-3", "business-1", "slim-1"]
+LAGGING, ORIGIN = "validator-3", "business-1"
+PORTS_PER_NODE = 3
+CHECKPOINT_SECONDS = 0.8
+DEADLINE_SECONDS = 60
+
+
+class Cluster:
+    """The nodes of the scenario on loopback, each in a process of its own."""
+
+    def __init__(self, folder: Path, base_port: int, overrides: list[str]) -> None:
+        self.folder, self.base_port = folder, base_port
+        self.overrides = [f"live.basePort={base_port}", *overrides]
+        self.processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.transfers: list[dict[str, int]] = []
+        self.reported: dict[str, dict[str, Any]] = {}
+        self.http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+    def start(self, program: Path, nodes: list[str]) -> None:
+        settings = [word for override in self.overrides for word in ("--set", override)]
+        for node in nodes:
+            self.processes[node] = subprocess.Popen(
+                [str(program), "node", "--config", str(SCENARIO), "--id", node, "--data", node, *settings],
+                cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        for node in nodes:
+            self.wait(f"{node} is ready", lambda: self.ask(node, "/q/health/ready")["status"] == "UP")
+
+    def stop(self, nodes: list[str]) -> None:
+        """Notes the hashes once all running nodes have applied the same entries, and stops some of the nodes."""
+        self.wait("all have applied the same entries", lambda: len({self.hashes(n)["lastApplied"] for n in self.processes}) == 1)
+        self.reported.update({node: self.hashes(node) for node in nodes})
+        self.terminate(nodes)
+
+    def terminate(self, nodes: list[str]) -> None:
+        for node in nodes:
+            self.processes[node].terminate()
+        for node in nodes:
+            self.processes.pop(node).wait(DEADLINE_SECONDS)
+
+    def post_new(self, count: int) -> None:
+        for _ in range(count):
+            number = len(self.transfers) + 1
+            self.post({"fromAddress": number % 100, "toAddress": (7 * number + 1) % 100, "amount": 10 + number, "nonce": number})
+
+    def post(self, transfer: dict[str, int]) -> None:
+        """Posts over HTTP, where a transaction is padded with zeros. Each transfer becomes an entry of its own."""
+        path = "/api/v11/transactions/" + self.ask(ORIGIN, "/api/v11/transactions", transfer)["id"]
+        self.wait(f"{transfer} is final", lambda: self.ask(ORIGIN, path)["status"] == "FINALIZED")
+        self.transfers.append(transfer)
+
+    def post_around_checkpoint(self) -> None:
+        """The first entry after a pause causes a checkpoint. The next ones are only in the log."""
+        time.sleep(CHECKPOINT_SECONDS)
+        self.post_new(4)
+
+    def hashes(self, node: str) -> dict[str, Any]:
+        reply = self.ask(node, "/api/v11/state/hash")
+        return {name: reply.get(name) for name in ("lastApplied", "stateHash", "balancesHash")}
+
+    def ask(self, node: str, path: str, body: dict[str, int] | None = None) -> Any:
+        port = self.base_port + NODES.index(node) * PORTS_PER_NODE + 2
+        data = None if body is None else json.dumps(body).encode()
+        request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", data, {"Content-Type": "application/json"})
+        with self.http.open(request, timeout=10) as reply:
+            return json.load(reply)
+
+    def wait(self, what: str, condition: Callable[[], bool]) -> None:
+        deadline, problem = time.monotonic() + DEADLINE_SECONDS, ""
+        while time.monotonic() < deadline:
+            try:
+                if condition():
+                    return
+            except (urllib.error.URLError, ConnectionError) as not_up:
+                problem = f" ({not_up})"
+            time.sleep(0.01)
+        sys.exit(f"This did not happen within {DEADLINE_SECONDS} s: {what}{problem}")
+
+
+def run(cluster: Cluster, program: Path, repeats: bool) -> None:
+    """Leaves nodes with checkpoints at different indexes, entries after them, and a validator that lags."""
+    cluster.start(program, NODES)
+    cluster.post_new(8)
+    cluster.post_around_checkpoint()
+    cluster.stop([LAGGING])
+    cluster.post_new(8)
+    if repeats:
+        # After its restart, the business node does not know the transfer, and orders it again.
+        cluster.stop([ORIGIN])
+        cluster.start(program, [ORIGIN])
+        cluster.post(cluster.transfers[-1])
+    cluster.post_around_checkpoint()
+    cluster.stop(list(cluster.processes))
+
+
+def pack(cluster: Cluster, overrides: list[str], target: Path) -> None:
+    """Packs the files without the zeros at their ends, which fill 64 MB in a segment. The JSON file has the true lengths."""
+    lengths: dict[str, int] = {}
+    with zipfile.ZipFile(target.with_suffix(".zip"), "w") as archive:
+        for file in sorted(cluster.folder.rglob("*")):
+            # LOG is RocksDB's diary, with the paths of this machine. Nothing reads it.
+            if file.is_dir() or file.name.startswith("LOG"):
+                continue
+            name, content = file.relative_to(cluster.folder).as_posix(), file.read_bytes()
+            lengths[name] = len(content)
+            content = content.rstrip(b"\0")
+            for private in {socket.gethostname(), str(cluster.folder)} - {"localhost"}:
+                if private.encode() in content:
+                    sys.exit(f"{name} contains '{private}'. Run this script as README.md shows.")
+            archive.writestr(zipfile.ZipInfo(name), content, zipfile.ZIP_DEFLATED)
+    kept = {"overrides": overrides, "nodes": cluster.reported, "transfers": cluster.transfers, "lengths": lengths}
+    target.with_suffix(".json").write_text(json.dumps(kept, indent=1) + "\n")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", type=Path, help="the aurigraph-sim of the release")
+    parser.add_argument("target", type=Path, help="writes TARGET.zip and TARGET.json")
+    parser.add_argument("--after", type=Path, help="an earlier aurigraph-sim that runs on the folders first")
+    parser.add_argument("--set", action="append", default=[], help="overrides a key of the scenario")
+    parser.add_argument("--base-port", type=int, default=7700)
+    arguments = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder:
+        cluster = Cluster(Path(folder), arguments.base_port, arguments.set)
+        try:
+            if arguments.after:
+                run(cluster, arguments.after.resolve(), repeats=False)
+            run(cluster, arguments.program.resolve(), repeats=True)
+        finally:
+            cluster.terminate(list(cluster.processes))
+        arguments.target.parent.mkdir(exist_ok=True)
+        pack(cluster, arguments.set, arguments.target)
+
+
+if __name__ == "__main__":
+    main()
