@@ -33,6 +33,9 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
     private LogIndex _appliedIndex;
     private ulong _stateHash = StableHash.Empty;
     private ulong? _balancesHash;
+
+    // Of the entry that is being applied. It is shown together with that entry's index.
+    private ulong? _nextBalancesHash;
     private LogIndex _committedBefore;
     private VirtualTime _committedBeforeAt;
     private string? _obstacle;
@@ -92,7 +95,7 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
                 break;
             case BalancesChanged balances:
                 lock (_gate)
-                    _balancesHash = balances.BalancesHash;
+                    _nextBalancesHash = balances.BalancesHash;
                 break;
             case Applied applied:
                 OnApplied(applied);
@@ -222,7 +225,7 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
     {
         Commit(state.Applied);
         lock (_gate)
-            (_appliedIndex, _stateHash) = (state.Applied, state.Hash);
+            (_appliedIndex, _stateHash, _balancesHash, _nextBalancesHash) = (state.Applied, state.Hash, null, null);
     }
 
     private void OnApplied(Applied applied)
@@ -230,7 +233,7 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
         Commit(applied.Index);
         lock (_gate)
         {
-            (_appliedIndex, _stateHash) = (applied.Index, applied.StateHash);
+            (_appliedIndex, _stateHash, _balancesHash) = (applied.Index, applied.StateHash, _nextBalancesHash);
             if (!applied.IsSkipped && applied.Reference is { } reference)
                 _applied += reference.Count - _repeated;
             _repeated = 0;
