@@ -44,7 +44,7 @@ internal static class NodeMutants
             new Edit("Ledger/LedgerBook.cs", IsNew, "if (reference is null)") { Project = Node },
             new Edit("Ledger/LedgerBook.cs", IsGap, "if (false)") { Project = Node }),
         Of("marks are left out of a checkpoint",
-            new Edit("Ledger/LedgerBook.cs", "_marks.Values()", "[]"),
+            new Edit("Ledger/LedgerBook.cs", "Hash, _marks.Values())", "Hash, [])"),
             new Edit("Ledger/LedgerBook.cs", IsGap, "if (false)")),
         Of("a checkpoint states an index one too high", "Ledger/LedgerBook.cs",
             "new(Applied, Hash,", "new(Applied.Next, Hash,"),
