@@ -40,7 +40,7 @@ public sealed class KeptFilesTests
 
         CommandOutcome compared = await folder.RunAsync("compare", "result", "results/small", "--json");
 
-        Dictionary<string, double?> read = JsonNode.Parse(compared.Exits(ExitCode.Done).Output)!["figures"]!.AsArray()
+        var read = JsonNode.Parse(compared.Exits(ExitCode.Done).Output)!["figures"]!.AsArray()
             .ToDictionary(f => (string)f!["metric"]!, f => (double?)f!["a"]);
         Assert.All(["throughput.committedTps", "finality.p50", "finality.p95", "finality.p99"], metric =>
             Assert.Equal((double)metric.Split('.').Aggregate(summary, (node, name) => node[name]!), read[metric]));
