@@ -15,8 +15,11 @@ public sealed class AutoSlowdown
     /// <summary>A run that is estimated to need less of the cores at full speed needs no pilot.</summary>
     private const double SmallShare = SlowdownRule.ShareMax / 2;
 
-    /// <summary>A pilot that uses more of the cores may have wanted still more, so it is repeated at a larger factor.</summary>
+    /// <summary>A pilot that uses more of the cores and falls behind wanted still more, so it is repeated at a larger factor.</summary>
     private const double SaturatedShare = 0.85;
+
+    /// <summary>The share of its load that a pilot commits if it does not fall behind. Its window is too short to ask for more.</summary>
+    private const double CarriedShare = 0.9;
 
     private const int PilotsMax = 3;
 
@@ -86,8 +89,9 @@ public sealed class AutoSlowdown
             double share = cores / _fit.MachineCores;
             string basis = FormattableString.Invariant($"a pilot at {factor} used {cores:0.00} of {_fit.MachineCores} cores, ")
                 + FormattableString.Invariant($"and {seen.Usage.IdleCores:0.00} without load");
-            if (share < SaturatedShare)
+            if (share < SaturatedShare || seen.Result.Throughput.CommittedTps >= CarriedShare * seen.Result.Throughput.OfferedTps)
                 return (SlowdownRule.For(factor, share, seen.Usage.IdleCores / _fit.MachineCores), basis);
+            display.Say($"The pilot fell behind: {basis}.");
             if (pilots == PilotsMax)
                 throw new LiveRunException($"--slowdown auto: this machine did not carry the nodes: {basis}. " +
                     "Use fewer nodes or a larger machine, or name a factor.") { IsRefusal = true };

@@ -6,14 +6,14 @@ using Aurigraph.Worlds.Load;
 namespace Aurigraph.Runs.Scaling;
 
 /// <summary>Estimates what all nodes of a live run ask of one machine at the highest load. Counts follow from the scenario. What each of
-/// them costs is a guess for the reference machine, corrected by a sample of this one. Expect an error of up to a factor of two.</summary>
+/// them costs is a guess for the reference machine, corrected by a sample of this one. It can be off by a factor of two or more.</summary>
 public sealed class LiveDemand
 {
     /// <summary>Guess: CPU time of a message between nodes, at both ends and with the wake-ups of their threads.</summary>
-    private const double MessageSeconds = 60e-6;
+    private const double MessageSeconds = 120e-6;
 
     /// <summary>Guess: CPU time of a transaction at each node that applies or archives it, without its bytes.</summary>
-    private const double TransactionSeconds = 10e-6;
+    private const double TransactionSeconds = 15e-6;
 
     /// <summary>Guess: CPU time to send, receive, hash and write a byte.</summary>
     private const double ByteSeconds = 4e-9;

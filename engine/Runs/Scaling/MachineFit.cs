@@ -15,11 +15,14 @@ public sealed record MachineFit(double Slowdown, double Cores, int MachineCores,
     /// <summary>A run that fits a machine this many times slower than the reference needs no sample.</summary>
     private const double SlownessMax = 4;
 
+    /// <summary>Guess: work costs this many times more in a scale model, where every message wakes a thread with cold caches.</summary>
+    private const double ModelCost = 2;
+
     /// <summary>The smallest factor that the disk needs.</summary>
     public double DiskFactor => SlowdownRule.For(Slowdown, DiskShare);
 
     /// <summary>The smallest factor that cores and disk need.</summary>
-    public double Factor => Math.Max(SlowdownRule.For(Slowdown, Cores / MachineCores), DiskFactor);
+    public double Factor => Math.Max(SlowdownRule.For(Slowdown, ModelCost * Cores / MachineCores), DiskFactor);
 
     /// <summary>The warning that the run will overload the machine; null if it will not.</summary>
     public Warning? Overload => Cores <= MachineCores && DiskShare <= 1 ? null : new Warning("live.overload",
