@@ -73,7 +73,7 @@ internal sealed class MembershipActor(MembershipView view) : UntypedActor
     }
 
     private NodeId[] NodesOf(Address member) => _running.GetValueOrDefault(member)
-        ?? NodesIn(_members[member].Roles.Where(r => r.StartsWith(RolePrefix, StringComparison.Ordinal)).Select(r => r[RolePrefix.Length..]));
+        ?? NodesIn(_members[member].Roles.Select(role => role.Replace(RolePrefix, "", StringComparison.Ordinal)));
 
     private static NodeId[] NodesIn(IEnumerable<string> names) =>
         [.. names.Select(name => NodeId.TryParse(name, out NodeId node) ? node : NodeId.None).Where(n => !n.IsNone)];

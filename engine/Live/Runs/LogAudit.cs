@@ -54,7 +54,7 @@ internal sealed class LogAudit(ExperimentDefinition experiment, IReadOnlyList<st
     /// have applied the same entries.</summary>
     private static IEnumerable<string> BalanceErrors(IEnumerable<StoppedNode> nodes)
     {
-        (NodeId Node, BalanceAudit Found)[] audits = [.. nodes.Select(n => (n.Identity.Node, n.AuditBalances()))
+        (NodeId Node, BalanceAudit Found)[] audits = [.. nodes.AsParallel().AsOrdered().Select(n => (n.Identity.Node, n.AuditBalances()))
             .Where(a => a.Item2 is not null).Select(a => (a.Node, a.Item2!))];
         foreach ((NodeId node, BalanceAudit found) in audits.Where(a => a.Found.Error is not null))
             yield return $"conservation: on the disk of {node} {found.Error}";

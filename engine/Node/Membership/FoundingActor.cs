@@ -73,7 +73,9 @@ internal sealed class FoundingActor : UntypedActor
             if (peer != _settings.Self)
                 _link.Send(peer, new DiskGenerationNotice(_own.Number, isFounded: false, answered: 0), TrafficClass.Control);
         }
-        Context.System.Scheduler.ScheduleTellOnce(Interval.ToTimeSpan(), Self, Tick.Instance, Self);
+        // Everyone asks everyone. In a large cluster, that would take the CPU time from the validators that are still starting.
+        Duration wait = Interval * Math.Clamp(_founders.Count * _founders.Count / 100.0, 1, 20);
+        Context.System.Scheduler.ScheduleTellOnce(wait.ToTimeSpan(), Self, Tick.Instance, Self);
     }
 
     private void OnNotice(NodeId from, DiskGenerationNotice notice)

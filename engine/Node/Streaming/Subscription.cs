@@ -15,6 +15,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
 
     private bool _followsParent = !settings.Parent.IsNone;
     private bool _trustsParent = !settings.Parent.IsNone;
+    private bool _wasAnswered;
     private int _detour;
     private Term _term;
     private NodeId _leader;
@@ -69,7 +70,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     {
         if (from == Publisher)
         {
-            (_heardAt, Reported) = (clock.Now, reported);
+            (_heardAt, Reported, _wasAnswered) = (clock.Now, reported, true);
             return true;
         }
         if (from == settings.Parent && !Publisher.IsNone && reported >= _returnsAt)
@@ -98,13 +99,14 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             MoveOn();
     }
 
-    /// <summary>Leaves a validator that has become the leader.</summary>
+    /// <summary>Leaves a validator that has become the leader. Asks again if no validator has answered yet: before a cluster is
+    /// founded, they ignore subscriptions.</summary>
     public void OnLeader(Term term, NodeId leader)
     {
         if (term < _term || !term.IsWithinReachOf(_term))
             return;
         (_term, _leader) = (term, leader);
-        if (Publisher.IsNone || Publisher == leader)
+        if (Publisher.IsNone || Publisher == leader || (!_wasAnswered && !_followsParent))
             Subscribe();
     }
 

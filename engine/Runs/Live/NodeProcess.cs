@@ -92,7 +92,7 @@ public sealed record NodeProcess
         return true;
     }
 
-    /// <summary>Follows the lines of the parent process until it ends or the nodes are stopped. Reading blocks, so it has a thread.</summary>
+    /// <summary>Follows the lines of the parent process until it ends or the nodes are stopped. It blocks a thread.</summary>
     /// <param name="take">Carries out a line; false if it is not understood.</param>
     /// <param name="cancellation">Stops the nodes.</param>
     private Task FollowAsync(Func<string, bool> take, CancellationToken cancellation)

@@ -13,7 +13,7 @@ namespace Aurigraph.Runs.Scaling;
 public sealed class AutoSlowdown
 {
     /// <summary>A run that is estimated to need less of the cores at full speed needs no pilot.</summary>
-    private const double SmallShare = SlowdownRule.ShareMax / 2;
+    private const double SmallShare = 0.25;
 
     /// <summary>A pilot that uses more of the cores and falls behind wanted still more, so it is repeated at a larger factor.</summary>
     private const double SaturatedShare = 0.85;

@@ -7,9 +7,9 @@ namespace Aurigraph.Runs.Scaling;
 /// <summary>Decides the slowdown at which a machine carries a run. Pure.</summary>
 public static class SlowdownRule
 {
-    /// <summary>The share of cores and disk that a run may use. The rest is left for peaks, and for times when the machine is only half as
-    /// fast.</summary>
-    public const double ShareMax = 0.5;
+    /// <summary>The share of cores and disk that a run may use. The rest is left for peaks. Beyond it a node does not fall behind at
+    /// once, because more messages then share a wake-up and a sync.</summary>
+    public const double ShareMax = 0.7;
 
     /// <summary>Guess: the real time that a process needs on a busy machine to start again and catch up.</summary>
     private const double RestartSeconds = 15;

@@ -10,8 +10,8 @@ public sealed class MachineFitTests
     private static readonly ExperimentDefinition OptionB = ScenarioReader.Read("option-b", []).Experiment!;
 
     [Theory]
-    [InlineData(9, 0.1, "an estimated 9 cores, and there are 2. Run a scale model with --slowdown 36,")]
-    [InlineData(1, 3, "the disk syncs too slowly for its time-outs. Run a scale model with --slowdown 12,")]
+    [InlineData(9, 0.1, "an estimated 9 cores, and there are 2. Run a scale model with --slowdown 26,")]
+    [InlineData(1, 3, "the disk syncs too slowly for its time-outs. Run a scale model with --slowdown 9,")]
     public void The_warning_names_the_cause_and_the_whole_factor(double cores, double disk, string expected) =>
         Assert.Contains(expected, new MachineFit(Slowdown: 2, cores, MachineCores: 2, disk).Overload!.Text, StringComparison.Ordinal);
 

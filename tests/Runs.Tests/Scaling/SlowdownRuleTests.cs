@@ -7,11 +7,11 @@ public sealed class SlowdownRuleTests
 {
     [Theory]
     [InlineData(1, 0.5, 0, 1)]
-    [InlineData(1, 4.1, 0, 9)]
-    [InlineData(10, 0.25, 0, 5)]
-    [InlineData(10, 0.75, 0.25, 20)]
-    [InlineData(10, 0.75, 0.7, 20)]
-    public void The_factor_is_the_smallest_that_leaves_half_of_the_machine(double seenAt, double share, double idle, double expected) =>
+    [InlineData(1, 4.1, 0, 6)]
+    [InlineData(10, 0.25, 0, 4)]
+    [InlineData(10, 0.75, 0.25, 12)]
+    [InlineData(10, 0.75, 0.7, 12)]
+    public void The_factor_is_the_smallest_that_leaves_room_for_peaks(double seenAt, double share, double idle, double expected) =>
         Assert.Equal(expected, SlowdownRule.For(seenAt, share, idle));
 
     [Theory]

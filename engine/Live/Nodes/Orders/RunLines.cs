@@ -1,7 +1,7 @@
 namespace Aurigraph.Live.Nodes.Orders;
 
 /// <summary>The lines between a live run and a process that it has started. Each begins with the name of a node. The run writes
-/// <see cref="Start"/>, <see cref="Crash"/> or a <see cref="NodeOrder"/> to standard input. The process answers on standard output.</summary>
+/// <see cref="Start"/>, <see cref="Crash"/> or a <see cref="NodeOrder"/> to standard input. Answers go to standard output.</summary>
 public static class RunLines
 {
     /// <summary>Starts the node. <see cref="Up"/> or <see cref="Refused"/> follows.</summary>
