@@ -32,6 +32,10 @@ public sealed record ProcessBudget
 
     private const long LogEntryBytes = 450;
 
+    /// <summary>Room for a validator's log that goes before the stores. With a shorter log, every brief outage would need a
+    /// snapshot.</summary>
+    private const long LogBytes = 4_000_000;
+
     private const int LogEntriesMin = 1_500;
     private const long BatchBytesMin = 64_000;
     private const int SubmissionsMin = 1_000;
@@ -122,11 +126,11 @@ public sealed record ProcessBudget
         long storeWanted = (long)((cache + buffers) * AllocatorFactor);
         long storeLeast = Math.Min(storeWanted, stores * (CacheBytesMin + WriteBufferBytesMin));
         long checkpoints = Math.Min(limit / CheckpointsPerLimit, 2 * buffers);
-        long store = Math.Clamp(limit - outside - checkpoints - heapLeast, storeLeast, storeWanted);
+        int validators = nodes.Count(n => n.Role == NodeRole.Validator);
+        long store = Math.Clamp(limit - outside - checkpoints - heapLeast - (validators * LogBytes), storeLeast, storeWanted);
         double storeShare = storeWanted == 0 ? 1 : (double)store / storeWanted;
         long heap = Math.Max(heapLeast, limit - outside - checkpoints - store);
 
-        int validators = nodes.Count(n => n.Role == NodeRole.Validator);
         int origins = nodes.Count(n => n.Role == experiment.Workload.SubmitTo);
         double share = 0.7 * (heap - heapLeast) / Math.Max(1, validators + origins);
         long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;

@@ -8,7 +8,7 @@ namespace Aurigraph.Scenarios.Tests;
 public sealed class MetricTableTests
 {
     // Excluded: inputs, values that only show whether a run had settled, and projections of a live run.
-    private static readonly string[] NotMeasured = ["seed", "operations.clients", "steadiness", "projectedBottleneck"];
+    private static readonly string[] NotMeasured = ["seed", "slowdown", "operations.clients", "steadiness", "projectedBottleneck"];
 
     // Series are written to separate files.
     private static readonly Type[] Series = [typeof(TimelineRow), typeof(PercentilePoint), typeof(ElectionRow), typeof(LeaderSpan),

@@ -10,7 +10,7 @@ public sealed class ProcessBudgetTests
     [InlineData("option-a")]
     [InlineData("option-b")]
     [InlineData("option-c")]
-    public void Each_container_of_a_plan_fits_with_its_stated_stores_and_room_for_the_runtime(string plan)
+    public void Each_container_of_a_plan_fits_with_most_of_its_stores_and_room_for_the_runtime(string plan)
     {
         ExperimentDefinition experiment = Read(plan);
 
@@ -18,23 +18,26 @@ public sealed class ProcessBudgetTests
         {
             var budget = ProcessBudget.Of(experiment, container.Nodes);
             Assert.Null(ProcessBudget.Shortage(experiment, container));
-            Assert.Equal(1, budget.StoreShare);
-            Assert.InRange((container.Memory - budget.Heap - budget.Cache - container.WriteBuffer).Bytes, 64e6, 200e6);
+            Assert.InRange(budget.StoreShare, 2 / 3.0, 1);
+            if (container.Role == NodeRole.Validator)
+                Assert.InRange(budget.RetainedEntries, 4_000, experiment.Consensus.RetainedEntries);
+            Assert.InRange(
+                (container.Memory - budget.Heap - budget.Cache).Bytes - (container.WriteBuffer.Bytes * budget.StoreShare), 64e6, 200e6);
         });
     }
 
     [Fact]
-    public void A_lower_limit_of_the_system_shrinks_stores_and_logs_until_nothing_fits()
+    public void A_lower_limit_of_the_system_shrinks_the_stores_until_nothing_fits()
     {
         ExperimentDefinition experiment = Read("option-b");
         IReadOnlyList<NodeId> nodes = experiment.Deployment.Containers[0].Nodes;
         var stated = ProcessBudget.Of(experiment, nodes);
 
-        var tight = ProcessBudget.Of(experiment, nodes, stated.Least + new ByteCount(20_000_000));
+        var tight = ProcessBudget.Of(experiment, nodes, stated.Least + new ByteCount(50_000_000));
         var tooSmall = ProcessBudget.Of(experiment, nodes, stated.Least - new ByteCount(1));
 
         Assert.InRange(tight.StoreShare, 0.1, 0.5);
-        Assert.True(tight.RetainedEntries < stated.RetainedEntries && tight.Usual <= tight.Limit);
+        Assert.True(tight.RetainedEntries <= stated.RetainedEntries && tight.Usual <= tight.Limit);
         Assert.True(tooSmall.Least > tooSmall.Limit);
     }
 
