@@ -99,13 +99,16 @@ public sealed record ProcessBudget
     /// <param name="container">One of its containers.</param>
     public static string? Shortage(ExperimentDefinition experiment, Container container)
     {
-        if (container.FixedMemory > container.Memory)
-            return $"{container.Id} needs {Text(container.FixedMemory)} before the first transaction, but its limit is "
-                + $"{Text(container.Memory)}; give it more `memory`, or a smaller cache and write buffers";
-        ByteCount least = Of(experiment, ProcessesOf(container).First()).Least * container.Processes;
-        return least <= container.Memory ? null
-            : $"{container.Id} needs at least {Text(least)} to run live, but its limit is {Text(container.Memory)}; "
-                + "give it more `memory`, or fewer nodes";
+        // A larger limit also widens the windows, so the size that suffices is found step by step.
+        ByteCount needed = container.Memory;
+        while (Math.Max(container.FixedMemory.Bytes, LeastWith(experiment, container, needed).Bytes) is var least && least > needed.Bytes)
+            needed = new ByteCount(((least / 1_000_000) + 1) * 1_000_000);
+        if (needed == container.Memory)
+            return null;
+        string alternative = container.FixedMemory > container.Memory ? ", or a smaller cache and write buffers"
+            : container.Nodes.Count > 1 ? ", or fewer nodes" : "";
+        return $"{container.Id} needs at least {Text(needed)} to run live, but its limit is {Text(container.Memory)}; "
+            + $"give it more `memory`{alternative}";
     }
 
     /// <summary>Returns the budget of a process.</summary>
@@ -155,6 +158,17 @@ public sealed record ProcessBudget
 
     /// <summary>Writes a size in whole megabytes, rounded up.</summary>
     public static string Text(ByteCount size) => FormattableString.Invariant($"{Math.Ceiling(size.Bytes / 1e6):0}MB");
+
+    private static ByteCount LeastWith(ExperimentDefinition experiment, Container container, ByteCount memory)
+    {
+        Container[] resized =
+        [
+            .. experiment.Deployment.Containers
+                .Select(c => c.Role == container.Role && c.Memory == container.Memory ? c with { Memory = memory } : c),
+        ];
+        ExperimentDefinition changed = experiment with { Deployment = experiment.Deployment with { Containers = resized } };
+        return Of(changed, ProcessesOf(container).First()).Least * container.Processes;
+    }
 
     private static long MemoryPerNode(Container container) => container.Memory.Bytes / container.Nodes.Count;
 

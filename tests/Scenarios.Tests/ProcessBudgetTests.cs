@@ -66,5 +66,16 @@ public sealed class ProcessBudgetTests
         Assert.StartsWith(refusal, reading.Warnings.Single(w => w.Code == "memory.too-little-for-live").Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void The_size_that_a_refusal_names_is_enough()
+    {
+        ExperimentDefinition small = ScenarioReader.Read("option-b", ["deployment.containers[0].memory=100MB"]).Experiment!;
+        string size = ProcessBudget.Shortage(small, small.Deployment.Containers[0])!.Split(' ')[4];
+
+        ExperimentDefinition raised = ScenarioReader.Read("option-b", [$"deployment.containers[0].memory={size}"]).Experiment!;
+
+        Assert.Null(ProcessBudget.Shortage(raised, raised.Deployment.Containers[0]));
+    }
+
     private static ExperimentDefinition Read(string name) => ScenarioReader.Read(name, []).Experiment!;
 }

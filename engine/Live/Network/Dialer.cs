@@ -100,7 +100,7 @@ internal static class Dialer
                 + "correct the address or the name of the cluster",
             RefusalKind.Scenario =>
                 $"{who} runs another scenario (digest {Short(greeting.Digest)} here, {Short(answer.Digest)} there): "
-                + "start both with the same file",
+                + "start both with the same file and slowdown",
             RefusalKind.WrongNode => $"{who} is {answer.Node}: correct the address of {greeting.Receiver}",
             RefusalKind.Certificate => $"{who} does not accept this side's certificate: {answer.Text}",
             RefusalKind.TooMany => $"{who} has no room for more connections: close some, or raise its limit",

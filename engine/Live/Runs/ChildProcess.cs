@@ -24,6 +24,9 @@ internal sealed class ChildProcess(ChildProcessOptions options) : INodeProcess
     private readonly Dictionary<NodeId, Life> _lives = [];
     private readonly Dictionary<NodeId, Queue<Life>> _starting = options.Nodes.ToDictionary(n => n, _ => new Queue<Life>());
     private readonly Dictionary<NodeId, TaskCompletionSource> _crashing = [];
+
+    // Lines for a frozen process. In its pipe they could block the run, which alone can let the process continue.
+    private readonly Queue<(NodeId Node, string Line)> _heldBack = new();
     private Process? _process;
     private Task _ended = Task.CompletedTask;
     private Task _dying = Task.CompletedTask;
@@ -173,6 +176,7 @@ internal sealed class ChildProcess(ChildProcessOptions options) : INodeProcess
         (_process, _isFrozen) = (process, false);
         _lives.Clear();
         _crashing.Clear();
+        _heldBack.Clear();
         foreach (Queue<Life> starting in _starting.Values)
             starting.Clear();
         _ended = Task.WhenAll(
@@ -199,15 +203,24 @@ internal sealed class ChildProcess(ChildProcessOptions options) : INodeProcess
             return;
         _isFrozen = freezes;
         if (freezes)
+        {
             ProcessSignal.Freeze(_process);
-        else
-            ProcessSignal.Continue(_process);
+            return;
+        }
+        ProcessSignal.Continue(_process);
+        while (_heldBack.TryDequeue(out (NodeId Node, string Line) held))
+            Write(held.Node, held.Line);
     }
 
     private void Write(NodeId node, string line)
     {
         if (_ended.IsCompleted || _process is not { StandardInput: { BaseStream.CanWrite: true } input })
             return;
+        if (_isFrozen)
+        {
+            _heldBack.Enqueue((node, line));
+            return;
+        }
         try
         {
             input.WriteLine($"{node} {line}");

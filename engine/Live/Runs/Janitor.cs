@@ -10,7 +10,7 @@ internal sealed class Janitor : IDisposable
     // The pause lets nodes outside of control groups end: they do when their standard input does.
     private const string Script = """
         exec >/dev/null 2>&1
-        trap '' HUP INT TERM
+        trap '' HUP INT QUIT TERM
         read -r _
         folder=$1
         shift
@@ -22,6 +22,8 @@ internal sealed class Janitor : IDisposable
         done
         """;
 
+    private const string NewSession = "/usr/bin/setsid";
+
     private readonly Process? _shell;
 
     /// <summary>Starts to wait.</summary>
@@ -31,7 +33,9 @@ internal sealed class Janitor : IDisposable
     {
         if (!File.Exists("/bin/sh"))
             return;
-        _shell = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", Script, "janitor", folder ?? "", .. groups])
+        // In a session of its own, it survives a signal to the whole process group of the run.
+        string[] command = [.. File.Exists(NewSession) ? [NewSession] : Array.Empty<string>(), "/bin/sh", "-c", Script, "janitor"];
+        _shell = Process.Start(new ProcessStartInfo(command[0], [.. command[1..], folder ?? "", .. groups])
         {
             RedirectStandardInput = true,
             UseShellExecute = false,

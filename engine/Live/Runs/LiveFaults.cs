@@ -22,6 +22,7 @@ internal sealed partial class LiveFaults
     private readonly FaultRecords _records = new();
     private readonly List<(VirtualTime At, NodeEvent Event)> _events = [];
     private readonly List<double> _startupsMs = [];
+    private readonly HashSet<NodeId> _killedSinceStart = [];
     private readonly DiskFaults _disks = new();
     private readonly List<Task<Func<Task>>> _underWay = [];
     private readonly CancellationToken _cancellation;
@@ -142,6 +143,7 @@ internal sealed partial class LiveFaults
     {
         NodeId[] killed = [.. nodes.Where(_nodes.IsUp)];
         Down.UnionWith(killed);
+        _killedSinceStart.UnionWith(killed);
         await _nodes.KillAsync(killed).ConfigureAwait(false);
         foreach (NodeId node in killed)
             Died?.Invoke(node);
@@ -222,6 +224,7 @@ internal sealed partial class LiveFaults
     private async Task<Func<Task>> StartAsync(NodeId node)
     {
         _disks.OnStart(node);
+        _killedSinceStart.Remove(node);
         var startup = Stopwatch.StartNew();
         bool isUp;
         try
@@ -235,8 +238,9 @@ internal sealed partial class LiveFaults
         startup.Stop();
         return async () =>
         {
-            if (!isUp || !_nodes.IsUp(node))
-                return; // It was killed again meanwhile.
+            // A node that has ended by itself meanwhile counts as started, so that the run notices its end.
+            if (!isUp || _killedSinceStart.Contains(node) || _members.NonMembers.Contains(node))
+                return;
             if (Damaged.Remove(node))
                 Violations.Add($"damage is detected: {node} started although its log was damaged");
             _startupsMs.Add(startup.Elapsed.TotalMilliseconds);

@@ -9,6 +9,7 @@ namespace Aurigraph.Live.Runs;
 internal sealed class OwnProcess : INodeProcess
 {
     private readonly ConcurrentDictionary<NodeId, Exception> _failures = new();
+    private readonly ConcurrentDictionary<NodeId, Task> _starts = new();
     private readonly NodeHost _host;
 
     public OwnProcess(NodeHostOptions options) =>
@@ -18,14 +19,14 @@ internal sealed class OwnProcess : INodeProcess
     public IReadOnlyList<NodeId> Nodes { get; }
 
     /// <inheritdoc/>
-    public bool IsUp(NodeId node) => _host.IsUp(node);
+    public bool IsUp(NodeId node) => _starts.GetValueOrDefault(node) is { IsCompleted: false } || _host.IsUp(node);
 
     /// <inheritdoc/>
     public async Task<bool> StartAsync(NodeId node, CancellationToken cancellation)
     {
         try
         {
-            await _host.StartAsync(node).ConfigureAwait(false);
+            await (_starts[node] = _host.StartAsync(node)).ConfigureAwait(false);
             return true;
         }
         catch (Exception refused) when (NodeHost.IsRefusal(refused))
@@ -42,7 +43,13 @@ internal sealed class OwnProcess : INodeProcess
         throw new NotSupportedException("Nodes in the process of the run cannot be paused.");
 
     /// <inheritdoc/>
-    public Task KillAsync(IReadOnlyList<NodeId> nodes) => Task.WhenAll(nodes.Select(_host.CrashAsync));
+    public async Task KillAsync(IReadOnlyList<NodeId> nodes)
+    {
+        // A start cannot be interrupted here. Whoever began it reports its failure.
+        await Task.WhenAll(nodes.Select(n => _starts.GetValueOrDefault(n, Task.CompletedTask)))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(nodes.Select(_host.CrashAsync)).ConfigureAwait(false);
+    }
 
     /// <inheritdoc/>
     public Task StopAsync() => _host.DisposeAsync().AsTask();

@@ -24,9 +24,16 @@ internal sealed class ProcessLog(string path)
     {
         lock (_gate)
         {
-            File.AppendAllLines(path, [line]);
             if (line.Length > 0 && !line.StartsWith("   at ", StringComparison.Ordinal))
                 LastLine = line;
+            try
+            {
+                File.AppendAllLines(path, [line]);
+            }
+            catch (IOException)
+            {
+                // The disk is full. The nodes report that themselves, and the run must go on reading them to learn of it.
+            }
         }
     }
 }

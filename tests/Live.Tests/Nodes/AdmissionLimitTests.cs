@@ -35,7 +35,7 @@ public sealed class AdmissionLimitTests
     }
 
     [Fact]
-    public void Bursts_of_finality_do_not_raise_the_backlog_above_their_mean()
+    public void The_limit_does_not_follow_bursts_of_finality()
     {
         Run(seconds: 90, offered: 10_000, carried: 1_000);
         for (int burst = 0; burst < 20; burst++)
@@ -44,7 +44,8 @@ public sealed class AdmissionLimitTests
             Run(seconds: 4, offered: 10_000, carried: 0);
         }
 
-        Assert.InRange(_open, 1, 3_000);
+        // At the rate of a burst, 10,000 transactions would be final within the horizon.
+        Assert.InRange(_open, 1, 5_000);
     }
 
     [Fact]

@@ -104,8 +104,17 @@ public sealed class StreamSubscriberActorTests : IDisposable
     }
 
     [Fact]
+    public void A_node_that_was_never_answered_asks_again_when_a_leader_is_elected()
+    {
+        _node.Forget();
+        _node.Receive(Given.V3, new LeaderAnnouncement(new Term(2)));
+        Assert.Single(_node.Sent<StreamSubscribe>());
+    }
+
+    [Fact]
     public void A_node_whose_validator_still_follows_stays_with_it()
     {
+        _node.Receive(Given.V2, new StreamBatch([], default, StreamContent.None, default));
         _node.Forget();
         _node.Receive(Given.V3, new LeaderAnnouncement(new Term(2)));
         Assert.Empty(_node.Sent<StreamSubscribe>());
