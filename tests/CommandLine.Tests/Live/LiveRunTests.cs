@@ -121,7 +121,8 @@ public sealed class LiveRunTests
     public async Task Memory_is_the_bottleneck_when_transactions_are_rejected_for_lack_of_it()
     {
         using var folder = ScenarioFolder.With("live.yaml",
-            LiveScenario.Text.Replace("{ role: business, cores: 2, memory: 1GB }", "{ role: business, cores: 2, memory: 20MB }",
+            LiveScenario.Text.Replace("{ role: business, cores: 2, memory: 1GB }",
+                "{ role: business, cores: 2, memory: 200MB, runtime: { base: 166464KB } }", // Nothing is left for the load.
                 StringComparison.Ordinal));
         await folder.RunAsProcessAsync("run", "live.yaml", "--live", "--in-process");
         JsonElement summary = LiveScenario.Summary(folder);
