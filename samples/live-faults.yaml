@@ -10,7 +10,7 @@ deployment:
     - { role: business, cores: 2, memory: 1GB }
 network: lan-10g
 consensus: { electionTimeout: 1s, heartbeat: 200ms }
-batching: { maxDelay: 10ms }
+batching: { maxDelay: 50ms } # Each batch costs every node CPU time: few batches leave half of two cores idle.
 storage: { cache: 32MB, writeBuffer: 16MB, dataSize: 16MB }
 runtime: { base: 100MB }
 node: { threads: 64 }
