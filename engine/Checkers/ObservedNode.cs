@@ -20,6 +20,9 @@ internal sealed class ObservedNode(NodeId id, VotingConfiguration configuration)
     /// <summary>The disk generation.</summary>
     public long DiskGeneration { get; private set; }
 
+    /// <summary>The term that the node last reported; 0 before its first report.</summary>
+    public Term Term { get; set; }
+
     /// <summary>The term that the node leads; 0 if it does not lead.</summary>
     public Term LeadingTerm { get; set; }
 

@@ -178,7 +178,9 @@ public sealed class SafetyMonitor
     public void ConfigurationAdopted(NodeId node, LogIndex index, VotingConfiguration configuration)
     {
         ArgumentNullException.ThrowIfNull(configuration);
-        Note(_leaders.Took(Find(node), index, configuration));
+        ObservedNode observed = Find(node);
+        Note(_leaders.Took(observed, index, configuration));
+        _durability.Decides(observed);
     }
 
     /// <summary>One of the entries that a validator appended is a configuration change.</summary>
@@ -188,6 +190,7 @@ public sealed class SafetyMonitor
     public void LeaderView(NodeId node, Term term, NodeId leader)
     {
         ObservedNode observed = Find(node);
+        observed.Term = term;
         if (leader != node)
         {
             observed.LeadingTerm = Term.Zero;
@@ -196,6 +199,7 @@ public sealed class SafetyMonitor
         if (observed.LeadingTerm == term)
             return;
         observed.LeadingTerm = term;
+        _durability.Decides(observed);
         foreach (string? violation in _leaders.Elected(observed, term))
             Note(violation);
     }

@@ -18,6 +18,33 @@ public sealed class SafetyMonitorTests
         Assert.Empty(_monitor.Violations);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_follower_that_reports_a_commit_before_its_leader_is_judged_by_the_voters_of_the_leader(bool leaderLostItsDisk)
+    {
+        SafetyMonitor monitor = LeaderWithThreeOfFourVoters();
+        monitor.Durable(One, Entries.Behind(0, 1, 1));
+        monitor.Durable(Two, Entries.Behind(0, 1, 1));
+        if (leaderLostItsDisk)
+        {
+            monitor.DiskGenerationBegan(One, 9);
+            monitor.ConfigurationAdopted(One, LogIndex.Zero, VotingConfiguration.Of(4, QuorumRule.Majority));
+        }
+        monitor.Committed(Two, isLeader: false, Entries.Behind(0, 1, 1));
+        Assert.Empty(monitor.Violations);
+    }
+
+    [Fact]
+    public void It_finds_a_follower_that_counts_an_entry_without_a_quorum_of_its_leader()
+    {
+        SafetyMonitor monitor = LeaderWithThreeOfFourVoters();
+        monitor.Durable(Two, Entries.Behind(0, 1, 1));
+        monitor.Durable(NodeId.Validator(4), Entries.Behind(0, 1, 1));
+        monitor.Committed(Two, isLeader: false, Entries.Behind(0, 1, 1));
+        Assert.Contains("only 1 of 3 voters", Assert.Single(monitor.Violations), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void It_finds_a_second_leader_of_a_term() => Finds("election safety", () => _monitor.LeaderView(Two, new Term(1), Two));
 
@@ -259,6 +286,16 @@ public sealed class SafetyMonitorTests
         PlayCorrectHistory();
         violation();
         Assert.StartsWith(property, Assert.Single(_monitor.Violations), StringComparison.Ordinal);
+    }
+
+    /// <summary>The leader has applied the removal of the fourth voter, and its follower has not.</summary>
+    private static SafetyMonitor LeaderWithThreeOfFourVoters()
+    {
+        var monitor = new SafetyMonitor(VotingConfiguration.Of(4, QuorumRule.Majority));
+        monitor.LeaderView(One, new Term(1), One);
+        monitor.LeaderView(Two, new Term(1), One);
+        monitor.ConfigurationAdopted(One, new LogIndex(1), VotingConfiguration.Of(3, QuorumRule.Majority));
+        return monitor;
     }
 
     /// <summary>validator-1 leads and has four entries. Three of them are durable on two of three validators, committed and applied.
