@@ -21,6 +21,7 @@ internal sealed class AdmissionLimit(long most, Duration horizon)
     private long _open;
     private long _openBefore;
     private long _final;
+    private double _usuallyCarried;
     private int _periodsBehind;
     private bool _hasRefused;
 
@@ -50,16 +51,18 @@ internal sealed class AdmissionLimit(long most, Duration horizon)
 
     private void EndPeriod(Duration period, VirtualTime now)
     {
-        long carried = Math.Max(LimitMin, (long)(_final * horizon.Seconds / period.Seconds));
-        if (_hasRefused && Limit < _most)
+        // An overloaded network finalizes in bursts. A limit that followed each of them would let in the next one.
+        double carried = _final * horizon.Seconds / period.Seconds;
+        _usuallyCarried += (carried - _usuallyCarried) * Math.Min(1, period.Seconds / (2 * horizon.Seconds));
+        bool isLimited = Limit < _most;
+        if (_final > 0 || isLimited)
         {
-            // An overloaded network finalizes in bursts. A limit that followed each of them would let in the next one.
-            Limit = Math.Min(_most, Limit + ((carried - Limit) / 4));
-        }
-        else if (_final > 0)
-        {
-            _periodsBehind = _open > carried && _open > 0.9 * _openBefore ? _periodsBehind + 1 : 0;
-            Limit = Math.Min(_most, _periodsBehind >= PeriodsUntilOverload ? carried : 2 * Limit);
+            // A burst also shortens the backlog for a moment. Whoever had to refuse is behind all the same, and one quiet period does
+            // not end an overload.
+            bool isBehind = _hasRefused || (_open > Math.Max(LimitMin, carried) && _open > 0.9 * _openBefore);
+            _periodsBehind = isBehind || isLimited ? Math.Clamp(_periodsBehind + (isBehind ? 1 : -1), 0, PeriodsUntilOverload) : 0;
+            bool isOverloaded = _periodsBehind >= (isLimited ? 1 : PeriodsUntilOverload);
+            Limit = Math.Min(_most, isOverloaded ? Math.Max(LimitMin, (long)_usuallyCarried) : 2 * Limit);
         }
         (_periodStart, _openBefore, _final, _hasRefused) = (now, _open, 0, false);
     }

@@ -49,12 +49,30 @@ public sealed class AdmissionLimitTests
     }
 
     [Fact]
+    public void A_backlog_that_fills_the_memory_shrinks_although_large_batches_and_a_late_client_make_it_uneven()
+    {
+        var limit = new AdmissionLimit(10_000, Duration.FromSeconds(2));
+        int open = 0;
+        for (int second = 0; second < 120; second++)
+        {
+            // The client sends nothing in every fourth second, in which a batch of 2,000 becomes final: 500 a second.
+            while (second % 4 != 0 && limit.TryTake(100, VirtualTime.Zero + Duration.FromSeconds(second)))
+                open += 100;
+            int final = second % 4 == 0 ? Math.Min(open, 2_000) : 0;
+            limit.OnFinal(final);
+            open -= final;
+        }
+
+        Assert.InRange(open, 100, 2_000);
+    }
+
+    [Fact]
     public void After_an_overload_nothing_is_refused_and_the_limit_returns()
     {
         Run(seconds: 90, offered: 10_000, carried: 1_000);
         Run(seconds: 1, offered: 500, carried: 1_000);
 
-        Assert.Equal(0, Run(seconds: 15, offered: 500, carried: 1_000));
+        Assert.Equal(0, Run(seconds: 20, offered: 500, carried: 1_000));
         Assert.Equal((0, Most), (_open, _limit.Limit));
     }
 
