@@ -27,6 +27,9 @@ public static class NodeVariables
         new("DOTNET_GCgen0size", "800000"),
         // Keep memory that a collection has emptied: getting it from the system again costs a fault for each page.
         new("DOTNET_GCRetainVM", "1"),
+        // 256 GiB of addresses for the heap, as without a memory limit. Under a limit the runtime reserves only a small multiple of it,
+        // which partly used regions can fill, and it crashes at the end of that range (dotnet/runtime, issue 129681).
+        new("DOTNET_GCRegionRange", "4000000000"),
         // By default glibc has up to eight arenas per core, and each keeps what was freed in it. Large blocks go back to the system.
         new("MALLOC_ARENA_MAX", "2"),
         new("MALLOC_MMAP_THRESHOLD_", "131072"),
