@@ -109,7 +109,7 @@ internal static class NodeCommand
 
     private static int RunAsOrdered(NodeProcess nodes, string folder)
     {
-        using var interrupt = new Interrupt();
+        using var interrupt = new Interrupt(ignoresCtrlC: true);
         nodes.RunAsOrderedAsync(new RunFolder(folder), Console.Out.WriteLine, interrupt.Token).GetAwaiter().GetResult();
         return ExitCode.Done;
     }

@@ -10,9 +10,11 @@ internal sealed class Interrupt : IDisposable
     private readonly PosixSignalRegistration[] _registrations;
 
     /// <summary>Starts to handle signals.</summary>
-    public Interrupt() => _registrations =
+    /// <param name="ignoresCtrlC">For a child that its parent stops. Ctrl-C reaches all processes of a terminal, and the parent would
+    /// measure the end of its children as an outage.</param>
+    public Interrupt(bool ignoresCtrlC = false) => _registrations =
     [
-        PosixSignalRegistration.Create(PosixSignal.SIGINT, Cancel),
+        PosixSignalRegistration.Create(PosixSignal.SIGINT, ignoresCtrlC ? context => context.Cancel = true : Cancel),
         PosixSignalRegistration.Create(PosixSignal.SIGTERM, Cancel),
     ];
 

@@ -83,6 +83,18 @@ public sealed class LiveRunTests
         Assert.Equal(["live.yaml", "results"], folder.Entries);
     }
 
+    [SignalFact]
+    public async Task Nodes_leave_Ctrl_C_to_their_run_so_that_it_measures_no_outage()
+    {
+        using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);
+        using var process = CommandProcess.Start(folder.Path, ["run", "live.yaml", "--live"]);
+        await process.UnderWayAsync();
+        await process.SignalChildrenAsync("INT");
+        (await process.EndAsync()).Exits(0);
+
+        LiveScenario.AllIsThere(LiveScenario.Summary(folder));
+    }
+
     [Fact]
     public async Task Settings_that_live_runs_do_not_support_are_rejected_before_anything_starts()
     {

@@ -93,9 +93,14 @@ internal sealed partial class CommandProcess : IDisposable
     public bool HasSaid(string text) => _errorLines.Any(line => line.Contains(text, StringComparison.Ordinal));
 
     /// <summary>Sends a signal by its short name.</summary>
-    public async Task SignalAsync(string name)
+    public Task SignalAsync(string name) => SendAsync("kill", $"-{name}", _process.Id.ToString());
+
+    /// <summary>Sends a signal to the processes that the command started.</summary>
+    public Task SignalChildrenAsync(string name) => SendAsync("pkill", $"-{name}", "-P", _process.Id.ToString());
+
+    private static async Task SendAsync(string program, params string[] arguments)
     {
-        using var kill = Process.Start("kill", [$"-{name}", _process.Id.ToString()]);
+        using var kill = Process.Start(program, arguments);
         await kill.WaitForExitAsync().WaitAsync(Deadline);
         Assert.Equal(0, kill.ExitCode);
     }
