@@ -10,13 +10,13 @@ deployment:
     - { role: business, cores: 2, memory: 1GB }
 network: lan-10g
 consensus: { electionTimeout: 1s, heartbeat: 200ms }
-batching: { maxDelay: 50ms } # Each batch costs every node CPU time: few batches leave half of two cores idle.
+batching: { maxDelay: 100ms } # Each batch costs every node CPU time: few batches leave half of two cores idle.
 storage: { cache: 32MB, writeBuffer: 16MB, dataSize: 16MB }
 runtime: { base: 100MB }
 node: { threads: 64 }
 workload:
   accounts: { count: 100K, skew: none }
-  stages: [ { rate: 500/s, for: rest } ]
+  stages: [ { rate: 300/s, for: rest } ]
 faults: # Kills come last: processes need some seconds to start.
   - { at: 12s, pause: leader, for: 3s }
   - { at: 16s, pause: validator-3, for: 2s }

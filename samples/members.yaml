@@ -11,13 +11,13 @@ deployment:
     - { role: slim, cores: 2, memory: 1GB }
 network: lan-10g
 consensus: { electionTimeout: 500ms, heartbeat: 100ms }
-batching: { maxDelay: 50ms } # Each batch costs every node CPU time: few batches leave half of two cores idle.
+batching: { maxDelay: 100ms } # Each batch costs every node CPU time: few batches leave half of two cores idle.
 storage: { cache: 32MB, writeBuffer: 16MB, dataSize: 16MB }
 runtime: { base: 100MB }
 node: { threads: 64 }
 workload:
   accounts: { count: 100K, skew: none }
-  stages: [ { rate: 500/s, for: rest } ]
+  stages: [ { rate: 300/s, for: rest } ]
 faults:
   - { at: 10s, join: validator-4 }
   - { at: 14s, join: validator-5 }
