@@ -16,6 +16,9 @@ namespace Aurigraph.Live.Load;
 /// node is unreachable count as rejected. The driver reconnects until it is stopped.</summary>
 internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
 {
+    /// <summary>A driver that is late would otherwise sign for seconds, and then send megabytes at once.</summary>
+    private const int SubmissionMax = 1_000;
+
     private static readonly Duration Pause = Duration.FromMilliseconds(1);
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(100);
 
@@ -50,7 +53,7 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
         (_node, _address, _clock, _source, _options, _journal, _acknowledged, _log) =
             (node, address, clock, source, options, journal, acknowledged, log);
         _nonce = source.FirstNonce;
-        _openMax = ClientFrames.TransactionsIn(source.Size, options.MaxFrame);
+        _openMax = Math.Min(SubmissionMax, ClientFrames.TransactionsIn(source.Size, options.MaxFrame));
     }
 
     /// <summary>Transactions submitted so far.</summary>

@@ -26,16 +26,21 @@ internal sealed class AdmissionGate(NodeId node, AdmissionLimit limit, INodeProb
         Duration.Max(HorizonMin * experiment.Live.Slowdown, experiment.Consensus.ElectionTimeoutMin),
         (experiment.Batching.MaxDelay + experiment.Consensus.AppendDelay) * 4);
 
-    /// <summary>Whether transactions may be submitted to the node. If not, they have been rejected as overloaded.</summary>
-    public bool Admits(TransactionGroup group)
+    /// <summary>Returns the first transactions of a submission that the node may get, or null for none. The others have been rejected as
+    /// overloaded.</summary>
+    public TransactionGroup? Admit(TransactionGroup group)
     {
+        int taken;
         lock (_gate)
-        {
-            if (limit.TryTake(group.Count, MonotonicClock.Instance.Now))
-                return true;
-        }
-        probe.On(new Rejected(node, RejectionReason.Overloaded, group, group.Count));
-        return false;
+            taken = limit.Take(group.Count, MonotonicClock.Instance.Now);
+        if (taken == group.Count)
+            return group;
+        probe.On(new Rejected(node, RejectionReason.Overloaded, group, group.Count - taken));
+        if (taken == 0)
+            return null;
+        // A copy, because a part would keep the bytes of the whole submission in memory.
+        TransactionGroup part = group.Take(taken);
+        return new TransactionGroup(part.Scheduled.ToArray(), part.Content.ToArray(), group.Submitter);
     }
 
     /// <inheritdoc/>

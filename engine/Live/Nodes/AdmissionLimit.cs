@@ -28,19 +28,17 @@ internal sealed class AdmissionLimit(long most, Duration horizon)
     /// <summary>No transactions are taken while this many are open.</summary>
     public long Limit { get; private set; } = most;
 
-    /// <summary>Takes a group of transactions, or none of them.</summary>
-    public bool TryTake(int count, VirtualTime now)
+    /// <summary>Takes as many transactions of a group as the limit allows.</summary>
+    /// <returns>How many, from 0 to <paramref name="count"/>.</returns>
+    public int Take(int count, VirtualTime now)
     {
         Duration period = now - (_periodStart ??= now);
         if (period * 2 >= horizon)
             EndPeriod(period, now);
-        if (_open >= Limit)
-        {
-            _hasRefused = true;
-            return false;
-        }
-        _open += count;
-        return true;
+        int taken = (int)Math.Clamp(Limit - _open, 0, count);
+        _hasRefused |= taken < count;
+        _open += taken;
+        return taken;
     }
 
     /// <summary>Transactions that were taken are final.</summary>
@@ -57,9 +55,9 @@ internal sealed class AdmissionLimit(long most, Duration horizon)
         bool isLimited = Limit < _most;
         if (_final > 0 || isLimited)
         {
-            // A burst also shortens the backlog for a moment. Whoever had to refuse is behind all the same, and one quiet period does
-            // not end an overload.
-            bool isBehind = _hasRefused || (_open > Math.Max(LimitMin, carried) && _open > 0.9 * _openBefore);
+            // A burst also shortens the backlog for a moment. Whoever had to refuse is behind all the same, unless nothing is left to do.
+            // One quiet period does not end an overload.
+            bool isBehind = (_hasRefused && _open > 0) || (_open > Math.Max(LimitMin, carried) && _open > 0.9 * _openBefore);
             _periodsBehind = isBehind || isLimited ? Math.Clamp(_periodsBehind + (isBehind ? 1 : -1), 0, PeriodsUntilOverload) : 0;
             bool isOverloaded = _periodsBehind >= (isLimited ? 1 : PeriodsUntilOverload);
             Limit = Math.Min(_most, isOverloaded ? Math.Max(LimitMin, (long)_usuallyCarried) : 2 * Limit);

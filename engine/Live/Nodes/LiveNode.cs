@@ -184,8 +184,8 @@ internal sealed class LiveNode : IAsyncDisposable
 
         void Submit(TransactionGroup group)
         {
-            if (gate.Admits(group))
-                entry.Submit(group);
+            if (gate.Admit(group) is { } admitted)
+                entry.Submit(admitted);
         }
     }
 

@@ -56,14 +56,30 @@ public sealed class AdmissionLimitTests
         for (int second = 0; second < 120; second++)
         {
             // The client sends nothing in every fourth second, in which a batch of 2,000 becomes final: 500 a second.
-            while (second % 4 != 0 && limit.TryTake(100, VirtualTime.Zero + Duration.FromSeconds(second)))
-                open += 100;
+            while (second % 4 != 0 && limit.Take(100, VirtualTime.Zero + Duration.FromSeconds(second)) is > 0 and int taken)
+                open += taken;
             int final = second % 4 == 0 ? Math.Min(open, 2_000) : 0;
             limit.OnFinal(final);
             open -= final;
         }
 
         Assert.InRange(open, 100, 2_000);
+    }
+
+    [Fact]
+    public void Rare_large_submissions_keep_the_network_busy_and_the_backlog_short()
+    {
+        int taken = 0;
+        for (int round = 0; round < 100; round++, _now += Duration.FromSeconds(3))
+        {
+            int now = _limit.Take(13_000, _now);
+            int final = Math.Min(_open + now, 1_500);
+            _limit.OnFinal(final);
+            (_open, taken) = (_open + now - final, taken + now);
+        }
+
+        Assert.InRange(taken - _open, 100_000, 150_000);
+        Assert.InRange(_open, 0, 3_000);
     }
 
     [Fact]
@@ -87,12 +103,12 @@ public sealed class AdmissionLimitTests
     [Fact]
     public void Transactions_that_the_node_rejects_make_room()
     {
-        Assert.True(_limit.TryTake(Most, _now));
-        Assert.False(_limit.TryTake(1, _now));
+        Assert.Equal(Most, _limit.Take(Most + 5, _now));
+        Assert.Equal(0, _limit.Take(1, _now));
 
         _limit.OnRejected(1);
 
-        Assert.True(_limit.TryTake(1, _now));
+        Assert.Equal(1, _limit.Take(2, _now));
     }
 
     /// <summary>Offers and finalizes transactions at rates per second, and returns how many were refused.</summary>
@@ -101,10 +117,9 @@ public sealed class AdmissionLimitTests
         int refused = 0;
         for (int step = 0; step < seconds * 10; step++, _now += Duration.FromMilliseconds(100))
         {
-            if (_limit.TryTake(offered / 10, _now))
-                _open += offered / 10;
-            else
-                refused += offered / 10;
+            int taken = _limit.Take(offered / 10, _now);
+            _open += taken;
+            refused += (offered / 10) - taken;
             int final = Math.Min(_open, carried / 10);
             _limit.OnFinal(final);
             _open -= final;
