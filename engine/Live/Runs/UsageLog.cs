@@ -23,6 +23,9 @@ internal sealed class UsageLog
         _last = sample;
         if (sample.ResidentBytes > PeakResident)
             (PeakResident, Peak) = (sample.ResidentBytes, sample);
+        // Samples from before the run all have its start as their time. Only the last one stays, or starting would count as load.
+        if (_samples.Count > 0 && _samples[^1].At == at)
+            _samples.RemoveAt(_samples.Count - 1);
         _samples.Add((at, sample with
         {
             CpuNanoseconds = before.CpuNanoseconds + Since(last.CpuNanoseconds, sample.CpuNanoseconds),

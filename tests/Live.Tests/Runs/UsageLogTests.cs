@@ -16,6 +16,16 @@ public sealed class UsageLogTests
     }
 
     [Fact]
+    public void What_a_process_used_before_the_run_does_not_count_in_its_first_second()
+    {
+        var log = new UsageLog();
+        log.Add(At(0), Sample(cpu: 100));
+        log.Add(At(0), Sample(cpu: 900));
+        log.Add(At(1), Sample(cpu: 950));
+        Assert.Equal(50, log.Between(At(0), At(1)).CpuNanoseconds);
+    }
+
+    [Fact]
     public void Usage_continues_after_a_process_restart()
     {
         var log = new UsageLog();
