@@ -90,7 +90,10 @@ public sealed class AutoSlowdown
             string basis = FormattableString.Invariant($"a pilot at {factor} used {cores:0.00} of {_fit.MachineCores} cores, ")
                 + FormattableString.Invariant($"and {seen.Usage.IdleCores:0.00} without load");
             if (share < SaturatedShare || seen.Result.Throughput.CommittedTps >= CarriedShare * seen.Result.Throughput.OfferedTps)
-                return (SlowdownRule.For(factor, share, seen.Usage.IdleCores / _fit.MachineCores), basis);
+            {
+                double budget = SlowdownRule.BudgetOf(scenario.Experiment);
+                return (SlowdownRule.For(factor, share, seen.Usage.IdleCores / _fit.MachineCores, budget), basis);
+            }
             display.Say($"The pilot fell behind: {basis}.");
             if (pilots == PilotsMax)
                 throw new LiveRunException($"--slowdown auto: this machine did not carry the nodes: {basis}. " +

@@ -20,4 +20,13 @@ public sealed class SlowdownRuleTests
     [InlineData("[{ at: 100ms, crash: validator-1, restartAfter: 100ms }]", 8)]
     public void A_restart_gets_real_time_before_the_drain_is_over(string faults, double expected) => Assert.Equal(
         expected, SlowdownRule.ForRestarts(ScenarioReader.ReadText(ScenarioFolder.Small, "a.yaml", [$"faults={faults}"]).Experiment!));
+
+    [Theory]
+    [InlineData("[{ at: 100ms, crash: validator-1 }]", 20)]
+    [InlineData("[{ at: 100ms, crash: validator-1, restartAfter: 100ms }]", 28)]
+    public void A_restart_during_the_load_gets_spare_cores(string faults, double expected)
+    {
+        double budget = SlowdownRule.BudgetOf(ScenarioReader.ReadText(ScenarioFolder.Small, "a.yaml", [$"faults={faults}"]).Experiment!);
+        Assert.Equal(expected, SlowdownRule.For(slowdown: 20, share: 0.69, idleShare: 0, budget));
+    }
 }
