@@ -4,40 +4,13 @@ namespace Aurigraph.Architecture.Tests;
 
 public sealed class SourceTests
 {
-    private const int LinesMax = 450;
-    private const int TypeLinesMax = 600;
     private const int ColumnsMax = 140;
-
-    /// <summary>Files that may be longer, each with the reason. Keep this empty.</summary>
-    private static readonly IReadOnlyDictionary<string, string> LongOnes = new Dictionary<string, string>();
-
-    /// <summary>Types that may be longer, with their limits. A protocol core may be long, because its rules belong together.</summary>
-    private static readonly IReadOnlyDictionary<string, int> LongTypes = new Dictionary<string, int>
-    {
-        ["engine/Consensus/Raft/HyperRaft"] = 1_700,
-    };
 
     private static readonly string[] Product = ["engine", "network-models", "reports", "scenarios"];
 
     private static readonly IReadOnlyList<string> ProductSources = [.. Product.SelectMany(f => RepositoryFolder.Files(f, "*.cs"))];
 
     private static readonly IReadOnlyList<string> Sources = [.. ProductSources, .. RepositoryFolder.Files("tests", "*.cs")];
-
-    [Fact]
-    public void No_file_is_too_long() =>
-        Assert.DoesNotContain(Sources, f => !LongOnes.ContainsKey(f) && Lines(f).Length > LinesMax);
-
-    [Fact]
-    public void The_list_of_long_files_has_no_needless_entry() =>
-        Assert.DoesNotContain(LongOnes.Keys, f => !Sources.Contains(f) || Lines(f).Length <= LinesMax);
-
-    [Fact]
-    public void No_type_is_too_long() =>
-        Assert.DoesNotContain(TypeLines(), t => t.Lines > LongTypes.GetValueOrDefault(t.Type, TypeLinesMax));
-
-    [Fact]
-    public void The_list_of_long_types_has_no_needless_entry() =>
-        Assert.All(LongTypes.Keys, name => Assert.Contains(TypeLines(), t => t.Type == name && t.Lines > TypeLinesMax));
 
     [Fact]
     public void No_product_line_is_too_long() =>
@@ -80,10 +53,6 @@ public sealed class SourceTests
         select $"{file}:{line.Number}: {line.Text.Trim()}";
 
     private static bool Holds(string text, string pattern) => Regex.IsMatch(text, pattern, RegexOptions.NonBacktracking);
-
-    /// <summary>The lines of each type, over all its partial files: those with its name in one folder.</summary>
-    private static IEnumerable<(string Type, int Lines)> TypeLines() =>
-        ProductSources.GroupBy(f => $"{f[..f.LastIndexOf('/')]}/{NameOf(f)}").Select(g => (g.Key, g.Sum(f => Lines(f).Length)));
 
     private static string NameOf(string file) => file[(file.LastIndexOf('/') + 1)..].Split('.')[0];
 

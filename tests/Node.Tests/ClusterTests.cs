@@ -1,7 +1,7 @@
-using Aurigraph.Consensus.Tests.Harness;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Tests.Harness;
 using CsCheck;
+using RandomCases = Aurigraph.Consensus.Tests.Harness.RandomCases;
 
 namespace Aurigraph.Node.Tests;
 

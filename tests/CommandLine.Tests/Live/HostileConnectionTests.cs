@@ -10,6 +10,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 
 /// <summary>Four nodes in this process commit a load while ten thousand hostile connections attack the ports of two of them, the leader and
 /// the admitting node.</summary>
+[Trait("Category", "live")]
 [Collection(SerialCollection.Name)]
 public sealed class HostileConnectionTests(ITestOutputHelper output) : IDisposable
 {

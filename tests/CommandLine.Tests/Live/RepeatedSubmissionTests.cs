@@ -10,6 +10,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 
 /// <summary>Clients send one transfer several times at once to two nodes, one of which restarts in the meantime: each transfer takes effect
 /// once. AURIGRAPH_REPEAT_ROUNDS sets the number of rounds (default 2), AURIGRAPH_REPEAT_SEED chooses when the node stops.</summary>
+[Trait("Category", "live")]
 [Collection(SerialCollection.Name)]
 public sealed class RepeatedSubmissionTests(ITestOutputHelper output) : IDisposable
 {

@@ -4,6 +4,7 @@ using Aurigraph.Units;
 namespace Aurigraph.CommandLine.Tests.Live;
 
 /// <summary>A node with another scenario in a cluster.</summary>
+[Trait("Category", "live")]
 public sealed class StrangePeerTests : IDisposable
 {
     private readonly ScenarioFolder _folder = ScenarioFolder.With("live.yaml", """

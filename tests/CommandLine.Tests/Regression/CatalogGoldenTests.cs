@@ -3,6 +3,7 @@ using Aurigraph.CommandLine.Tests.Running;
 namespace Aurigraph.CommandLine.Tests.Regression;
 
 /// <summary>Catalog scenarios and samples reproduce their golden files to the last event.</summary>
+[Trait("Category", "slow")]
 public class CatalogGoldenTests
 {
     public static TheoryData<string> Recorded()
