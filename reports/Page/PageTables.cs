@@ -14,7 +14,7 @@ internal static class PageTables
 {
     private const int ElectionsMax = 12;
     private const int ContainersMax = 60;
-    private const double High = 0.9;
+    private const double High = LoadShares.Saturated;
 
     /// <summary>Intervals without a leader, each with the fault that explains it.</summary>
     public static string Elections(RunResult result)

@@ -7,7 +7,7 @@ namespace Aurigraph.Reports.Text;
 internal static class Findings
 {
     /// <summary>If the committed rate is below this share of the offered rate, the system is saturated.</summary>
-    public const double CarriedShare = 0.98;
+    public const double CarriedShare = LoadShares.Carried;
 
     /// <summary>The operations of clients on the key-value store; empty when there were none.</summary>
     public static string Operations(RunResult result)
@@ -105,8 +105,8 @@ internal static class Findings
 
     public static string Containers(RunResult result)
     {
-        int narrow = result.Containers.Count(c => Share(c) > 0.9);
-        int busy = result.Containers.Count(c => Busy(c) > 0.9);
+        int narrow = result.Containers.Count(c => Share(c) > LoadShares.Saturated);
+        int busy = result.Containers.Count(c => Busy(c) > LoadShares.Saturated);
         return (narrow, busy) switch
         {
             (0, 0) => "No container is short of memory, cores, NIC or disk",

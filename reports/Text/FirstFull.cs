@@ -8,7 +8,7 @@ namespace Aurigraph.Reports.Text;
 /// for 90 % of the time over at least three seconds, and memory once it is refused.</summary>
 internal static class FirstFull
 {
-    private const double Full = 0.9;
+    private const double Full = LoadShares.Saturated;
     private const double SecondsMin = 3;
 
     /// <summary>A resource that was full.</summary>

@@ -7,7 +7,7 @@ namespace Aurigraph.Reports.Text;
 /// <summary>Explains why less was committed than offered. A resource counts as the cause only if it was almost saturated.</summary>
 internal static class LossCause
 {
-    private const double Saturated = 0.9;
+    private const double Saturated = LoadShares.Saturated;
 
     /// <summary>Returns the cause as a clause without a full stop.</summary>
     public static string Of(RunResult result, ExperimentDefinition experiment)

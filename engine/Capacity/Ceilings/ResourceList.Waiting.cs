@@ -1,5 +1,5 @@
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.NetworkModels;
 using Aurigraph.Units;
 
@@ -56,7 +56,7 @@ internal sealed partial class ResourceList
         double byNode =
             Math.Min(_experiment.Mempool.MaxTransactions, Math.Floor((double)_experiment.Mempool.MaxBytes.Bytes / BytesPerTransaction));
         bool atRandom = _experiment.Workload.Arrival == ArrivalProcess.Poisson;
-        double all = (atRandom ? Math.Min(byNode, ErlangLoss.Offered(byNode, SteadyState.RefusedShareMax)) : byNode) / LargestShare;
+        double all = (atRandom ? Math.Min(byNode, ErlangLoss.Offered(byNode, LoadShares.RefusedMax)) : byNode) / LargestShare;
         string places = atRandom
             ? $"{Figures.Scaled(all)} of {Figures.Scaled(byNode / LargestShare)} transactions (random arrivals, 1 in 1000 refused)"
             : $"{Figures.Scaled(all)} transactions";

@@ -16,7 +16,7 @@ namespace Aurigraph.Capacity.Search;
 public sealed class RetryStorm(IProbeRunner runner, ExperimentDefinition scenario, Duration longest, Duration within)
 {
     /// <summary>Part of the offered load that must be answered in time.</summary>
-    public const double GoodShare = 0.9;
+    public const double GoodShare = LoadShares.CarriedBriefly;
 
     /// <summary>Transactions to judge a run by. Random arrivals then vary by about 2 %, far less than the share that may fail.</summary>
     private const double Sample = 2_000;

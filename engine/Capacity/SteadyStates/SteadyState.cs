@@ -17,13 +17,10 @@ namespace Aurigraph.Capacity.SteadyStates;
 /// finality limit.</para></summary>
 public static class SteadyState
 {
-    /// <summary>The largest share of transactions that may be refused under a sustained load.</summary>
-    internal const double RefusedShareMax = 0.001;
-
     /// <summary>If a smaller share of the transactions becomes final, no longer window is tried.</summary>
     internal const double FinalShareInsufficient = 0.995;
 
-    private const double FinalShareMin = 1 - RefusedShareMax;
+    private const double FinalShareMin = 1 - LoadShares.RefusedMax;
     private const double FinalShareSufficient = 0.9998;
     private const double GrowthMin = 0.001;
     private const double GrowthCertain = 0.005;

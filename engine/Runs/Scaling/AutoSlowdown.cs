@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Live.Runs;
+using Aurigraph.Measurement;
 using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios;
@@ -17,9 +18,6 @@ public sealed class AutoSlowdown
 
     /// <summary>A pilot that uses more of the cores and falls behind wanted still more, so it is repeated at a larger factor.</summary>
     private const double SaturatedShare = 0.85;
-
-    /// <summary>The share of its load that a pilot commits if it does not fall behind. Its window is too short to ask for more.</summary>
-    private const double CarriedShare = 0.9;
 
     private const int PilotsMax = 3;
 
@@ -89,7 +87,8 @@ public sealed class AutoSlowdown
             double share = cores / _fit.MachineCores;
             string basis = FormattableString.Invariant($"a pilot at {factor} used {cores:0.00} of {_fit.MachineCores} cores, ")
                 + FormattableString.Invariant($"and {seen.Usage.IdleCores:0.00} without load");
-            if (share < SaturatedShare || seen.Result.Throughput.CommittedTps >= CarriedShare * seen.Result.Throughput.OfferedTps)
+            Throughput rates = seen.Result.Throughput;
+            if (share < SaturatedShare || rates.CommittedTps >= LoadShares.CarriedBriefly * rates.OfferedTps)
             {
                 double budget = SlowdownRule.BudgetOf(scenario.Experiment);
                 return (SlowdownRule.For(factor, share, seen.Usage.IdleCores / _fit.MachineCores, budget), basis);

@@ -14,7 +14,6 @@ namespace Aurigraph.Studies.Planning;
 /// is made again with more headroom, until one succeeds or no larger headroom is left to try.</summary>
 public sealed class PlanVerification(PlanStudy plans, PlanTarget target, IProgressDisplay? display, CancellationToken cancellation)
 {
-    private const double Delivered = 0.99;
     private static readonly double[] Headrooms = [0, 0.1, 0.25];
     private static readonly Duration Warmup = Duration.FromSeconds(2);
     private static readonly Duration Window = Duration.FromSeconds(4);
@@ -45,6 +44,8 @@ public sealed class PlanVerification(PlanStudy plans, PlanTarget target, IProgre
     {
         Duration load = Warmup + Window;
         var rate = new Rate(target.Tps);
+        var carried = new Threshold(
+            $"committedTps >= {LoadShares.CarriedByPlan} x target", "committedTps", ">=", target.Tps * LoadShares.CarriedByPlan);
         ExperimentDefinition steady = planned with
         {
             Warmup = Warmup,
@@ -53,8 +54,7 @@ public sealed class PlanVerification(PlanStudy plans, PlanTarget target, IProgre
             Faults = [],
             SafetyChecks = false,
             Workload = planned.Workload with { Stages = [new LoadStage(Duration.Zero, load, rate, rate)] },
-            Thresholds = [new Threshold($"committedTps >= {Delivered} x target", "committedTps", ">=", target.Tps * Delivered),
-                .. target.Conditions],
+            Thresholds = [carried, .. target.Conditions],
         };
         using var progress = new ProgressLine(display, steady);
         RunResult result = SimulationRun.Execute(steady, new RunIdentity(ThisMachine.Version, ThisMachine.Environment), progress.Show,
