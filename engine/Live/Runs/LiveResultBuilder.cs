@@ -18,52 +18,30 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
     /// <summary>Builds the result.</summary>
     public RunResult Build()
     {
-        CensoredLatencies finality = _recorder.Transactions.Finality(run.End);
         var figures = new RecordedFigures(_recorder);
-        ContainerFigures[] containers = Containers();
         (LogIndex, ulong Hash) state = experiment.Deployment.AllNodes.Select(_recorder.Commits.AppliedBy).MaxBy(a => a.Index);
-        return new RunResult
-        {
-            Scenario = experiment.Name,
-            Seed = experiment.Seed,
-            Mode = "live",
-            Version = identity.Version,
-            Partial = facts.Partial,
-            Environment = identity.Environment,
-            TraceHash = state.Hash.ToString("x16"),
-            Wall = new WallClock(facts.WallSeconds, null, null, null),
-            Throughput = figures.Throughput(facts.Audit, facts.CommittedUnacknowledged, run.End) with { Lost = facts.Lost },
-            Finality = finality.ToDistribution(),
-            Intervals = figures.Intervals(),
-            Phases = figures.Phases(),
-            Batches = _recorder.Batches.Figures(),
-            Consensus = figures.Consensus(run.Window, run.End),
-            Nodes = Nodes(),
-            Containers = containers,
-            Storage = Storage(),
-            Health = new HealthFigures(run.PassRate, facts.Restarts, facts.StartupMs),
-            Bottleneck = Busiest(containers),
-            Warnings = [.. facts.Warnings, .. Notes()],
-            Safety = new SafetyFigures(_recorder.Checked, [.. _recorder.Safety.Violations]),
-            LastEvents = _recorder.Explanation(run.End),
-            Thresholds = [],
-            Timeline = _recorder.Transactions.Timeline(run.End),
-            Resources = Resources(),
-            FinalityCurve = finality.Curve(),
-            Elections = _recorder.Leadership.Gaps(run.End),
-            Standstills = figures.Standstills(run.End),
-            Leaders = _recorder.Leadership.Spans(run.End),
-            Faults = [.. facts.Faults.Select(f => f with { EndMs = Math.Min(f.EndMs, run.End.Milliseconds) })],
-            Steadiness = _recorder.Transactions.Steadiness.Series(run.End),
-            MemoryShortages = [],
-        };
+        return figures.Result(experiment, identity, run.Window, run.End, new WorldFigures(
+            Mode: "live",
+            Partial: facts.Partial,
+            TraceHash: state.Hash.ToString("x16"),
+            Wall: new WallClock(facts.WallSeconds, null, null, null),
+            Throughput: figures.Throughput(facts.Audit, facts.CommittedUnacknowledged, run.End) with { Lost = facts.Lost },
+            Nodes: Nodes(),
+            Containers: Containers(),
+            Hosts: [],
+            Storage: Storage(figures.LongestStallMs(run.End)),
+            Health: new HealthFigures(run.PassRate, facts.Restarts, facts.StartupMs),
+            Warnings: [.. facts.Warnings, .. Notes()],
+            Resources: Resources(),
+            Faults: [.. facts.Faults.Select(f => f with { EndMs = Math.Min(f.EndMs, run.End.Milliseconds) })],
+            OtherResources: [MachineCores()]));
     }
 
-    private StorageFigures Storage()
+    private StorageFigures Storage(double stallMs)
     {
         UsageSample[] used = [.. run.Usage.Values.Select(u => u.Between(run.Window.Start, run.Window.End))];
         StoreUse store = used.Select(u => u.Store).Where(s => s.Lookups > 0).Aggregate(default(StoreUse), (sum, s) => sum + s);
-        return new StorageFigures(store.HitRatio, null, StallMs(), used.Sum(u => u.WrittenBytes) / run.Window.Length.Seconds)
+        return new StorageFigures(store.HitRatio, null, stallMs, used.Sum(u => u.WrittenBytes) / run.Window.Length.Seconds)
         {
             ReadsPerTransaction = store.ReadsPerTransaction,
         };
@@ -181,34 +159,12 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
         parts.Sum(p => p.Mempool), parts.Sum(p => p.Bodies), parts.Sum(p => p.Log), parts.Sum(p => p.StateCache),
         parts.Sum(p => p.WriteBuffer), parts.Sum(p => p.Network), parts.Sum(p => p.Runtime));
 
-    /// <summary>Finds the bottleneck. If a process was killed or transactions were rejected for lack of memory, it is memory: no other
-    /// resource can be full then.</summary>
-    private Bottleneck Busiest(ContainerFigures[] containers)
+    /// <summary>The cores that all nodes and the load driver share.</summary>
+    private Bottleneck MachineCores()
     {
-        ContainerFigures? fullest = containers.MaxBy(c => (c.MemoryKills, c.MemoryPeak / (double)c.MemoryLimit));
-        if (fullest is not null && (fullest.MemoryKills > 0 || _recorder.Transactions.Rejections.GetValueOrDefault("memory") > 0))
-            return new Bottleneck("memory", fullest.Id, Math.Min(1, fullest.MemoryPeak / (double)fullest.MemoryLimit));
-        double machine = run.Usage.Values.Sum(u => u.Between(run.Window.Start, run.Window.End).CpuNanoseconds) + facts.DriverCpuNanoseconds;
-        var found = new List<Bottleneck>
-        {
-            new("cpu", "this machine", machine / (run.Window.Length.Nanoseconds * (double)identity.Environment.Cores))
-        };
-        foreach (ContainerFigures container in containers)
-        {
-            found.Add(new Bottleneck("cpu", container.Id, container.CpuUtilisation));
-            found.Add(new Bottleneck("egress", container.Id, container.EgressUtilisation));
-            found.Add(new Bottleneck("ingress", container.Id, container.IngressUtilisation));
-            found.Add(new Bottleneck("disk", container.Id, container.DiskUtilisation));
-        }
-        Bottleneck busiest = found.MaxBy(b => b.Utilisation)!;
-        Bottleneck? window = _recorder.Windows
-            .Select(w => new Bottleneck("window", w.Key.ToString(), w.Value.Share(run.End))).MaxBy(b => b.Utilisation);
-        return busiest.Utilisation < 0.9 && window is not null && window.Utilisation > Math.Max(0.5, busiest.Utilisation)
-            ? window
-            : busiest;
+        double used = run.Usage.Values.Sum(u => u.Between(run.Window.Start, run.Window.End).CpuNanoseconds) + facts.DriverCpuNanoseconds;
+        return new Bottleneck("cpu", "this machine", used / (run.Window.Length.Nanoseconds * (double)identity.Environment.Cores));
     }
-
-    private double StallMs() => _recorder.Stalls.Values.Select(c => c.Held(run.End).Milliseconds).DefaultIfEmpty(0).Max();
 
     private IEnumerable<Warning> Notes()
     {

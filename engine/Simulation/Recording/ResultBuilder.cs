@@ -19,47 +19,47 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
     {
         AuditResult audit = LossAudit.Run(world);
         IReadOnlyList<ContainerFigures> containers = Containers();
-        CensoredLatencies finality = _recorder.Transactions.Finality(_end);
-        IReadOnlyList<HostFigures> hosts = Hosts();
         var figures = new RecordedFigures(_recorder);
-        return new RunResult
+        RunResult result = figures.Result(world.Experiment, identity, world.Window, _end, new WorldFigures(
+            Mode: "simulation",
+            Partial: partial,
+            TraceHash: world.Trace.Hash,
+            Wall: new WallClock(null, world.Kernel.EventCount, null, _end.Seconds) { CommittedBatches = _recorder.Commits.Batches },
+            Throughput: figures.Throughput(audit, Unacknowledged(audit), _end) with { GoodputTps = world.Load.GoodputTps },
+            Nodes: Nodes(),
+            Containers: containers,
+            Hosts: Hosts(),
+            Storage: Storage(figures.LongestStallMs(_end)),
+            Health: world.Health.Figures(),
+            Warnings: new RunWarnings(world, containers, operations).All(),
+            Resources: world.Resources.Series(),
+            Faults: world.Faults.Spans(_end),
+            OtherResources: ApplyLanes(containers)));
+        return result with
         {
-            Scenario = world.Experiment.Name,
-            Seed = world.Experiment.Seed,
-            Mode = "simulation",
-            Version = identity.Version,
-            Partial = partial,
-            Environment = identity.Environment,
-            TraceHash = world.Trace.Hash,
-            Wall = new WallClock(null, world.Kernel.EventCount, null, _end.Seconds) { CommittedBatches = _recorder.Commits.Batches },
-            Throughput = figures.Throughput(audit, Unacknowledged(audit), _end) with { GoodputTps = world.Load.GoodputTps },
-            Finality = finality.ToDistribution(),
             FinalityCorrected = _recorder.Transactions.FinalityCorrected(world.Experiment.Workload, _end)?.ToDistribution(),
-            Intervals = figures.Intervals(),
-            Phases = figures.Phases(),
-            Batches = _recorder.Batches.Figures(),
-            Consensus = figures.Consensus(world.Window, _end),
-            Nodes = Nodes(),
-            Containers = containers,
-            Hosts = hosts,
-            Storage = Storage(),
-            Health = world.Health.Figures(),
-            Bottleneck = new BottleneckFinder(world, containers, hosts).Find(),
-            Warnings = new RunWarnings(world, containers, operations).All(),
-            Safety = new SafetyFigures(Checked(), [.. _recorder.Safety.Violations]),
-            LastEvents = _recorder.Explanation(_end),
+            Safety = result.Safety with { Checked = Checked() },
             Operations = operations,
-            Thresholds = [],
-            Timeline = _recorder.Transactions.Timeline(_end),
-            Resources = world.Resources.Series(),
-            FinalityCurve = finality.Curve(),
-            Elections = _recorder.Leadership.Gaps(_end),
-            Standstills = figures.Standstills(_end),
-            Leaders = _recorder.Leadership.Spans(_end),
-            Faults = world.Faults.Spans(_end),
-            Steadiness = _recorder.Transactions.Steadiness.Series(_end) with { Fills = world.Fills.Series() },
+            Steadiness = result.Steadiness! with { Fills = world.Fills.Series() },
             MemoryShortages = [.. world.Containers.Select(c => c.MemoryShortage).OfType<MemoryShortage>()],
         };
+    }
+
+    /// <summary>How busy applying is on each validator; nothing waits for other nodes to apply. On saturated cores, applying is busy only
+    /// because it waits for them.</summary>
+    private IEnumerable<Bottleneck> ApplyLanes(IReadOnlyList<ContainerFigures> containers)
+    {
+        UsageSnapshot start = world.Usage.Start;
+        UsageSnapshot end = world.Usage.End;
+        double length = Math.Max(1, (end.At - start.At).Nanoseconds);
+        var saturated = containers.Where(c => c.CpuUtilisation >= LoadShares.Saturated).Select(c => c.Id).ToHashSet(StringComparer.Ordinal);
+        foreach ((int i, SimulatedNode node) in world.Nodes.Index())
+        {
+            if (node.Id.Role != NodeRole.Validator || saturated.Contains(node.Container.Definition.Id))
+                continue;
+            string where = node.Id == _recorder.Leadership.Leader ? $"leader {node.Id}" : node.Id.ToString();
+            yield return new Bottleneck("apply", where, (end.Nodes[i].Apply - start.Nodes[i].Apply).Nanoseconds / length);
+        }
     }
 
     /// <summary>The checked properties. Linearizability is among them only if the checker reached a verdict.</summary>
@@ -133,7 +133,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
         return figures;
     }
 
-    private StorageFigures Storage()
+    private StorageFigures Storage(double stallMs)
     {
         UsageSnapshot start = world.Usage.Start;
         UsageSnapshot end = world.Usage.End;
@@ -143,7 +143,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
         return new StorageFigures(
             used.Reads > 0 ? used.Hits / used.Reads : null,
             used.Asked > 0 ? used.Written / used.Asked : null,
-            LongestStallMs(),
+            stallMs,
             WrittenBytesPerSecond())
         {
             ReadsPerTransaction = used.Reads > 0 ? used.Blocks * world.Experiment.Costs.StoreReadsPerTransaction / used.Reads : null,
@@ -176,9 +176,6 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
         }
         return figures;
     }
-
-    private double LongestStallMs() =>
-        _recorder.Stalls.Values.Select(c => c.Held(_end).Milliseconds).DefaultIfEmpty(0).Max();
 
     private double WrittenBytesPerSecond()
     {

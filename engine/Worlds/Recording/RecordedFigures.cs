@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 
@@ -7,6 +8,51 @@ namespace Aurigraph.Worlds.Recording;
 /// <param name="recorder">The recorder of the run; not modified.</param>
 public sealed class RecordedFigures(Recorder recorder)
 {
+    /// <summary>Completes what a world has measured to the result of its run, which ended at the given time.</summary>
+    public RunResult Result(ExperimentDefinition experiment, RunIdentity identity, RunWindow window, VirtualTime end, WorldFigures world)
+    {
+        CensoredLatencies finality = recorder.Transactions.Finality(end);
+        return new RunResult
+        {
+            Scenario = experiment.Name,
+            Seed = experiment.Seed,
+            Mode = world.Mode,
+            Version = identity.Version,
+            Partial = world.Partial,
+            Environment = identity.Environment,
+            TraceHash = world.TraceHash,
+            Wall = world.Wall,
+            Throughput = world.Throughput,
+            Finality = finality.ToDistribution(),
+            Intervals = Intervals(),
+            Phases = Phases(),
+            Batches = recorder.Batches.Figures(),
+            Consensus = Consensus(window, end),
+            Nodes = world.Nodes,
+            Containers = world.Containers,
+            Hosts = world.Hosts,
+            Storage = world.Storage,
+            Health = world.Health,
+            Bottleneck = BottleneckOf(world, window, end),
+            Warnings = world.Warnings,
+            Safety = new SafetyFigures(recorder.Checked, [.. recorder.Safety.Violations]),
+            LastEvents = recorder.Explanation(end),
+            Thresholds = [],
+            Timeline = recorder.Transactions.Timeline(end),
+            Resources = world.Resources,
+            FinalityCurve = finality.Curve(),
+            Elections = recorder.Leadership.Gaps(end),
+            Standstills = Standstills(end),
+            Leaders = recorder.Leadership.Spans(end),
+            Faults = world.Faults,
+            Steadiness = recorder.Transactions.Steadiness.Series(end),
+            MemoryShortages = [],
+        };
+    }
+
+    /// <summary>Returns the longest time in the measurement window for which one node could not apply entries.</summary>
+    public double LongestStallMs(VirtualTime end) => recorder.Stalls.Values.Select(c => c.Held(end).Milliseconds).DefaultIfEmpty(0).Max();
+
     /// <summary>Returns the rates of the measurement window and the counts of the whole run.</summary>
     /// <param name="audit">The audit of the acknowledgements.</param>
     /// <param name="unacknowledged">Transactions in the log whose origin died before it could acknowledge them.</param>
@@ -74,6 +120,19 @@ public sealed class RecordedFigures(Recorder recorder)
             LongestStandstillMs = standstills.Select(s => WithinMs(s, seen)).DefaultIfEmpty(0).Max(),
             CommitToQuorumMs = new CommitToQuorum(commitToQuorum.P50, commitToQuorum.P95),
         };
+    }
+
+    private Bottleneck BottleneckOf(WorldFigures world, RunWindow window, VirtualTime end)
+    {
+        // A validator has a window only if its limit on batches in flight held back references while it was the leader.
+        IEnumerable<Bottleneck> windows = recorder.Windows.Select(w =>
+            new Bottleneck("window", w.Key.Role == NodeRole.Validator ? $"leader {w.Key}" : w.Key.ToString(), w.Value.Share(end)));
+        string? refusing = world.Resources.Where(s => Refused(s) > 0).MaxBy(Refused)?.Container;
+        return BottleneckRule.Find(
+            world.Containers, BottleneckRule.Hardware(world.Hosts, world.Containers).Concat(world.OtherResources), windows, refusing);
+
+        long Refused(ResourceSeries series) =>
+            series.Rows.Where(r => r.Second + r.Seconds > window.Start.Seconds).Sum(r => r.Rejections.Memory);
     }
 
     private static double WithinMs(StandstillSpan span, RunWindow window) =>

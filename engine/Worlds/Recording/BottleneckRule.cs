@@ -1,0 +1,46 @@
+using Aurigraph.Measurement;
+
+namespace Aurigraph.Worlds.Recording;
+
+/// <summary>Names the bottleneck of a simulated or live run. Work piles up behind a saturated resource: it fills the windows first, and
+/// then the memory. So a window or refused memory counts only if nothing before it explains the backlog.</summary>
+internal static class BottleneckRule
+{
+    private const double WindowBlockedMin = 0.5;
+    private const double Idle = 0.01;
+
+    /// <summary>The bottleneck; "none" if no resource is busy.</summary>
+    /// <param name="containers">All containers.</param>
+    /// <param name="resources">The utilisation of all resources. The first wins a tie.</param>
+    /// <param name="windows">The share of the time for which each limit on work in flight held work back.</param>
+    /// <param name="refusing">The container that rejected the most transactions for lack of memory; null if none did.</param>
+    public static Bottleneck Find(
+        IReadOnlyList<ContainerFigures> containers, IEnumerable<Bottleneck> resources, IEnumerable<Bottleneck> windows, string? refusing)
+    {
+        if (containers.MaxBy(c => c.MemoryKills) is { MemoryKills: > 0 } killed)
+            return MemoryOf(killed);
+        Bottleneck busiest = resources.MaxBy(r => r.Utilisation) ?? new Bottleneck("none", "", 0);
+        if (busiest.Utilisation >= LoadShares.Saturated)
+            return busiest;
+        if (windows.MaxBy(w => w.Utilisation) is { } window && window.Utilisation > Math.Max(WindowBlockedMin, busiest.Utilisation))
+            return window;
+        if (refusing is not null)
+            return MemoryOf(containers.First(c => c.Id == refusing));
+        return busiest.Utilisation < Idle ? new Bottleneck("none", "", busiest.Utilisation) : busiest;
+    }
+
+    /// <summary>The cores, NICs and disks. A host comes before its containers, and stands for their NICs and disks.</summary>
+    public static IEnumerable<Bottleneck> Hardware(IReadOnlyList<HostFigures> hosts, IReadOnlyList<ContainerFigures> containers) =>
+    [
+        .. hosts.SelectMany(h => Machine($"host {h.Id}", h.CpuUtilisation, h.EgressUtilisation, h.IngressUtilisation, h.DiskUtilisation)),
+        .. containers.SelectMany(c => hosts.Any(h => h.Id == c.Host)
+            ? [new Bottleneck("cpu", c.Id, c.CpuUtilisation)]
+            : Machine(c.Id, c.CpuUtilisation, c.EgressUtilisation, c.IngressUtilisation, c.DiskUtilisation)),
+    ];
+
+    private static Bottleneck[] Machine(string name, double cpu, double egress, double ingress, double disk) =>
+        [new("cpu", name, cpu), new("egress", name, egress), new("ingress", name, ingress), new("disk", name, disk)];
+
+    private static Bottleneck MemoryOf(ContainerFigures container) =>
+        new("memory", container.Id, Math.Min(1, (double)container.MemoryPeak / container.MemoryLimit));
+}
