@@ -10,15 +10,13 @@ using Aurigraph.Worlds;
 
 namespace Aurigraph.Live.Runs;
 
-/// <summary>Fires the faults of a scenario in a live run. <see cref="LiveFaultAppliers"/> injects them. Targets are resolved when a fault
-/// fires. A fault on "leader" waits if there is no leader at that time.</summary>
+/// <summary>Runs a <see cref="FaultSchedule{TStep}"/> in a live run. <see cref="LiveFaultAppliers"/> injects the faults.</summary>
 internal sealed partial class LiveFaults
 {
-    private readonly Deployment _deployment;
     private readonly ClusterView _view;
     private readonly RunProcesses _nodes;
     private readonly PriorityQueue<Func<Duration, Task>, (long At, int Order)> _due = new();
-    private readonly Queue<(Fault Fault, Func<Duration, Task> Inject)> _awaitingLeader = new();
+    private readonly FaultSchedule<Func<Duration, Task>> _schedule;
     private readonly FaultRecords _records = new();
     private readonly List<(VirtualTime At, NodeEvent Event)> _events = [];
     private readonly List<double> _startupsMs = [];
@@ -34,12 +32,14 @@ internal sealed partial class LiveFaults
     /// <summary>Schedules the faults of a scenario.</summary>
     public LiveFaults(ExperimentDefinition experiment, ClusterView view, RunProcesses nodes, CancellationToken cancellation)
     {
-        (_deployment, _view, _nodes, _cancellation) = (experiment.Deployment, view, nodes, cancellation);
-        Network = new NetworkFaults(_deployment);
+        (_view, _nodes, _cancellation) = (view, nodes, cancellation);
+        Network = new NetworkFaults(experiment.Deployment);
         _members = new MemberPlan(experiment.FirstVoters, experiment.Joining);
         Down.UnionWith(_members.NonMembers);
+        _schedule = new FaultSchedule<Func<Duration, Task>>(experiment.Deployment, () => view.Leader,
+            (due, takeStep) => Plan(due, now => takeStep().Invoke(now)));
         foreach (Fault fault in experiment.Faults)
-            Plan(fault.At, now => FireAsync(fault, now));
+            _schedule.Plan(fault, now => InjectAsync(fault, now));
     }
 
     /// <summary>Raised when a node has died.</summary>
@@ -80,7 +80,7 @@ internal sealed partial class LiveFaults
 
     /// <summary>Whether no fault is in progress: killed nodes are up again, members have joined or left, and no fault waits for a leader.
     /// Faults that are not due yet do not count.</summary>
-    public bool AreOver => _underWay.Count == 0 && _awaitingLeader.Count == 0 && _endsPlanned == 0 && !_members.IsOpen;
+    public bool AreOver => _underWay.Count == 0 && !_schedule.IsAwaitingLeader && _endsPlanned == 0 && !_members.IsOpen;
 
     /// <summary>Fires the faults that are due.</summary>
     /// <param name="now">Time since the start of the run.</param>
@@ -99,17 +99,9 @@ internal sealed partial class LiveFaults
             Down.Add(left);
             _underWay.Add(Task.Run(() => EndAsync(left))); // Takes seconds; other faults must fire meanwhile.
         }
-        while (_awaitingLeader.TryPeek(out (Fault Fault, Func<Duration, Task> Inject) waiting))
-        {
-            bool isOver = waiting.Fault.IsOverAt(now);
-            if (!isOver && _view.Leader.IsNone)
-                return;
-            _awaitingLeader.Dequeue();
-            if (isOver)
-                continue;
-            await waiting.Inject(now).ConfigureAwait(false);
-            return;
-        }
+        // One per call: the view shows only later whether this fault has ended the leadership.
+        if (_schedule.TakeAwaiting(now) is { } inject)
+            await inject(now).ConfigureAwait(false);
     }
 
     /// <summary>Waits for the starts and stops in progress.</summary>
@@ -119,23 +111,12 @@ internal sealed partial class LiveFaults
             await ConcludeAsync(one).ConfigureAwait(false);
     }
 
-    /// <summary>Passes the nodes of a target and the current time to an action. If the target is "leader" and there is none, waits for the
-    /// next leader. A repeated fault that is still waiting at its end does not fire.</summary>
-    public Task OnTargetAsync(Fault fault, string target, Duration now, Func<IReadOnlyList<NodeId>, Duration, Task> action)
-    {
-        if (target != "leader" || !_view.Leader.IsNone)
-            return action(Resolve(target), now);
-        _awaitingLeader.Enqueue((fault, later => action(Resolve(target), later)));
-        return Task.CompletedTask;
-    }
+    /// <summary>Passes the nodes of a target and the current time to an action, as soon as the schedule admits it.</summary>
+    public Task OnTargetAsync(Fault fault, string target, Duration now, Func<IReadOnlyList<NodeId>, Duration, Task> action) =>
+        _schedule.Admit(fault, target, at => action(Resolve(target), at))?.Invoke(now) ?? Task.CompletedTask;
 
     /// <summary>Returns the nodes of a target; none for "leader" if there is none.</summary>
-    public IReadOnlyList<NodeId> Resolve(string target)
-    {
-        if (target == "leader")
-            return _view.Leader is { IsNone: false } leader ? [leader] : [];
-        return _deployment.NodesOf(target);
-    }
+    public IReadOnlyList<NodeId> Resolve(string target) => _schedule.Resolve(target);
 
     /// <summary>Kills those of the nodes that are up.</summary>
     /// <returns>The killed nodes.</returns>
@@ -201,17 +182,8 @@ internal sealed partial class LiveFaults
         });
     }
 
-    private async Task FireAsync(Fault fault, Duration now)
-    {
-        if (fault.Every is { } every && !fault.IsOverAt(fault.At + every))
-        {
-            Fault next = fault with { At = fault.At + every };
-            Plan(next.At, t => FireAsync(next, t));
-        }
-        LiveFaultApplier inject = fault.ApplierIn(LiveFaultAppliers.Instance)
-            ?? throw new LiveRunException($"Live runs do not support this fault: {fault}.");
-        await inject(this, now).ConfigureAwait(false);
-    }
+    private Task InjectAsync(Fault fault, Duration now) => fault.ApplierIn(LiveFaultAppliers.Instance)?.Invoke(this, now)
+        ?? throw new LiveRunException($"Live runs do not support this fault: {fault}.");
 
     /// <summary>Starts and stops run in the background. Their consequences are applied here, one after the other.</summary>
     private async Task ConcludeAsync(Task<Func<Task>> one)

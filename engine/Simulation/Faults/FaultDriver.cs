@@ -8,15 +8,14 @@ using Aurigraph.Worlds;
 
 namespace Aurigraph.Simulation.Faults;
 
-/// <summary>Fires the scheduled faults of an experiment. <see cref="FaultAppliers"/> injects them. Targets are resolved when a fault fires.
-/// A fault on "leader" waits if there is no leader at that time.</summary>
+/// <summary>Runs a <see cref="FaultSchedule{TStep}"/> in virtual time. <see cref="FaultAppliers"/> injects the faults.</summary>
 internal sealed class FaultDriver
 {
     private readonly Kernel _kernel;
     private readonly SimulatedWorld _world;
     private readonly FrozenProcesses _frozen = new();
     private readonly FaultRecords _records = new();
-    private readonly Queue<(Fault Fault, Action<NodeId> Inject)> _awaitingLeader = new();
+    private readonly FaultSchedule<Action> _schedule;
     private readonly Dictionary<NodeId, (VirtualTime UpAt, VirtualTime FrozenUntil)> _starting = [];
     private readonly MemberPlan _members;
 
@@ -27,9 +26,11 @@ internal sealed class FaultDriver
         world.Recorder.Leadership.LeaderFound += OnLeaderFound;
         _members = new MemberPlan(world.Experiment.FirstVoters, world.Experiment.Joining);
         world.Recorder.Members.Changed += OnMembersChanged;
+        _schedule = new FaultSchedule<Action>(world.Experiment.Deployment, () => world.Recorder.Leadership.Leader,
+            (due, takeStep) => At(VirtualTime.Zero + due, () => takeStep().Invoke()));
         FaultAppliers appliers = new(this, world);
         foreach (Fault fault in world.Experiment.Faults)
-            At(VirtualTime.Zero + fault.At, () => Fire(fault, fault.ApplierIn(appliers)));
+            _schedule.Plan(fault, fault.ApplierIn(appliers));
     }
 
     /// <summary>The nodes that faults slow down.</summary>
@@ -46,23 +47,12 @@ internal sealed class FaultDriver
     /// <summary>Returns the faults that have fired since the last call, without changes of members.</summary>
     public IReadOnlyList<FaultSpan> TakeFired() => _records.TakeFired();
 
-    /// <summary>Passes the nodes of a target to an action. If the target is "leader" and there is none, waits for the next
-    /// leader. A repeated fault that is still waiting at its end does not fire.</summary>
-    public void OnTarget(Fault fault, string target, Action<IReadOnlyList<SimulatedNode>> action)
-    {
-        if (target == "leader" && _world.Recorder.Leadership.Leader.IsNone)
-            _awaitingLeader.Enqueue((fault, leader => action([_world.Find(leader)])));
-        else
-            action(Resolve(target));
-    }
+    /// <summary>Passes the nodes of a target to an action, as soon as the schedule admits it.</summary>
+    public void OnTarget(Fault fault, string target, Action<IReadOnlyList<SimulatedNode>> action) =>
+        _schedule.Admit(fault, target, () => action(Resolve(target)))?.Invoke();
 
     /// <summary>The nodes of a target. Empty for "leader" if there is none.</summary>
-    public IReadOnlyList<SimulatedNode> Resolve(string target)
-    {
-        if (target == "leader")
-            return _world.Recorder.Leadership.Leader is { IsNone: false } leader ? [_world.Find(leader)] : [];
-        return [.. _world.Experiment.Deployment.NodesOf(target).Select(_world.Find)];
-    }
+    public IReadOnlyList<SimulatedNode> Resolve(string target) => [.. _schedule.Resolve(target).Select(_world.Find)];
 
     /// <summary>Records for the result that a fault begins now. Call it before the fault takes effect.</summary>
     /// <param name="fault">The fault.</param>
@@ -156,13 +146,6 @@ internal sealed class FaultDriver
             node.SetVoters(_members.TargetVoters);
     }
 
-    private void Fire(Fault fault, Action inject)
-    {
-        if (fault.Every is { } every && !fault.IsOverAt(_kernel.Now + every - VirtualTime.Zero))
-            At(_kernel.Now + every, () => Fire(fault, inject));
-        inject();
-    }
-
     /// <summary>Tells all running validators which members should vote. Other validators are told when they start.</summary>
     private void SetVoters()
     {
@@ -180,7 +163,7 @@ internal sealed class FaultDriver
 
     private void OnLeaderFound(NodeId leader)
     {
-        if (_awaitingLeader.Count > 0)
+        if (_schedule.IsAwaitingLeader)
             At(_kernel.Now, InjectNext);
     }
 
@@ -188,15 +171,10 @@ internal sealed class FaultDriver
     /// waiting.</summary>
     private void InjectNext()
     {
-        NodeId leader = _world.Recorder.Leadership.Leader;
-        while (!leader.IsNone && _awaitingLeader.TryDequeue(out (Fault Fault, Action<NodeId> Inject) waiting))
-        {
-            if (waiting.Fault.IsOverAt(_kernel.Now - VirtualTime.Zero))
-                continue;
-            waiting.Inject(leader);
-            At(_kernel.Now, InjectNext);
+        if (_schedule.TakeAwaiting(_kernel.Now - VirtualTime.Zero) is not { } inject)
             return;
-        }
+        inject();
+        At(_kernel.Now, InjectNext);
     }
 
     private void At(VirtualTime time, Action action) => _kernel.PostAt(time, new ScheduledFault(action));
