@@ -46,6 +46,11 @@ public static class LoadWindows
         return Within((container.Memory - container.FixedMemory - mempools).Bytes / parts, StreamWindowMin, experiment);
     }
 
+    /// <summary>The smallest window of any observer for the committed stream; zero if there is no observer.</summary>
+    public static ByteCount OfObservers(ExperimentDefinition experiment) => experiment.Deployment.Containers
+        .Where(c => c is { Role: NodeRole.Slim, Follow: not StreamContent.None })
+        .Select(c => OfStream(experiment, c)).DefaultIfEmpty().Min();
+
     private static ByteCount Within(long share, long least, ExperimentDefinition experiment) =>
         new(Math.Clamp(share, least, Math.Max(least, experiment.Network.Window.Bytes)));
 }

@@ -1,3 +1,4 @@
+using Aurigraph.Consensus;
 using Aurigraph.Units;
 
 namespace Aurigraph.Experiment;
@@ -8,7 +9,7 @@ namespace Aurigraph.Experiment;
 public sealed record ObserverSettings(int? FanOut, Duration MaxDelay)
 {
     /// <summary>The default without a tree.</summary>
-    public static ObserverSettings Direct { get; } = new(null, Duration.FromMilliseconds(5));
+    public static ObserverSettings Direct { get; } = new(null, CommittedStream.CollectTime);
 
     /// <summary>The default with a tree. Each message passes every observer, so messages are fewer and larger.</summary>
     public static ObserverSettings Tree { get; } = new(8, Duration.FromMilliseconds(100));

@@ -1,6 +1,5 @@
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
-using Aurigraph.Node.Streaming;
 using Aurigraph.Ordering;
 using Aurigraph.Units;
 
@@ -41,10 +40,10 @@ public sealed record NodeSettings
     public double Slowdown { get; init; } = 1;
 
     /// <summary>How long a validator collects entries for one message to a business node.</summary>
-    internal Duration StreamDelay => StreamPublisher.CollectTime * Slowdown;
+    internal Duration StreamDelay => CommittedStream.CollectTime * Slowdown;
 
     /// <summary>How long a validator collects entries for one message to an observer.</summary>
-    public Duration ObserverDelay { get; init; } = StreamPublisher.CollectTime;
+    public Duration ObserverDelay { get; init; } = CommittedStream.CollectTime;
 
     /// <summary>The smallest <see cref="StreamWindow"/> of any observer; zero if there is none.</summary>
     public ByteCount ObserverWindow { get; init; }
@@ -128,11 +127,8 @@ public sealed record NodeSettings
         ContainerSlots = Replica.ContainerSlots,
     };
 
-    /// <summary>The bytes that fill a message of the committed stream. Observers that accept a longer delay get fewer and larger ones, up
-    /// to 1 MB. Relays pass them on as they are, so eight must fit into the smallest window.</summary>
-    internal ByteCount StreamPartOf(NodeId subscriber) => subscriber.Role == NodeRole.Slim && ObserverDelay > StreamDelay
-        ? new(Math.Clamp(ObserverWindow.Bytes / 8, StreamPublisher.CollectBytes, 1_000_000))
-        : new(StreamPublisher.CollectBytes);
+    /// <summary>The bytes that fill a message of the committed stream.</summary>
+    internal ByteCount StreamPartOf(NodeId subscriber) => CommittedStream.Part(subscriber.Role, ObserverDelay, ObserverWindow, Slowdown);
 
     /// <summary>Returns the options of the consensus core.</summary>
     /// <param name="generator">The random number generator of the node and its incarnation.</param>

@@ -43,8 +43,7 @@ public sealed class NodeSettingsBuilder
         _children = edges.ToLookup(e => e.Parent, e => e.Child);
         _direct = [.. _subscribers.Where(s => !_parents.ContainsKey(s))];
         _window = LoadWindows.OfBodies(experiment);
-        _observerWindow = deployment.Containers.Where(c => c is { Role: NodeRole.Slim, Follow: not StreamContent.None })
-            .Select(c => LoadWindows.OfStream(experiment, c)).DefaultIfEmpty().Min();
+        _observerWindow = LoadWindows.OfObservers(experiment);
     }
 
     /// <summary>Returns the settings of the node with this index, from 0, in a container.</summary>

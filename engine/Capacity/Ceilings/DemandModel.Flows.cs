@@ -1,3 +1,4 @@
+using Aurigraph.Consensus;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -6,14 +7,6 @@ namespace Aurigraph.Capacity.Ceilings;
 /// <content>The work for a transaction, stage by stage.</content>
 internal sealed partial class DemandModel
 {
-    /// <summary>A validator bundles entries for at most this time, unless they are for observers, and up to this many bytes.</summary>
-    private const double GatherSeconds = 0.005;
-    private const double GatherBytes = 256_000;
-
-    /// <summary>How often per second a business or slim node returns credit for the committed stream while it has less than a quarter of
-    /// the window to return.</summary>
-    private const double StreamCreditsPerSecond = 2;
-
     private bool ThroughLeader => _experiment.Consensus.Dissemination == DisseminationMode.Leader;
 
     private bool IsSigned => _experiment.Crypto.Scheme != SignatureScheme.None;
@@ -143,15 +136,18 @@ internal sealed partial class DemandModel
         if (batches <= 0)
             return;
         double body = demand.Tps / batches * _bytes;
+        double slowdown = _experiment.Live.Slowdown;
         foreach (((int from, int to), int subscribers) in _layout.Feeds)
         {
             bool full = _containers[to].Role != NodeRole.Slim || _containers[to].Follow == StreamContent.Full;
             double entry = WireSizes.Entry + (full ? body : 0);
-            double gather = _containers[to].Role == NodeRole.Slim ? _experiment.Observers.MaxDelay.Seconds : GatherSeconds;
-            double bundles = entry >= GatherBytes ? batches
-                : Math.Min(batches, (1 / (gather + (1 / batches))) + (batches * entry / GatherBytes));
+            NodeRole role = _containers[to].Role;
+            double gather = (role == NodeRole.Slim ? _experiment.Observers.MaxDelay : CommittedStream.CollectTime * slowdown).Seconds;
+            double part = CommittedStream.Part(role, _experiment.Observers.MaxDelay, _observerWindow, slowdown).Bytes;
+            double bundles = entry >= part ? batches : Math.Min(batches, (1 / (gather + (1 / batches))) + (batches * entry / part));
             Send(demand, from, to, bundles * subscribers, WireSizes.Stream + (batches / bundles * entry), follows: true);
-            double credits = StreamCreditsPerSecond + (4 * batches * entry / LoadWindows.OfStream(_experiment, _containers[to]).Bytes);
+            double credits = (1 / (CommittedStream.CheckInterval * slowdown).Seconds)
+                + (CommittedStream.CreditsPerWindow * batches * entry / LoadWindows.OfStream(_experiment, _containers[to]).Bytes);
             Send(demand, to, from, Math.Min(batches, credits) * subscribers, WireSizes.StreamCredit, follows: true);
             if (full)
                 Compute(demand, to, Work.Hashing, batches * subscribers, Digest(body), 1, follows: true);

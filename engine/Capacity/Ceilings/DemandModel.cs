@@ -17,6 +17,7 @@ internal sealed partial class DemandModel
     private readonly double _pieceMin;
     private readonly double _quantum;
     private readonly double _bodyWindow;
+    private readonly ByteCount _observerWindow;
 
     public DemandModel(Layout layout)
     {
@@ -26,8 +27,9 @@ internal sealed partial class DemandModel
         _containers = layout.Containers;
         _bytes = OriginLoad.BytesPerTransaction(_experiment);
         _quantum = _costs.Quantum.Nanoseconds;
-        _pieceMin = Math.Max(1, _costs.Quantum.Nanoseconds / 5);
+        _pieceMin = Granularity.PieceNanosecondsMin(_costs);
         _bodyWindow = LoadWindows.OfBodies(_experiment).Bytes;
+        _observerWindow = LoadWindows.OfObservers(_experiment);
     }
 
     public Demand At(double tps)

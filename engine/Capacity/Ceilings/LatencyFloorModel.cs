@@ -64,7 +64,7 @@ internal sealed class LatencyFloorModel
     private double Pieces(double nanoseconds, Container container, int parallelism)
     {
         double most = Math.Min(Math.Min(parallelism, container.WholeCores), container.Threads);
-        return Math.Max(1, Math.Min(most, Math.Floor(nanoseconds / Math.Max(1, _costs.Quantum.Nanoseconds / 5))));
+        return Math.Max(1, Math.Min(most, Math.Floor(nanoseconds / Granularity.PieceNanosecondsMin(_costs))));
     }
 
     /// <summary>All copies of a body share the NIC of its origin, so they all finish at the same time.</summary>

@@ -13,8 +13,6 @@ namespace Aurigraph.Capacity.Ceilings;
 /// <param name="Groups">Groups of arrivals per second. Each group is one job of signature checks.</param>
 internal readonly record struct OriginLoad(NodeId Node, int Container, double Rate, double BatchTransactions, double Groups)
 {
-    private const double GroupAbovePerSecond = 10_000;
-
     public double Batches => Rate / BatchTransactions;
 
     /// <summary>Computes the load of each admitting node.</summary>
@@ -32,12 +30,12 @@ internal readonly record struct OriginLoad(NodeId Node, int Container, double Ra
             full = Math.Min(full, experiment.Mempool.MaxInFlight);
         double delay = experiment.Batching.Policy == BatchingPolicy.Waiting ? round / experiment.Batching.UnderWay
             : experiment.Batching.MaxDelay.Seconds;
-        double span = Math.Min(experiment.Costs.Quantum.Seconds, experiment.Batching.MaxDelay.Seconds / 10) / 4;
+        double span = Granularity.GroupSpan(experiment).Seconds;
         var loads = new OriginLoad[origins.Length];
         for (int i = 0; i < origins.Length; i++)
         {
             double rate = tps * origins[i].Share;
-            double group = rate > GroupAbovePerSecond ? 1 + (rate * span) : 1;
+            double group = rate > Granularity.GroupAbovePerSecond ? 1 + (rate * span) : 1;
             double batch = experiment.Batching.Policy == BatchingPolicy.Waiting ? Math.Max(1, rate * delay) : 1 + (rate * delay);
             loads[i] = new OriginLoad(origins[i].Node, origins[i].Container, rate, Math.Min(batch, full), rate / group);
         }

@@ -6,9 +6,6 @@ namespace Aurigraph.Capacity.Ceilings;
 /// <content>NICs, local lanes, links and disks.</content>
 internal sealed partial class ResourceList
 {
-    /// <summary>A sync of durable writes comes after at most this many bytes of background writes.</summary>
-    private const double DiskChunk = 256_000;
-
     private static readonly IReadOnlyList<string> NicKeys = ["network.nic", "workload.transactionSize", "network.compression"];
 
     private IEnumerable<ResourceModel> Traffic()
@@ -92,7 +89,7 @@ internal sealed partial class ResourceList
     };
 
     /// <summary>Durable writes, reads and background writes take turns on the disk, so background work adds one sync per
-    /// <see cref="DiskChunk"/>.</summary>
+    /// <see cref="Granularity.DiskChunkBytes"/>.</summary>
     private ResourceModel Disk()
     {
         int[] machines = [.. Enumerable.Range(0, _layout.Machines)];
@@ -129,5 +126,6 @@ internal sealed partial class ResourceList
 
     private double Syncs(Demand demand, int machine) =>
         _experiment.Storage.Sync == SyncMode.None || demand.Durable[machine] == 0 ? 0
-            : Math.Max(demand.Background[machine], demand.Reads[machine] + (demand.Blocks[machine] * StoreModel.BlockBytes)) / DiskChunk;
+            : Math.Max(demand.Background[machine], demand.Reads[machine] + (demand.Blocks[machine] * StoreModel.BlockBytes))
+                / Granularity.DiskChunkBytes;
 }

@@ -13,12 +13,6 @@ internal sealed class StreamPublisher(
     NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, IActorContext context, LogIndex applied,
     Action<NodeId> sendState)
 {
-    /// <summary>How long entries are collected for one message to a business node.</summary>
-    public static readonly Duration CollectTime = Duration.FromMilliseconds(5);
-
-    /// <summary>A message to a business node is sent at once when it has this many bytes.</summary>
-    public const long CollectBytes = 256_000;
-
     private static readonly Duration KeepAliveInterval = Duration.FromMilliseconds(500);
 
     private readonly SortedList<NodeId, Subscriber> _subscribers = [];

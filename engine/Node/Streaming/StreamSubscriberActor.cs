@@ -14,8 +14,6 @@ namespace Aurigraph.Node.Streaming;
 /// children, and returns credit. <see cref="Subscription"/> decides where the stream comes from.</summary>
 internal sealed class StreamSubscriberActor : UntypedActor
 {
-    private static readonly Duration CheckInterval = Duration.FromMilliseconds(500);
-
     private readonly NodeSettings _settings;
     private readonly NodePorts _ports;
     private readonly NodeLink _link;
@@ -50,7 +48,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _ledger.Start();
         if (!_settings.Parent.IsNone)
             _subscription.Subscribe();
-        _checkTimer.Set(CheckInterval * _settings.Slowdown);
+        _checkTimer.Set(CommittedStream.CheckInterval * _settings.Slowdown);
     }
 
     protected override void OnReceive(object message)
@@ -279,7 +277,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         Release(bodyBytes);
         _completed = LogIndex.Max(_completed, last);
         _uncreditedBytes += bytes;
-        if (_uncreditedBytes * 4 >= _settings.StreamWindow.Bytes && !IsPacedByChildren)
+        if (_uncreditedBytes * CommittedStream.CreditsPerWindow >= _settings.StreamWindow.Bytes && !IsPacedByChildren)
             SendCredit();
     }
 
@@ -312,7 +310,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _subscription.Check(_applied);
         if (_subscription.IsFed)
             _relay?.KeepAlive(_subscription.Reported);
-        _checkTimer.Set(CheckInterval * _settings.Slowdown);
+        _checkTimer.Set(CommittedStream.CheckInterval * _settings.Slowdown);
     }
 
     private sealed record Archived(StreamPart Part);

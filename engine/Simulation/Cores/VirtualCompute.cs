@@ -15,7 +15,7 @@ internal sealed class VirtualCompute(
     : IComputePort, IKernelEvent
 {
     private readonly Pool<TellEvent> _tells = kernel.PoolOf<TellEvent>();
-    private readonly long _pieceMin = Math.Max(1, costs.Quantum.Nanoseconds / 5);
+    private readonly long _pieceMin = Granularity.PieceNanosecondsMin(costs);
 
     /// <inheritdoc/>
     public void Run(in ComputeJob job, IActorRef replyTo, object completion)

@@ -27,7 +27,7 @@ public sealed record DiskSettings
 
     /// <summary>The size of the pieces into which reads and background writes are split; positive. A durable write waits for one such piece
     /// at most.</summary>
-    public ByteCount Chunk { get; init; } = new(256_000);
+    public ByteCount Chunk { get; init; } = new(Granularity.DiskChunkBytes);
 
     /// <summary>Whether waiting writes share one sync. If false, each write has its own sync, and the disk is a queue with a single
     /// server.</summary>

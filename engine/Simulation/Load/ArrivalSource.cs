@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using System.Runtime.InteropServices;
 using Aurigraph.Node.Batches;
 using Aurigraph.Simulation.Time;
@@ -11,9 +12,6 @@ namespace Aurigraph.Simulation.Load;
 /// no percentile by 1 %.</summary>
 internal sealed class ArrivalSource : IKernelEvent
 {
-    /// <summary>The rate of a node above which transactions are submitted in groups.</summary>
-    internal const double GroupAbovePerSecond = 10_000;
-
     private readonly Kernel _kernel;
     private readonly ArrivalClock _clock;
     private readonly Duration _span;
@@ -34,9 +32,6 @@ internal sealed class ArrivalSource : IKernelEvent
         Prepare();
     }
 
-    /// <summary>The longest time span of a group.</summary>
-    public static Duration SpanFor(Duration quantum, Duration maxDelay) => Duration.Min(quantum, maxDelay / 10) / 4;
-
     /// <inheritdoc/>
     public void Fire(long argument)
     {
@@ -51,7 +46,7 @@ internal sealed class ArrivalSource : IKernelEvent
         if (_next == VirtualTime.Never)
             return;
         VirtualTime first = _next;
-        Duration span = _clock.RateAt(first) > GroupAbovePerSecond ? _span : Duration.Zero;
+        Duration span = _clock.RateAt(first) > Granularity.GroupAbovePerSecond ? _span : Duration.Zero;
         _gathered.Add(first.Nanoseconds);
         _next = span > Duration.Zero ? _clock.NextAfter(first + span, _gathered) : _clock.Next();
         var last = new VirtualTime(_gathered[^1]);

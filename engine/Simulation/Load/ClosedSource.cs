@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
@@ -73,7 +74,7 @@ internal sealed class ClosedSource : IKernelEvent
         if (_turn == VirtualTime.Never)
             return;
         VirtualTime first = _turn;
-        Duration span = _clock.RateAt(first) > ArrivalSource.GroupAbovePerSecond ? _span : Duration.Zero;
+        Duration span = _clock.RateAt(first) > Granularity.GroupAbovePerSecond ? _span : Duration.Zero;
         VirtualTime last;
         do
         {

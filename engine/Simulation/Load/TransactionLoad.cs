@@ -41,7 +41,7 @@ internal sealed class TransactionLoad : ITransactionClients
         IReadOnlyList<NodeId> doors = _workload.ToLeader ? [origins[0]] : origins;
         double[] shares = NodeShares.Of(doors.Count, _workload.Imbalance);
         int[] clients = NodeShares.Clients(_workload.Closed?.Clients ?? 0, shares);
-        Duration span = ArrivalSource.SpanFor(experiment.Costs.Quantum, experiment.Batching.MaxDelay);
+        Duration span = Granularity.GroupSpan(experiment);
         ArrivalProcess process = _workload.Closed is null ? _workload.Arrival : ArrivalProcess.Constant;
         for (int i = 0; i < doors.Count; i++)
         {

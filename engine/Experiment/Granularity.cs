@@ -1,0 +1,20 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Experiment;
+
+/// <summary>The pieces in which modelled work is done. The simulation and the closed forms both read these values.</summary>
+public static class Granularity
+{
+    /// <summary>The rate of a node above which transactions are submitted in groups.</summary>
+    public const double GroupAbovePerSecond = 10_000;
+
+    /// <summary>The bytes of reads or background writes after which a durable write gets its turn on the disk.</summary>
+    public const long DiskChunkBytes = 256_000;
+
+    /// <summary>The longest time span of a group of arrivals.</summary>
+    public static Duration GroupSpan(ExperimentDefinition experiment) =>
+        Duration.Min(experiment.Costs.Quantum, experiment.Batching.MaxDelay / 10) / 4;
+
+    /// <summary>The shortest piece into which a job is split for several cores.</summary>
+    public static long PieceNanosecondsMin(CostTable costs) => Math.Max(1, costs.Quantum.Nanoseconds / 5);
+}
