@@ -14,13 +14,11 @@ public sealed class StorageCounters
     private long _bytesRead;
     private long _syncs;
     private long _writes;
-    private long _waits;
     private long _syncNanoseconds;
     private long _lookups;
     private long _dataBlocks;
     private long _otherBlocks;
     private long _blockBytes;
-    private long _lookupNanoseconds;
 
     /// <summary>Bytes of log, bodies, archive and checkpoints handed to the disk. Does not include what the state store rewrites in
     /// compactions.</summary>
@@ -37,9 +35,6 @@ public sealed class StorageCounters
 
     /// <summary>Number of acknowledged writes; many share a sync.</summary>
     public long Writes => Interlocked.Read(ref _writes);
-
-    /// <summary>How often a caller had to wait because a queue was full.</summary>
-    public long QueueWaits => Interlocked.Read(ref _waits);
 
     /// <summary>Returns the sync times since the last call, and starts an empty histogram.</summary>
     public LatencyHistogram TakeSyncTimes()
@@ -64,16 +59,12 @@ public sealed class StorageCounters
     /// <summary>Bytes of all these blocks, as stored.</summary>
     public long BlockBytesRead => Interlocked.Read(ref _blockBytes);
 
-    /// <summary>Total time of lookups in all threads, nanoseconds.</summary>
-    public long LookupNanoseconds => Interlocked.Read(ref _lookupNanoseconds);
-
-    internal void LookedUp(long accounts, LookupCost cost, long startedAt)
+    internal void LookedUp(long accounts, LookupCost cost)
     {
         Interlocked.Add(ref _lookups, accounts);
         Interlocked.Add(ref _dataBlocks, cost.DataBlocks ?? 0);
         Interlocked.Add(ref _otherBlocks, cost.OtherBlocks ?? 0);
         Interlocked.Add(ref _blockBytes, cost.Bytes ?? 0);
-        Interlocked.Add(ref _lookupNanoseconds, (long)Stopwatch.GetElapsedTime(startedAt).TotalNanoseconds);
     }
 
     internal void Wrote(long bytes) => Interlocked.Add(ref _bytesWritten, bytes);
@@ -81,8 +72,6 @@ public sealed class StorageCounters
     internal void Read(long bytes) => Interlocked.Add(ref _bytesRead, bytes);
 
     internal void Acknowledged(long writes) => Interlocked.Add(ref _writes, writes);
-
-    internal void Waited() => Interlocked.Increment(ref _waits);
 
     internal void Synced(long startedAt)
     {

@@ -28,16 +28,6 @@ internal static class SampleAccounts
         return content;
     }
 
-    /// <summary>Creates accounts and applies as many random transfers, so that their pages have realistic content.</summary>
-    public static AccountBook UsedBook()
-    {
-        var random = new Random(0);
-        AccountBook book = Book();
-        for (int i = 0; i < Count; i++)
-            book.Apply(Drawn(random, (ulong)i));
-        return book;
-    }
-
     private static Transfer Drawn(Random random, ulong nonce) =>
         new(random.Next(Count), random.Next(Count), 1 + random.Next(AmountMax), nonce);
 }

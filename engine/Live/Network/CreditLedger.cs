@@ -13,9 +13,6 @@ internal sealed class CreditLedger(long window, Action wake)
     private long _announced;
     private volatile bool _repeats;
 
-    /// <summary>Bytes of complete frames that wait for delivery.</summary>
-    public long Undelivered => Volatile.Read(ref _undelivered);
-
     /// <summary>Frames above this size are credited while they arrive.</summary>
     public long LargeFrame { get; } = window / 4;
 

@@ -43,7 +43,7 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         _writes = new LogWrites(_log, _contents, _gate);
         _log.RemoveBefore(Math.Min(_contents.FirstNeeded, _log.LastSegment));
         _writer = new GroupWriter("log writer", folder, Commit, failed, counters, settings.Disk);
-        _reader = new ReadThread("log reader", failed, counters, settings.Disk);
+        _reader = new ReadThread("log reader", failed, settings.Disk);
 
         byte[] ToBase()
         {

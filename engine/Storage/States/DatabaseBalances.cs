@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Diagnostics;
 using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -46,8 +45,8 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         _mark = BalanceLayout.Rows(database, folder, _accounts, _row.Length, settings.RowsAtStart);
         _staged = new StagedBalances(database, _accounts, _row.Length, settings.RowsAtStart);
         _readers = [.. Enumerable.Range(1, settings.ReadThreads)
-            .Select(i => new ReadThread($"state reader {i}", failed, counters, settings.Disk))];
-        _imageReader = new ReadThread("state image reader", failed, counters, settings.Disk);
+            .Select(i => new ReadThread($"state reader {i}", failed, settings.Disk))];
+        _imageReader = new ReadThread("state image reader", failed, settings.Disk);
     }
 
     /// <inheritdoc/>
@@ -108,10 +107,9 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         byte generation = _mark.Generation;
         for (int i = 0; i < accounts.Length; i++)
             AccountKey.Write(keys.AsSpan(i * AccountKey.Size), generation, accounts[i]);
-        long started = Stopwatch.GetTimestamp();
         LookupCost cost = _database.ReadNumbers(
             keys.AsSpan(0, accounts.Length * AccountKey.Size), AccountKey.Size, balances, _accounts.InitialBalance);
-        _counters.LookedUp(accounts.Length, cost, started);
+        _counters.LookedUp(accounts.Length, cost);
         ArrayPool<byte>.Shared.Return(keys);
     }
 

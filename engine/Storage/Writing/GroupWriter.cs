@@ -37,7 +37,7 @@ internal sealed class GroupWriter : IDisposable
     /// <param name="place">The folder, for errors.</param>
     /// <param name="commit">Makes the staged writes durable.</param>
     /// <param name="failed">Called once, on the writer's thread, if a write fails.</param>
-    /// <param name="counters">Counts writes, and callers that had to wait.</param>
+    /// <param name="counters">Counts writes.</param>
     /// <param name="disk">Makes writes fail or hang; null if no faults are injected.</param>
     public GroupWriter(
         string name, string place, Action commit, Action<Exception> failed, StorageCounters counters, DiskGate? disk = null)
@@ -51,8 +51,6 @@ internal sealed class GroupWriter : IDisposable
     {
         lock (_lock)
         {
-            if (IsFull(write.Bytes))
-                _counters.Waited();
             while (IsFull(write.Bytes))
                 Monitor.Wait(_lock);
             if (_stopping || _failedAlready)

@@ -11,7 +11,6 @@ internal sealed class ReadThread : IDisposable
     private readonly object _lock = new();
     private readonly Queue<Action> _queue = new();
     private readonly Action<Exception> _failed;
-    private readonly StorageCounters _counters;
     private readonly DiskGate? _disk;
     private readonly Thread _thread;
     private bool _isStarted;
@@ -21,11 +20,10 @@ internal sealed class ReadThread : IDisposable
     /// <summary>Creates the thread, which starts with the first read.</summary>
     /// <param name="name">Name of the thread.</param>
     /// <param name="failed">Called once if a read fails; no further reads are carried out.</param>
-    /// <param name="counters">Counts callers that had to wait.</param>
     /// <param name="disk">Makes reads fail or hang; null if no faults are injected.</param>
-    public ReadThread(string name, Action<Exception> failed, StorageCounters counters, DiskGate? disk = null)
+    public ReadThread(string name, Action<Exception> failed, DiskGate? disk = null)
     {
-        (_failed, _counters, _disk) = (failed, counters, disk);
+        (_failed, _disk) = (failed, disk);
         _thread = new Thread(Run) { Name = name, IsBackground = true };
     }
 
@@ -44,8 +42,6 @@ internal sealed class ReadThread : IDisposable
     {
         lock (_lock)
         {
-            if (_queue.Count >= QueueLengthMax && !_stopping)
-                _counters.Waited();
             while (_queue.Count >= QueueLengthMax && !_stopping)
                 Monitor.Wait(_lock);
             if (_stopping)
