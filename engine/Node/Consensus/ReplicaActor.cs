@@ -140,8 +140,8 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
                 if (_view.Leads && (_settings.Origins.Contains(peer) || _settings.DirectSubscribers.Contains(peer)))
                     _link.Send(peer, new LeaderAnnouncement(_view.Term), TrafficClass.Control);
                 break;
-            case List<EntryApplied> group:
-                foreach (EntryApplied applied in group)
+            case EntriesApplied group:
+                foreach (EntryApplied applied in group.Entries)
                     OnApplied(applied, now);
                 break;
             case ValueRead looked:

@@ -8,9 +8,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ledger;
 
-/// <summary>Applies committed entries in log order, one at a time, and reports them to its owner. Changes the state in memory and writes
-/// checkpoints in the background: one at a time, at most one per <see cref="NodeSettings.CheckpointInterval"/> unless much has
-/// changed. Stops applying while the write buffers are full of changes that are not on disk yet.</summary>
+/// <summary>Applies committed entries in log order, one at a time, and reports them to its owner. Changes the state in memory;
+/// <see cref="LedgerCheckpoints"/> writes it. Stops applying while the write buffers are full.</summary>
 /// <remarks>Runs on the actor that owns it, which receives the completions of disk and CPU. Reports wait in a queue, so a call never
 /// re-enters the owner.</remarks>
 internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IActorRef owner)
@@ -18,24 +17,35 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// <summary>Number of batches whose balances are looked up in advance. Enough to keep the disk busy while a batch is applied.</summary>
     private const int BatchesAhead = 2;
 
-    /// <summary>A checkpoint is due after this many entries, because the log keeps them in memory until then.</summary>
-    private const int CheckpointEntries = 16_384;
+    private readonly LedgerCheckpoints _checkpoints = new(settings, ports, owner);
+    private readonly Queue<LedgerReport> _reports = new();
 
-    private LedgerBook _book = LedgerBook.Of(settings, ports.State.Recover() ?? LedgerState.Empty);
-    private ILedgerBalances? _balances;
+    // Committed entries after the book's last one, in log order. An entry stays first until it is applied.
     private readonly Queue<CommittedEntry> _backlog = new();
-    private readonly Queue<object> _reports = new();
+
+    // Reads wait for their index; captures wait until the balances match the book.
     private readonly List<ReadValue> _reads = [];
     private readonly List<NodeId> _captureRequests = [];
+
+    // A snapshot replaces both. The balances are null if the node keeps no accounts.
+    private LedgerBook _book = LedgerBook.Of(settings, ports.State.Recover() ?? LedgerState.Empty);
+    private ILedgerBalances? _balances;
+
+    // The first entry of the backlog while it waits for its body, its balances or its job; otherwise zero. A completion for another index
+    // was overtaken by a snapshot.
     private LogIndex _applying;
-    private LogIndex _prefetched;
+
+    // Only with balances: the body of that entry, and whether its job has started. The job may change balances on another thread.
     private BatchBody? _applyingBody;
     private bool _computing;
+
+    // Only without balances: the last entry that was announced to the store.
+    private LogIndex _prefetched;
+
+    // Whether a snapshot is replacing the balances on disk. Nothing is applied or captured meanwhile.
     private bool _restoring;
-    private VirtualTime _checkpointAt;
-    private int _changedEntries;
-    private long _changedBytes;
-    private long _writingBytes;
+
+    // What the probe was told last.
     private bool _stalled;
 
     /// <summary>Opens the balances, if the node keeps any. Call it before anything else.</summary>
@@ -54,9 +64,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     }
 
     /// <summary>Takes the next report; null if there is none. The owner takes all of them at the end of each message.</summary>
-    public object? TakeReport() => _reports.TryDequeue(out object? report) ? report : null;
+    public LedgerReport? TakeReport() => _reports.TryDequeue(out LedgerReport? report) ? report : null;
 
-    /// <summary>Applies committed entries. An <see cref="EntryApplied"/> follows for each, alone or in a list.</summary>
+    /// <summary>Applies committed entries. An <see cref="EntryApplied"/> follows for each, alone or with others.</summary>
     /// <param name="entries">The entries, in log order.</param>
     /// <param name="at">When the node learned that they are committed.</param>
     public void Commit(ReadOnlySpan<LogEntry> entries, VirtualTime at)
@@ -102,11 +112,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                     OnExecuted(applied);
                 return true;
             case CheckpointDurable kept:
-                _writingBytes = 0;
-                if (kept.Changes is { } changes)
-                    kept.Balances!.OnCheckpointDurable(changes);
+                _checkpoints.OnDurable(kept);
                 _reports.Enqueue(new StateDurable(kept.State.Applied));
-                if (_changedBytes >= settings.StateBuffer.Bytes / 2)
+                if (_checkpoints.IsHalfFull)
                     Checkpoint();
                 Work();
                 return true;
@@ -151,8 +159,12 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             (int count, long bytes) = WorkOf(next.Entry);
             if (count > 0)
             {
-                if (IsBufferFull(StateBytesOf(next.Entry)))
+                SetStalled(_checkpoints.IsBufferFull(StateBytesOf(next.Entry)));
+                if (_stalled)
+                {
+                    Checkpoint(); // Only its completion makes room, and it may not be due yet.
                     return;
+                }
                 _applying = next.Entry.Index;
                 if (next.Entry.Payload is not BatchPayload batch)
                     ports.Compute.Run(
@@ -182,8 +194,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         {
             (items, bytes) = (items + body.Reference.Count, bytes + body.Reference.Bytes);
             if (!ports.Compute.IsShort(ComputeKind.Apply, items, bytes) || WorkOf(next.Entry).Count == 0
-                || IsBufferFull(StateBytesOf(next.Entry)))
+                || _checkpoints.IsBufferFull(StateBytesOf(next.Entry)))
                 break;
+            SetStalled(false);
             var execution = new Execution(body, (int)settings.Origin.TransactionBytes);
             _book.Prepare(execution);
             balances.Apply(next.Entry.Index, execution.New);
@@ -192,7 +205,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         }
         if (group is null)
             return;
-        Report(group);
+        Report(new EntriesApplied(group));
         SendState();
     }
 
@@ -302,8 +315,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 
     private EntryApplied Record(CommittedEntry next) => new(next.Entry, next.At) { Result = Apply(next.Entry) };
 
-    /// <summary>Reports an <see cref="EntryApplied"/> or a list of them, and does what waited for these entries.</summary>
-    private void Report(object applied)
+    /// <summary>Reports applied entries, and does what waited for them.</summary>
+    private void Report(LedgerReport applied)
     {
         _reports.Enqueue(applied);
         AnswerReads();
@@ -318,14 +331,13 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             ports.Probe.On(new BalancesChanged(settings.Self, entry.Index, _balances.Hash));
         ports.Probe.On(new Applied(settings.Self, entry.Index, (entry.Payload as BatchPayload)?.Reference, !applied, _book.Hash));
         if (applied)
-            (_changedBytes, _changedEntries) = (_changedBytes + StateBytesOf(entry), _changedEntries + 1);
+            _checkpoints.OnChanged(StateBytesOf(entry));
         return result;
     }
 
     private void CheckpointIfDue()
     {
-        if (ports.Clock.Now - _checkpointAt >= settings.CheckpointInterval || _changedBytes >= settings.StateBuffer.Bytes / 2
-            || _changedEntries >= CheckpointEntries)
+        if (_checkpoints.IsDue)
             Checkpoint();
     }
 
@@ -339,31 +351,18 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _reads.RemoveAll(l => l.Index <= _book.Applied);
     }
 
-    private bool IsBufferFull(long bytes)
+    private void SetStalled(bool stalled)
     {
-        long dirty = _changedBytes + _writingBytes;
-        bool full = dirty > 0 && dirty + bytes > settings.StateBuffer.Bytes;
-        if (full != _stalled)
-        {
-            _stalled = full;
-            ports.Probe.On(new ApplyStalled(settings.Self, full));
-        }
-        if (full)
-            Checkpoint();
-        return full;
+        if (stalled != _stalled)
+            ports.Probe.On(new ApplyStalled(settings.Self, stalled));
+        _stalled = stalled;
     }
 
     private void Checkpoint()
     {
-        if (_writingBytes > 0 || _changedBytes == 0 || (_balances is not null && _applying != LogIndex.Zero))
-            return;
-        _checkpointAt = ports.Clock.Now;
-        (_writingBytes, _changedBytes, _changedEntries) = (_changedBytes, 0, 0);
-        LedgerState state = _book.State();
-        if (_balances is null)
-            ports.State.Checkpoint(state, null, _writingBytes, owner, new CheckpointDurable(state));
-        else
-            _balances.Checkpoint(state, _writingBytes);
+        // While a batch is being applied, the balances may be ahead of the book.
+        if (_balances is null || _applying == LogIndex.Zero)
+            _checkpoints.Begin(_book, _balances);
     }
 
     /// <summary>Replaces the state with a snapshot, and drops waiting entries that the snapshot includes.</summary>
@@ -377,7 +376,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         List<LogEntry> dropped = [];
         while (_backlog.TryPeek(out CommittedEntry next) && next.Entry.Index <= restore.State.Applied)
             dropped.Add(_backlog.Dequeue().Entry);
-        (_changedBytes, _changedEntries) = (0, 0);
+        _checkpoints.DropChanges();
         AnswerReads();
         var kept = new SnapshotDurable(restore.State, dropped);
         if (_balances is BalancesOnDisk)
@@ -413,23 +412,6 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 /// <param name="Index">The index.</param>
 internal sealed record ReadValue(long Read, string Key, LogIndex Index);
 
-/// <summary>The answer to a <see cref="ReadValue"/>.</summary>
-/// <param name="Read">Identifies the read to the caller.</param>
-/// <param name="Result">The value of the key.</param>
-internal sealed record ValueRead(long Read, StoreResult Result);
-
-/// <summary>The answer to <see cref="LedgerApplier.Capture"/>. Follows every <see cref="EntryApplied"/> up to this state.</summary>
-/// <param name="State">The state.</param>
-/// <param name="For">The node that needs it.</param>
-internal sealed record StateCaptured(LedgerState State, NodeId For)
-{
-    /// <summary>State and balances as bytes. Empty if the run keeps no accounts, or if they are in <see cref="Image"/>.</summary>
-    public ReadOnlyMemory<byte> Content { get; init; }
-
-    /// <summary>State and balances on disk; the receiver must dispose of it. Null if balances are not on disk.</summary>
-    public IStateImage? Image { get; init; }
-}
-
 /// <summary>Tells the ledger to replace its state with a snapshot.</summary>
 /// <param name="State">The state of the snapshot.</param>
 /// <param name="Bytes">Its size on disk in bytes.</param>
@@ -438,12 +420,3 @@ internal sealed record RestoreState(LedgerState State, long Bytes)
     /// <summary>The balances. Null if the run keeps none, or if they are staged on disk.</summary>
     public AccountBook? Accounts { get; init; }
 }
-
-/// <summary>A snapshot has replaced the state and is durable.</summary>
-/// <param name="State">The state.</param>
-/// <param name="Dropped">Waiting entries that the snapshot includes. No <see cref="EntryApplied"/> follows for them.</param>
-internal sealed record StateRestored(LedgerState State, IReadOnlyList<LogEntry> Dropped);
-
-/// <summary>The state up to an index is durable.</summary>
-/// <param name="Applied">The index.</param>
-internal sealed record StateDurable(LogIndex Applied);

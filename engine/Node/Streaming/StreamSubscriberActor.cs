@@ -73,8 +73,8 @@ internal sealed class StreamSubscriberActor : UntypedActor
             case Archived { Part: var part }:
                 Complete(part.Last, part.Bytes, part.Release());
                 break;
-            case List<EntryApplied> group:
-                foreach (EntryApplied applied in group)
+            case EntriesApplied group:
+                foreach (EntryApplied applied in group.Entries)
                     OnExecuted(applied.Entry, applied.CommittedAt);
                 break;
             case EntryApplied applied:

@@ -1,3 +1,4 @@
+using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Tests.Harness;
@@ -73,6 +74,19 @@ public sealed class LedgerApplierTests
         Assert.True(skipped);
         Assert.Equal(17UL, hash);
         Assert.Equal(0, node.Memory.Held(MemoryAccount.Bodies));
+    }
+
+    [Fact]
+    public void A_batch_that_does_not_fit_the_write_buffers_starts_a_checkpoint_that_is_not_due_and_waits_for_it()
+    {
+        using var node = new NodeBench(Given.Node(Given.V2) with { StateBuffer = new ByteCount(10_000) });
+        BatchReference small = Given.Reference(Given.B1, 1);
+        var large = new BatchReference(new BatchId(Given.B1, 1, 2), 2, 35, 3_500);
+        node.Push(small);
+        node.Push(large);
+        node.Append(0, 2, Given.Entry(1, 1, small), Given.Entry(1, 2, large));
+        Assert.Equal([new ApplyStalled(Given.V2, true), new ApplyStalled(Given.V2, false)], node.Probe.All<ApplyStalled>());
+        Assert.Equal([1L, 2L], node.Probe.AppliedEntries.Select(a => a.Index.Value));
     }
 
     /// <summary>Appends and commits entries until the log has the given number of batches of one origin.</summary>

@@ -1,0 +1,59 @@
+using Akka.Actor;
+using Aurigraph.Node.Ports;
+using Aurigraph.Units;
+
+namespace Aurigraph.Node.Ledger;
+
+/// <summary>Counts the changes of the state that are not on disk yet, and writes them in the background: one checkpoint at a time, at most
+/// one per <see cref="NodeSettings.CheckpointInterval"/> unless much has changed.</summary>
+internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, IActorRef owner)
+{
+    /// <summary>A checkpoint is due after this many entries, because the log keeps them in memory until then.</summary>
+    private const int EntriesMax = 16_384;
+
+    // When the last checkpoint began, and the changes since then.
+    private VirtualTime _beganAt;
+    private int _changedEntries;
+    private long _changedBytes;
+
+    // Above 0 exactly while a checkpoint is being written. These bytes still occupy the write buffers.
+    private long _writingBytes;
+
+    /// <summary>Whether the changes since the last checkpoint began take half of the write buffers.</summary>
+    public bool IsHalfFull => _changedBytes >= settings.StateBuffer.Bytes / 2;
+
+    /// <summary>Whether the next checkpoint should begin.</summary>
+    public bool IsDue => ports.Clock.Now - _beganAt >= settings.CheckpointInterval || IsHalfFull || _changedEntries >= EntriesMax;
+
+    /// <summary>Whether a change must wait for room in the write buffers. Empty buffers take a change of any size.</summary>
+    public bool IsBufferFull(long bytes) => _changedBytes + _writingBytes is > 0 and var used && used + bytes > settings.StateBuffer.Bytes;
+
+    /// <summary>Counts an entry that has changed the state.</summary>
+    public void OnChanged(long bytes) => (_changedBytes, _changedEntries) = (_changedBytes + bytes, _changedEntries + 1);
+
+    /// <summary>Forgets the changes of a state that a snapshot replaces. A checkpoint that is being written still completes.</summary>
+    public void DropChanges() => (_changedBytes, _changedEntries) = (0, 0);
+
+    /// <summary>Begins a checkpoint, unless one is being written or nothing has changed. The owner gets a
+    /// <see cref="CheckpointDurable"/>.</summary>
+    public void Begin(LedgerBook book, ILedgerBalances? balances)
+    {
+        if (_writingBytes > 0 || _changedBytes == 0)
+            return;
+        (_beganAt, _writingBytes) = (ports.Clock.Now, _changedBytes);
+        DropChanges();
+        LedgerState state = book.State();
+        if (balances is null)
+            ports.State.Checkpoint(state, null, _writingBytes, owner, new CheckpointDurable(state));
+        else
+            balances.Checkpoint(state, _writingBytes);
+    }
+
+    /// <summary>Frees the write buffers of the checkpoint that was being written.</summary>
+    public void OnDurable(CheckpointDurable kept)
+    {
+        _writingBytes = 0;
+        if (kept.Changes is { } changes)
+            kept.Balances!.OnCheckpointDurable(changes);
+    }
+}
