@@ -1,6 +1,5 @@
 using System.Text;
 using Aurigraph.Capacity.Study;
-using Aurigraph.Reports.Capacity.Charts;
 using Aurigraph.Reports.Capacity.Document;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;

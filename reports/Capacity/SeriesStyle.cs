@@ -5,15 +5,13 @@ namespace Aurigraph.Reports.Capacity;
 /// <summary>How a scenario is drawn. Scenarios differ in colour, dash and marker.</summary>
 /// <param name="Css">Class in the style sheet.</param>
 /// <param name="Marker">Shape of its markers.</param>
-/// <param name="Hex">Colour in the light theme.</param>
-internal sealed record SeriesStyle(string Css, SeriesMarker Marker, string Hex)
+internal sealed record SeriesStyle(string Css, SeriesMarker Marker)
 {
     private static readonly SeriesStyle[] All =
     [
-        new("b", SeriesMarker.Diamond, "#0069a8"), new("a", SeriesMarker.Square, "#9f6700"), new("c", SeriesMarker.Triangle, "#a6447c"),
-        new("base", SeriesMarker.Circle, "#5b656e"),
-        new("d", SeriesMarker.TriangleDown, "#00757f"), new("e", SeriesMarker.Pentagon, "#6a6400"), new("f", SeriesMarker.Cross, "#4f4aa5"),
-        new("g", SeriesMarker.Bar, "#7b4f2c"),
+        new("b", SeriesMarker.Diamond), new("a", SeriesMarker.Square), new("c", SeriesMarker.Triangle), new("base", SeriesMarker.Circle),
+        new("d", SeriesMarker.TriangleDown), new("e", SeriesMarker.Pentagon), new("f", SeriesMarker.Cross),
+        new("g", SeriesMarker.Bar),
     ];
 
     /// <summary>Assigns a style to each name. The baseline and Options A, B and C have the same style in every report. The others get the

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.TimeCharts;
 using ScottPlot;
@@ -15,10 +16,8 @@ internal static partial class ChartFiles
     /// <summary>Names of the charts, without extension.</summary>
     public static readonly string[] Names = ["throughput", "resources", "finality", "memory", "utilisation", "leaders"];
 
-    private const int Width = 1_000;
-
     // The chart library counts clip paths per process and is not thread-safe.
-    internal static readonly Lock Rendering = new();
+    private static readonly Lock Rendering = new();
 
     /// <summary>Renders each chart as PNG and as SVG into a folder.</summary>
     public static void Write(string folder, RunResult result, ExperimentDefinition experiment)
@@ -35,25 +34,28 @@ internal static partial class ChartFiles
         }
     }
 
-    /// <summary>Renders one chart as PNG, at twice its size for sharp text.</summary>
-    public static byte[] Png(string name, RunResult result, ExperimentDefinition experiment)
+    /// <summary>Renders one chart of a run as PNG.</summary>
+    public static byte[] Png(string name, RunResult result, ExperimentDefinition experiment) => Png(() => Draw(name, result, experiment));
+
+    /// <summary>Renders a picture as PNG, at twice its size for sharp text.</summary>
+    public static byte[] Png(Func<Picture> draw)
     {
-        using SKImage image = Picture(name, result, experiment);
+        using SKImage image = Image(draw);
         using SKPixmap pixels = image.PeekPixels();
         // By default the encoder tries five filters on each row, which gains nothing on flat colours.
         using SKData data = pixels.Encode(new SKPngEncoderOptions(SKPngEncoderFilterFlags.None, zLibLevel: 3))
-            ?? throw new InvalidOperationException($"The chart {name} cannot be encoded as PNG.");
+            ?? throw new InvalidOperationException("A chart cannot be encoded as PNG.");
         return data.ToArray();
     }
 
-    private static SKImage Picture(string name, RunResult result, ExperimentDefinition experiment)
+    private static SKImage Image(Func<Picture> draw)
     {
         lock (Rendering)
         {
-            IReadOnlyList<Plot> plots = Draw(name, result, experiment);
-            int height = Height(name, result);
-            using var surface = SKSurface.Create(new SKImageInfo(Width * 2, height * 2 * plots.Count));
-            Stack(surface.Canvas, plots, Width * 2, height * 2, scale: 2);
+            Picture picture = draw();
+            using var surface = SKSurface.Create(new SKImageInfo(Picture.Width * 2, picture.Height * 2));
+            surface.Canvas.Clear(SKColors.White);
+            picture.Paint(surface.Canvas, 2);
             return surface.Snapshot();
         }
     }
@@ -63,19 +65,20 @@ internal static partial class ChartFiles
     {
         lock (Rendering)
         {
-            IReadOnlyList<Plot> plots = Draw(name, result, experiment);
-            int height = Height(name, result);
+            Picture picture = Draw(name, result, experiment);
             using MemoryStream svg = new();
-            using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, Width, height * plots.Count), svg))
-                Stack(canvas, plots, Width, height, scale: 1);
+            using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, Picture.Width, picture.Height), svg))
+            {
+                canvas.Clear(SKColors.White);
+                picture.Paint(canvas, 1);
+            }
             return Normalise(Encoding.UTF8.GetString(svg.ToArray()), name);
         }
     }
 
-    /// <summary>Renders plots of equal height below one another, and disposes them.</summary>
-    private static void Stack(SKCanvas canvas, IReadOnlyList<Plot> plots, int width, int height, double scale)
+    /// <summary>Plots of equal height below one another. Painting disposes them.</summary>
+    private static Picture Stack(IReadOnlyList<Plot> plots, int height) => new(height * plots.Count, (canvas, scale) =>
     {
-        canvas.Clear(SKColors.White);
         for (int i = 0; i < plots.Count; i++)
         {
             using Plot plot = plots[i];
@@ -83,31 +86,26 @@ internal static partial class ChartFiles
             plot.RenderManager.ClearCanvasBeforeEachRender = false;
             // The first rendering of a plot draws everything twice, because it finds the layout. An SVG file would contain both.
             if (scale == 1)
-                plot.RenderInMemory(width, height);
+                plot.RenderInMemory(Picture.Width, height);
             canvas.Save();
-            canvas.Translate(0, height * i);
-            plot.Render(canvas, width, height);
+            canvas.Translate(0, height * scale * i);
+            plot.Render(canvas, Picture.Width * scale, height * scale);
             canvas.Restore();
         }
-    }
+    });
 
-    private static IReadOnlyList<Plot> Draw(string name, RunResult result, ExperimentDefinition experiment) => name switch
+    private static Picture Draw(string name, RunResult result, ExperimentDefinition experiment) => name switch
     {
-        "throughput" => TimeChartFile.Draw(TransactionPanels.Of(result, experiment), Findings.Throughput(result)),
-        "resources" => TimeChartFile.Draw(ResourcePanels.Of(result, experiment), FirstFull.Sentence(result, experiment).TrimEnd('.')),
-        "finality" => [FinalityChart.Draw(result)],
-        "memory" => [MemoryChart.Draw(result)],
-        "utilisation" => [UtilisationChart.Draw(result)],
-        "leaders" => [LeaderChart.Draw(result, experiment)],
+        "throughput" => Stack(TimeChartFile.Draw(TransactionPanels.Of(result, experiment), Findings.Throughput(result)), 210),
+        "resources" =>
+            Stack(TimeChartFile.Draw(ResourcePanels.Of(result, experiment), FirstFull.Sentence(result, experiment).TrimEnd('.')), 210),
+        "finality" => ChartPainter.Of(FinalityCurveDrawing.Of(result, experiment)),
+        "memory" => ChartPainter.Of(MemoryDrawing.Of(result)),
+        "utilisation" =>
+            Stack([UtilisationChart.Draw(result)], 150 + 34 * Math.Clamp(result.Containers.Count, 2, UtilisationChart.ContainersMax)),
+        "leaders" => Stack([LeaderChart.Draw(result, experiment)],
+            150 + 34 * Math.Clamp(result.Leaders.Select(l => l.Leader).Distinct().Count(), 1, 24)),
         _ => throw new ArgumentOutOfRangeException(nameof(name), name, $"Charts are {string.Join(", ", Names)}."),
-    };
-
-    private static int Height(string name, RunResult result) => name switch
-    {
-        "throughput" or "resources" => 210,
-        "memory" or "utilisation" => 150 + 34 * Math.Clamp(result.Containers.Count, 2, MemoryChart.ContainersMax),
-        "leaders" => 150 + 34 * Math.Clamp(result.Leaders.Select(l => l.Leader).Distinct().Count(), 1, 24),
-        _ => 480,
     };
 
     // Numbers the IDs in order of appearance and prefixes them with the name of the chart, so that a page can contain several charts.

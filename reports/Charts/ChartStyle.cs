@@ -19,10 +19,8 @@ internal static class ChartStyle
     public static readonly Color Band = Color.FromHex("#d55e00").WithAlpha(0.08);
     public static readonly Color Quiet = Color.FromHex("#f2f4f5");
 
-    /// <summary>Fills for memory accounts, in the order of <see cref="Text.MemoryAccounts"/>: fixed accounts blue, those that depend on the
-    /// load orange.</summary>
-    public static readonly Color[] Accounts = new[] { "#4e6f8c", "#86a5bd", "#bfd1de", "#b87a10", "#dd9a1f", "#efc06a", "#f6dba6" }
-        .Select(Color.FromHex).ToArray();
+    /// <summary>Fills for even and odd terms.</summary>
+    public static readonly Color[] Terms = [Color.FromHex("#86a5bd"), Color.FromHex("#4e6f8c")];
 
     /// <summary>Creates an empty plot with a title (the finding) and a line below it (what is drawn, with units).</summary>
     public static Plot NewPlot(string title, string beneath)
@@ -77,5 +75,13 @@ internal static class ChartStyle
         foreach ((double position, string label) in ticks)
             manual.AddMajor(position, label);
         return manual;
+    }
+
+    /// <summary>Adds a filled rectangle without an outline.</summary>
+    public static void Rectangle(Plot plot, double left, double right, double bottom, double top, Color fill)
+    {
+        ScottPlot.Plottables.Rectangle rectangle = plot.Add.Rectangle(left, right, bottom, top);
+        rectangle.FillColor = fill;
+        rectangle.LineWidth = 0;
     }
 }

@@ -18,6 +18,9 @@ internal sealed class EmbeddedFont : IFontResolver
     /// plot is created.</summary>
     public static void EnsureRegistered() => _ = Registered.Value;
 
+    /// <summary>The typeface for text that is painted without the chart library.</summary>
+    public static SKTypeface Typeface(bool bold) => bold ? Registered.Value._semiBold : Registered.Value._regular;
+
     /// <inheritdoc/>
     public SKTypeface? CreateTypeface(string fontName, FontWeight weight, FontSlant slant, FontSpacing spacing) =>
         fontName == Family ? weight >= FontWeight.SemiBold ? _semiBold : _regular : null;

@@ -25,8 +25,8 @@ internal static class LeaderChart
             if (lane < 0)
                 continue;
             double y = nodes.Count - lane;
-            MemoryChart.Rectangle(plot, span.StartMs / 1e3, Math.Min(end, span.EndMs / 1e3), y - 0.3, y + 0.3,
-                ChartStyle.Accounts[span.Term % 2 == 0 ? 1 : 0]);
+            ChartStyle.Rectangle(plot, span.StartMs / 1e3, Math.Min(end, span.EndMs / 1e3), y - 0.3, y + 0.3,
+                ChartStyle.Terms[span.Term % 2]);
             if ((span.EndMs - span.StartMs) / 1e3 > end * 0.08)
             {
                 ScottPlot.Plottables.Text term = plot.Add.Text(FormattableString.Invariant($"term {span.Term}"), span.StartMs / 1e3, y);

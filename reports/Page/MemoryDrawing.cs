@@ -1,4 +1,5 @@
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -9,8 +10,11 @@ internal static class MemoryDrawing
 {
     private static readonly string[] Fills = ["f1", "f2", "f3", "f6", "f4", "f5", "f7"];
 
-    /// <summary>Draws the chart for a wide or a narrow page.</summary>
-    public static string Draw(RunResult result, bool narrow)
+    /// <summary>Returns the chart.</summary>
+    public static Chart Of(RunResult result) => new(Findings.Memory(result),
+        "Fullest container of each role at its peak, MB by account; the mark is the limit", narrow => Draw(result, narrow));
+
+    private static SvgCanvas Draw(RunResult result, bool narrow)
     {
         var containers = result.Containers
             .GroupBy(c => c.Id.Split('-')[0], StringComparer.Ordinal)
@@ -31,7 +35,7 @@ internal static class MemoryDrawing
             Key(canvas, row, y, columns);
             y += Height(row);
         }
-        return canvas.ToString();
+        return canvas;
     }
 
     // Each bar is scaled to its own limit, so that all limits are at the same position.

@@ -84,7 +84,7 @@ internal static class PageTables
             .Append(FormattableString.Invariant($"<th scope=\"col\">Disk, {disk}</th><th scope=\"col\">Memory</th>"))
             .Append("<th scope=\"col\" class=\"num\">Throttled</th></tr></thead>\n<tbody>\n");
         List<ContainerFigures> shown =
-            MemoryChart.Nearest(result.Containers, ContainersMax, c => Math.Max(Findings.Share(c), Findings.Busy(c)));
+            UtilisationChart.Nearest(result.Containers, ContainersMax, c => Math.Max(Findings.Share(c), Findings.Busy(c)));
         foreach (ContainerFigures container in shown)
         {
             html.Append(FormattableString.Invariant(

@@ -31,21 +31,16 @@ internal static class RunPage
             [Resources] = ResourcePanels.Of(result, experiment),
         };
         OverTime(html, result, experiment, charts);
-        html.Append("<section class=\"columns\">\n<figure>\n")
-            .Append(Page.Html.Heading(Findings.Finality(result), "Finality by percentile, tail stretched"))
-            .Append(FinalityCurveDrawing.Draw(result, experiment, narrow: false))
-            .Append(FinalityCurveDrawing.Draw(result, experiment, narrow: true))
-            .Append("</figure>\n<div class=\"stack\">\n<figure>\n")
+        html.Append("<section class=\"columns\">\n").Append(FinalityCurveDrawing.Of(result, experiment).Figure())
+            .Append("<div class=\"stack\">\n<figure>\n")
             .Append(Page.Html.Heading(Findings.Phases(result), "Mean time of a transaction by phase, ms"))
             .Append(PhasesDrawing.Draw(result, narrow: false)).Append(PhasesDrawing.Draw(result, narrow: true))
             .Append("</figure>\n").Append(PageTables.Elections(result)).Append("</div>\n</section>\n");
         if (result.Projection.Count > 0)
             html.Append("<section>\n").Append(ProjectionTable.Html(result)).Append("</section>\n");
         html.Append("<section>\n").Append(PageTables.Containers(result, experiment)).Append("</section>\n");
-        html.Append("<section class=\"columns\">\n<figure>\n").Append(
-            Page.Html.Heading(Findings.Memory(result), "Fullest container of each role at its peak, MB by account; the mark is the limit"))
-            .Append(MemoryDrawing.Draw(result, narrow: false)).Append(MemoryDrawing.Draw(result, narrow: true))
-            .Append("</figure>\n<div>\n").Append(PageTables.Thresholds(result)).Append("</div>\n</section>\n");
+        html.Append("<section class=\"columns\">\n").Append(MemoryDrawing.Of(result).Figure())
+            .Append("<div>\n").Append(PageTables.Thresholds(result)).Append("</div>\n</section>\n");
         html.Append("<section class=\"columns\">\n<div>\n<h2>Scenario, as resolved</h2>\n").Append(ScenarioText.Html(resolvedYaml))
             .Append("</div>\n<div class=\"stack\">\n")
             .Append(PageLists.Warnings(result)).Append(PageLists.Environment(result, experiment, options))

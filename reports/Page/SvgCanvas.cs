@@ -11,6 +11,8 @@ internal sealed class SvgCanvas(string cssClass, int width, int height, string f
 
     public int Width => width;
 
+    public int Height => height;
+
     /// <summary>Rounds and formats a coordinate.</summary>
     public static string Number(double value) => Math.Round(value, 1).ToString("0.#", CultureInfo.InvariantCulture);
 

@@ -104,22 +104,11 @@ internal static class CapacityPage
 
     private static void FirstCharts(StringBuilder html, StudyView view)
     {
-        html.Append("<div class=\"charts\">\n<figure>\n<h2>").Append(Html.Escape(CapacityFindings.LoadFinality(view))).Append("</h2>\n")
-            .Append(LoadFinalityDrawing.Draw(view, narrow: false)).Append(LoadFinalityDrawing.Draw(view, narrow: true))
-            .Append("<figcaption>Markers: the highest sustained load. Lines: the probes of the search.</figcaption>\n</figure>\n");
+        html.Append("<div class=\"charts\">\n").Append(LoadFinalityDrawing.Of(view).Figure());
         if (view.Subject is { } subject)
         {
-            html.Append("<figure>\n<h2>").Append(Html.Escape(CapacityFindings.Ladder(subject))).Append("</h2>\n")
-                .Append(LadderDrawing.Draw(view, subject, narrow: false)).Append(LadderDrawing.Draw(view, subject, narrow: true));
-            if (subject.Ceilings.Take(LadderDrawing.RowsMax).Any(c => !c.BoundsCommits))
-                html.Append("<p class=\"note\">").Append(Html.Escape(CapacityWords.Marked)).Append(".</p>\n");
-            if (subject.Ceilings.Count > LadderDrawing.RowsMax)
-                html.Append(
-                    $"<p class=\"note\">The lowest {LadderDrawing.RowsMax} of {subject.Ceilings.Count}; the others are in the table ")
-                    .Append("below.</p>\n");
-            html.Append($"<p class=\"change {subject.Series.Css}\"><b>Cheapest change:</b> ")
-                .Append(Html.Prose(subject.Capacity.CheapestChange ?? "not searched for; use aurigraph-sim plan."))
-                .Append("</p>\n</figure>\n");
+            html.Append(LadderDrawing.Of(view).Figure($"<p class=\"change {subject.Series.Css}\"><b>Cheapest change:</b> "
+                + Html.Prose(subject.Capacity.CheapestChange ?? "not searched for; use aurigraph-sim plan.") + "</p>\n"));
         }
         html.Append("</div>\n");
     }
@@ -156,16 +145,8 @@ internal static class CapacityPage
     {
         html.Append("<section class=\"columns\">\n");
         if (view.Subject is { Capacity.Inputs.Count: > 0 } subject)
-        {
-            html.Append("<figure>\n").Append(Html.Heading(CapacityFindings.Tornado(subject),
-                $"Knee of {subject.Label} when one input moves through its 90 % range, TPS"))
-                .Append(TornadoDrawing.Draw(subject, narrow: false)).Append(TornadoDrawing.Draw(subject, narrow: true))
-                .Append("</figure>\n");
-        }
-        html.Append("<figure>\n").Append(Html.Heading(CapacityFindings.Memory(view),
-            "Fullest container at 70 % of the knee, MB by account; without a knee, memory taken before the first transaction"))
-            .Append(MemoryComparison.Draw(view, narrow: false)).Append(MemoryComparison.Draw(view, narrow: true))
-            .Append("</figure>\n</section>\n");
+            html.Append(TornadoDrawing.Of(subject).Figure());
+        html.Append(MemoryComparison.Of(view).Figure()).Append("</section>\n");
     }
 
     private static void Method(StringBuilder html, StudyView view)
@@ -191,14 +172,7 @@ internal static class CapacityPage
             return;
         html.Append("<section class=\"columns curves\">\n");
         foreach (string name in names)
-        {
-            ReportTable table = CapacityTables.Curve(view, name);
-            html.Append("<figure>\n").Append(Html.Heading(table.Finding, table.Drawn)).Append(CurveDrawing.Draw(view, name, narrow: false))
-                .Append(CurveDrawing.Draw(view, name, narrow: true));
-            foreach (string law in CurveDrawing.Laws(view, name))
-                html.Append("<p class=\"note\">").Append(Html.Escape(law)).Append("</p>\n");
-            html.Append("</figure>\n");
-        }
+            html.Append(CurveDrawing.Of(view, name).Figure());
         html.Append("</section>\n");
     }
 

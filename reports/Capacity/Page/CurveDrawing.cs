@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
@@ -14,15 +15,21 @@ internal static class CurveDrawing
     public static IReadOnlyList<string> Names(StudyView view) =>
         [.. view.Scenarios.SelectMany(s => s.Capacity.Curves).Select(c => c.Name).Distinct(StringComparer.Ordinal)];
 
-    /// <summary>Draws the curve for a wide or a narrow page.</summary>
-    public static string Draw(StudyView view, string name, bool narrow)
+    /// <summary>Returns the chart of a curve, with the fitted laws as notes.</summary>
+    public static Chart Of(StudyView view, string name)
+    {
+        ReportTable table = CapacityTables.Curve(view, name);
+        return new Chart(table.Finding, table.Drawn, narrow => Draw(view, name, narrow)) { Notes = Laws(view, name) };
+    }
+
+    private static SvgCanvas Draw(StudyView view, string name, bool narrow)
     {
         List<(ScenarioView Scenario, CapacityCurve Curve)> curves =
             [.. view.Scenarios.SelectMany(s => s.Capacity.Curves.Where(c => c.Name == name).Select(c => (s, c)))];
         List<CurvePoint> all = [.. curves.SelectMany(c => c.Curve.Points.Concat(c.Curve.Fit?.Points ?? [])).Where(p => double.IsFinite(p.X)
             && p.Y is { } y && double.IsFinite(y))];
         if (all.Count == 0)
-            return narrow ? "" : "<p class=\"muted\">No load was sustained at any point.</p>\n";
+            return Chart.Empty(narrow, "No load was sustained at any point.");
         int width = narrow ? 368 : 560;
         double left = 42, right = width - 12;
         double smallest = all.Min(p => p.X), largest = all.Max(p => p.X);
@@ -67,7 +74,7 @@ internal static class CurveDrawing
                     canvas.Text("name mid", labels[of].Middle, top - 8 - 15 * labels[of].Lane, names[of]);
             });
         }
-        return canvas.ToString();
+        return canvas;
     }
 
     private static void Series(SvgCanvas canvas, CapacityCurve curve, SeriesMarker marker, Func<double, double> x, Func<double, double> y,
@@ -94,7 +101,7 @@ internal static class CurveDrawing
     }
 
     /// <summary>The fitted laws, shown below the drawing.</summary>
-    public static IReadOnlyList<string> Laws(StudyView view, string name) => [.. view.Scenarios
+    private static IReadOnlyList<string> Laws(StudyView view, string name) => [.. view.Scenarios
         .SelectMany(s => s.Capacity.Curves.Where(c => c.Name == name && c.Fit is not null).Select(c => $"{s.Label}: {c.Fit!.Formula}"
             + (c.Fit.Points.Any(p => p.X > c.Fit.ReliableUpTo) ? $"; dashed beyond {NumberFormat.Short(c.Fit.ReliableUpTo)}" : "")
             + (c.Fit.Band is null ? "; no error band: the residuals are not random" : "")))];

@@ -11,17 +11,30 @@ namespace Aurigraph.Reports.Capacity.Page;
 internal static class LadderDrawing
 {
     /// <summary>Largest number of ceilings drawn; the table has the others.</summary>
-    public const int RowsMax = 9;
+    private const int RowsMax = 9;
 
     private const double Top = 46;
     private const double LabelsApart = 6;
 
-    /// <summary>Draws the ladder for a wide or a narrow page.</summary>
-    public static string Draw(StudyView view, ScenarioView scenario, bool narrow)
+    /// <summary>Returns the chart for the subject of the study.</summary>
+    public static Chart Of(StudyView view)
+    {
+        const string drawn = "Ceilings by closed forms, TPS, logarithmic";
+        if (view.Subject is not { } subject)
+            return new Chart("No scenario was studied", drawn, narrow => Chart.Empty(narrow, "No resource has a ceiling."));
+        List<string> notes = [];
+        if (subject.Ceilings.Take(RowsMax).Any(c => !c.BoundsCommits))
+            notes.Add(CapacityWords.Marked + ".");
+        if (subject.Ceilings.Count > RowsMax)
+            notes.Add($"The lowest {RowsMax} of {subject.Ceilings.Count}; the others are in the table of ceilings.");
+        return new Chart(CapacityFindings.Ladder(subject), drawn, narrow => Draw(view, subject, narrow)) { Notes = notes };
+    }
+
+    private static SvgCanvas Draw(StudyView view, ScenarioView scenario, bool narrow)
     {
         List<Ceiling> ceilings = [.. scenario.Ceilings.Take(RowsMax)];
         if (ceilings.Count == 0)
-            return narrow ? "" : "<p class=\"muted\">No resource has a ceiling.</p>\n";
+            return Chart.Empty(narrow, "No resource has a ceiling.");
         int width = narrow ? 368 : 528;
         double left = narrow ? 8 : 236, right = width - 46, step = narrow ? 36 : 22;
         double bottom = Top + step * ceilings.Count;
@@ -60,7 +73,7 @@ internal static class LadderDrawing
             Row(canvas, scenario, ceilings[i], Top + step * i, X(ceilings[i].Tps), left, narrow,
                 isFirst: ceilings[i] == scenario.LowestCeiling);
         }
-        return canvas.ToString();
+        return canvas;
     }
 
     private static void Row(

@@ -1,3 +1,4 @@
+using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
 using Aurigraph.Units;
@@ -7,12 +8,15 @@ namespace Aurigraph.Reports.Capacity.Page;
 /// <summary>Draws finality against offered load for every scenario, with its knee and the service level.</summary>
 internal static class LoadFinalityDrawing
 {
-    /// <summary>Draws the chart for a wide or a narrow page.</summary>
-    public static string Draw(StudyView view, bool narrow)
+    /// <summary>Returns the chart.</summary>
+    public static Chart Of(StudyView view) => new(CapacityFindings.LoadFinality(view),
+        "Markers: the highest sustained load. Lines: the probes of the search.", narrow => Draw(view, narrow));
+
+    private static SvgCanvas Draw(StudyView view, bool narrow)
     {
         IReadOnlyList<LoadCurve> curves = LoadCurve.Of(view);
         if (curves.Count == 0)
-            return narrow ? "" : "<p class=\"muted\">No probe measured finality.</p>\n";
+            return Chart.Empty(narrow, "No probe measured finality.");
         int width = narrow ? 368 : 648;
         double left = 38, right = width - 8;
         double most = LoadCurve.Ceiling(view, curves);
@@ -70,7 +74,7 @@ internal static class LoadFinalityDrawing
         }
         if (view.Level.LimitMs is { } named)
             canvas.Text("slo-text halo", left + 6, Y(named) - 6, $"service level {NumberFormat.Milliseconds(named)}");
-        return canvas.ToString();
+        return canvas;
     }
 
     // Cuts a line where it leaves the plot.

@@ -1,3 +1,4 @@
+using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Text;
@@ -12,12 +13,16 @@ internal static class MemoryComparison
     private static readonly string[] Fills = ["f1", "f2", "f3", "f6", "f4", "f5", "f7"];
     private static readonly string[] Inks = ["on-dark", "on-pale", "on-pale", "on-pale", "on-pale", "on-pale", "on-pale"];
 
-    /// <summary>Draws the chart for a wide or a narrow page.</summary>
-    public static string Draw(StudyView view, bool narrow)
+    /// <summary>Returns the chart.</summary>
+    public static Chart Of(StudyView view) => new(CapacityFindings.Memory(view),
+        "Fullest container at 70 % of the knee, MB by account; without a knee, memory taken before the first transaction",
+        narrow => Draw(view, narrow));
+
+    private static SvgCanvas Draw(StudyView view, bool narrow)
     {
         IReadOnlyList<MemoryBars> bars = MemoryBars.Of(view);
         if (bars.Count == 0)
-            return narrow ? "" : "<p class=\"muted\">No memory was measured.</p>\n";
+            return Chart.Empty(narrow, "No memory was measured.");
         int width = narrow ? 368 : 560;
         double left = narrow ? 88 : 104, right = width - (narrow ? 66 : 76);
         double scaleEnd = Math.Max(bars.Max(b => b.Limit), bars.Where(b => !b.IsOver).Select(b => b.Total).DefaultIfEmpty(0).Max()) * 1.15;
@@ -48,7 +53,7 @@ internal static class MemoryComparison
         foreach (double tick in Scale.Linear(scaleEnd / 1e6, narrow ? 3 : 4))
             canvas.Text("small mid", X(tick * 1e6), y + 12,
                 tick * 1e6 >= scaleEnd * 0.999 ? $"{NumberFormat.Count(tick)} MB" : NumberFormat.Count(tick));
-        return canvas.ToString();
+        return canvas;
     }
 
     private static void Bar(SvgCanvas canvas, MemoryBars bar, double y, Func<double, double> x, double scaleEnd)

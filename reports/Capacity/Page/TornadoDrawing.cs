@@ -11,13 +11,16 @@ internal static class TornadoDrawing
 {
     private const int RowsMax = 8;
 
-    /// <summary>Draws the chart for a wide or a narrow page.</summary>
-    public static string Draw(ScenarioView scenario, bool narrow)
+    /// <summary>Returns the chart.</summary>
+    public static Chart Of(ScenarioView scenario) => new(CapacityFindings.Tornado(scenario),
+        $"Knee of {scenario.Label} when one input moves through its 90 % range, TPS", narrow => Draw(scenario, narrow));
+
+    private static SvgCanvas Draw(ScenarioView scenario, bool narrow)
     {
         List<InputEffect> inputs =
             [.. scenario.Capacity.Inputs.Where(i => double.IsFinite(i.KneeWhenDear) && double.IsFinite(i.KneeWhenCheap)).Take(RowsMax)];
         if (inputs.Count == 0 || scenario.Capacity.Knee is not { } knee)
-            return narrow ? "" : "<p class=\"muted\">No input was varied.</p>\n";
+            return Chart.Empty(narrow, "No input was varied.");
         int width = narrow ? 368 : 560;
         double left = narrow ? 52 : 240, right = width - 58, step = narrow ? 50 : 40, top = 22;
         double bottom = top + step * inputs.Count;
@@ -41,7 +44,7 @@ internal static class TornadoDrawing
         canvas.Text("strong mid", X(knee.Mid), 14, $"knee {NumberFormat.Short(knee.Mid)}");
         for (int i = 0; i < inputs.Count; i++)
             Row(canvas, inputs[i], top + step * i, X, knee.Mid, narrow, i == 0);
-        return canvas.ToString();
+        return canvas;
     }
 
     private static void Row(SvgCanvas canvas, InputEffect input, double y, Func<double, double> x, double knee, bool narrow, bool isFirst)

@@ -2,11 +2,11 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity;
-using Aurigraph.Reports.Capacity.Charts;
 using Aurigraph.Reports.Capacity.Document;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Tests.Output;
 using SkiaSharp;
@@ -292,16 +292,16 @@ public sealed partial class CapacityReportTests : IDisposable
     public void Charts_contain_text_for_every_study(string name)
     {
         StudyView view = View(Study(name));
-        foreach (string chart in CapacityCharts.Names(view))
+        foreach ((string file, Chart chart) in CapacityCharts.Of(view))
         {
-            using var picture = SKBitmap.Decode(CapacityCharts.Png(chart, view));
+            using var picture = SKBitmap.Decode(ChartFiles.Png(() => ChartPainter.Of(chart)));
             int dark = 0;
             for (int y = 0; y < 60; y++)
             {
                 for (int x = 0; x < picture.Width; x++)
                     dark += picture.GetPixel(x, y).Red < 100 ? 1 : 0;
             }
-            Assert.True(dark > 500, $"{chart} has {dark} dark points in its title");
+            Assert.True(dark > 500, $"{file} has {dark} dark points in its title");
         }
     }
 

@@ -1,0 +1,28 @@
+using Aurigraph.Reports.Capacity.Page;
+using Aurigraph.Reports.Charts;
+
+namespace Aurigraph.Reports.Capacity;
+
+/// <summary>Renders the charts of a capacity study as PNG files. Equal studies give equal bytes.</summary>
+internal static class CapacityCharts
+{
+    /// <summary>The charts with the names of their files. Curves are numbered because their names come from the input.</summary>
+    public static IEnumerable<(string Name, Chart Chart)> Of(StudyView view)
+    {
+        yield return ("load-finality", LoadFinalityDrawing.Of(view));
+        yield return ("ladder", LadderDrawing.Of(view));
+        if (view.Subject is { Capacity: { Inputs.Count: > 0, Knee: not null } } subject)
+            yield return ("tornado", TornadoDrawing.Of(subject));
+        yield return ("memory", MemoryComparison.Of(view));
+        foreach ((int index, string curve) in CurveDrawing.Names(view).Index())
+            yield return (FormattableString.Invariant($"curve-{index + 1}"), CurveDrawing.Of(view, curve));
+    }
+
+    /// <summary>Renders all charts into a folder.</summary>
+    public static void Write(string folder, StudyView view)
+    {
+        Directory.CreateDirectory(folder);
+        foreach ((string name, Chart chart) in Of(view))
+            File.WriteAllBytes(Path.Combine(folder, name + ".png"), ChartFiles.Png(() => ChartPainter.Of(chart)));
+    }
+}

@@ -1,0 +1,27 @@
+using Aurigraph.Reports.Page;
+
+namespace Aurigraph.Reports.Charts;
+
+/// <summary>A chart that is both on a page and in a file. The page embeds the drawing and <see cref="ChartPainter"/> paints it, so they
+/// show the same.</summary>
+/// <param name="Finding">The title.</param>
+/// <param name="Drawn">What is drawn, with units.</param>
+/// <param name="Draw">Returns the drawing; its argument says whether the page is narrow.</param>
+internal sealed record Chart(string Finding, string Drawn, Func<bool, SvgCanvas> Draw)
+{
+    /// <summary>Remarks below the drawing.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>The drawing of a chart that has nothing to show.</summary>
+    public static SvgCanvas Empty(bool narrow, string why)
+    {
+        SvgCanvas canvas = new(narrow ? "narrow" : "wide", narrow ? 368 : 560, 20, why);
+        canvas.Text("", 0, 14, why);
+        return canvas;
+    }
+
+    /// <summary>The chart for a page, with a drawing for each width.</summary>
+    /// <param name="after">HTML that ends the figure.</param>
+    public string Figure(string after = "") => $"<figure>\n{Html.Heading(Finding, Drawn)}{Draw(false)}{Draw(true)}"
+        + string.Concat(Notes.Select(n => $"<p class=\"note\">{Html.Escape(n)}</p>\n")) + after + "</figure>\n";
+}
