@@ -40,6 +40,6 @@ public static class CapacityText
             return $"{name}{CapacityWords.Outcome(scenario.Capacity.Outcome)}: {scenario.Capacity.Remark}";
         return $"{name}{CapacityWords.Knee(knee)} TPS, p95 / p99 {CapacityTables.Percentiles(scenario)} at 70 %, "
             + $"{CapacityFindings.FirstLimit(scenario)} first"
-            + (scenario.Decision.Reason.Length > 0 ? $"; {scenario.Decision.Reason}" : "");
+            + (scenario.Reason.Length > 0 ? $"; {scenario.Reason}" : "");
     }
 }

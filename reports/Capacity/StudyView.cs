@@ -83,6 +83,9 @@ internal sealed class ScenarioView
     /// <summary>Whether the scenario can be rolled out.</summary>
     public GoDecision Decision { get; }
 
+    /// <summary>The grounds of the decision in words.</summary>
+    public string Reason => GoWords.Reason(Decision, Capacity);
+
     /// <summary>The container that is closest to its memory limit at 70 % of the knee; null without a knee.</summary>
     public RoleMemory? Fullest { get; }
 

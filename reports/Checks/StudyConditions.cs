@@ -24,17 +24,14 @@ public static class StudyConditions
         [
             .. StudyView.Of(study, CapacityReportOptions.Default).Scenarios.SelectMany(s => (CheckedCondition[])
             [
-                new(s.Capacity.Name, "verdict", s.Decision.Verdict != GoVerdict.No, Sentence(s.Decision)),
+                new(s.Capacity.Name, "verdict", s.Decision.Verdict != GoVerdict.No, Sentence(s)),
                 .. requirements.Select(r => Judge(s.Capacity.Name, documents[s.Capacity.Name], r)),
             ]),
         ];
     }
 
-    private static string Sentence(GoDecision decision)
-    {
-        string word = decision.Verdict switch { GoVerdict.Go => "Go", GoVerdict.GoIf => "Go", _ => "No" };
-        return decision.Reason.Length == 0 ? $"{word}." : $"{word}: {decision.Reason}.";
-    }
+    private static string Sentence(ScenarioView scenario) =>
+        $"{(scenario.Decision.Verdict == GoVerdict.No ? "No" : "Go")}: {scenario.Reason}.";
 
     private static CheckedCondition Judge(string scenario, JsonObject document, Threshold requirement)
     {

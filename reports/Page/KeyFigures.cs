@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
@@ -32,7 +33,7 @@ internal static class KeyFigures
                     continue;
                 string limit = $"{Sign(threshold.Comparison)} {MetricText.Format(path, threshold.Limit)}";
                 // A threshold that holds although the load was not carried is not shown as a success.
-                string css = outcome.Passed && !Verdict.IsCarried(result) ? "muted" : VerdictMark.Css(outcome);
+                string css = outcome.Passed && !RunJudgement.IsCarried(result) ? "muted" : VerdictMark.Css(outcome);
                 html.Append(Invariant($"<dd class=\"{css}\">{VerdictMark.Of(outcome)}: {Page.Html.Escape(limit)}</dd>"));
                 if (!outcome.Passed && !outcome.Undecided && outcome.Actual is { } actual)
                     beneath = outcome.IsAtLeast && actual < threshold.Limit ? "only a lower bound, so not proved"

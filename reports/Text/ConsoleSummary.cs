@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Page;
 using Aurigraph.Units;
 
@@ -99,7 +100,7 @@ public static class ConsoleSummary
         yield return failed.Count == 0
             ? $"  thresholds  {char.ToLowerInvariant(Verdict.AllPassed(held, "The one threshold")[0])}"
                 + $"{Verdict.AllPassed(held, "The one threshold")[1..]}"
-                + $"{(Verdict.IsCarried(result) ? "" : ", but the load was not carried")}"
+                + $"{(RunJudgement.IsCarried(result) ? "" : ", but the load was not carried")}"
             : $"  thresholds  {NumberFormat.Count(held)} of {NumberFormat.Plural(result.Thresholds.Count, "threshold")} "
                 + $"{(held == 1 ? "holds" : "hold")}"
                 + (failed.Count < linesMax ? "" : linesMax == 1 ? "; see the report" : $"; {failed.Count} do not, the first are");

@@ -1,4 +1,5 @@
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Judgement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Text;
@@ -31,15 +32,15 @@ internal static class Findings
             return "No load was offered in the window";
         if (t.CommittedTps <= 0)
             return $"Of {NumberFormat.Short(t.OfferedTps)} TPS offered, none was committed";
-        if (Verdict.Saturated(result))
+        if (RunJudgement.Saturated(result))
             return $"Of {NumberFormat.Short(t.OfferedTps)} TPS offered, {NumberFormat.Short(t.CommittedTps)} "
                 + $"{(NumberFormat.Short(t.CommittedTps) == "1" ? "was" : "were")} committed";
-        if (Verdict.CommittedLess(t) && !Verdict.RatesLookEqual(t))
+        if (RunJudgement.CommittedLess(t) && !Verdict.RatesLookEqual(t))
         {
             return $"{NumberFormat.Short(t.CommittedTps)} TPS committed of {NumberFormat.Short(t.OfferedTps)} offered: the others became "
                 + "final after the window";
         }
-        if (Verdict.HasEarlier(t) && !Verdict.RatesLookEqual(t))
+        if (RunJudgement.HasEarlier(t) && !Verdict.RatesLookEqual(t))
             return $"{NumberFormat.Short(t.CommittedTps)} TPS committed, more than the {NumberFormat.Short(t.OfferedTps)} offered: some "
                 + "was due before the window";
         return result.Consensus.StandstillMs > 0

@@ -37,7 +37,7 @@ internal static class ScenarioCards
                 .Append($"<small>{NumberFormat.Plural(scenario.Nodes, "node")}</small></p>\n")
                 .Append(Interval(scenario, knee, low, high));
             Facts(html, scenario);
-            html.Append($"<p class=\"why\">{Html.Prose(scenario.Decision.Reason)}</p>\n");
+            html.Append($"<p class=\"why\">{Html.Prose(scenario.Reason)}</p>\n");
         }
         else
         {
@@ -48,7 +48,7 @@ internal static class ScenarioCards
                 .Append($"<p class=\"remark\">{Html.Escape(scenario.Capacity.Remark)}</p>\n<dl>\n");
             Fact(html, "Planned", scenario.Need > 0 ? NumberFormat.Short(scenario.Need) + " TPS" : "no rate");
             Fact(html, "Claimed", scenario.ThroughputClaim?.Claimed ?? "no TPS");
-            html.Append($"</dl>\n<p class=\"why\">{Html.Prose(scenario.Decision.Reason)}</p>\n");
+            html.Append($"</dl>\n<p class=\"why\">{Html.Prose(scenario.Reason)}</p>\n");
         }
         html.Append("</article>\n");
     }

@@ -35,7 +35,7 @@ internal static class CapacityTables
             s.ThroughputClaim is { Rate: { } rate } ? NumberFormat.Short(rate) : NumberFormat.Nothing, Percentiles(s),
             s.Headroom is { } free ? NumberFormat.Percent(free) : NumberFormat.Nothing,
             s.Capacity.Knee is null ? NumberFormat.Nothing : CapacityWords.Gap(s.Capacity.ContainerLossGapMs),
-            CapacityFindings.FirstLimit(s), s.Capacity.Knee is null ? s.Capacity.Remark : s.Decision.Reason,
+            CapacityFindings.FirstLimit(s), s.Capacity.Knee is null ? s.Capacity.Remark : s.Reason,
         })]);
 
     /// <summary>Claims and their projections.</summary>

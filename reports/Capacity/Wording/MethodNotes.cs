@@ -1,5 +1,4 @@
 using Aurigraph.Capacity.Study;
-using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -36,7 +35,7 @@ internal static class MethodNotes
         ];
         if (Attribution(view) is { Length: > 0 } attribution)
             notes.Add(("Attribution", attribution));
-        notes.Add(("Verdict", GoDecision.Rule));
+        notes.Add(("Verdict", GoWords.Rule));
         return notes;
     }
 

@@ -175,7 +175,7 @@ public sealed partial class CapacityReportTests : IDisposable
         ScenarioView view = View(SampleStudies.Of(8)).Scenarios[^1];
 
         Assert.Equal("no", CapacityTables.Go(view.Decision.Verdict));
-        Assert.Equal("knee 35K is below the planned 50K", view.Decision.Reason);
+        Assert.Equal("knee 35K is below the planned 50K", view.Reason);
     }
 
     [Fact]
@@ -184,8 +184,8 @@ public sealed partial class CapacityReportTests : IDisposable
         ScenarioView view = View(SampleStudies.Troubled).Scenarios.Single(s => s.Capacity.Name == "tiny");
 
         Assert.Equal("go if", CapacityTables.Go(view.Decision.Verdict));
-        Assert.Contains("if no validator container is ever lost: finality did not return", view.Decision.Reason, StringComparison.Ordinal);
-        Assert.Contains("if validator containers get more memory: 0 % free", view.Decision.Reason, StringComparison.Ordinal);
+        Assert.Contains("if no validator container is ever lost: finality did not return", view.Reason, StringComparison.Ordinal);
+        Assert.Contains("if validator containers get more memory: 0 % free", view.Reason, StringComparison.Ordinal);
     }
 
     [Fact]

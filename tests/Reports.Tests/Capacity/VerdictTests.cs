@@ -105,7 +105,7 @@ public class VerdictTests
             b with { Experiment = b.Experiment with { Workload = b.Experiment.Workload with { Stages = [
                 b.Experiment.Workload.Stages[0] with { To = new Units.Rate(1_000_000) }] } } };
 
-        Assert.EndsWith("; 7 of 100 draws reach it", new ScenarioView(planned, SeriesStyle.Assign(["b"])[0], []).Decision.Reason,
+        Assert.EndsWith("; 7 of 100 draws reach it", new ScenarioView(planned, SeriesStyle.Assign(["b"])[0], []).Reason,
             StringComparison.Ordinal);
     }
 

@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Judgement;
+using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Tests.Capacity.Judgement;
@@ -28,7 +29,7 @@ public class GoDecisionTests
             },
         };
 
-        string reason = GoDecision.Of(planned, null).Reason;
+        string reason = GoWords.Reason(GoDecision.Of(planned, null), planned);
 
         Assert.Equal(isConditional, reason.Contains("business-container-1 follows at most 900", StringComparison.Ordinal));
     }

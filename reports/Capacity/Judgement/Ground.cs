@@ -1,0 +1,26 @@
+using Aurigraph.Capacity.Study;
+
+namespace Aurigraph.Reports.Capacity.Judgement;
+
+/// <summary>Why a scenario is no plain go. Rates are transactions per second.</summary>
+internal abstract record Ground
+{
+    public sealed record NoKnee(CapacityOutcome Outcome) : Ground;
+
+    public sealed record KneeBelow(double Knee) : Ground;
+
+    public sealed record SearchEnded(double Highest, bool ReachesPlan) : Ground;
+
+    public sealed record LowEndBelow(double Low) : Ground;
+
+    public sealed record LittleMemory(RoleMemory Fullest, double FreeShare) : Ground;
+
+    public sealed record FallsBehind(string Where, double Followed) : Ground;
+
+    /// <summary>Finality is not known to return after the loss of a container.</summary>
+    public sealed record ContainerLoss(bool WasTested) : Ground;
+
+    public sealed record RetriesOverload(double OutageSeconds) : Ground;
+
+    public sealed record NoPlannedRate : Ground;
+}

@@ -1,0 +1,50 @@
+using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Capacity.Judgement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Wording;
+
+/// <summary>Puts a <see cref="GoDecision"/> into words.</summary>
+internal static class GoWords
+{
+    /// <summary>The rule as stated in the report.</summary>
+    public const string Rule =
+        "Go: the low end of the interval reaches the highest planned rate, every container has 10 % of its memory left at 70 % of the "
+            + "knee, all nodes keep up with the planned rate, and finality returns after a container is lost. "
+        + "Go if: the middle of the interval reaches it; conditions that are missing or untested are listed. No: everything else.";
+
+    /// <summary>The conditions, or the reason against the scenario; without a full stop.</summary>
+    public static string Reason(GoDecision decision, ScenarioCapacity scenario)
+    {
+        double need = scenario.Experiment.Workload.PeakRate;
+        string planned = $"planned {NumberFormat.Short(need)}";
+        return decision.Grounds.Count == 0 ? planned : string.Join("; ", decision.Grounds.Select(ground => ground switch
+        {
+            Ground.NoKnee { Outcome: CapacityOutcome.DoesNotFit } => "does not fit its memory",
+            Ground.NoKnee { Outcome: CapacityOutcome.MissesWhenIdle } => "misses the service level when idle",
+            Ground.NoKnee => "no load reached a steady state",
+            Ground.KneeBelow g => $"knee {NumberFormat.Short(g.Knee)} is below the {planned}{Tried(scenario, need)}",
+            Ground.SearchEnded { ReachesPlan: true } g =>
+                $"if memory suffices: {NumberFormat.Short(g.Highest)} was sustained, where the search ended",
+            Ground.SearchEnded g => $"if a search above {NumberFormat.Short(g.Highest)} confirms it",
+            Ground.LowEndBelow g =>
+                $"if inputs are as stated: the low end, {NumberFormat.Short(g.Low)}, is below the {planned}{Tried(scenario, need)}",
+            Ground.LittleMemory g =>
+                $"if {CapacityWords.Role(g.Fullest.Role)} containers get more memory: {NumberFormat.Percent(g.FreeShare)} free",
+            Ground.FallsBehind g => $"if nodes may fall ever further behind: {g.Where} follows at most {NumberFormat.Short(g.Followed)}",
+            Ground.ContainerLoss { WasTested: true } => "if no validator container is ever lost: finality did not return",
+            Ground.ContainerLoss => "if finality returns after the loss of a container: that was not tested",
+            Ground.RetriesOverload g => $"if no outage lasts {NumberFormat.Span(g.OutageSeconds)}: retries then keep it overloaded",
+            Ground.NoPlannedRate => "if this is enough: the scenario plans no rate",
+            _ => throw new ArgumentOutOfRangeException(nameof(decision), ground, "This ground has no words."),
+        }));
+    }
+
+    private static string Tried(ScenarioCapacity scenario, double need) => scenario.Drawn is not { Count: > 0 } drawn ? ""
+        : drawn.Reaching(need) switch
+    {
+        0 => $"; none of {NumberFormat.Plural(drawn.Count, "draw")} reaches it",
+        var reaching =>
+            $"; {NumberFormat.Count(reaching)} of {NumberFormat.Plural(drawn.Count, "draw")} {(reaching == 1 ? "reaches" : "reach")} it",
+    };
+}
