@@ -1,6 +1,4 @@
-using System.Globalization;
-using Aurigraph.Measurement.Accuracy;
-using CsvHelper;
+using Aurigraph.Reports.Tables;
 
 namespace Aurigraph.Reports.Accuracy;
 
@@ -15,29 +13,10 @@ public static class AccuracyCsv
     public static string Text(AccuracyResult result)
     {
         ArgumentNullException.ThrowIfNull(result);
-        using StringWriter text = new(CultureInfo.InvariantCulture) { NewLine = "\n" };
-        using (var csv = CsvWriter.Create(text, CsvWriterOptions.Default with { NewLine = "\n" }, leaveOpen: true))
+        return Csv.Text(Columns, result.Rows.Select(r => new object?[]
         {
-            csv.WriteRecord(Columns);
-            foreach (PredictedRow r in result.Rows)
-            {
-                csv.WriteRecord(new[]
-                {
-                    Plain(r.Row.Table), Plain(r.Row.Id), AccuracyDocument.Word(r.Row.Use), Plain(r.Row.Metric), r.Row.Unit,
-                    Number(r.Row.Measured),
-                    r.Predicted is { } predicted ? Number(predicted) : "", Number(r.Error), Plain(r.Row.Scenario),
-                    Plain(string.Join("; ", r.Row.Set)), Plain(r.Row.Source),
-                });
-            }
-        }
-        return text.ToString();
-    }
-
-    private static string Number(double value) => value.ToString("0.######", CultureInfo.InvariantCulture);
-
-    private static string Plain(string text)
-    {
-        string plain = string.Concat(text.Select(c => char.IsControl(c) ? ' ' : c));
-        return plain.Length > 0 && plain[0] is '=' or '+' or '-' or '@' ? "'" + plain : plain;
+            r.Row.Table, r.Row.Id, AccuracyDocument.Word(r.Row.Use), r.Row.Metric, r.Row.Unit, r.Row.Measured, r.Predicted, r.Error,
+            r.Row.Scenario, string.Join("; ", r.Row.Set), r.Row.Source,
+        }), decimals: 6);
     }
 }

@@ -69,6 +69,16 @@ public sealed class SweepReportTests
         Assert.Equal([2.5, null], values);
     }
 
+    [Fact]
+    public void A_swept_text_never_becomes_a_formula_and_a_negative_number_stays_a_number()
+    {
+        SweptRun run = Run(1, 0, 10, 1);
+
+        string csv = SweepCsv.Text(Of(run with { Run = run.Run with { Values = [new("=1+1", null), new("-2", -2)] } }));
+
+        Assert.Contains(",'=1+1,-2,", csv, StringComparison.Ordinal);
+    }
+
     private static SweptRun Run(int a, int b, double tps, double? p95, bool isAtLeast = false) =>
         new(1, new PlannedRun(a + (100 * b), [new($"{a}", a), new($"{b}", b)], 1, ""), "job", new JsonObject
         {
