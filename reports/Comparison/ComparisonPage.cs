@@ -1,8 +1,7 @@
 using System.Text;
-using Aurigraph.Reports.Capacity.Page;
-using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 

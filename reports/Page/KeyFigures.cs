@@ -33,8 +33,9 @@ internal static class KeyFigures
                     continue;
                 string limit = $"{Sign(threshold.Comparison)} {MetricText.Format(path, threshold.Limit)}";
                 // A threshold that holds although the load was not carried is not shown as a success.
-                string css = outcome.Passed && !RunJudgement.IsCarried(result) ? "muted" : VerdictMark.Css(outcome);
-                html.Append(Invariant($"<dd class=\"{css}\">{VerdictMark.Of(outcome)}: {Page.Html.Escape(limit)}</dd>"));
+                string word = VerdictIcon.Word(outcome);
+                string css = outcome.Passed && !RunJudgement.IsCarried(result) ? "muted" : VerdictIcon.Css(word);
+                html.Append(Invariant($"<dd class=\"{css}\">{VerdictIcon.Of(word)} {word}: {Page.Html.Escape(limit)}</dd>"));
                 if (!outcome.Passed && !outcome.Undecided && outcome.Actual is { } actual)
                     beneath = outcome.IsAtLeast && actual < threshold.Limit ? "only a lower bound, so not proved"
                         : $"misses by {MetricText.Format(path, Math.Abs(actual - threshold.Limit))}";

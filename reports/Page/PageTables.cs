@@ -1,7 +1,7 @@
-using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Charts;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
@@ -21,27 +21,16 @@ internal static class PageTables
     {
         if (result.Elections.Count == 0)
             return Html.Heading(Findings.Elections(result), "Intervals without a leader that a quorum follows");
-        StringBuilder html = new("<div class=\"scroll\">\n<table>\n");
-        html.Append(Html.Caption(Findings.Elections(result),
-            "Whole run including its start, milliseconds; an interval begins at the last sign of a quorum"));
-        html.Append("<thead><tr><th scope=\"col\" class=\"num\">Start</th><th scope=\"col\" class=\"num\">End</th>"
-            + "<th scope=\"col\" class=\"num\">Duration</th><th scope=\"col\" class=\"num\">Term</th><th scope=\"col\">New leader</th>"
-            + "<th scope=\"col\">At the time</th></tr></thead>\n<tbody>\n");
-        foreach (ElectionRow election in result.Elections.Take(ElectionsMax))
+        return TableHtml.Render(new ReportTable("elections", Findings.Elections(result),
+            "Whole run including its start, milliseconds; an interval begins at the last sign of a quorum",
+            [new("Start", ColumnKind.Number), new("End", ColumnKind.Number), new("Duration", ColumnKind.Strong),
+                new("Term", ColumnKind.Number), new("New leader"), new("At the time")],
+            [.. result.Elections.Take(ElectionsMax).Select(e => new[] { Whole(e.StartMs), Whole(e.EndMs), Whole(e.DurationMs),
+                $"{e.Term}", e.NewLeader.IsNone ? "none" : e.NewLeader.ToString(), Cause(result, e) })])
         {
-            html.Append("<tr>").Append(Number(election.StartMs)).Append(Number(election.EndMs))
-                .Append(FormattableString.Invariant($"<td class=\"num\"><b>{NumberFormat.Count(Math.Round(election.DurationMs))}</b></td>"))
-                .Append(FormattableString.Invariant($"<td class=\"num\">{election.Term}</td><td style=\"white-space:nowrap\">"))
-                .Append(election.NewLeader.IsNone ? "none" : election.NewLeader.ToString())
-                .Append("</td><td>").Append(Html.Escape(Cause(result, election))).Append("</td></tr>\n");
-        }
-        html.Append("</tbody>\n</table>\n</div>\n");
-        if (result.Elections.Count > ElectionsMax)
-        {
-            html.Append(FormattableString.Invariant($"<p class=\"note\">The first {ElectionsMax} of "))
-                .Append(NumberFormat.Count(result.Elections.Count)).Append("; the others are in elections.csv.</p>\n");
-        }
-        return html.ToString();
+            Note = result.Elections.Count <= ElectionsMax ? ""
+                : $"The first {ElectionsMax} of {NumberFormat.Count(result.Elections.Count)}; the others are in elections.csv.",
+        });
     }
 
     /// <summary>All thresholds with the measured values.</summary>
@@ -54,20 +43,14 @@ internal static class PageTables
             ? Verdict.AllPassed(held, "The one threshold")
             : $"{NumberFormat.Word(held)} of {NumberFormat.WordInside(result.Thresholds.Count)} thresholds "
                 + (held == 1 ? "holds" : "hold");
-        StringBuilder html = new("<div class=\"scroll\">\n<table class=\"thresholds\">\n");
-        html.Append(Html.Caption(finding, "As written in the scenario; undecided thresholds count as failed"));
-        html.Append("<thead><tr><th scope=\"col\">Threshold</th><th scope=\"col\" class=\"num\">Measured</th>"
-            + "<th scope=\"col\">Verdict</th></tr></thead>\n<tbody>\n");
-        foreach (ThresholdOutcome outcome in result.Thresholds)
+        return TableHtml.Render(new ReportTable("thresholds", finding, "As written in the scenario; undecided thresholds count as failed",
+            [new("Threshold", ColumnKind.Code), new("Measured", ColumnKind.Strong), new("Verdict", ColumnKind.Verdict)],
+            [.. result.Thresholds.Select(t => new[] { ScaleModelText.Threshold(t),
+                (t.IsAtLeast ? "≥ " : "") + MetricText.Format(Verdict.MetricOf(t.Expression), t.Actual), VerdictIcon.Word(t) })])
         {
-            string measured = (outcome.IsAtLeast ? "≥ " : "") + MetricText.Format(Verdict.MetricOf(outcome.Expression), outcome.Actual);
-            string remark = outcome.Remark is null ? "" : $"<div class=\"note\">{Html.Escape(outcome.Remark)}</div>";
-            html.Append("<tr><td><code>").Append(Html.Escape(ScaleModelText.Threshold(outcome))).Append("</code>" + remark + "</td>")
-                .Append(FormattableString.Invariant($"<td class=\"num\">{Html.Escape(measured)}</td>"))
-                .Append(FormattableString.Invariant($"<td class=\"{VerdictMark.Css(outcome)}\" style=\"white-space:nowrap\">"))
-                .Append(VerdictMark.Of(outcome)).Append("</td></tr>\n");
-        }
-        return html.Append("</tbody>\n</table>\n</div>\n").ToString();
+            Note = string.Join(' ',
+                result.Thresholds.Where(t => t.Remark is not null).Select(t => $"{t.Expression}: {t.Remark!.TrimEnd('.')}.")),
+        });
     }
 
     /// <summary>Utilisation of each container's resources, as bars.</summary>
@@ -76,55 +59,38 @@ internal static class PageTables
         string nic = experiment.Network.Nic.IsUnlimited ? "unlimited" : NumberFormat.BitRate(experiment.Network.Nic.BitsPerSecond);
         string disk = experiment.Costs.DiskBandwidth.IsUnlimited ? "unlimited"
             : NumberFormat.ByteRate(experiment.Costs.DiskBandwidth.BytesPerSecond);
-        StringBuilder html = new("<div class=\"scroll\">\n<table class=\"containers\">\n");
-        html.Append(Html.Caption(Findings.Containers(result), "Mean utilisation in the window; for memory, the peak and the limit"));
-        html.Append("<thead><tr><th scope=\"col\">Container</th><th scope=\"col\" class=\"num\">Nodes</th>")
-            .Append("<th scope=\"col\">CPU, cores</th>")
-            .Append(FormattableString.Invariant($"<th scope=\"col\">NIC egress, {nic}</th><th scope=\"col\">NIC ingress</th>"))
-            .Append(FormattableString.Invariant($"<th scope=\"col\">Disk, {disk}</th><th scope=\"col\">Memory</th>"))
-            .Append("<th scope=\"col\" class=\"num\">Throttled</th></tr></thead>\n<tbody>\n");
         List<ContainerFigures> shown =
             UtilisationChart.Nearest(result.Containers, ContainersMax, c => Math.Max(Findings.Share(c), Findings.Busy(c)));
-        foreach (ContainerFigures container in shown)
+        TableColumn Bars(string name, Func<ContainerFigures, double> share) =>
+            new(name) { Bars = [.. shown.Select(c => (share(c), share(c) > High))] };
+        return TableHtml.Render(new ReportTable("containers", Findings.Containers(result),
+            "Mean utilisation in the window; for memory, the peak and the limit",
+            [new("Container", ColumnKind.Head), new("Nodes", ColumnKind.Number), Bars("CPU, cores", c => c.CpuUtilisation),
+                Bars($"NIC egress, {nic}", c => c.EgressUtilisation), Bars("NIC ingress", c => c.IngressUtilisation),
+                Bars($"Disk, {disk}", c => c.DiskUtilisation), Bars("Memory", c => Memory(result, c).Share),
+                new("Throttled", ColumnKind.Number)],
+            [.. shown.Select(c => new[] { c.Id, $"{c.Nodes}", $"{NumberFormat.Percent(c.CpuUtilisation)} of {c.Cores}",
+                NumberFormat.Percent(c.EgressUtilisation), NumberFormat.Percent(c.IngressUtilisation),
+                NumberFormat.Percent(c.DiskUtilisation), Memory(result, c).Text, NumberFormat.Milliseconds(c.ThrottledMs) })])
         {
-            html.Append(FormattableString.Invariant(
-                $"<tr><th scope=\"row\">{Html.Escape(container.Id)}</th><td class=\"num\" data-name=\"nodes\">{container.Nodes}</td>"))
-                .Append(Bar("CPU", container.CpuUtilisation, $"{NumberFormat.Percent(container.CpuUtilisation)} of {container.Cores}"))
-                .Append(Bar("egress", container.EgressUtilisation, NumberFormat.Percent(container.EgressUtilisation)))
-                .Append(Bar("ingress", container.IngressUtilisation, NumberFormat.Percent(container.IngressUtilisation)))
-                .Append(Bar("disk", container.DiskUtilisation, NumberFormat.Percent(container.DiskUtilisation)))
-                .Append(Memory(result, container))
-                .Append(FormattableString.Invariant(
-                    $"<td class=\"num\" data-name=\"throttled\">{NumberFormat.Milliseconds(container.ThrottledMs)}</td></tr>\n"));
-        }
-        html.Append("</tbody>\n</table>\n</div>\n");
-        if (shown.Count < result.Containers.Count)
-        {
-            html.Append(FormattableString.Invariant($"<p class=\"note\">The {shown.Count} fullest and busiest of "))
-                .Append(NumberFormat.Count(result.Containers.Count)).Append(" containers; all are in summary.json.</p>\n");
-        }
-        return html.ToString();
+            Css = "containers",
+            Note = shown.Count == result.Containers.Count ? ""
+                : $"The {shown.Count} fullest and busiest of {NumberFormat.Count(result.Containers.Count)} containers; all are in "
+                    + "summary.json.",
+        });
     }
 
-    private static string Bar(string name, double share, string text)
-    {
-        double percent = double.IsFinite(share) ? Math.Clamp(share, 0, 1) * 100 : 0;
-        string high = share > High ? " high" : "";
-        return FormattableString.Invariant(
-            $"<td class=\"bar{high}\" data-name=\"{name}\" style=\"--v:{percent:0.#}\">{Html.Escape(text)}</td>");
-    }
-
-    private static string Number(double milliseconds) => $"<td class=\"num\">{NumberFormat.Count(Math.Round(milliseconds))}</td>";
+    private static string Whole(double milliseconds) => NumberFormat.Count(Math.Round(milliseconds));
 
     private static string Cause(RunResult result, ElectionRow election) =>
         Findings.FaultBehind(result, election)?.Text ?? (election.StartMs <= 1 ? "start of the run" : "no fault");
 
-    private static string Memory(RunResult result, ContainerFigures container)
+    private static (double Share, string Text) Memory(RunResult result, ContainerFigures container)
     {
         MemoryShortage? misfit = result.MemoryShortages.FirstOrDefault(m => m.Container == container.Id);
         if (misfit is not null)
-            return Bar("memory", 1, $"needs {NumberFormat.BytesOf(misfit.Needed, misfit.Limit)}");
+            return (1, $"needs {NumberFormat.BytesOf(misfit.Needed, misfit.Limit)}");
         string killed = container.MemoryKills > 0 ? $", killed {container.MemoryKills}×" : "";
-        return Bar("memory", Findings.Share(container), NumberFormat.BytesOf(container.MemoryPeak, container.MemoryLimit) + killed);
+        return (Findings.Share(container), NumberFormat.BytesOf(container.MemoryPeak, container.MemoryLimit) + killed);
     }
 }

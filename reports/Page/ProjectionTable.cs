@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
 
@@ -11,24 +12,16 @@ internal static class ProjectionTable
 {
     public static string Html(RunResult result)
     {
-        StringBuilder html = new("<div class=\"scroll\">\n<table class=\"projection\">\n");
-        html.Append(Page.Html.Caption(Finding(result.Projection),
-            "Projected by a simulation of this machine before the run; low and high with costs within their uncertainty"));
-        html.Append(
-            "<thead><tr><th scope=\"col\">Figure</th><th scope=\"col\" class=\"num\">Projected</th><th scope=\"col\" class=\"num\">Low"
-                + "</th><th scope=\"col\" class=\"num\">High</th>"
-            + "<th scope=\"col\" class=\"num\">Measured</th><th scope=\"col\" class=\"num\">Error</th></tr></thead>\n<tbody>\n");
-        foreach (ProjectedFigure figure in result.Projection)
+        StringBuilder html = new(TableHtml.Render(new ReportTable("projection", Finding(result.Projection),
+            "Projected by a simulation of this machine before the run; low and high with costs within their uncertainty",
+            [new("Figure", ColumnKind.Head), new("Projected", ColumnKind.Number), new("Low", ColumnKind.Number),
+                new("High", ColumnKind.Number), new("Measured", ColumnKind.Number), new("Error", ColumnKind.Strong)],
+            [.. result.Projection.Select(f => new[] { f.Metric, ValueText(f.Metric, f.Projected), ValueText(f.Metric, f.Low),
+                ValueText(f.Metric, f.High), ValueText(f.Metric, f.Measured), ErrorText(f) })])
         {
-            html.Append("<tr><th scope=\"row\"><code>").Append(Page.Html.Escape(figure.Metric)).Append("</code></th>")
-                .Append(Cell("projected", figure, figure.Projected)).Append(Cell("low", figure, figure.Low))
-                .Append(Cell("high", figure, figure.High)).Append(Cell("measured", figure, figure.Measured))
-                .Append("<td class=\"num\" data-name=\"error\"><b>").Append(ErrorText(figure)).Append("</b></td></tr>\n");
-        }
-        html.Append("</tbody>\n</table>\n</div>\n");
-        if (result.ProjectedBottleneck is { } bottleneck)
-            html.Append("<p class=\"note\">Projected bottleneck: ").Append(Page.Html.Escape(Place(bottleneck))).Append("; measured: ")
-                .Append(Page.Html.Escape(Place(result.Bottleneck))).Append(".</p>\n");
+            Note = result.ProjectedBottleneck is { } bottleneck
+                ? $"Projected bottleneck: {Place(bottleneck)}; measured: {Place(result.Bottleneck)}." : "",
+        }));
         if (result.ProjectionGuesses.Count > 0)
         {
             html.Append("<h3>Assumptions of the projection besides its cost table</h3>\n<ul class=\"lines guesses\">\n");
@@ -44,20 +37,9 @@ internal static class ProjectionTable
     {
         if (ProjectionBrief.Rows(result) is not [var names, ..] rows)
             return "";
-        StringBuilder html = new("<div class=\"scroll compared\">\n<table>\n");
-        html.Append(Page.Html.Caption("Projection and measurement", "The error is the projection's, relative to the measurement"))
-            .Append("<thead><tr><td></td>");
-        foreach (string name in names.Skip(1))
-            html.Append("<th scope=\"col\" class=\"num\">").Append(Page.Html.Escape(name)).Append("</th>");
-        html.Append("</tr></thead>\n<tbody>\n");
-        foreach (string[] row in rows.Skip(1))
-        {
-            html.Append("<tr><th scope=\"row\">").Append(row[0]).Append("</th>");
-            foreach (string cell in row.Skip(1))
-                html.Append("<td class=\"num\">").Append(Page.Html.Prose(cell)).Append("</td>");
-            html.Append("</tr>\n");
-        }
-        return html.Append("</tbody>\n</table>\n</div>\n").ToString();
+        ReportTable table = new("compared", "Projection and measurement", "The error is the projection's, relative to the measurement",
+            [new("", ColumnKind.Head), .. names.Skip(1).Select(n => new TableColumn(n, ColumnKind.Strong))], [.. rows.Skip(1)]);
+        return TableHtml.Render(table with { Css = "compared" });
     }
 
     /// <summary>The error in percent with its sign.</summary>
@@ -88,7 +70,4 @@ internal static class ProjectionTable
 
     private static string Place(Bottleneck bottleneck) =>
         string.Create(CultureInfo.InvariantCulture, $"{bottleneck.Resource} of {bottleneck.Where}, {100 * bottleneck.Utilisation:0} %");
-
-    private static string Cell(string name, ProjectedFigure figure, double? value) =>
-        $"<td class=\"num\" data-name=\"{name}\">{Page.Html.Escape(ValueText(figure.Metric, value))}</td>";
 }

@@ -1,8 +1,8 @@
 using System.Text;
-using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Tables;
 
 namespace Aurigraph.Reports.Rehearsal;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Aurigraph.Reports.Capacity.Tables;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.TimeCharts;
@@ -26,7 +27,7 @@ internal static class TimeChartHtml
         {
             Tools(html);
             html.Append("<div class=\"panels\"></div>\n");
-            Table(html, chart);
+            Table(html, id, chart);
         }
         return html.Append("</figure>\n").ToString();
     }
@@ -75,32 +76,20 @@ internal static class TimeChartHtml
     }
 
     // One column per panel with its first series, in at most twelve intervals; the highest value of each interval.
-    private static void Table(StringBuilder html, TimeChart chart)
+    private static void Table(StringBuilder html, string id, TimeChart chart)
     {
         IReadOnlyList<double> times = chart.Panels[0].Times;
         int group = Math.Max(1, (times.Count + RowsMax - 1) / RowsMax);
-        html.Append("<details open><summary>As a table: the highest values of each interval</summary>\n<div class=\"scroll\">\n<table>\n")
-            .Append("<thead><tr><th scope=\"col\" class=\"num\">From</th>");
-        foreach (TimePanel panel in chart.Panels)
+        string[] Row(int first) => [NumberFormat.Seconds(first == 0 ? 0 : (times[first - 1] + times[first]) / 2),
+            .. chart.Panels.Select(p => Value(p.Unit, p.Series[0].Values.Skip(first).Take(group).Max()))];
+        ReportTable table = new($"{id}-table", "", "",
+            [new("From", ColumnKind.Head),
+                .. chart.Panels.Select(p => new TableColumn($"{p.Title} ({p.Series[0].Name})", ColumnKind.Number))],
+            [.. Enumerable.Range(0, times.Count).Where(i => i % group == 0).Select(Row)])
         {
-            html.Append("<th scope=\"col\" class=\"num\">").Append(Html.Escape($"{panel.Title} ({panel.Series[0].Name})"))
-                .Append("</th>");
-        }
-        html.Append("</tr></thead>\n<tbody>\n");
-        for (int first = 0; first < times.Count; first += group)
-        {
-            double start = first == 0 ? 0 : (times[first - 1] + times[first]) / 2;
-            html.Append("<tr><th scope=\"row\" class=\"num\">").Append(Html.Escape(NumberFormat.Seconds(start))).Append("</th>");
-            foreach (TimePanel panel in chart.Panels)
-            {
-                html.Append("<td class=\"num\">")
-                    .Append(Html.Escape(Value(panel.Unit, panel.Series[0].Values.Skip(first).Take(group).Max()))).Append("</td>");
-            }
-            html.Append("</tr>\n");
-        }
-        html.Append("</tbody>\n</table>\n</div>\n");
-        foreach (string note in chart.Panels.Select(p => p.Note).Where(n => n.Length > 0))
-            html.Append("<p class=\"note\">").Append(Html.Escape(note)).Append("</p>\n");
-        html.Append("</details>\n");
+            Note = string.Join(' ', chart.Panels.Select(p => p.Note).Where(n => n.Length > 0)),
+        };
+        html.Append("<details open><summary>As a table: the highest values of each interval</summary>\n").Append(TableHtml.Render(table))
+            .Append("</details>\n");
     }
 }

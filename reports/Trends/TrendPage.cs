@@ -1,9 +1,8 @@
 using System.Globalization;
 using System.Text;
-using Aurigraph.Reports.Capacity.Page;
-using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Trends;

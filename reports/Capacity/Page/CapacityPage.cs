@@ -3,6 +3,7 @@ using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Tables;
 
 namespace Aurigraph.Reports.Capacity.Page;
 

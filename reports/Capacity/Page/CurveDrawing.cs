@@ -3,6 +3,7 @@ using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Page;

@@ -2,6 +2,7 @@ using System.Text;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Tables;
 
 namespace Aurigraph.Reports.Capacity.Tables;
 

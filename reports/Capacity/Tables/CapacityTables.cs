@@ -6,6 +6,7 @@ using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 

@@ -8,6 +8,7 @@ using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Output;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Tests.Output;
 using SkiaSharp;
 

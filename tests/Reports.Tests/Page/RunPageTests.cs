@@ -61,7 +61,7 @@ public partial class RunPageTests
         foreach (Match tag in Tag().Matches(page))
         {
             string name = tag.Groups["name"].Value;
-            if (name is "meta" || tag.Value.EndsWith("/>", StringComparison.Ordinal))
+            if (name is "meta" or "wbr" || tag.Value.EndsWith("/>", StringComparison.Ordinal))
                 continue;
             if (tag.Groups["close"].Length == 0)
                 open.Push(name);
@@ -106,7 +106,7 @@ public partial class RunPageTests
     {
         string[] order = ["class=\"verdict\"", "class=\"key\"", "id=\"transactions\"", "id=\"resources\"", "Finality by percentile",
             "Mean time of a transaction by phase", "One interval without a leader",
-            "class=\"containers\"", "Fullest container of each role", "class=\"thresholds\"", "Scenario, as resolved", "Three warnings",
+            "class=\"containers\"", "Fullest container of each role", "id=\"thresholds\"", "Scenario, as resolved", "Three warnings",
                 ">Environment<", "What this model leaves out"];
         string body = Page[Page.IndexOf("<body>", StringComparison.Ordinal)..];
 

@@ -36,7 +36,7 @@ public sealed class FirstScreenTests
         string page = RunPage.Html(Compared with { Slowdown = 12 }, SampleResult.Experiment, "", RunReportOptions.Default);
         string top = page[..page.IndexOf("<section", StringComparison.Ordinal)];
 
-        Assert.Contains("\u221285.0\u00a0%", top, StringComparison.Ordinal);
+        Assert.Contains("<b>\u221285.0 %</b>", top, StringComparison.Ordinal);
         Assert.Contains("Scale model, slowed 12 times: ", top, StringComparison.Ordinal);
         Assert.Contains("It does not show throughput at full speed.", top, StringComparison.Ordinal);
     }

@@ -1,8 +1,8 @@
-namespace Aurigraph.Reports.Capacity.Tables;
+namespace Aurigraph.Reports.Tables;
 
 /// <summary>A table for the page and for Markdown. Cells are plain text; the renderer escapes them.</summary>
 /// <param name="Id">ID in the page.</param>
-/// <param name="Finding">The finding, used as title.</param>
+/// <param name="Finding">The finding, used as title; empty if the page has the title.</param>
 /// <param name="Drawn">Description of the contents: units and scope.</param>
 /// <param name="Columns">The columns.</param>
 /// <param name="Rows">Rows with one cell per column.</param>
@@ -11,12 +11,19 @@ internal sealed record ReportTable(
 {
     /// <summary>A note below the table, for example about missing rows; may be empty.</summary>
     public string Note { get; init; } = "";
+
+    /// <summary>Its class in the style sheet. On narrow screens, each row of a stacked table becomes a stack of named cells.</summary>
+    public string Css { get; init; } = "stacked";
 }
 
 /// <summary>A column.</summary>
 /// <param name="Name">Header of the column.</param>
 /// <param name="Kind">Kind of its cells.</param>
-internal sealed record TableColumn(string Name, ColumnKind Kind = ColumnKind.Text);
+internal sealed record TableColumn(string Name, ColumnKind Kind = ColumnKind.Text)
+{
+    /// <summary>For each row, the share from 0 to 1 that the page shows as a bar below the text; null for no bars.</summary>
+    public IReadOnlyList<(double Share, bool IsHigh)>? Bars { get; init; }
+}
 
 /// <summary>The kind of cells in a column, which determines how they are shown.</summary>
 internal enum ColumnKind

@@ -1,4 +1,6 @@
-namespace Aurigraph.Reports.Capacity.Page;
+using Aurigraph.Measurement;
+
+namespace Aurigraph.Reports.Page;
 
 /// <summary>Icons for verdicts, so that their meaning does not depend on colour alone.</summary>
 internal static class VerdictIcon
@@ -8,7 +10,8 @@ internal static class VerdictIcon
     public static string Of(string word) => Open + word switch
     {
         "go" => """<circle cx="5" cy="5" r="4.5" fill="currentColor"/>""",
-        "go if" => """<circle cx="5" cy="5" r="4" fill="none" stroke="currentColor"/><path d="M5 1a4 4 0 0 1 0 8Z" fill="currentColor"/>""",
+        "go if" or "undecided" =>
+            """<circle cx="5" cy="5" r="4" fill="none" stroke="currentColor"/><path d="M5 1a4 4 0 0 1 0 8Z" fill="currentColor"/>""",
         "no" or "not met" or "fails" or "failed" => """<path d="M1.5 1.5l7 7M8.5 1.5l-7 7" stroke="currentColor" stroke-width="2"/>""",
         "met" or "holds" or "passed" => """<path d="M1 5.5l3 3 5-7" stroke="currentColor" stroke-width="2" fill="none"/>""",
         "not reachable" =>
@@ -19,6 +22,13 @@ internal static class VerdictIcon
     } + "</svg>";
 
     /// <summary>The CSS class that colours the verdict.</summary>
-    public static string Css(string word) =>
-        word switch { "go" or "met" or "holds" => "pass", "no" or "not met" or "fails" or "failed" => "fail", _ => "plain" };
+    public static string Css(string word) => word switch
+    {
+        "go" or "met" or "holds" => "pass",
+        "no" or "not met" or "fails" or "failed" or "undecided" => "fail",
+        _ => "plain",
+    };
+
+    /// <summary>The word for the outcome of a threshold.</summary>
+    public static string Word(ThresholdOutcome outcome) => outcome.Passed ? "holds" : outcome.Undecided ? "undecided" : "fails";
 }

@@ -1,27 +1,26 @@
 using System.Text;
-using Aurigraph.Reports.Capacity.Tables;
-using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Tables;
 
-namespace Aurigraph.Reports.Capacity.Page;
+namespace Aurigraph.Reports.Page;
 
-/// <summary>Renders a table as HTML. On narrow screens each row becomes a stack of named cells.</summary>
+/// <summary>Renders a table as HTML.</summary>
 internal static class TableHtml
 {
     public static string Render(ReportTable table)
     {
-        StringBuilder html = new($"<div class=\"scroll\">\n<table class=\"stacked\" id=\"{Html.Escape(table.Id)}\">\n");
-        html.Append(Html.Caption(table.Finding, table.Drawn)).Append("<thead><tr>");
+        StringBuilder html = new($"<div class=\"scroll\">\n<table class=\"{table.Css}\" id=\"{Html.Escape(table.Id)}\">\n");
+        html.Append(table.Finding.Length == 0 ? "" : Html.Caption(table.Finding, table.Drawn)).Append("<thead><tr>");
         for (int i = 0; i < table.Columns.Count; i++)
         {
             string css = IsFigure(table.Columns[i]) ? " class=\"num\"" : i > 0 && IsFigure(table.Columns[i - 1]) ? " class=\"apart\"" : "";
             html.Append("<th scope=\"col\"").Append(css).Append('>').Append(Html.Escape(table.Columns[i].Name)).Append("</th>");
         }
         html.Append("</tr></thead>\n<tbody>\n");
-        foreach (IReadOnlyList<string> row in table.Rows)
+        foreach ((int index, IReadOnlyList<string> row) in table.Rows.Index())
         {
             html.Append("<tr>");
             for (int i = 0; i < table.Columns.Count; i++)
-                Cell(html, table.Columns[i], row[i], after: i > 0 && IsFigure(table.Columns[i - 1]));
+                Cell(html, table.Columns[i], index, row[i], after: i > 0 && IsFigure(table.Columns[i - 1]));
             html.Append("</tr>\n");
         }
         html.Append("</tbody>\n</table>\n</div>\n");
@@ -45,11 +44,16 @@ internal static class TableHtml
 
     private static bool IsFigure(TableColumn column) => column.Kind is ColumnKind.Number or ColumnKind.Strong;
 
-    private static void Cell(StringBuilder html, TableColumn column, string text, bool after)
+    private static void Cell(StringBuilder html, TableColumn column, int row, string text, bool after)
     {
         string escaped = Html.Escape(text), name = Html.Escape(column.Name);
         _ = column.Kind switch
         {
+            // On narrow screens, only the name before the comma fits beside a bar.
+            _ when column.Bars?[row] is (double share, bool isHigh) => html.Append(isHigh ? "<td class=\"bar high" : "<td class=\"bar")
+                .Append("\" data-name=\"").Append(name.Split(',')[0]).Append("\" style=\"--v:")
+                .Append(SvgCanvas.Number(double.IsFinite(share) ? Math.Clamp(share, 0, 1) * 100 : 0)).Append("\">").Append(escaped)
+                .Append("</td>"),
             ColumnKind.Head => html.Append(after ? "<th scope=\"row\" class=\"apart\">" : "<th scope=\"row\">").Append(escaped)
                 .Append("</th>"),
             ColumnKind.Number => html.Append("<td class=\"num muted\" data-name=\"").Append(name).Append("\">").Append(escaped)
