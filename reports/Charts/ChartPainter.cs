@@ -38,7 +38,7 @@ internal static class ChartPainter
     private static SvgCanvas Lines(string css, IEnumerable<string> texts, int width)
     {
         string[] lines = [.. texts.SelectMany(t => Paragraph.Wrap(t, (int)(width / SvgCanvas.TextWidth("x"))))];
-        SvgCanvas canvas = new("wide", width, LineHeight * lines.Length + 3, "");
+        SvgCanvas canvas = new("wide", width, LineHeight * lines.Length + 5, "");
         for (int i = 0; i < lines.Length; i++)
             canvas.Text(css, 0, 12 + LineHeight * i, lines[i]);
         return canvas;
@@ -82,14 +82,14 @@ internal static class ChartPainter
     private static string Outline(XElement shape)
     {
         string Of(string name) => shape.Attribute(name)!.Value;
+        string HalfCircle(int radii) => $"a{Of("r")} {Of("r")} 0 0 0 {SvgCanvas.Number(radii * (double)shape.Attribute("r")!)} 0";
         return shape.Name.LocalName switch
         {
             "path" => Of("d"),
             "line" => $"M{Of("x1")} {Of("y1")}L{Of("x2")} {Of("y2")}",
             "polygon" => $"M{Of("points")}Z",
             "rect" => $"M{Of("x")} {Of("y")}h{Of("width")}v{Of("height")}H{Of("x")}Z",
-            "circle" => $"M{Of("cx")} {Of("cy")}m-{Of("r")} 0" + string.Concat(new[] { 2, -2 }.Select(by =>
-                $"a{Of("r")} {Of("r")} 0 0 0 {SvgCanvas.Number(by * (double)shape.Attribute("r")!)} 0")) + "Z",
+            "circle" => $"M{Of("cx")} {Of("cy")}m-{Of("r")} 0{HalfCircle(2)}{HalfCircle(-2)}Z",
             _ => throw new ArgumentException($"Chart files cannot show the shape {shape.Name}.", nameof(shape)),
         };
     }

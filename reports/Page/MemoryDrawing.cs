@@ -8,8 +8,6 @@ namespace Aurigraph.Reports.Page;
 /// <summary>Draws the peak memory by account for the fullest container of each role, with its limit.</summary>
 internal static class MemoryDrawing
 {
-    private static readonly string[] Fills = ["f1", "f2", "f3", "f6", "f4", "f5", "f7"];
-
     /// <summary>Returns the chart.</summary>
     public static Chart Of(RunResult result) => new(Findings.Memory(result),
         "Fullest container of each role at its peak, MB by account; the mark is the limit", narrow => Draw(result, narrow));
@@ -64,7 +62,7 @@ internal static class MemoryDrawing
         canvas.Text("end", canvas.Width, y + 13,
             NumberFormat.BytesOf(container.MemoryPeak, container.MemoryLimit) + (container.MemoryKills > 0 ? ", killed" : ""));
         foreach ((int account, double start, double width) in row.Parts)
-            canvas.Rectangle(Fills[account], start, y + 22, Math.Max(0.5, width - 1), 22);
+            canvas.Rectangle(MemoryAccounts.Fills[account], start, y + 22, Math.Max(0.5, width - 1), 22);
         double limit = container.MemoryLimit * row.Scale;
         canvas.Line(over ? "limit over" : "limit", limit, y + 18, limit, y + 48);
     }
@@ -75,7 +73,7 @@ internal static class MemoryDrawing
         {
             double x = i % columns * canvas.Width / (double)columns;
             double text = y + 63 + 18 * (i / columns);
-            canvas.Rectangle(Fills[row.Parts[i].Account], x, text - 10, 11, 11);
+            canvas.Rectangle(MemoryAccounts.Fills[row.Parts[i].Account], x, text - 10, 11, 11);
             canvas.Text("small", x + 18, text, row.Names[i]);
         }
     }

@@ -21,7 +21,7 @@ internal sealed record ReportTable(
 /// <param name="Kind">Kind of its cells.</param>
 internal sealed record TableColumn(string Name, ColumnKind Kind = ColumnKind.Text)
 {
-    /// <summary>For each row, the share from 0 to 1 that the page shows as a bar below the text; null for no bars.</summary>
+    /// <summary>For each row, the share from 0 to 1 that the page shows as a bar, and whether it stands out; null for no bars.</summary>
     public IReadOnlyList<(double Share, bool IsHigh)>? Bars { get; init; }
 }
 

@@ -9,6 +9,9 @@ internal static class MemoryAccounts
     /// <summary>Names for readers, in drawing order.</summary>
     public static readonly string[] Names = ["runtime", "state cache", "write buffers", "mempool", "bodies", "log", "network"];
 
+    /// <summary>Their classes in the style sheet: fixed accounts are blue, the others orange.</summary>
+    public static readonly string[] Fills = ["f1", "f2", "f3", "f6", "f4", "f5", "f7"];
+
     /// <summary>Number of fixed accounts, which come first.</summary>
     public const int Fixed = 3;
 

@@ -10,9 +10,6 @@ namespace Aurigraph.Reports.Capacity.Page;
 /// cut.</summary>
 internal static class MemoryComparison
 {
-    private static readonly string[] Fills = ["f1", "f2", "f3", "f6", "f4", "f5", "f7"];
-    private static readonly string[] Inks = ["on-dark", "on-pale", "on-pale", "on-pale", "on-pale", "on-pale", "on-pale"];
-
     /// <summary>Returns the chart.</summary>
     public static Chart Of(StudyView view) => new(CapacityFindings.Memory(view),
         "Fullest container at 70 % of the knee, MB by account; without a knee, memory taken before the first transaction",
@@ -65,10 +62,10 @@ internal static class MemoryComparison
         {
             double to = from + bar.Parts[account], start = x(from), end = x(to);
             if (end - start >= 0.5)
-                canvas.Rectangle(Fills[account], start, y, Math.Max(0.5, end - start - 1), 20);
+                canvas.Rectangle(MemoryAccounts.Fills[account], start, y, Math.Max(0.5, end - start - 1), 20);
             string text = NumberFormat.MegabytesBare(bar.Parts[account]);
             if (account < MemoryAccounts.Fixed && end - start > SvgCanvas.TextWidth(text) + 8)
-                canvas.Text($"mid {Inks[account]}", (start + end) / 2, y + 14, text);
+                canvas.Text(account == 0 ? "mid on-dark" : "mid on-pale", (start + end) / 2, y + 14, text);
             from = to;
         }
         if (bar.Total > scaleEnd)
@@ -96,7 +93,7 @@ internal static class MemoryComparison
             if (account < 0)
                 canvas?.Line("limit", x + 5, y - 9, x + 5, y + 2);
             else
-                canvas?.Rectangle(Fills[account], x, y - 9, 11, 11);
+                canvas?.Rectangle(MemoryAccounts.Fills[account], x, y - 9, 11, 11);
             canvas?.Text("small", x + 16, y + 1, name);
             x += wide;
         }
