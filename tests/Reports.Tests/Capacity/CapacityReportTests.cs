@@ -2,12 +2,13 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity;
-using Aurigraph.Reports.Capacity.Charts;
 using Aurigraph.Reports.Capacity.Document;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Output;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Tests.Output;
 using SkiaSharp;
 
@@ -175,7 +176,7 @@ public sealed partial class CapacityReportTests : IDisposable
         ScenarioView view = View(SampleStudies.Of(8)).Scenarios[^1];
 
         Assert.Equal("no", CapacityTables.Go(view.Decision.Verdict));
-        Assert.Equal("knee 35K is below the planned 50K", view.Decision.Reason);
+        Assert.Equal("knee 35K is below the planned 50K", view.Reason);
     }
 
     [Fact]
@@ -184,8 +185,8 @@ public sealed partial class CapacityReportTests : IDisposable
         ScenarioView view = View(SampleStudies.Troubled).Scenarios.Single(s => s.Capacity.Name == "tiny");
 
         Assert.Equal("go if", CapacityTables.Go(view.Decision.Verdict));
-        Assert.Contains("if no validator container is ever lost: finality did not return", view.Decision.Reason, StringComparison.Ordinal);
-        Assert.Contains("if validator containers get more memory: 0 % free", view.Decision.Reason, StringComparison.Ordinal);
+        Assert.Contains("if no validator container is ever lost: finality did not return", view.Reason, StringComparison.Ordinal);
+        Assert.Contains("if validator containers get more memory: 0 % free", view.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -292,16 +293,16 @@ public sealed partial class CapacityReportTests : IDisposable
     public void Charts_contain_text_for_every_study(string name)
     {
         StudyView view = View(Study(name));
-        foreach (string chart in CapacityCharts.Names(view))
+        foreach ((string file, Chart chart) in CapacityCharts.Of(view))
         {
-            using var picture = SKBitmap.Decode(CapacityCharts.Png(chart, view));
+            using var picture = SKBitmap.Decode(ChartFiles.Png(() => ChartPainter.Of(chart)));
             int dark = 0;
             for (int y = 0; y < 60; y++)
             {
                 for (int x = 0; x < picture.Width; x++)
                     dark += picture.GetPixel(x, y).Red < 100 ? 1 : 0;
             }
-            Assert.True(dark > 500, $"{chart} has {dark} dark points in its title");
+            Assert.True(dark > 500, $"{file} has {dark} dark points in its title");
         }
     }
 
