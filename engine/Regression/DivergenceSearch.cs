@@ -19,8 +19,7 @@ public static class DivergenceSearch
         IReadOnlyList<string> ours = block < now.Blocks.Count
             ? Simulator.Capture(recorded.Scenario.Experiment, block, new VirtualTime(now.Blocks[block].At), cancellation).Captured
             : [];
-        IReadOnlyList<string>? theirs = block < stored.Blocks.Count && stored.Version == now.Version
-            ? Recorded(recorded, block, cancellation) : null;
+        IReadOnlyList<string>? theirs = block < stored.Blocks.Count ? Recorded(recorded, block, cancellation) : null;
         if (cancellation.IsCancellationRequested)
             return [];
         return theirs is null ? Divergence.EndOfBlock(ours) : Divergence.FirstDelivery(theirs, ours);

@@ -1,5 +1,6 @@
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
+using Aurigraph.Units;
 
 namespace Aurigraph.Regression;
 
@@ -14,6 +15,9 @@ public sealed record Golden
 
     /// <summary>Version of the program that recorded it.</summary>
     public required string Version { get; init; }
+
+    /// <summary>Commit of the program that recorded it; null if it is not known.</summary>
+    public string? Commit { get; init; }
 
     /// <summary>Hash of the whole trace.</summary>
     public required string TraceHash { get; init; }
@@ -32,6 +36,7 @@ public sealed record Golden
     {
         Schema = CurrentSchema,
         Version = run.Result.Version,
+        Commit = ProgramRelease.Commit,
         TraceHash = run.Result.TraceHash,
         Figures = KeyFigures(run.Result),
         Scenario = resolvedYaml.TrimEnd().Split('\n'),

@@ -6,24 +6,25 @@ namespace Aurigraph.Regression;
 /// <summary>Compares a run with a recorded one. Pure.</summary>
 public static class GoldenComparison
 {
-    /// <summary>Lists the differences, one per line; empty if there are none.</summary>
+    /// <summary>Lists the differences, one per line; empty if there are none. Another version or commit is no difference, but is named
+    /// first if there is one.</summary>
     /// <param name="stored">The recorded results.</param>
     /// <param name="now">The new results.</param>
     /// <param name="tolerance">If set, only the figures are compared, and this relative difference is allowed.</param>
     public static IReadOnlyList<string> Differences(Golden stored, Golden now, double? tolerance)
     {
         List<string> figures = [.. Figures(stored, now, tolerance ?? 0)];
-        if (tolerance is not null)
-            return figures;
-        if (stored.TraceHash == now.TraceHash && FirstDifferingBlock(stored.Blocks, now.Blocks) < 0 && figures.Count == 0)
+        if (figures.Count == 0
+            && (tolerance is not null || (stored.TraceHash == now.TraceHash && FirstDifferingBlock(stored.Blocks, now.Blocks) < 0)))
             return [];
+        // Another release resolves the same file to other defaults and costs. Those keys are the likely cause of changed figures.
+        bool listsKeys = tolerance is null || stored.Version != now.Version;
         return
         [
-            .. stored.Version == now.Version
-                ? Array.Empty<string>() : [$"recorded by version {stored.Version}, this is version {now.Version}"],
-            .. Keys(stored.Scenario, now.Scenario),
+            .. Origin(stored, now),
+            .. listsKeys ? Keys(stored.Scenario, now.Scenario) : [],
             .. figures,
-            .. FirstBlock(stored.Blocks, now.Blocks),
+            .. tolerance is null ? FirstBlock(stored.Blocks, now.Blocks) : [],
         ];
     }
 
@@ -34,6 +35,20 @@ public static class GoldenComparison
         while (block < stored.Count && block < now.Count && stored[block].Matches(now[block]))
             block++;
         return block == stored.Count && block == now.Count ? -1 : block;
+    }
+
+    private static IEnumerable<string> Origin(Golden stored, Golden now)
+    {
+        if (stored.Version != now.Version)
+        {
+            yield return $"recorded by version {ProgramRelease.TextOf(stored.Version, stored.Commit)}, " +
+                $"this is version {ProgramRelease.TextOf(now.Version, now.Commit)}";
+            yield return "a release can change the model and the reference costs: read \"Changed results\" in CHANGELOG.md";
+        }
+        else if (stored.Commit is not null && now.Commit is not null && stored.Commit != now.Commit)
+        {
+            yield return $"recorded by commit {stored.Commit}, this is commit {now.Commit}";
+        }
     }
 
     private static IEnumerable<string> Figures(Golden stored, Golden now, double tolerance)

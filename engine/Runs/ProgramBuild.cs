@@ -14,7 +14,7 @@ public static class ProgramBuild
     /// hash.</summary>
     public static string Id { get; } = Hash([]);
 
-    /// <summary>The version and <see cref="Id"/>, for example <c>0.1.0+1f0c9a77</c>.</summary>
+    /// <summary>The version and <see cref="Id"/>, for example <c>0.2.0+1f0c9a77</c>.</summary>
     public static string Current { get; } = $"{ThisMachine.Version}+{Id}";
 
     /// <summary>Like <see cref="Current"/>, but it also covers the libraries of these types.</summary>

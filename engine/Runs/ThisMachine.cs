@@ -1,6 +1,6 @@
-using System.Reflection;
 using System.Runtime.InteropServices;
 using Aurigraph.Measurement;
+using Aurigraph.Units;
 
 namespace Aurigraph.Runs;
 
@@ -8,8 +8,7 @@ namespace Aurigraph.Runs;
 public static class ThisMachine
 {
     /// <summary>Version of the program.</summary>
-    public static string Version { get; } =
-        typeof(ThisMachine).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown";
+    public static string Version => ProgramRelease.Version;
 
     /// <summary>The machine.</summary>
     public static MachineEnvironment Environment { get; } =

@@ -4,6 +4,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Reports;
 using Aurigraph.Scenarios;
 using Aurigraph.Simulation;
+using Aurigraph.Units;
 using Aurigraph.Worlds;
 using Xunit.Abstractions;
 using Xunit.Sdk;
@@ -13,7 +14,7 @@ namespace Aurigraph.Sim.Testing;
 /// <summary>A scenario with its overrides, ready to run.</summary>
 public sealed class Scenario : IXunitSerializable
 {
-    private static readonly RunIdentity Identity = new(typeof(Scenario).Assembly.GetName().Version!.ToString(3), new MachineEnvironment(
+    private static readonly RunIdentity Identity = new(ProgramRelease.Version, new MachineEnvironment(
         RuntimeInformation.OSDescription, RuntimeInformation.ProcessArchitecture.ToString(), Environment.ProcessorCount,
         RuntimeInformation.FrameworkDescription));
 

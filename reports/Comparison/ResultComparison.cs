@@ -158,6 +158,8 @@ public sealed class ResultComparison
         Differs("mode", "The modes differ");
         Differs("seed", "The seeds differ");
         Differs("version", "The versions differ");
+        if (a.Document["commit"] is not null && b.Document["commit"] is not null)
+            Differs("commit", "The commits differ");
         Differs("serviceLevel", "The service levels differ");
         foreach ((ResultFile of, string label) in new[] { (a, "A"), (b, "B") })
         {

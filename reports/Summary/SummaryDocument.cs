@@ -25,6 +25,7 @@ public static class SummaryDocument
             ["seed"] = result.Seed,
             ["mode"] = result.Mode,
             ["version"] = result.Version,
+            ["commit"] = ProgramRelease.Commit,
             ["partial"] = result.Partial,
             ["environment"] = new JsonObject
             {

@@ -1,5 +1,8 @@
+using System.Text.Json.Nodes;
+using Aurigraph.Architecture.Tests;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests;
 
@@ -117,8 +120,21 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task The_version_is_one_line_with_the_name() =>
-        Assert.Matches(@"^aurigraph-sim \d+\.\d+\.\d+[^ ]*\r?\n$", (await _folder.RunAsProcessAsync("--version")).Exits(0).Output);
+    public async Task Results_and_golden_files_name_the_version_and_commit_that_the_program_prints()
+    {
+        string printed = (await _folder.RunAsProcessAsync("--version")).Exits(0).Output;
+        (await _folder.RunAsProcessAsync("run", "small.yaml", "--no-history")).Exits(0);
+        (await _folder.RunAsProcessAsync("record", "small.yaml")).Exits(0);
+
+        string commit = Path.Exists(RepositoryFolder.PathOf(".git")) ? @" \([0-9a-f]{8}\)" : "";
+        Assert.Matches($@"^aurigraph-sim \d+\.\d+\.\d+{commit}\r?\n$", printed);
+        Assert.All(["results/small/summary.json", "small.golden.json"], file =>
+        {
+            JsonNode written = JsonNode.Parse(File.ReadAllText(_folder[file]))!;
+            string release = ProgramRelease.TextOf((string)written["version"]!, (string?)written["commit"]);
+            Assert.Equal($"aurigraph-sim {release}", printed.TrimEnd());
+        });
+    }
 
     [Fact]
     public async Task The_schema_is_a_json_object() =>

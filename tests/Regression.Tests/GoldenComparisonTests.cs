@@ -20,8 +20,8 @@ public class GoldenComparisonTests
     }
 
     [Fact]
-    public void Another_version_with_equal_results_is_not_a_difference() =>
-        Assert.Empty(GoldenComparison.Differences(Stored, Stored with { Version = "2.0.0" }, null));
+    public void Another_version_or_commit_with_equal_results_is_not_a_difference() => Assert.Empty(
+        GoldenComparison.Differences(Stored with { Commit = "11111111" }, Stored with { Version = "2.0.0", Commit = "22222222" }, null));
 
     [Fact]
     public void A_changed_figure_is_reported_with_its_relative_change()
@@ -106,10 +106,28 @@ public class GoldenComparisonTests
         Assert.Equal(1, GoldenComparison.FirstDifferingBlock(Stored.Blocks, [now.Blocks[0], now.Blocks[1] with { Hash = "cc" }]));
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData(0.02)]
+    public void Another_version_is_reported_first_with_the_changelog_and_the_keys_that_it_resolves_differently(double? tolerance)
+    {
+        string[] scenario = ["seed: 43", .. Stored.Scenario.Skip(1)];
+        Golden now = With("elections", 2) with { Version = "2.0.0", Commit = "22222222", Scenario = scenario };
+
+        Assert.Equal(
+            [
+                "recorded by version 1.0.0, this is version 2.0.0 (22222222)",
+                "a release can change the model and the reference costs: read \"Changed results\" in CHANGELOG.md",
+                "key seed: was 42, is 43",
+                "figure elections: was 0, is 2",
+            ],
+            GoldenComparison.Differences(Stored, now, tolerance));
+    }
+
     [Fact]
-    public void Another_version_is_reported_first_when_something_differs() =>
-        Assert.Equal("recorded by version 1.0.0, this is version 2.0.0",
-            GoldenComparison.Differences(Stored, With("elections", 2) with { Version = "2.0.0" }, null)[0]);
+    public void Another_commit_is_reported_first_when_something_differs() =>
+        Assert.Equal("recorded by commit 11111111, this is commit 22222222",
+            GoldenComparison.Differences(Stored with { Commit = "11111111" }, With("elections", 2) with { Commit = "22222222" }, null)[0]);
 
     private static Golden With(string name, double? value) =>
         Stored with { Figures = new Dictionary<string, double?>(Stored.Figures) { [name] = value } };

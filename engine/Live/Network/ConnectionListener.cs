@@ -161,11 +161,12 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             }
         }
         await DrainAsync(transport, socket).ConfigureAwait(false);
-        throw new ConnectionException(outcome, text);
+        throw new ConnectionException(outcome, text + Handshake.ReleaseNote(greeting.Release));
     }
 
     private GreetingAnswer AnswerOf(RefusalKind outcome, string text) => outcome == RefusalKind.Secret
-        ? new GreetingAnswer(Handshake.Version, outcome, NodeId.None, 0, 1, new byte[SocketNetworkOptions.DigestSize], "", "")
+        ? new GreetingAnswer(
+            Handshake.Version, outcome, NodeId.None, 0, 1, new byte[SocketNetworkOptions.DigestSize], "", "") { Release = "" }
         : new GreetingAnswer(
             Handshake.Version, outcome, options.Self, options.Incarnation, options.Window.Bytes,
             options.ScenarioDigest, options.Cluster, text);

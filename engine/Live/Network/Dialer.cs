@@ -74,7 +74,7 @@ internal static class Dialer
         byte[] received = await Handshake.ReceiveAsync(transport).ConfigureAwait(false);
         GreetingAnswer answer = Handshake.ReadAnswer(received);
         if (answer.Outcome != RefusalKind.None)
-            throw new ConnectionException(answer.Outcome, TextOf(address, greeting, answer));
+            throw new ConnectionException(answer.Outcome, TextOf(address, greeting, answer) + Handshake.ReleaseNote(answer.Release));
         proof = await Handshake.ReceiveAsync(transport).ConfigureAwait(false);
         return secret.IsProven(proof, ProvingSide.Listening, sent, challenge, received)
             ? answer

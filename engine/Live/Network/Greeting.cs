@@ -16,7 +16,11 @@ namespace Aurigraph.Live.Network;
 /// <param name="Challenge">Fresh random bytes, which make the proof of the other side unique.</param>
 internal readonly record struct Greeting(
     ushort Version, ConnectionKind Kind, byte Lane, NodeId Sender, NodeId Receiver, long Incarnation, long Window,
-    ReadOnlyMemory<byte> Digest, string Cluster, ReadOnlyMemory<byte> Challenge);
+    ReadOnlyMemory<byte> Digest, string Cluster, ReadOnlyMemory<byte> Challenge)
+{
+    /// <summary>Version and commit of the sender, only for messages; empty if it does not tell them.</summary>
+    public string Release { get; init; } = ProgramRelease.Text;
+}
 
 /// <summary>The answer of the listening side.</summary>
 /// <param name="Version">Version of the transport.</param>
@@ -29,7 +33,11 @@ internal readonly record struct Greeting(
 /// <param name="Text">Details of a refusal; may be empty.</param>
 internal readonly record struct GreetingAnswer(
     ushort Version, RefusalKind Outcome, NodeId Node, long Incarnation, long Window,
-    ReadOnlyMemory<byte> Digest, string Cluster, string Text);
+    ReadOnlyMemory<byte> Digest, string Cluster, string Text)
+{
+    /// <inheritdoc cref="Greeting.Release"/>
+    public string Release { get; init; } = ProgramRelease.Text;
+}
 
 /// <summary>Kind of the dialling side.</summary>
 internal enum ConnectionKind : byte

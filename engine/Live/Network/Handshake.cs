@@ -14,7 +14,9 @@ namespace Aurigraph.Live.Network;
 /// <para>Challenge: magic (4), length of the rest (2), version (2), random bytes (32). Proof: magic (4), length of the rest (2), HMAC
 /// (32).</para>
 /// <para>Answer: magic (4), length of the rest (2), version (2), outcome (1), node (4), incarnation (8), window (8), scenario digest (32),
-/// cluster name with its length (1), text with its length (2).</para></summary>
+/// cluster name with its length (1), text with its length (2).</para>
+/// <para>Greeting and answer may end with the release and its length (1). Readers ignore what follows the fields that they know, and the
+/// proofs cover all bytes, so a field at the end needs no new version.</para></summary>
 internal static class Handshake
 {
     /// <summary>Version of the transport.</summary>
@@ -45,6 +47,7 @@ internal static class Handshake
         at.Bytes(greeting.Digest.Span);
         at.Text8(greeting.Cluster);
         at.Bytes(greeting.Challenge.Span);
+        at.Text8(greeting.Release);
         return Finish(bytes, at.Position);
     }
 
@@ -60,6 +63,7 @@ internal static class Handshake
         at.Bytes(answer.Digest.Span);
         at.Text8(answer.Cluster);
         at.Text16(answer.Text.Length > MaxText ? answer.Text[..MaxText] : answer.Text);
+        at.Text8(answer.Release);
         return Finish(bytes, at.Position);
     }
 
@@ -96,15 +100,19 @@ internal static class Handshake
         if (version != Version)
             return new Greeting(version, default, default, default, default, default, default, default, "", default);
         return new Greeting(version, (ConnectionKind)at.Byte(), at.Byte(), at.Node(), at.Node(), at.Int64(), at.Window(),
-            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Bytes(ClusterSecret.Size));
+            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Bytes(ClusterSecret.Size)) { Release = at.Release() };
     }
 
     public static GreetingAnswer ReadAnswer(ReadOnlySpan<byte> rest)
     {
         var at = new Reader(rest);
         return new GreetingAnswer(at.UInt16(), (RefusalKind)at.Byte(), at.Node(), at.Int64(), at.Window(),
-            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Text16());
+            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Text16()) { Release = at.Release() };
     }
+
+    /// <summary>Returns the end of a message that names the release of the other side; empty if it is this one, or not known.</summary>
+    public static string ReleaseNote(string other) =>
+        other.Length == 0 || other == ProgramRelease.Text ? "" : $"; the release is {ProgramRelease.Text} here, {other} there";
 
     /// <summary>Receives a greeting or answer and returns it without its header.</summary>
     /// <exception cref="ConnectionException">The other side sent something else, or closed the connection.</exception>
@@ -216,6 +224,9 @@ internal static class Handshake
         public string Text8() => Encoding.UTF8.GetString(Take(Byte()));
 
         public string Text16() => Encoding.UTF8.GetString(Take(UInt16()));
+
+        // It goes into logs, so it keeps only printable characters.
+        public string Release() => _rest.IsEmpty ? "" : string.Concat(Text8().Where(c => c is >= ' ' and <= '~'));
 
         private ReadOnlySpan<byte> Take(int count)
         {

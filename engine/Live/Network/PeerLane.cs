@@ -142,7 +142,8 @@ internal sealed class PeerLane
         Volatile.Write(ref _connection, connection);
         _lastReport = null;
         _backOff.Reset();
-        _network.Log(new PeerConnected(_peer, _class, $"the {_class} lane to {_peer} at {address} is up"));
+        _network.Log(new PeerConnected(
+            _peer, _class, $"the {_class} lane to {_peer} at {address} is up{Handshake.ReleaseNote(answer.Release)}"));
         Exception? why = null;
         try
         {

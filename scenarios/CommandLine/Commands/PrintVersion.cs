@@ -1,16 +1,16 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
-using Aurigraph.Runs;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
-/// <summary><c>--version</c>: prints name and version on one line.</summary>
+/// <summary><c>--version</c>: prints name, version and commit on one line.</summary>
 internal sealed class PrintVersion : SynchronousCommandLineAction
 {
     /// <inheritdoc/>
     public override int Invoke(ParseResult parseResult)
     {
-        parseResult.InvocationConfiguration.Output.WriteLine($"aurigraph-sim {ThisMachine.Version}");
+        parseResult.InvocationConfiguration.Output.WriteLine($"aurigraph-sim {ProgramRelease.Text}");
         return ExitCode.Done;
     }
 }

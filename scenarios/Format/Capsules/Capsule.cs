@@ -1,4 +1,3 @@
-using System.Reflection;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Scenarios.Yaml;
@@ -13,10 +12,6 @@ public static class Capsule
     /// <summary>A line near the top of each capsule, by which programs recognise one that they may replace.</summary>
     public const string Mark = "# Repeat it with: aurigraph-sim run FILE";
 
-    /// <summary>Version of the program, without the commit.</summary>
-    private static readonly string ThisVersion = (typeof(Capsule).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()
-        ?.InformationalVersion ?? "unknown").Split('+')[0];
-
     /// <summary>Returns the text of a capsule.</summary>
     /// <param name="scenario">The scenario that fails; a capsule is sealed again.</param>
     /// <param name="property">The property that it breaks.</param>
@@ -28,7 +23,7 @@ public static class Capsule
             .Select(l => l + "\n"));
         OutputMapping seal = new(
         [
-            new(CapsuleKeys.Version.Name, new OutputScalar(ThisVersion, true)),
+            new(CapsuleKeys.Version.Name, new OutputScalar(ProgramRelease.Version, true)),
             new(CapsuleKeys.Breaks.Name, new OutputScalar(property, true)),
             new(CapsuleKeys.Digest.Name, new OutputScalar(DigestOf(body), true)),
         ], true);
@@ -36,25 +31,21 @@ public static class Capsule
         return $"# {comment}\n{Mark}\n{ScenarioKeys.Capsule.Name}: {YamlText.Inline(seal)}\n{body}";
     }
 
-    /// <summary>Adds an error if the text is a capsule of another version, or was changed or cut off.</summary>
+    /// <summary>Adds an error if the text is a capsule that was changed or cut off, and a warning if another version wrote it.</summary>
     internal static void Check(string text, KeyValues root, ReadContext context)
     {
         if (!root.TryGet(ScenarioKeys.Capsule, out KeyValues? capsule))
             return;
         string version = capsule.Get(CapsuleKeys.Version);
-        string remedy = $"remove the line `{ScenarioKeys.Capsule.Name}` to run it as an ordinary scenario";
-        if (version != ThisVersion)
-        {
-            context.Errors.Add(capsule.At(CapsuleKeys.Version), capsule.PathOf(CapsuleKeys.Version),
-                $"version {version} wrote this capsule, and this is {ThisVersion}, which may behave differently; {remedy}");
-            return;
-        }
+        context.Warnings.When(version != ProgramRelease.Version, "scenario.other-version",
+            $"Version {version} wrote this capsule, and this is {ProgramRelease.Version}, so it may not fail in the same way.");
         string[] lines = text.Split('\n');
         string body = string.Concat(lines.Skip(capsule.Node.Line).Where(l => l.Trim().Length > 0).Select(l => l.TrimEnd('\r') + "\n"));
         if (DigestOf(body) != capsule.Get(CapsuleKeys.Digest))
         {
             context.Errors.Add(capsule.At(CapsuleKeys.Digest), capsule.PathOf(CapsuleKeys.Digest),
-                $"the lines below have changed since the capsule was written, or some are missing; {remedy}");
+                "the lines below have changed since the capsule was written, or some are missing; " +
+                $"remove the line `{ScenarioKeys.Capsule.Name}` to run it as an ordinary scenario");
         }
     }
 

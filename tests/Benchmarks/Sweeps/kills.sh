@@ -70,7 +70,7 @@ coordinate first.log
 # A copy of the program with other digits in the version of one library.
 cp -r "$(dirname "$program")" other
 version=$("$program" --version | grep -oE '[0-9]+\.[0-9]+\.[0-9]+' | head -n 1)
-LC_ALL=C sed -i "s/${version//./\\.}\x00\x00/${version//[0-9]/9}\x00\x00/g" other/Aurigraph.Runs.dll
+LC_ALL=C sed -i "s/${version//./\\.}\x00\x00/${version//[0-9]/9}\x00\x00/g" other/Aurigraph.Units.dll
 code=0
 "${far[@]}" other/aurigraph-sim worker --join $address "${far_tls[@]}" >other.log 2>&1 || code=$?
 [ $code = 2 ]

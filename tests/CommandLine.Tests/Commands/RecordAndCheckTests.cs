@@ -103,12 +103,13 @@ public sealed class RecordAndCheckTests(RecordAndCheckTests.OneRecording one) : 
         using ScenarioFolder folder = Copy(g =>
         {
             g["version"] = "0.0.1";
+            g["commit"] = "11111111";
             g["traceHash"] = "0123456789abcdef";
             g["blocks"]![0]!["hash"] = "0123456789abcdef";
         });
         CommandOutcome outcome = (await folder.RunAsync("check", "small.yaml")).Exits(3);
 
-        Assert.Contains("recorded by version 0.0.1, this is ", outcome.Output, StringComparison.Ordinal);
+        Assert.Contains("recorded by version 0.0.1 (11111111), this is ", outcome.Output, StringComparison.Ordinal);
         Assert.Contains("stored: hash 0123456789abcdef, ", outcome.Output, StringComparison.Ordinal);
         Assert.Equal(5,
             outcome.OutputLines.SkipWhile(l => !l.Contains("this version cannot repeat the recorded run", StringComparison.Ordinal)).Skip(1)

@@ -53,6 +53,43 @@ public sealed class HandshakeTests
     }
 
     [Fact]
+    public async Task A_peer_of_another_release_is_accepted_and_learns_this_release()
+    {
+        await using var pair = new Pair();
+        using Socket socket = RawSocket.Connect(pair.NetworkB);
+
+        GreetingAnswer answer = await RawSocket.GreetAsync(socket, RawSocket.Greeting(pair.OptionsA, Pair.B) with { Release = "9.0.0" });
+
+        Assert.Equal((RefusalKind.None, ProgramRelease.Text), (answer.Outcome, answer.Release));
+    }
+
+    [Fact]
+    public async Task The_refusal_of_a_peer_of_another_release_names_both_releases()
+    {
+        await using var pair = new Pair();
+        Greeting greeting = RawSocket.Greeting(pair.OptionsA, Pair.B) with { Digest = OtherDigest, Release = "9.0.0\n (11111111)" };
+        using (Socket socket = RawSocket.Connect(pair.NetworkB))
+            await RawSocket.GreetAsync(socket, greeting);
+
+        await Wait.UntilAsync(() => pair.Events.OfType<ConnectionRefused>().Any(), "it is logged");
+        Assert.Contains($"; the release is {ProgramRelease.Text} here, 9.0.0 (11111111) there",
+            pair.Events.OfType<ConnectionRefused>().First().Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_greeting_and_an_answer_that_end_before_the_release_are_read()
+    {
+        Greeting greeting = RawSocket.Greeting(Pair.Options(Pair.A), Pair.B) with { Release = "" };
+        var answer = new GreetingAnswer(Handshake.Version, RefusalKind.None, Pair.B, 1, 1, OtherDigest, "test", "text") { Release = "" };
+
+        Greeting read = Handshake.ReadGreeting(Handshake.Write(greeting).AsSpan(Handshake.HeaderSize..^1));
+        GreetingAnswer answered = Handshake.ReadAnswer(Handshake.Write(answer).AsSpan(Handshake.HeaderSize..^1));
+
+        Assert.Equal(greeting.Challenge.ToArray(), read.Challenge.ToArray());
+        Assert.Equal(("", "text", ""), (read.Release, answered.Text, answered.Release));
+    }
+
+    [Fact]
     public async Task A_silent_connection_is_closed_after_the_timeout()
     {
         await using var pair = new Pair(o => o with { HandshakeTimeout = TimeSpan.FromMilliseconds(100) });

@@ -14,7 +14,7 @@ public class SummaryDocumentTests
     {
         string[] expected =
         [
-            "schema", "scenario", "seed", "mode", "version", "partial", "environment", "traceHash", "wall", "throughput",
+            "schema", "scenario", "seed", "mode", "version", "commit", "partial", "environment", "traceHash", "wall", "throughput",
             "finality", "intervals", "phases",
             "batches", "consensus", "nodes", "containers", "storage", "health", "bottleneck", "standstills", "misfits",
             "warnings", "safety", "thresholds",

@@ -43,10 +43,10 @@ public sealed class CapsuleTests
     }
 
     [Fact]
-    public void A_capsule_of_another_version_is_an_error_at_its_version()
+    public void A_capsule_of_another_version_is_read_with_a_warning()
     {
         string capsule = Capsule.Seal(Scenario, "liveness", "liveness").Replace("version: \"0.", "version: \"9.", StringComparison.Ordinal);
 
-        Assert.Equal("capsule.version", Assert.Single(ScenarioReader.ReadText(capsule, "capsule.yaml").Errors).Path);
+        Assert.Contains(ScenarioReader.ReadText(capsule, "capsule.yaml").Warnings, w => w.Code == "scenario.other-version");
     }
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Units;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Network;
@@ -53,7 +54,7 @@ internal static class InfoEndpoint
                 ["transaction_bytes"] = identity.TransactionSize,
                 ["signature_bytes"] = identity.SignatureSize,
             },
-            ["build"] = new JsonObject { ["version"] = identity.Version },
+            ["build"] = new JsonObject { ["version"] = identity.Version, ["commit"] = ProgramRelease.Commit },
             ["timestamp"] = JsonReply.Text(now),
         };
     }
