@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Completions;
+using System.CommandLine.Help;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Commands;
 using Aurigraph.CommandLine.Execution;
@@ -51,7 +52,8 @@ public static class Program
         // Values may begin with @. Response files are not supported.
         Option<bool> quiet = CommonArguments.Quiet();
         // A live run starts many nodes at once, and they need no other command.
-        RootCommand root = arguments is ["node", ..] ? RootOf([NodeCommand.Create()]) : Root();
+        IReadOnlyList<CommandGroup> groups = arguments is ["node", ..] ? [new("", [NodeCommand.Create()])] : CommandGroup.All();
+        RootCommand root = RootOf(groups);
         root.Add(quiet);
         ParseResult parsed = root.Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
         // A shell asks for the words that can follow an unfinished command line.
@@ -59,6 +61,11 @@ public static class Program
         if (parsed.Errors.Count > 0 && !isCompletion)
             return Terminal.Refuse(
                 [.. parsed.Errors.Select(e => $"aurigraph-sim: {e.Message}").Distinct(), .. Corrections(parsed), HelpHint]);
+        if (parsed.Action is HelpAction && parsed.CommandResult.Command == root)
+        {
+            Terminal.Print(HelpOverview.Lines(root, groups, Terminal.Width));
+            return ExitCode.Done;
+        }
         ProgressDisplay.BeQuiet(parsed.GetValue(quiet));
         return parsed.Invoke(new InvocationConfiguration { ProcessTerminationTimeout = null, EnableDefaultExceptionHandler = false });
     }
@@ -74,44 +81,12 @@ public static class Program
     }
 
     /// <summary>All commands with their options.</summary>
-    internal static RootCommand Root() => RootOf(
-    [
-        InitCommand.Create(),
-        RunCommand.Create(),
-        ValidateCommand.Create(),
-        ListCommand.Create(),
-        RecordCommand.Create(),
-        CheckCommand.Create(),
-        ReplayEventsCommand.Create(),
-        DivergeCommand.Create(),
-        SchemaCommand.Create(),
-        LinearizabilityCommand.Create(),
-        ElectionsCommand.Create(),
-        MetastabilityCommand.Create(),
-        FuzzCommand.Create(),
-        ShrinkCommand.Create(),
-        ConformanceCommand.Create(),
-        CapacityCommand.Create(),
-        CalibrateCommand.Create(),
-        PlanCommand.Create(),
-        SweepCommand.Create(),
-        WorkerCommand.Create(),
-        CompareCommand.Create(),
-        HistoryCommand.Create(),
-        AccuracyCommand.Create(),
-        NodeCommand.Create(),
-        RolloutCommand.Create(),
-        RehearseCommand.Create(),
-        DriveCommand.Create(),
-        ServeCommand.Create(),
-        DoctorCommand.Create(),
-        CompletionCommand.Create(),
-    ]);
+    internal static RootCommand Root() => RootOf(CommandGroup.All());
 
-    private static RootCommand RootOf(Command[] commands)
+    private static RootCommand RootOf(IReadOnlyList<CommandGroup> groups)
     {
         var root = new RootCommand(Description);
-        foreach (Command command in commands)
+        foreach (Command command in groups.SelectMany(g => g.Commands))
             root.Add(command);
         foreach (Option option in root.Subcommands.SelectMany(c => c.Options))
             option.Validators.Add(CommonArguments.RefuseEmptyPath);

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Architecture.Tests;
+using Aurigraph.CommandLine.Tests.Documentation;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Units;
@@ -12,9 +13,9 @@ public sealed class ProgramTests : IDisposable
 
     [Theory]
     [InlineData(
-        "a command was expected: init, run, validate, list, record, check, replay, diverge, schema, linearizability, elections, " +
-        "metastability, fuzz, shrink, conformance, capacity, calibrate, plan, sweep, worker, compare, history, " +
-        "accuracy, node, rollout, rehearse, drive, serve, doctor, completion.")]
+        "a command was expected: list, init, run, capacity, plan, calibrate, check, validate, replay, diverge, sweep, worker, serve, " +
+        "schema, completion, elections, metastability, accuracy, doctor, node, drive, rollout, rehearse, record, compare, history, " +
+        "fuzz, shrink, linearizability, conformance.")]
     [InlineData("Unrecognized command or argument 'frobnicate'.", "frobnicate")]
     [InlineData("Unrecognized command or argument '--nope'.", "run", "small.yaml", "--nope")]
     [InlineData("Unrecognized command or argument 'more.yaml'.", "run", "small.yaml", "more.yaml")]
@@ -109,6 +110,23 @@ public sealed class ProgramTests : IDisposable
             Assert.Matches($@"(?m)^  {command} +[A-Z][^\n]+[.]( \[default: [^\n]+\])?$", outcome.Output);
         Assert.Contains("130 cancelled", outcome.Output, StringComparison.Ordinal);
         Assert.Empty(outcome.Error);
+    }
+
+    [Fact]
+    public async Task Help_has_every_command_in_one_group_and_the_everyday_commands_first()
+    {
+        string help = (await _folder.RunAsync("--help")).Exits(0).Output.ReplaceLineEndings("\n");
+
+        (string Title, string[] Commands)[] groups =
+        [
+            .. help.Split("\n\n")
+                .Select(part => (Title: part.Split('\n')[0], Commands: TextSearch.All(part, "^  (?<it>[a-z]+) ").ToArray()))
+                .Where(group => group.Commands.Length > 0),
+        ];
+        Assert.Equal(["Every day:", "Simulate:", "Plan:", "Go live:", "Keep from regressing:", "Check consensus:"],
+            groups.Select(g => g.Title));
+        Assert.Equal(["list", "init", "run", "capacity", "plan", "calibrate", "check"], groups[0].Commands);
+        Assert.Equal(Program.Root().Subcommands.Select(c => c.Name), groups.SelectMany(g => g.Commands));
     }
 
     [Fact]

@@ -9,6 +9,9 @@ internal static class Terminal
     private const int IndentMax = 24;
     private const int WidthMin = 40;
 
+    /// <summary>Columns of standard output; unlimited if it is not a terminal.</summary>
+    public static int Width => Console.IsOutputRedirected ? int.MaxValue : AnsiConsole.Profile.Width;
+
     /// <summary>Prints lines to standard output.</summary>
     public static void Print(params IEnumerable<string> lines)
     {

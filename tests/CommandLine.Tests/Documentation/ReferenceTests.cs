@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Architecture.Tests;
 using Aurigraph.Checkers;
 using Aurigraph.CommandLine.Arguments;
+using Aurigraph.CommandLine.Commands;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios;
 
@@ -18,15 +19,16 @@ public sealed class ReferenceTests
     [Fact]
     public void Every_command_and_option_is_listed()
     {
-        IList<Command> commands = Program.Root().Subcommands;
+        IReadOnlyList<CommandGroup> groups = CommandGroup.All();
         new ReferencePage("docs/reference/commands.md").Is(
         [
             "# Commands", "",
             "Generated from the code. `--help` after a command prints the same. See also the [exit codes](../guide/results.md#exit-codes).",
             "",
-            .. commands.Select(c => $"- [{c.Name}](#{c.Name}): {Meaning(c)}"), "",
+            .. groups.SelectMany<CommandGroup, string>(g =>
+                [$"**{g.Title}**", "", .. g.Commands.Select(c => $"- [{c.Name}](#{c.Name}): {Meaning(c)}"), ""]),
             $"All commands take `--quiet`: {Meaning(CommonArguments.Quiet())}",
-            .. commands.SelectMany(c => Section(c, c.Name)),
+            .. groups.SelectMany(g => g.Commands).SelectMany(c => Section(c, c.Name)),
         ]);
     }
 
