@@ -95,7 +95,7 @@ public sealed class NodeEndpoints : IAsyncDisposable
         _context.Dispose();
     }
 
-    private static RouteTable Routes(EndpointContext context)
+    internal static RouteTable Routes(EndpointContext context)
     {
         RouteTable routes = new();
         HealthEndpoints.Map(routes, context);

@@ -1,14 +1,6 @@
-using Aurigraph.Capacity.Study;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
-using Aurigraph.Measurement;
-using Aurigraph.Reports;
-using Aurigraph.Reports.Capacity;
-using Aurigraph.Reports.Capacity.Live;
-using Aurigraph.Reports.Tests;
-using Aurigraph.Reports.Tests.Capacity;
 using Aurigraph.Runs.Tests;
-using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
@@ -16,49 +8,19 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 [Collection(nameof(ReferencePage))]
 public sealed class FigureReferenceTests
 {
-    private static readonly ProjectedFigure[] Projection = [new("finality.p95", 10, 9, 11, 12)];
-
     [Fact]
     public void Every_figure_of_a_run_is_explained()
     {
-        RunResult result = SampleResult.Result with
-        {
-            Slowdown = 2,
-            FinalityCorrected = SampleResult.Result.Finality,
-            Operations = SampleResult.Operations,
-            Projection = Projection,
-            ProjectedBottleneck = SampleResult.Result.Bottleneck,
-            Standstills = [new(6_000, 7_000)],
-            MemoryShortages = [new("validator-container-1", 2, 1)],
-            Warnings = [new("run.not-drained", "Text.")],
-            Thresholds = [new("finality.p95 < 1ms", 2, false, false) { IsAtLeast = true, Remark = "Text.", ScaledLimit = 2 }],
-            Hosts =
-            [
-                new()
-                {
-                    Id = "host", Cores = 1, Containers = 1, CpuUtilisation = 0, EgressUtilisation = 0, IngressUtilisation = 0,
-                    DiskUtilisation = 0, Memory = 1, MemoryPeak = 1,
-                },
-            ],
-        };
         using var folder = new ScenarioFolder();
-        RunReport.Write(folder["run"], result, SampleResult.Experiment, SampleResult.Yaml, RunReportOptions.Default);
+        WholeResults.WriteRun(folder["run"]);
         Explains(WrittenFigures.OfRuns, folder["run"]);
     }
 
     [Fact]
     public void Every_figure_of_a_capacity_study_is_explained()
     {
-        CapacityStudy study = SampleStudies.Drawn(50);
-        Duration outage = SampleResult.Experiment.Duration;
-        study = study with
-        {
-            Claims = [.. study.Claims, study.Claims[0] with { Scenario = "another" }],
-            Scenarios = [.. study.Scenarios.Select(s => s with { RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)] })],
-        };
-        var live = new LiveComparison("live", new DateOnly(2030, 1, 2), study.Environment, Projection);
         using var folder = new ScenarioFolder();
-        CapacityReport.Write(study, folder["study"], CapacityReportOptions.Default with { Live = live });
+        WholeResults.WriteStudy(folder["study"]);
         Explains(WrittenFigures.OfStudies, folder["study"]);
     }
 

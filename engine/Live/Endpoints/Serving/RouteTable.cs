@@ -12,6 +12,9 @@ internal sealed class RouteTable
     /// <summary>Each path has one method.</summary>
     private readonly Dictionary<string, Route> _routes = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Method and path of each route.</summary>
+    public IEnumerable<string> Names => _routes.Select(r => $"{r.Value.Method} {r.Key}");
+
     /// <summary>Adds a path for GET.</summary>
     /// <param name="path">The path. It may end with <c>/{id}</c>, which matches one segment and becomes the route value <c>id</c>.</param>
     /// <param name="handler">Answers the requests.</param>

@@ -1,0 +1,54 @@
+using Aurigraph.Capacity.Study;
+using Aurigraph.Measurement;
+using Aurigraph.Reports;
+using Aurigraph.Reports.Capacity;
+using Aurigraph.Reports.Capacity.Live;
+using Aurigraph.Reports.Tests;
+using Aurigraph.Reports.Tests.Capacity;
+using Aurigraph.Units;
+
+namespace Aurigraph.CommandLine.Tests.Documentation;
+
+/// <summary>Writes results that have every optional part.</summary>
+internal static class WholeResults
+{
+    private static readonly ProjectedFigure[] Projection = [new("finality.p95", 10, 9, 11, 12)];
+
+    public static void WriteRun(string folder)
+    {
+        RunResult result = SampleResult.Result with
+        {
+            Slowdown = 2,
+            FinalityCorrected = SampleResult.Result.Finality,
+            Operations = SampleResult.Operations,
+            Projection = Projection,
+            ProjectedBottleneck = SampleResult.Result.Bottleneck,
+            Standstills = [new(6_000, 7_000)],
+            MemoryShortages = [new("validator-container-1", 2, 1)],
+            Warnings = [new("run.not-drained", "Text.")],
+            Thresholds = [new("finality.p95 < 1ms", 2, false, false) { IsAtLeast = true, Remark = "Text.", ScaledLimit = 2 }],
+            Hosts =
+            [
+                new()
+                {
+                    Id = "host", Cores = 1, Containers = 1, CpuUtilisation = 0, EgressUtilisation = 0, IngressUtilisation = 0,
+                    DiskUtilisation = 0, Memory = 1, MemoryPeak = 1,
+                },
+            ],
+        };
+        RunReport.Write(folder, result, SampleResult.Experiment, SampleResult.Yaml, RunReportOptions.Default);
+    }
+
+    public static void WriteStudy(string folder)
+    {
+        CapacityStudy study = SampleStudies.Drawn(50);
+        Duration outage = SampleResult.Experiment.Duration;
+        study = study with
+        {
+            Claims = [.. study.Claims, study.Claims[0] with { Scenario = "another" }],
+            Scenarios = [.. study.Scenarios.Select(s => s with { RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)] })],
+        };
+        var live = new LiveComparison("live", new DateOnly(2030, 1, 2), study.Environment, Projection);
+        CapacityReport.Write(study, folder, CapacityReportOptions.Default with { Live = live });
+    }
+}
