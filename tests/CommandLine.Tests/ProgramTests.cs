@@ -1,5 +1,9 @@
+using System.Text.Json.Nodes;
+using Aurigraph.Architecture.Tests;
+using Aurigraph.CommandLine.Tests.Documentation;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests;
 
@@ -9,9 +13,9 @@ public sealed class ProgramTests : IDisposable
 
     [Theory]
     [InlineData(
-        "a command was expected: init, run, validate, list, record, check, replay, diverge, schema, linearizability, elections, " +
-        "metastability, fuzz, shrink, conformance, capacity, calibrate, plan, sweep, worker, compare, history, " +
-        "accuracy, node, rollout, rehearse, drive, serve, doctor, completion.")]
+        "a command was expected: list, init, run, capacity, plan, calibrate, check, validate, replay, diverge, sweep, worker, serve, " +
+        "schema, completion, elections, metastability, accuracy, doctor, node, drive, rollout, rehearse, record, compare, history, " +
+        "fuzz, shrink, linearizability, conformance.")]
     [InlineData("Unrecognized command or argument 'frobnicate'.", "frobnicate")]
     [InlineData("Unrecognized command or argument '--nope'.", "run", "small.yaml", "--nope")]
     [InlineData("Unrecognized command or argument 'more.yaml'.", "run", "small.yaml", "more.yaml")]
@@ -109,6 +113,23 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
+    public async Task Help_has_every_command_in_one_group_and_the_everyday_commands_first()
+    {
+        string help = (await _folder.RunAsync("--help")).Exits(0).Output.ReplaceLineEndings("\n");
+
+        (string Title, string[] Commands)[] groups =
+        [
+            .. help.Split("\n\n")
+                .Select(part => (Title: part.Split('\n')[0], Commands: TextSearch.All(part, "^  (?<it>[a-z]+) ").ToArray()))
+                .Where(group => group.Commands.Length > 0),
+        ];
+        Assert.Equal(["Every day:", "Simulate:", "Plan:", "Go live:", "Keep from regressing:", "Check consensus:"],
+            groups.Select(g => g.Title));
+        Assert.Equal(["list", "init", "run", "capacity", "plan", "calibrate", "check"], groups[0].Commands);
+        Assert.Equal(Program.Root().Subcommands.Select(c => c.Name), groups.SelectMany(g => g.Commands));
+    }
+
+    [Fact]
     public async Task A_closed_output_pipe_is_not_an_error()
     {
         using var process = CommandProcess.StartUnheard(_folder.Path, "list");
@@ -117,8 +138,21 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task The_version_is_one_line_with_the_name() =>
-        Assert.Matches(@"^aurigraph-sim \d+\.\d+\.\d+[^ ]*\r?\n$", (await _folder.RunAsProcessAsync("--version")).Exits(0).Output);
+    public async Task Results_and_golden_files_name_the_version_and_commit_that_the_program_prints()
+    {
+        string printed = (await _folder.RunAsProcessAsync("--version")).Exits(0).Output;
+        (await _folder.RunAsProcessAsync("run", "small.yaml", "--no-history")).Exits(0);
+        (await _folder.RunAsProcessAsync("record", "small.yaml")).Exits(0);
+
+        string commit = Path.Exists(RepositoryFolder.PathOf(".git")) ? @" \([0-9a-f]{8}\)" : "";
+        Assert.Matches($@"^aurigraph-sim \d+\.\d+\.\d+{commit}\r?\n$", printed);
+        Assert.All(["results/small/summary.json", "small.golden.json"], file =>
+        {
+            JsonNode written = JsonNode.Parse(File.ReadAllText(_folder[file]))!;
+            string release = ProgramRelease.TextOf((string)written["version"]!, (string?)written["commit"]);
+            Assert.Equal($"aurigraph-sim {release}", printed.TrimEnd());
+        });
+    }
 
     [Fact]
     public async Task The_schema_is_a_json_object() =>
