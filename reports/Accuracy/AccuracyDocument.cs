@@ -20,6 +20,7 @@ public static class AccuracyDocument
             ["schema"] = Schema,
             ["ledger"] = result.Folder,
             ["version"] = result.Version,
+            ["commit"] = ProgramRelease.Commit,
             ["holds"] = result.Holds,
             ["errors"] = new JsonArray([.. result.Errors.Select(e => Of(result, e))]),
             ["rows"] = new JsonArray([.. result.Rows.Select(Of)]),

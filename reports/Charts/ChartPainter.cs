@@ -74,7 +74,7 @@ internal static class ChartPainter
                 canvas.DrawText(shape.Value, (float)shape.Attribute("x")!, (float)shape.Attribute("y")!, align, font, paint);
             return;
         }
-        using SKPath outline = SKPath.ParseSvgPathData(Outline(shape));
+        using var outline = SKPath.ParseSvgPathData(Outline(shape));
         foreach (SKPaint paint in new[] { fill, stroke }.Where(p => p.Color.Alpha > 0))
             canvas.DrawPath(outline, paint);
     }

@@ -21,6 +21,7 @@ public static class RehearsalDocument
             ["mode"] = result.Mode,
             ["seed"] = result.Seed,
             ["version"] = result.Version,
+            ["commit"] = ProgramRelease.Commit,
             ["partial"] = result.Partial,
             ["holds"] = result.Holds,
             ["passed"] = result.Count(StepVerdict.Passed),

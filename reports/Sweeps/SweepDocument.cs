@@ -22,6 +22,7 @@ public static class SweepDocument
             ["description"] = plan.Description,
             ["scenario"] = plan.Scenario,
             ["version"] = result.Build.Split('+')[0],
+            ["commit"] = ProgramRelease.Commit,
             ["build"] = result.Build,
             ["partial"] = result.IsPartial,
             ["keys"] = List(plan.Keys, k => new JsonObject { ["path"] = k.Path, ["unit"] = k.Unit }),

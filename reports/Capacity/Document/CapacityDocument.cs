@@ -35,6 +35,7 @@ public static class CapacityDocument
         {
             ["schema"] = Schema,
             ["version"] = study.Version,
+            ["commit"] = ProgramRelease.Commit,
             ["partial"] = study.Partial,
             ["verdict"] = Of(CapacityVerdict.Of(StudyView.Of(study, CapacityReportOptions.Default))),
             ["serviceLevel"] = study.ServiceLevel,

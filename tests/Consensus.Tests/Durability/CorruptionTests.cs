@@ -40,7 +40,7 @@ public sealed class CorruptionTests
         {
             Self = N(1),
             Configuration = new([N(1), N(2), N(3)]),
-            Heartbeat = SingleCore.Heartbeat,
+            Heartbeat = Harness.SingleCore.Heartbeat,
             ElectionTimeoutMin = ElectionTimeout,
             DrawElectionTimeout = () => ElectionTimeout,
         },
