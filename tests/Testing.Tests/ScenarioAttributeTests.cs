@@ -2,7 +2,7 @@ namespace Aurigraph.Sim.Testing.Tests;
 
 public sealed class ScenarioAttributeTests
 {
-    internal const string Files = "../../samples/testing/files";
+    internal const string Files = "../../../samples/testing/files";
 
     [Fact]
     public void Each_file_and_seed_is_a_case() => Assert.Equal(

@@ -48,6 +48,9 @@ public sealed partial class GatewayConfigurationTests
         try
         {
             SampleRollout.Of("option-c").WriteTo(folder.FullName);
+            // HAProxy would ask a name server for each container.
+            string file = Path.Combine(folder.FullName, ConfigurationPath);
+            await File.WriteAllTextAsync(file, Containers().Replace(await File.ReadAllTextAsync(file), "127.0.0.1:"));
             (int exit, string said) = await Tool.RunAsync("haproxy", folder.FullName, "-c", "-f", ConfigurationPath);
             Assert.True(exit == 0, said);
         }
@@ -56,6 +59,9 @@ public sealed partial class GatewayConfigurationTests
             folder.Delete(recursive: true);
         }
     }
+
+    [GeneratedRegex("[a-z]+-container-[0-9]+:", RegexOptions.CultureInvariant, 1000)]
+    private static partial Regex Containers();
 
     [GeneratedRegex("(?m)^    server (?<node>[a-z0-9-]+) ", RegexOptions.CultureInvariant, 1000)]
     private static partial Regex Servers();
