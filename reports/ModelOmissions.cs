@@ -16,7 +16,7 @@ public static class ModelOmissions
             + "uses more than it reserves.",
         "Network: compression has a fixed ratio for any content; TCP congestion is limited to the Mathis bound, and switches have "
             + "no queues.",
-        "Clients: rejected transactions are retried only if the scenario says so, unanswered ones never; client traffic uses no NIC "
+        "Clients: rejected or unanswered transactions are retried only if the scenario says so; client traffic uses no NIC "
             + "bandwidth, and no CPU time except for signatures.",
         "Costs: the reference table was measured on a small virtual machine and contains guesses, which its file marks; nothing was "
             + "measured on the target.",
@@ -31,7 +31,7 @@ public static class ModelOmissions
     public static IReadOnlyList<string> Live { get; } =
     [
         "Clients and nodes share this machine; the load driver uses part of its cores.",
-        "All nodes share the network stack of this machine; latency and bandwidth of a real network are missing.",
+        "All nodes share the network stack of this machine; latency and bandwidth of a real network are missing or emulated.",
         "Faults: nodes stop or lose connections; no node lies (no Byzantine behaviour).",
     ];
 }

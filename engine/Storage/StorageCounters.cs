@@ -1,17 +1,12 @@
 using System.Diagnostics;
-using Aurigraph.Measurement;
 using Aurigraph.Storage.States;
-using Aurigraph.Units;
 
 namespace Aurigraph.Storage;
 
 /// <summary>What the stores of one node have done since they were opened. Thread-safe.</summary>
 public sealed class StorageCounters
 {
-    private readonly Lock _lock = new();
-    private LatencyHistogram _syncTimes = new();
     private long _bytesWritten;
-    private long _bytesRead;
     private long _syncs;
     private long _writes;
     private long _syncNanoseconds;
@@ -24,9 +19,6 @@ public sealed class StorageCounters
     /// compactions.</summary>
     public long BytesWritten => Interlocked.Read(ref _bytesWritten);
 
-    /// <summary>Bytes of bodies read back from the log.</summary>
-    public long BytesRead => Interlocked.Read(ref _bytesRead);
-
     /// <summary>Number of syncs.</summary>
     public long Syncs => Interlocked.Read(ref _syncs);
 
@@ -35,17 +27,6 @@ public sealed class StorageCounters
 
     /// <summary>Number of acknowledged writes; many share a sync.</summary>
     public long Writes => Interlocked.Read(ref _writes);
-
-    /// <summary>Returns the sync times since the last call, and starts an empty histogram.</summary>
-    public LatencyHistogram TakeSyncTimes()
-    {
-        lock (_lock)
-        {
-            LatencyHistogram taken = _syncTimes;
-            _syncTimes = new LatencyHistogram();
-            return taken;
-        }
-    }
 
     /// <summary>Number of accounts looked up in the state store, from its cache or from disk.</summary>
     public long Lookups => Interlocked.Read(ref _lookups);
@@ -69,16 +50,11 @@ public sealed class StorageCounters
 
     internal void Wrote(long bytes) => Interlocked.Add(ref _bytesWritten, bytes);
 
-    internal void Read(long bytes) => Interlocked.Add(ref _bytesRead, bytes);
-
     internal void Acknowledged(long writes) => Interlocked.Add(ref _writes, writes);
 
     internal void Synced(long startedAt)
     {
-        var time = new Duration((long)Stopwatch.GetElapsedTime(startedAt).TotalNanoseconds);
         Interlocked.Increment(ref _syncs);
-        Interlocked.Add(ref _syncNanoseconds, time.Nanoseconds);
-        lock (_lock)
-            _syncTimes.Record(time);
+        Interlocked.Add(ref _syncNanoseconds, (long)Stopwatch.GetElapsedTime(startedAt).TotalNanoseconds);
     }
 }

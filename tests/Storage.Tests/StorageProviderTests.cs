@@ -26,8 +26,6 @@ public sealed class StorageProviderTests : IDisposable
             storage.State.Checkpoint(new(new LogIndex(4), 1, []), null, 10, _answers, "state");
             Assert.Equal("state", _answers.Next());
             Assert.True(storage.Counters is { Syncs: >= 2, BytesWritten: > 0, Writes: 2 });
-            Assert.True(storage.Counters.TakeSyncTimes().Count >= 2);
-            Assert.Equal(0, storage.Counters.TakeSyncTimes().Count);
         }
         await using NodeStorage again = Open();
         Assert.Equal((1, 4), (again.Log.Recover().Incarnation, again.State.Recover()!.Applied.Value));

@@ -102,12 +102,7 @@ internal sealed partial class SegmentLog : IDisposable
 
     /// <summary>Reads a content from a pinned segment.</summary>
     /// <exception cref="CorruptStoreException">The content is damaged.</exception>
-    public byte[] Read(Segment segment, in ContentAddress address)
-    {
-        byte[] content = address.Read(segment.File, segment.Path);
-        _counters.Read(content.Length);
-        return content;
-    }
+    public byte[] Read(Segment segment, in ContentAddress address) => address.Read(segment.File, segment.Path);
 
     /// <summary>Removes the segments before a number, but stops at the first that is pinned. The records that made them superfluous must be
     /// durable.</summary>

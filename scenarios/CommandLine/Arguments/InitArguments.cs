@@ -16,7 +16,7 @@ internal sealed class InitArguments
     private readonly Option<int> _validators = Number("--validators", "Number of validator containers.", 4);
     private readonly Option<int> _business = Number("--business", "Number of containers that admit transactions.", 2);
     private readonly Option<double> _cores = Number("--cores", "Cores of each container, as `lscpu` shows them.", 2d);
-    private readonly Option<double> _memory = Number("--memory", "Memory of each container in GB, as `free -g` shows it.", 2d);
+    private readonly Option<double> _memory = Number("--memory", "Memory of each container in GB, as `free --giga` shows it.", 2d);
     private readonly Option<double> _rate = Number("--rate", "Load in transactions per second.", 1_000d);
 
     private readonly Option<string> _network = new("--network")
@@ -57,7 +57,7 @@ internal sealed class InitArguments
         int validators = Answer("How many servers run validators?", 4, CountMax);
         int business = Answer("How many servers admit transactions?", 2, CountMax);
         double cores = Answer("How many cores has each (lscpu)?", 2d, CoresMax);
-        double memory = Answer("How many GB of memory has each (free -g)?", 2d, CoresMax);
+        double memory = Answer("How many GB of memory has each (free --giga)?", 2d, CoresMax);
         double rate = Answer("How many transactions a second do you expect?", 1_000d, 1e9);
         string network = terminal.Prompt(new SelectionPrompt<string> { Title = "Which network is closest to yours?", PageSize = 12 }
             .AddChoices(["lan-10g", .. Catalog.BuiltIn.Parts("networks").Where(n => n != "lan-10g")]));

@@ -11,7 +11,7 @@ namespace Aurigraph.CommandLine.Commands;
 internal static class PlanCommand
 {
     private const string Description = """
-        Finds the cheapest change that reaches a target, or the law that forbids it.
+        Finds the cheapest change that reaches a target, or says why none can.
         Considers cores, memory, NICs, disks, admitting containers and free settings.
 
         Exit codes: 0 already met or reachable, 2 wrong file or target, 3 forbidden by a law or not confirmed by simulation.
