@@ -87,7 +87,7 @@ public sealed class LiveRunTests
     public async Task Nodes_leave_Ctrl_C_to_their_run_so_that_it_measures_no_outage()
     {
         using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);
-        using var process = CommandProcess.Start(folder.Path, ["run", "live.yaml", "--live"]);
+        using var process = CommandProcess.Start(folder.Path, ["run", "live.yaml", "--live", "--set", "duration=11s"]);
         await process.UnderWayAsync();
         await process.SignalChildrenAsync("INT");
         (await process.EndAsync()).Exits(0);
