@@ -71,7 +71,9 @@ public sealed class ExplorerServer : IAsyncDisposable
 
     private static WebApplication Build(ExplorerSettings settings, RunQueue queue)
     {
-        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        // The default root is the current folder, which need not exist. No file is served from it.
+        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(
+            new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
         builder.WebHost.UseKestrelCore().ConfigureKestrel(server => Bound(server, settings));
         builder.Services.AddRoutingCore();
         builder.Services.AddOpenApi();
