@@ -6,6 +6,7 @@ after(close);
 
 test("Two results are chosen from the filtered list and compared", async () => {
   const page = await open();
+  await page.getByLabel("Compare one").waitFor();
   await page.getByLabel("Filter").fill("quick");
   assert.match(await page.locator("h1").textContent(), /^0 of /);
   await page.getByLabel("Filter").fill("");
