@@ -160,7 +160,8 @@ public sealed class OperationLoadTests
         OperationLoad? load = null;
         for (int i = 0; i < 3; i++)
             _validators.Add(new ScriptedValidator(NodeId.Validator(i + 1), _kernel, _validators, leader, a => load!.Answer(a)));
-        load = new OperationLoad(_kernel, new Experiment.ClientOperations(model, 5, 3, Duration.FromMilliseconds(20), Duration.FromMilliseconds(400)),
+        load = new OperationLoad(_kernel,
+            new Experiment.ClientOperations(model, 5, 3, Duration.FromMilliseconds(20), Duration.FromMilliseconds(400)),
             Duration.FromMilliseconds(0.2), VirtualTime.Zero + Second * 10L, _validators, new SeededGenerator(1));
         return load;
     }
