@@ -11,6 +11,13 @@ public static class Granularity
     /// <summary>The bytes of reads or background writes after which a durable write gets its turn on the disk.</summary>
     public const long DiskChunkBytes = 256_000;
 
+    /// <summary>Most transactions in a submission of the load driver. A driver that is late would otherwise sign for seconds, and then
+    /// send megabytes at once.</summary>
+    public const int SubmissionMax = 1_000;
+
+    /// <summary>The least time between two submissions of the load driver to one node, unless the first was full.</summary>
+    public static Duration SubmissionPause { get; } = Duration.FromMilliseconds(1);
+
     /// <summary>The longest time span of a group of arrivals.</summary>
     public static Duration GroupSpan(ExperimentDefinition experiment) =>
         Duration.Min(experiment.Costs.Quantum, experiment.Batching.MaxDelay / 10) / 4;

@@ -1,4 +1,5 @@
 using System.Net;
+using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Time;
 using Aurigraph.Live.Transactions;
@@ -12,14 +13,10 @@ using Aurigraph.Worlds.Load;
 namespace Aurigraph.Live.Load;
 
 /// <summary>Submits the load of one node, on its own thread. Each time the thread wakes, it submits all due transactions together. It
-/// sleeps at least <see cref="Pause"/>, so that submissions hold several transactions at high rates. Transactions that are due while the
-/// node is unreachable count as rejected. The driver reconnects until it is stopped.</summary>
+/// pauses for <see cref="Granularity.SubmissionPause"/>, so that submissions hold several transactions at high rates. Transactions that are
+/// due while the node is unreachable count as rejected. The driver reconnects until it is stopped.</summary>
 internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
 {
-    /// <summary>A driver that is late would otherwise sign for seconds, and then send megabytes at once.</summary>
-    private const int SubmissionMax = 1_000;
-
-    private static readonly Duration Pause = Duration.FromMilliseconds(1);
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(100);
 
     private readonly NodeId _node;
@@ -53,7 +50,7 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
         (_node, _address, _clock, _source, _options, _journal, _acknowledged, _log) =
             (node, address, clock, source, options, journal, acknowledged, log);
         _nonce = source.FirstNonce;
-        _openMax = Math.Min(SubmissionMax, ClientFrames.TransactionsIn(source.Size, options.MaxFrame));
+        _openMax = Math.Min(Granularity.SubmissionMax, ClientFrames.TransactionsIn(source.Size, options.MaxFrame));
     }
 
     /// <summary>Transactions submitted so far.</summary>
@@ -219,15 +216,15 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
     private void Run(VirtualTime start)
     {
         var due = new List<long>();
-        VirtualTime next = _clock.Next();
+        VirtualTime next = _clock.Next(), earliest = VirtualTime.Zero;
         while (next != VirtualTime.Never && !_stop.IsCancellationRequested)
         {
             VirtualTime woken = MonotonicClock.Instance.Now;
-            VirtualTime nextAt = new(start.Nanoseconds + next.Nanoseconds);
+            var nextAt = VirtualTime.Max(new VirtualTime(start.Nanoseconds + next.Nanoseconds), earliest);
             if (nextAt > woken)
             {
                 // Sleep 50 ms at most, to notice a stop.
-                PreciseSleep.Until(VirtualTime.Min(VirtualTime.Max(nextAt, woken + Pause), woken + Duration.FromMilliseconds(50)));
+                PreciseSleep.Until(VirtualTime.Min(nextAt, woken + Duration.FromMilliseconds(50)));
                 continue;
             }
             while (next != VirtualTime.Never && due.Count < _openMax && start.Nanoseconds + next.Nanoseconds <= woken.Nanoseconds)
@@ -235,6 +232,7 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
                 due.Add(start.Nanoseconds + next.Nanoseconds);
                 next = _clock.Next();
             }
+            earliest = due.Count < _openMax ? woken + Granularity.SubmissionPause : woken;
             Submit([.. due]);
             due.Clear();
         }

@@ -16,6 +16,7 @@ internal sealed class UsageSampler : IDisposable
     private readonly List<Sampled> _nodes = [];
     private readonly Timer _timer;
     private long _cpu;
+    private RuntimeUse _collector;
 
     /// <summary>Starts to sample.</summary>
     public UsageSampler() => _timer = new Timer(_ => Sample(), null, Interval, Interval);
@@ -35,7 +36,8 @@ internal sealed class UsageSampler : IDisposable
                 Sample();
                 _nodes.Remove(sampled);
                 UsageSample last = counters.Sample();
-                journal.On(new ResourcesUsed(node, last with { CpuNanoseconds = sampled.Cpu, Memory = new long[last.Memory.Count] }));
+                journal.On(new ResourcesUsed(
+                    node, last with { CpuNanoseconds = sampled.Cpu, Runtime = sampled.Runtime, Memory = new long[last.Memory.Count] }));
             }
         };
     }
@@ -54,13 +56,20 @@ internal sealed class UsageSampler : IDisposable
             UsageSample[] samples = _nodes.ConvertAll(n => n.Counters.Sample()).ToArray();
             double cpuPerWeight = (double)(cpu - _cpu) / weights.Sum();
             long rest = Math.Max(0, ProcessMemory.Held - samples.Sum(s => s.Memory.Sum())) / _nodes.Count;
-            _cpu = cpu;
+            var collector = new RuntimeUse(0, GC.GetTotalAllocatedBytes(), (long)GC.GetTotalPauseDuration().TotalNanoseconds);
+            RuntimeUse collected = collector.With(_collector, (now, before) => Math.Max(0, now - before) / samples.Length);
+            (_cpu, _collector) = (cpu, collector);
             for (int i = 0; i < _nodes.Count; i++)
             {
                 Sampled node = _nodes[i];
                 node.Cpu += (long)(weights[i] * cpuPerWeight);
-                node.Journal.On(new ResourcesUsed(
-                    node.Id, samples[i] with { CpuNanoseconds = node.Cpu, ResidentBytes = samples[i].Memory.Sum() + rest }));
+                node.Runtime += collected with { LoopNanoseconds = weights[i] - 1 };
+                node.Journal.On(new ResourcesUsed(node.Id, samples[i] with
+                {
+                    CpuNanoseconds = node.Cpu,
+                    Runtime = node.Runtime,
+                    ResidentBytes = samples[i].Memory.Sum() + rest,
+                }));
             }
         }
     }
@@ -77,6 +86,9 @@ internal sealed class UsageSampler : IDisposable
 
         /// <summary>The node's share of the CPU time so far, in nanoseconds.</summary>
         public long Cpu { get; set; }
+
+        /// <summary>Its loop and its share of garbage collection so far.</summary>
+        public RuntimeUse Runtime { get; set; }
 
         /// <summary>Returns the CPU time of its loop since the last call, in nanoseconds.</summary>
         public long TakeLoopTime()

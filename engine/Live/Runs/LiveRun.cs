@@ -256,7 +256,7 @@ public sealed class LiveRun : IAsyncDisposable
         if (driver.Lateness > Duration.FromMilliseconds(50))
             warnings.Add(new Warning("live.driver-late", FormattableString.Invariant(
                 $"The load driver was up to {driver.Lateness.Milliseconds:0} ms late for lack of CPU time. Finality includes it.")));
-        var usage = new ProcessorUsage([.. replay.Usage.Values], _options.Command is null ? null : _driverUsage, replay.IdleCores);
+        var usage = new ProcessorUsage(replay.Usage, _options.Command is null ? null : _driverUsage, replay.IdleCores);
         RunResult result = new LiveResultBuilder(_experiment, _options.Identity, replay, new LiveRunFacts
         {
             Partial = partial,

@@ -15,6 +15,9 @@ internal sealed class UsageLog
     /// <summary>The sample with the highest resident memory; null if there is none.</summary>
     public UsageSample? Peak { get; private set; }
 
+    /// <summary>CPU time before the run began, in nanoseconds.</summary>
+    public long StartCpu => At(VirtualTime.Zero).CpuNanoseconds;
+
     /// <summary>Adds a sample.</summary>
     public void Add(VirtualTime at, UsageSample sample)
     {
@@ -34,6 +37,7 @@ internal sealed class UsageLog
             WrittenBytes = before.WrittenBytes + Since(last.WrittenBytes, sample.WrittenBytes),
             DiskBusyNanoseconds = before.DiskBusyNanoseconds + Since(last.DiskBusyNanoseconds, sample.DiskBusyNanoseconds),
             Store = before.Store + last.Store.With(sample.Store, Since),
+            Runtime = before.Runtime + last.Runtime.With(sample.Runtime, Since),
         }));
     }
 
@@ -59,6 +63,7 @@ internal sealed class UsageLog
             WrittenBytes = to.WrittenBytes - from.WrittenBytes,
             DiskBusyNanoseconds = to.DiskBusyNanoseconds - from.DiskBusyNanoseconds,
             Store = to.Store.With(from.Store, (later, earlier) => later - earlier),
+            Runtime = to.Runtime.With(from.Runtime, (later, earlier) => later - earlier),
         };
     }
 
@@ -105,6 +110,7 @@ internal sealed class UsageLog
             WrittenBytes = Mid(before.WrittenBytes, after.WrittenBytes),
             DiskBusyNanoseconds = Mid(before.DiskBusyNanoseconds, after.DiskBusyNanoseconds),
             Store = before.Store.With(after.Store, Mid),
+            Runtime = before.Runtime.With(after.Runtime, Mid),
         };
 
         long Mid(long low, long high) => low + (long)((high - low) * part);

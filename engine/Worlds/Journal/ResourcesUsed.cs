@@ -28,6 +28,7 @@ public sealed record ResourcesUsed(NodeId Node, UsageSample Sample) : NodeEvent(
         DiskBusyNanoseconds = fields.Long(),
         Memory = fields.Longs(),
         Store = new StoreUse(fields.Long(), fields.Long(), fields.Long(), fields.Long(), fields.Long()),
+        Runtime = new RuntimeUse(fields.Long(), fields.Long(), fields.Long()),
     });
 
     /// <inheritdoc/>
@@ -35,5 +36,6 @@ public sealed record ResourcesUsed(NodeId Node, UsageSample Sample) : NodeEvent(
         .Long(Sample.CpuNanoseconds).Long(Sample.ResidentBytes).Long(Sample.SentBytes).Long(Sample.ReceivedBytes)
         .Long(Sample.WrittenBytes).Long(Sample.DiskBusyNanoseconds).Longs([.. Sample.Memory])
         .Long(Sample.Store.Applied).Long(Sample.Store.Lookups).Long(Sample.Store.DataBlocks).Long(Sample.Store.OtherBlocks)
-        .Long(Sample.Store.BlockBytes);
+        .Long(Sample.Store.BlockBytes)
+        .Long(Sample.Runtime.LoopNanoseconds).Long(Sample.Runtime.AllocatedBytes).Long(Sample.Runtime.PauseNanoseconds);
 }

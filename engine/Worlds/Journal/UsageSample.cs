@@ -24,6 +24,9 @@ public sealed record UsageSample
     /// <summary>Look-ups in the state store.</summary>
     public StoreUse Store { get; init; }
 
+    /// <summary>Its loop, and garbage collection.</summary>
+    public RuntimeUse Runtime { get; init; }
+
     /// <summary>Bytes currently held per account, in the order of <see cref="Aurigraph.Node.Ports.MemoryAccount"/>.</summary>
     public required IReadOnlyList<long> Memory { get; init; }
 }
