@@ -9,7 +9,7 @@ public sealed partial record CostTable
     /// <summary>The largest relative uncertainty. Below 1, so that no cost can drop to 0.</summary>
     public const double UncertaintyMax = 0.95;
 
-    private static readonly SortedDictionary<string, CostInput> Inputs = new(StringComparer.Ordinal)
+    private static readonly SortedDictionary<string, CostInput> Inputs = new(NodeInputs(), StringComparer.Ordinal)
     {
         ["messageConstant"] = new(t => t.MessageConstantNs == 0, (t, f) => t with { MessageConstantNs = t.MessageConstantNs * f }),
         ["messagePerByte"] = new(t => t.MessagePerByteNs == 0, (t, f) => t with { MessagePerByteNs = t.MessagePerByteNs * f }),
@@ -64,6 +64,11 @@ public sealed partial record CostTable
     /// <param name="key">One of <see cref="InputNames"/>.</param>
     /// <exception cref="ArgumentException">There is no such cost.</exception>
     public bool IsNothing(string key) => Input(key).IsNothing(this);
+
+    private static Dictionary<string, CostInput> NodeInputs() => NodeCostKey.All.Where(k => k.IsDrawn).ToDictionary(
+        k => k.Name,
+        k => new CostInput(t => t.Node.Of(k.Cost) == 0, (t, f) => t with { Node = t.Node.With(k.Cost, t.Node.Of(k.Cost) * f) }),
+        StringComparer.Ordinal);
 
     private static CostInput Input(string key) => Inputs.TryGetValue(key, out CostInput? input)
         ? input

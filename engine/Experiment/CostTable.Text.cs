@@ -35,6 +35,7 @@ public sealed partial record CostTable
             ? "unlimited"
             : string.Create(CultureInfo.InvariantCulture, $"{DiskReadIops:0.###} /s"),
         "stateBytesPerTransaction" => string.Create(CultureInfo.InvariantCulture, $"{StateBytesPerTransaction.Bytes} B"),
+        _ when NodeCostKey.All.FirstOrDefault(k => k.IsDrawn && k.Name == key) is { } known => Time(Node.Of(known.Cost)),
         _ => throw new ArgumentException($"`{key}` is not a cost. Use one of {string.Join(", ", InputNames)}.", nameof(key)),
     };
 

@@ -18,9 +18,8 @@ public sealed partial record CostTable
     /// <summary>CPU time per network message at each end, nanoseconds.</summary>
     public required double MessageConstantNs { get; init; }
 
-    /// <summary>Additional CPU time per message that reaches its receiver alone, for waking threads, nanoseconds. Not part of cost tables;
-    /// fitted to pilots.</summary>
-    public double WakeUpNs { get; init; }
+    /// <summary>What only a running network of this project's node shows: wake-ups, idle work, garbage collection and more.</summary>
+    public NodeCosts Node { get; init; } = NodeCosts.None;
 
     /// <summary>CPU time per byte of a message at each end, nanoseconds.</summary>
     public required double MessagePerByteNs { get; init; }

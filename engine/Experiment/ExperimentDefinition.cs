@@ -60,6 +60,9 @@ public sealed record ExperimentDefinition
     /// <summary>Time that a simulated node needs to start after a crash, or to join; at least zero.</summary>
     public Duration Startup { get; init; }
 
+    /// <summary>Whether simulated processes have just started when the load begins, as in a live run, and still warm up.</summary>
+    public bool StartsCold { get; init; }
+
     /// <summary>How many transactions a node applies in parallel.</summary>
     public required int ApplyParallelism { get; init; }
 

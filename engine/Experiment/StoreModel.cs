@@ -26,6 +26,9 @@ public sealed record StoreModel
     /// <summary>Balances in a page, if a node holds them in memory.</summary>
     public const int AccountsPerPage = 512;
 
+    /// <summary>How many lookups of a batch justify another thread.</summary>
+    public const int LookupsPerThread = 64;
+
     /// <summary>Longest time from one checkpoint to the next.</summary>
     public static readonly Duration CheckpointInterval = Duration.FromMilliseconds(750);
 

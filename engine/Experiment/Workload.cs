@@ -14,6 +14,9 @@ public sealed record Workload
     /// <summary>One-way latency between a client and an admitting node.</summary>
     public required Duration ClientLatency { get; init; }
 
+    /// <summary>The host whose cores the load driver uses in a simulation; null if it runs elsewhere.</summary>
+    public string? ClientHost { get; init; }
+
     /// <summary>The role of the nodes that admit transactions.</summary>
     public required NodeRole SubmitTo { get; init; }
 

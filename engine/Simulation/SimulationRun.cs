@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Recording;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -57,6 +58,33 @@ public static class SimulationRun
         Run(world, null, cancellation);
         LossAudit.Run(world);
         return ([.. world.Recorder.Safety.Violations], world.Kernel.Now - VirtualTime.Zero);
+    }
+
+    /// <summary>Runs an experiment and counts the work of its nodes.</summary>
+    /// <param name="experiment">The experiment to run. Its cost table must describe this project's node.</param>
+    /// <param name="identity">Version and machine, copied into the result.</param>
+    /// <param name="cancellation">Cancels the run.</param>
+    /// <returns>The result, and the work from the start until the measurement window begins and until it ends.</returns>
+    /// <exception cref="ArgumentException">The cost table has no <see cref="CostTable.Node"/>.</exception>
+    /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
+    public static (RunResult Result, CountedWork AtStart, CountedWork AtEnd) Count(
+        ExperimentDefinition experiment, RunIdentity identity, CancellationToken cancellation)
+    {
+        if (!experiment.Costs.Node.IsStated)
+            throw new ArgumentException("Work is counted only with the costs of a running node.", nameof(experiment));
+        using var world = new SimulatedWorld(experiment, new Trace());
+        CountedWork start = world.CountWork(), end = start;
+        (bool complete, _) = Run(world, Read, cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        return (new ResultBuilder(world, identity, partial: !complete, null).Build(), start, end);
+
+        void Read(RunProgress progress)
+        {
+            if (progress.Time <= world.Window.Start && progress.Time + SteadinessRecorder.Slice > world.Window.Start)
+                start = world.CountWork();
+            if (progress.Time == world.Window.End)
+                end = world.CountWork();
+        }
     }
 
     private static (bool IsComplete, OperationFigures? Operations) Run(

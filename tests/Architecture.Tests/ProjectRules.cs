@@ -18,7 +18,7 @@ internal static class ProjectRules
         ["engine/Experiment"] = new(true, ["engine/Consensus", "engine/Units", "network-models"], []),
         ["engine/Capacity"] = new(false, ["engine/Experiment", "engine/Measurement"], ["MathNet.Numerics"]),
         ["engine/Calibration"] = new(false,
-            ["engine/Crypto", "engine/Experiment", "engine/Node", "engine/Storage", "scenarios/Format", "reports"], []),
+            ["engine/Crypto", "engine/Experiment", "engine/Node", "engine/Storage", "scenarios/Format", "reports"], ["MathNet.Numerics"]),
         ["engine/Crypto"] = new(false, ["engine/Experiment"], ["BouncyCastle.Cryptography", "NSec.Cryptography"]),
         ["engine/Worlds"] = new(true, ["engine/Node", "engine/Experiment", "engine/Checkers"], []),
         ["engine/Simulation"] = new(true, ["engine/Worlds"], []),

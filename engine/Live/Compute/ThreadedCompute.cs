@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Experiment;
 using Aurigraph.Live.Threads;
 using Aurigraph.Node.Ports;
 
@@ -49,14 +50,9 @@ public sealed class ThreadedCompute : IComputePort, IDisposable
     /// <inheritdoc/>
     public void Dispose() => _parts.Complete();
 
-    /// <summary>Whether a job runs on the calling thread. Waking another thread costs both threads some tens of microseconds; a short job
-    /// takes a few hundred at most.</summary>
-    public bool IsShort(ComputeKind kind, long items, long bytes) => kind switch
-    {
-        ComputeKind.VerifySignatures => false,
-        ComputeKind.Apply => items <= 1_000,
-        _ => bytes <= 64_000,
-    };
+    /// <summary>Whether a job runs on the calling thread.</summary>
+    public bool IsShort(ComputeKind kind, long items, long bytes) =>
+        kind != ComputeKind.VerifySignatures && NodeCosts.IsShortJob(kind == ComputeKind.Apply, items, bytes);
 
     private void Work()
     {

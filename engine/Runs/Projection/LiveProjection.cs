@@ -56,7 +56,7 @@ public sealed class LiveProjection
         {
             Costs = costs with
             {
-                WakeUpNs = fit.WakeUpNs,
+                Node = costs.Node.With(NodeCost.WakeUp, fit.WakeUpNs),
                 MessagePerByteNs = costs.MessagePerByteNs * fit.WorkFactor,
                 HashPerByteNs = costs.HashPerByteNs * fit.WorkFactor,
                 BatchPerTransactionNs = costs.BatchPerTransactionNs * fit.WorkFactor,

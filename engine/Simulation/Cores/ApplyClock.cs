@@ -25,6 +25,9 @@ internal sealed class ApplyClock
         _since = VirtualTime.Never;
     }
 
+    /// <summary>Adds the time of a batch that the node applied in a handler.</summary>
+    public void Add(Duration time) => _busyNanoseconds += time.Nanoseconds;
+
     /// <summary>Time spent applying up to an instant.</summary>
     public Duration BusyUntil(VirtualTime now) =>
         new(_busyNanoseconds + (_since == VirtualTime.Never ? 0 : (VirtualTime.Min(now, _until) - _since).Nanoseconds));

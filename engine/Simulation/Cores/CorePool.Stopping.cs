@@ -1,3 +1,4 @@
+using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Cores;
@@ -25,7 +26,6 @@ public sealed partial class CorePool
                 Abandon(i, process);
         }
         _table.CancelCoreless(node);
-        _nodes[node].Messages = 0;
         while (process.Used < _threads && process.Parked.Count > 0)
             AdmitParked(process);
         Dispatch();
@@ -57,6 +57,20 @@ public sealed partial class CorePool
             }
         }
         Dispatch();
+    }
+
+    /// <summary>Pauses the process of a node, which must not be paused, and runs work on one core meanwhile. The caller resumes the
+    /// process.</summary>
+    /// <param name="node">Index of the charged node within the container, from 0.</param>
+    /// <param name="cost">Time on one core at full speed; positive.</param>
+    /// <param name="completion">Fires when the cost has been paid.</param>
+    /// <param name="argument">Passed to the completion.</param>
+    internal void PauseFor(int node, Duration cost, IKernelEvent completion, long argument)
+    {
+        Pause(ProcessOf(node));
+        int slot = Accept(CoreClass.Control, node, cost, completion, argument);
+        _table[slot].IsPause = true;
+        Enter(slot);
     }
 
     /// <summary>Resumes a paused process. Interrupted work comes first, then work submitted during the pause, both by class.</summary>

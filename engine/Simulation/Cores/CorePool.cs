@@ -91,14 +91,13 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
             throw new ArgumentOutOfRangeException(
                 nameof(coreClass), coreClass, $"Messages are Control or Handler; submit jobs with {nameof(SubmitJob)}.");
         int slot = Accept(coreClass, node, cost, completion, argument);
-        if (cost <= Duration.Zero)
-            return;
-        _nodes[node].Messages++;
-        Enter(slot);
+        if (cost > Duration.Zero)
+            Enter(slot);
     }
 
-    /// <inheritdoc/>
-    public bool IsIdle(int node) => _nodes[node].Messages == 0;
+    /// <summary>Threads of a node's process that have a job.</summary>
+    /// <param name="node">Index of the node within the container, from 0.</param>
+    internal int JobsBeside(int node) => _nodes[node].Process.Used;
 
     /// <inheritdoc/>
     /// <exception cref="ArgumentOutOfRangeException">The node is not in this container, the cost is negative, or the parallelism is below
@@ -195,7 +194,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         ref Work work = ref _table[slot];
         work.State = WorkState.Ready;
         ProcessThreads process = _nodes[work.Node].Process;
-        (process.IsPaused ? process.Held : _ready)[(int)work.Class].Add(slot);
+        (process.IsPaused && !work.IsPause ? process.Held : _ready)[(int)work.Class].Add(slot);
         ChangeWaiting(1);
     }
 
@@ -332,8 +331,6 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     {
         if (_table[slot].Class == CoreClass.Job)
             LeaveThread(_nodes[_table[slot].Node].Process);
-        else
-            _nodes[_table[slot].Node].Messages--;
         // The core takes new work before the completion fires, so the completion finds the pool in a consistent state.
         FreeCore(index);
         Dispatch();

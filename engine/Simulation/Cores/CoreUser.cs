@@ -11,7 +11,4 @@ internal struct CoreUser(ProcessThreads process)
 
     /// <summary>Core time of its finished slices, in nanoseconds.</summary>
     public long Busy;
-
-    /// <summary>Its messages that run or wait.</summary>
-    public int Messages;
 }

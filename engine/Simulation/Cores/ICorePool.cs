@@ -7,10 +7,6 @@ namespace Aurigraph.Simulation.Cores;
 /// never waits for a core.</summary>
 public interface ICorePool
 {
-    /// <summary>Whether a node has no message running or waiting, so that its threads sleep.</summary>
-    /// <param name="node">Index of the node within the container, from 0.</param>
-    bool IsIdle(int node);
-
     /// <summary>Queues the processing of a message on one core.</summary>
     /// <param name="coreClass">Control or Handler.</param>
     /// <param name="node">Index of the charged node within the container, from 0.</param>

@@ -2,6 +2,7 @@ using Akka.Actor;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Storage;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
@@ -9,13 +10,21 @@ namespace Aurigraph.Simulation.Cores;
 
 /// <summary>The compute port of one simulated node. It charges jobs to the container's cores according to the cost table. A job is split
 /// over as many cores as it allows, but into pieces of at least a fifth of a quantum, since smaller pieces would add events and change
-/// little. Before a batch is applied, the node waits for the accounts that the batch names.</summary>
+/// little. Before a batch is applied, the node waits for the accounts that the batch names.
+/// <para>With <see cref="Threads"/>, a short job runs on the node's loop. Any other wakes threads, and its completion wakes the
+/// loop.</para></summary>
 internal sealed class VirtualCompute(
     Kernel kernel, CorePool cores, int node, CostTable costs, ApplyClock apply, StateReader state, int copies = 0)
     : IComputePort, IKernelEvent
 {
     private readonly Pool<TellEvent> _tells = kernel.PoolOf<TellEvent>();
     private readonly long _pieceMin = Granularity.PieceNanosecondsMin(costs);
+
+    /// <summary>The node's threads; null if the cost table does not describe them.</summary>
+    public NodeThreads? Threads { get; init; }
+
+    /// <summary>The load driver, if it shares a host with nodes.</summary>
+    public SimulatedDriver? Driver { get; init; }
 
     /// <inheritdoc/>
     public void Run(in ComputeJob job, IActorRef replyTo, object completion)
@@ -26,8 +35,13 @@ internal sealed class VirtualCompute(
             Execute(CostOf(job), job, replyTo, completion);
     }
 
-    /// <summary>A batch is applied.</summary>
-    void IKernelEvent.Fire(long argument) => apply.Stop(kernel.Now);
+    /// <summary>A job is done. The argument is 1 if it applied a batch.</summary>
+    void IKernelEvent.Fire(long argument)
+    {
+        if (argument == 1)
+            apply.Stop(kernel.Now);
+        Threads?.Loop.Charge(0);
+    }
 
     private void Apply(in ComputeJob job, IActorRef replyTo, object completion)
     {
@@ -45,16 +59,58 @@ internal sealed class VirtualCompute(
 
     private void Execute(Duration cost, in ComputeJob job, IActorRef replyTo, object completion)
     {
+        bool applies = job.Kind == ComputeKind.Apply;
+        if (Threads is { } threads)
+        {
+            // Work of a paused process must wait, which it does as a job.
+            bool isOnLoop = IsShort(job) && !cores.IsPaused(node);
+            double constant = Count(threads.Meter, job, isOnLoop);
+            threads.Loop.Charge(constant + (isOnLoop ? cost.Nanoseconds : 0));
+            if (isOnLoop && applies)
+                apply.Add(cost);
+            cost = isOnLoop ? Duration.Zero : cost + WorkMeter.Time(threads.HandOver(Math.Min(job.Parallelism, job.Items)));
+        }
         if (cost == Duration.Zero && !cores.IsPaused(node))
         {
             replyTo.Tell(completion);
             return;
         }
         int parallelism = (int)Math.Clamp(cost.Nanoseconds / _pieceMin, 1, job.Parallelism);
-        bool applies = job.Kind == ComputeKind.Apply;
         if (applies)
             apply.Start(kernel.Now);
-        cores.SubmitJob(node, cost, parallelism, TellEvent.From(_tells, replyTo, completion, before: applies ? this : null));
+        cores.SubmitJob(
+            node, cost, parallelism, TellEvent.From(_tells, replyTo, completion, before: applies || Threads is not null ? this : null),
+            applies ? 1 : 0);
+    }
+
+    /// <summary>A loop that is charged for more than a quantum at once would read no socket meanwhile. Costs that high describe a ledger
+    /// that hands such work to other threads.</summary>
+    private bool IsShort(in ComputeJob job) => job.Kind is ComputeKind.Apply or ComputeKind.CloseBatch or ComputeKind.CheckDigest
+        && NodeCosts.IsShortJob(job.Kind == ComputeKind.Apply, job.Items, job.Bytes) && CostOf(job) <= costs.Quantum;
+
+    /// <summary>Counts a job. Returns what the loop pays for its batch wherever the job runs, in nanoseconds.</summary>
+    private double Count(WorkMeter meter, in ComputeJob job, bool isOnLoop)
+    {
+        if (job.Kind is ComputeKind.CloseBatch or ComputeKind.CheckDigest)
+        {
+            meter.Count(Operation.HashConstant, job.Bodies, isOnLoop);
+            meter.Count(Operation.HashPerByte, job.Bytes, isOnLoop);
+        }
+        switch (job.Kind)
+        {
+            case ComputeKind.VerifySignatures:
+                meter.Count(Operation.VerifySignature, job.Items);
+                return 0;
+            case ComputeKind.CloseBatch:
+                Driver?.OnBatch();
+                meter.Count(Operation.BatchPerTransaction, job.Items, isOnLoop);
+                return meter.Cost(NodeCost.BatchConstant, 1, isOnLoop: true);
+            case ComputeKind.Apply:
+                meter.Count(Operation.ApplyPerTransaction, job.Items, isOnLoop);
+                return meter.Cost(NodeCost.EntryConstant, 1, isOnLoop: true);
+            default:
+                return 0;
+        }
     }
 
     private Duration CostOf(in ComputeJob job)

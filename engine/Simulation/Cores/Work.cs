@@ -38,6 +38,9 @@ internal struct Work
 
     /// <summary>Whether the work was interrupted before it was done.</summary>
     public bool WasPreempted;
+
+    /// <summary>Whether its process is paused for this work, which therefore runs during the pause.</summary>
+    public bool IsPause;
 }
 
 /// <summary>States of a piece of work.</summary>

@@ -42,7 +42,7 @@ internal sealed class WorkTable
         work.Serial = ++_serial;
         work.Next = -1;
         work.Job = -1;
-        work.WasPreempted = false;
+        work.WasPreempted = work.IsPause = false;
         return slot;
     }
 

@@ -9,7 +9,9 @@ namespace Aurigraph.Simulation.Load;
 
 /// <summary>Submits the transactions of one node when they are due (open load). Above 10,000 per second it submits them in groups, when the
 /// last of a group is due; each keeps its own scheduled time. A group spans at most a quarter of min(quantum, maxDelay / 10), which changes
-/// no percentile by 1 %.</summary>
+/// no percentile by 1 %.
+/// <para>Where submissions cost CPU time, their number matters. They then follow the load driver of live runs instead: it pauses after
+/// each, and submits what has become due meanwhile.</para></summary>
 internal sealed class ArrivalSource : IKernelEvent
 {
     private readonly Kernel _kernel;
@@ -18,11 +20,15 @@ internal sealed class ArrivalSource : IKernelEvent
     private readonly Duration _clientLatency;
     private readonly Action<TransactionGroup> _submit;
     private readonly List<long> _gathered = [];
+    private readonly bool _pauses;
+    private VirtualTime _pauseEnds;
     private VirtualTime _next;
     private TransactionGroup? _due;
 
-    public ArrivalSource(Kernel kernel, ArrivalClock clock, Duration span, Duration clientLatency, Action<TransactionGroup> submit)
+    public ArrivalSource(
+        Kernel kernel, ArrivalClock clock, Duration span, bool pauses, Duration clientLatency, Action<TransactionGroup> submit)
     {
+        _pauses = pauses;
         _kernel = kernel;
         _clock = clock;
         _span = span;
@@ -46,10 +52,16 @@ internal sealed class ArrivalSource : IKernelEvent
         if (_next == VirtualTime.Never)
             return;
         VirtualTime first = _next;
-        Duration span = _clock.RateAt(first) > Granularity.GroupAbovePerSecond ? _span : Duration.Zero;
+        Duration span = _pauses ? _pauseEnds - first
+            : _clock.RateAt(first) > Granularity.GroupAbovePerSecond ? _span : Duration.Zero;
         _gathered.Add(first.Nanoseconds);
         _next = span > Duration.Zero ? _clock.NextAfter(first + span, _gathered) : _clock.Next();
         var last = new VirtualTime(_gathered[^1]);
+        if (_pauses)
+        {
+            last = VirtualTime.Max(last, _pauseEnds);
+            _pauseEnds = last + Granularity.SubmissionPause;
+        }
         _due = new TransactionGroup(CollectionsMarshal.AsSpan(_gathered).ToArray());
         _gathered.Clear();
         _kernel.PostAt(last + _clientLatency, this);

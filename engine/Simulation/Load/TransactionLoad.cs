@@ -49,7 +49,8 @@ internal sealed class TransactionLoad : ITransactionClients
             var clock = new ArrivalClock(curve, shares[i], process, (i + 1.0) / doors.Count, seeds.Derive("arrivals", origin.Key));
             Action<TransactionGroup> submitHere = group => Submit(origin, group);
             if (_workload.Closed is null)
-                _ = new ArrivalSource(kernel, clock, span, _workload.ClientLatency, submitHere);
+                _ = new ArrivalSource(
+                    kernel, clock, span, experiment.Costs.Node.Of(NodeCost.Submission) > 0, _workload.ClientLatency, submitHere);
             else
                 _closed.Add(origin, new ClosedSource(kernel, clock, clients[i], span, _workload.ClientLatency, submitHere));
         }

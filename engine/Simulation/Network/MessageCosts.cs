@@ -18,10 +18,6 @@ public readonly record struct MessageCosts(double ConstantNs, double PerByteNs)
     /// <summary>The receiver's cost of decompression, in nanoseconds per byte before compression; at least 0.</summary>
     public double DecompressPerByteNs { get; init; }
 
-    /// <summary>Additional cost of a message that must wake its receiver, in nanoseconds; at least 0. It applies when the receiver has no
-    /// other message running or waiting.</summary>
-    public double WakeUpNs { get; init; }
-
     /// <summary>The CPU time of an uncompressed message of <paramref name="bytes"/>, rounded to the nearest nanosecond.</summary>
     public Duration For(long bytes) => new((long)Math.Round(ConstantNs + PerByteNs * bytes));
 
@@ -35,9 +31,7 @@ public readonly record struct MessageCosts(double ConstantNs, double PerByteNs)
     /// <summary>The CPU time that the receiver pays.</summary>
     /// <param name="bytes">Bytes on the wire.</param>
     /// <param name="compressedFrom">Bytes before compression; 0 when the message is not compressed.</param>
-    /// <param name="wakes">Whether the message wakes the receiver.</param>
-    internal Duration ToReceive(long bytes, long compressedFrom, bool wakes) => compressedFrom == 0 && !wakes
+    internal Duration ToReceive(long bytes, long compressedFrom) => compressedFrom == 0
         ? For(bytes)
-        : new Duration((long)Math.Round(
-            ConstantNs + (PerByteNs * bytes) + (DecompressPerByteNs * compressedFrom) + (wakes ? WakeUpNs : 0)));
+        : new Duration((long)Math.Round(ConstantNs + (PerByteNs * bytes) + (DecompressPerByteNs * compressedFrom)));
 }

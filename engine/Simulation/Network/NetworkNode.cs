@@ -24,9 +24,6 @@ public sealed class NetworkNode
     /// <summary>The node's region; null when the scenario names none.</summary>
     public string? Region { get; }
 
-    /// <summary>Whether the node has no message running or waiting, so that the next one must wake it.</summary>
-    internal bool IsIdle => Cores.IsIdle(IndexInContainer);
-
     /// <summary>The cores of its container.</summary>
     internal ICorePool Cores { get; }
 

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Disk;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
@@ -16,7 +17,9 @@ namespace Aurigraph.Simulation.Storage;
 /// <param name="node">Index of the node within the container, from 0.</param>
 /// <param name="onDisk">Index of the node among those that share the disk, from 0.</param>
 /// <param name="shape">Provides the costs of reads.</param>
-internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cores, int node, int onDisk, StoreShape shape)
+/// <param name="wakes">The node's threads, which pay for waking those of the store; null if that is free.</param>
+internal sealed class StateReader(
+    Kernel kernel, VirtualDisk disk, ICorePool cores, int node, int onDisk, StoreShape shape, NodeThreads? wakes = null)
 {
     private readonly Queue<Lookup> _begun = new();
     private LogIndex _last;
@@ -87,6 +90,11 @@ internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cor
         {
             lookup.Parts++;
             disk.ReadBlocks(onDisk, blocks, (long)Math.Round(blocks * model.BlockBytesOnDisk), lookup, _threadsFree - kernel.Now);
+        }
+        if (wakes is not null)
+        {
+            threads = Math.Clamp(Math.Floor(reads / StoreModel.LookupsPerThread), 1, threads);
+            cpu += WorkMeter.Time(wakes.HandOver((long)threads));
         }
         if (cpu > Duration.Zero)
         {

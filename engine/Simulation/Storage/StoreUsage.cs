@@ -8,12 +8,18 @@ namespace Aurigraph.Simulation.Storage;
 /// <param name="Written">Bytes written to disk for them so far, by flushing and merging.</param>
 internal readonly record struct StoreUsage(double Reads, double Hits, double Blocks, double Asked, double Written)
 {
+    /// <summary>The part of <see cref="Written"/> that merging wrote.</summary>
+    public double Merged { get; init; }
+
     /// <summary>The activity between two readings.</summary>
     public static StoreUsage operator -(StoreUsage later, StoreUsage earlier) =>
         new(later.Reads - earlier.Reads, later.Hits - earlier.Hits, later.Blocks - earlier.Blocks,
-            later.Asked - earlier.Asked, later.Written - earlier.Written);
+            later.Asked - earlier.Asked, later.Written - earlier.Written) { Merged = later.Merged - earlier.Merged };
 
     /// <summary>The activity of two stores together.</summary>
     public static StoreUsage operator +(StoreUsage a, StoreUsage b) =>
-        new(a.Reads + b.Reads, a.Hits + b.Hits, a.Blocks + b.Blocks, a.Asked + b.Asked, a.Written + b.Written);
+        new(a.Reads + b.Reads, a.Hits + b.Hits, a.Blocks + b.Blocks, a.Asked + b.Asked, a.Written + b.Written)
+        {
+            Merged = a.Merged + b.Merged,
+        };
 }

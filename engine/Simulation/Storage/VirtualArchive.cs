@@ -2,12 +2,13 @@ using Akka.Actor;
 using Aurigraph.Consensus.Log;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Disk;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 
 namespace Aurigraph.Simulation.Storage;
 
 /// <summary>The archive of one simulated slim node. It stores no content, but loads the disk.</summary>
-internal sealed class VirtualArchive(VirtualDisk disk, int node) : IArchive
+internal sealed class VirtualArchive(VirtualDisk disk, int node, WriterThread? writer) : IArchive
 {
     private readonly Pool<TellEvent> _tells = disk.Kernel.PoolOf<TellEvent>();
 
@@ -18,6 +19,10 @@ internal sealed class VirtualArchive(VirtualDisk disk, int node) : IArchive
     public void Store(IReadOnlyList<LogEntry> entries, long bytes, IActorRef replyTo, object completion)
     {
         Bytes += bytes;
-        disk.WriteBehind(node, bytes, TellEvent.From(_tells, replyTo, completion));
+        var stored = TellEvent.From(_tells, replyTo, completion);
+        if (writer is null)
+            disk.WriteBehind(node, bytes, stored);
+        else
+            writer.Write(bytes, stored);
     }
 }

@@ -8,6 +8,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Simulation.Disk;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
@@ -41,6 +42,9 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
 
     /// <summary>Called for each body that is dropped.</summary>
     public Action<BatchId>? BodyDropped { get; init; }
+
+    /// <summary>The thread that writes; null if writes go to the disk at once and cost no CPU time.</summary>
+    public WriterThread? Writer { get; init; }
 
     /// <summary>Called when a request fails.</summary>
     public Action? DiskFailed { get; init; }
@@ -221,7 +225,11 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
             return;
         }
         _inProgress.Enqueue(written);
-        disk.Write(node, bytes, TellEvent.From(_tells, replyTo, completion, before: this));
+        var durable = TellEvent.From(_tells, replyTo, completion, before: this);
+        if (Writer is { } writer)
+            writer.Write(bytes, durable);
+        else
+            disk.Write(node, bytes, durable);
     }
 
     private void Store(BatchReference body)

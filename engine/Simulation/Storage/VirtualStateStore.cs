@@ -4,6 +4,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Disk;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
@@ -18,6 +19,8 @@ internal sealed class VirtualStateStore : IStateStore
     private readonly StoreShape _shape;
     private readonly double _bytesPerTransaction;
     private readonly Compaction _compaction;
+    private readonly ICorePool _cores;
+    private readonly NodeThreads? _threads;
     private LedgerState? _durable;
     private double _accountsRead;
     private double _flushed;
@@ -31,6 +34,7 @@ internal sealed class VirtualStateStore : IStateStore
     /// <param name="shape">Provides the costs of the store.</param>
     /// <param name="isDurable">Whether the state is stored on disk.</param>
     /// <param name="bytesPerTransaction">The number of bytes that the ledger counts as changed per transaction; positive.</param>
+    /// <param name="threads">The node's threads; null if checkpoints cost no CPU time.</param>
     public VirtualStateStore(
         Kernel kernel,
         VirtualDisk disk,
@@ -39,11 +43,13 @@ internal sealed class VirtualStateStore : IStateStore
         int onDisk,
         StoreShape shape,
         bool isDurable,
-        double bytesPerTransaction)
+        double bytesPerTransaction,
+        NodeThreads? threads = null)
     {
+        (_cores, _threads) = (cores, threads);
         (_disk, _onDisk, _shape, IsDurable, _bytesPerTransaction) = (disk, onDisk, shape, isDurable, bytesPerTransaction);
         _compaction = new Compaction(disk, cores, node, onDisk, shape);
-        Reader = new StateReader(kernel, disk, cores, node, onDisk, shape);
+        Reader = new StateReader(kernel, disk, cores, node, onDisk, shape, threads);
     }
 
     /// <inheritdoc/>
@@ -56,7 +62,8 @@ internal sealed class VirtualStateStore : IStateStore
     public StateReader Reader { get; }
 
     /// <summary>The store's activity so far.</summary>
-    public StoreUsage Usage => new(Reader.Reads, Reader.Hits, Reader.Blocks, _accountsRead, _flushed + _compaction.Written);
+    public StoreUsage Usage =>
+        new(Reader.Reads, Reader.Hits, Reader.Blocks, _accountsRead, _flushed + _compaction.Written) { Merged = _compaction.Written };
 
     /// <summary>The size of the existing accounts in bytes.</summary>
     public long StateBytes => _shape.StateBytes;
@@ -81,13 +88,18 @@ internal sealed class VirtualStateStore : IStateStore
             replyTo.Tell(completion);
             return;
         }
-        if (!_shape.Model.HasStore)
+        StoreModel model = _shape.Model;
+        long changed = model.HasStore ? (long)Math.Ceiling(model.ChangedBytes(bytes / _bytesPerTransaction)) : 0;
+        var staged = new Staged(this, bytes, changed, new CheckpointCompletion(this, state, changed, replyTo, completion));
+        if (_threads is not { Meter: var meter })
         {
-            _disk.WriteBehind(_onDisk, bytes, new CheckpointCompletion(this, state, 0, replyTo, completion));
+            staged.Fire(0);
             return;
         }
-        long changed = (long)Math.Ceiling(_shape.Model.ChangedBytes(bytes / _bytesPerTransaction));
-        _compaction.Admit(changed, new Flush(this, changed, new CheckpointCompletion(this, state, changed, replyTo, completion)));
+        double cost = meter.Cost(NodeCost.CheckpointConstant, 1) + (changed == 0 ? 0
+            : model.Pages > 0 ? meter.Cost(NodeCost.CheckpointPerByte, changed)
+            : meter.Cost(NodeCost.CheckpointPerAccount, changed / model.StateBytesPerTransaction * model.ReadsPerTransaction));
+        _cores.SubmitJob(_threads.Index, WorkMeter.Time(cost), 1, staged);
     }
 
     /// <inheritdoc/>
@@ -132,6 +144,18 @@ internal sealed class VirtualStateStore : IStateStore
         _accountsRead += bytes;
         _flushed += bytes * _shape.Model.FlushedPerByte;
         _compaction.Add(bytes);
+    }
+
+    /// <summary>A checkpoint whose CPU time is paid.</summary>
+    private sealed class Staged(VirtualStateStore store, long bytes, long changed, CheckpointCompletion kept) : IKernelEvent
+    {
+        public void Fire(long argument)
+        {
+            if (store._shape.Model.HasStore)
+                store._compaction.Admit(changed, new Flush(store, changed, kept));
+            else
+                store._disk.WriteBehind(store._onDisk, bytes, kept);
+        }
     }
 
     /// <summary>Writes a checkpoint. It is durable when it is in the store's own log; the files follow in the background.</summary>

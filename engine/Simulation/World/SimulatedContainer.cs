@@ -4,6 +4,7 @@ using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Disk;
 using Aurigraph.Simulation.Memory;
 using Aurigraph.Simulation.Network;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
@@ -28,7 +29,9 @@ internal sealed class SimulatedContainer : IKernelEvent
         _firstOnDisk = host?.AddToDisk(definition) ?? 0;
         Memory = new ContainerMemory(
             kernel, ContainerMemorySettings.Of(definition, experiment.Deployment.OnMemoryLimit), this, host?.Memory);
-        Network = network.AddContainer(definition.Id, Cores, host?.Network);
+        if (experiment.Costs.Node.IsStated)
+            (Loops, Runtimes) = CreateThreads(kernel, experiment);
+        Network = network.AddContainer(definition.Id, Loops.Count > 0 ? new EventLoops(Cores, Loops) : Cores, host?.Network);
         _availableMemory = host is null ? definition.Memory : ByteCount.Min(definition.Memory, host.Memory.Unreserved);
         LacksMemory = definition.FixedMemory > definition.Memory || host?.Memory.TryReserve(definition.FixedMemory) == false;
         if (experiment.Pauses is { } pauses)
@@ -43,6 +46,12 @@ internal sealed class SimulatedContainer : IKernelEvent
 
     /// <summary>The container's cores. On a host, they compete for the host's hardware threads.</summary>
     public CorePool Cores { get; }
+
+    /// <summary>The event loop of each node; empty if the cost table does not describe this project's node.</summary>
+    public IReadOnlyList<NodeLoop> Loops { get; } = [];
+
+    /// <summary>The runtime of each process; empty if <see cref="Loops"/> is.</summary>
+    public IReadOnlyList<ProcessRuntime> Runtimes { get; } = [];
 
     /// <summary>The container's own disk, or that of its host.</summary>
     public VirtualDisk Disk { get; }
@@ -104,6 +113,16 @@ internal sealed class SimulatedContainer : IKernelEvent
     /// offset evenly.</summary>
     private static CorePool OwnCores(Kernel kernel, Container definition, ExperimentDefinition experiment, double phase) =>
         new(kernel, CorePoolSettings.Of(definition, experiment.Costs, threads: null, experiment.Deployment.QuotaPeriod, phase));
+
+    private (NodeLoop[] Loops, ProcessRuntime[] Runtimes) CreateThreads(Kernel kernel, ExperimentDefinition experiment)
+    {
+        SeededGenerator phases = new SeededGenerator(experiment.Seed).Derive("runtime", Definition.Nodes[0].Key);
+        CostTable costs = experiment.Costs;
+        return (
+            [.. Definition.Nodes.Select((_, i) => new NodeLoop(kernel, Cores, i, costs.Quantum, new WorkMeter(costs.Node)))],
+            [.. Enumerable.Range(0, Definition.Processes)
+                .Select(i => new ProcessRuntime(kernel, Cores, i, experiment, phases.NextDouble()))]);
+    }
 
     private void Pause(Kernel kernel, RuntimePauses pauses, SeededGenerator generator)
     {

@@ -14,6 +14,7 @@ using Aurigraph.Simulation.Load.Operations;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Storage;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Recording;
@@ -35,6 +36,8 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly VirtualArchive _archive;
     private readonly SeededGenerator _generator;
     private readonly Func<IClientPort?> _clients;
+    private readonly NodeThreads? _threads;
+    private readonly SimulatedDriver? _driver;
     private IActorRef? _actor;
     private ClientGate? _gate;
     private NodeEntry? _entry;
@@ -51,9 +54,12 @@ internal sealed class SimulatedNode : IOperationTarget
         (_experiment, _recorder, _clients) = (parts.Experiment, parts.Recorder, parts.Clients);
         _generator = new SeededGenerator(parts.Experiment.Seed).Derive("node", settings.Self.Key);
         Clock = new NodeClock(parts.Kernel);
+        NetworkNode = parts.Network.AddNode(settings.Self, container.Network, index, container.Definition.Region);
+        (_threads, _driver) = (container.Loops.Count > 0 ? CreateThreads() : null, parts.Driver);
         _cache = parts.Experiment.Storage.Sync == SyncMode.None ? new PageCache(parts.Kernel) : null;
         Log = new VirtualLogStore(container.Disk, container.OnDisk(index), settings.IsValidator ? parts.Bodies : new StoredBodies())
         {
+            Writer = settings.Self.Role == NodeRole.Slim ? null : _threads?.Writer,
             DiskFailed = OnDiskFailed,
             Cache = _cache,
             BodyStored = body => parts.Recorder.On(new BodyDurable(settings.Self, body)),
@@ -67,12 +73,12 @@ internal sealed class SimulatedNode : IOperationTarget
             container.OnDisk(index),
             new StoreShape(parts.Experiment, container.Definition, container.Store),
             parts.Experiment.Storage.Engine != StateEngine.Memory,
-            Math.Max(1, settings.StateBytesPerTransaction.Bytes))
+            Math.Max(1, settings.StateBytesPerTransaction.Bytes),
+            _threads)
         {
             Cache = _cache,
         };
-        _archive = new VirtualArchive(container.Disk, container.OnDisk(index));
-        NetworkNode = parts.Network.AddNode(settings.Self, container.Network, index, container.Definition.Region);
+        _archive = new VirtualArchive(container.Disk, container.OnDisk(index), settings.Self.Role == NodeRole.Slim ? _threads?.Writer : null);
     }
 
     /// <summary>The node's ID.</summary>
@@ -123,6 +129,11 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Whether the node stopped itself because of a broken invariant. It is then not started again.</summary>
     public bool HasFailed { get; set; }
 
+    /// <summary>The node's work so far; null if the cost table does not describe this project's node.</summary>
+    public WorkCounts? Work => _threads?.Read(Store);
+
+    private ProcessRuntime Runtime => Container.Runtimes[Container.Cores.ProcessOf(Index)];
+
     /// <summary>Starts a new incarnation from the durable stores.</summary>
     public void Start()
     {
@@ -136,6 +147,8 @@ internal sealed class SimulatedNode : IOperationTarget
         _starts++;
         if (_starts > 1)
             _recorder.On(new Restarted(Id, _state.Recover() ?? LedgerState.Empty));
+        if (_threads is not null)
+            Runtime.OnStarted(_threads);
         Log.Open();
         _state.Open();
         Container.Memory.ResetLimitReport();
@@ -155,7 +168,11 @@ internal sealed class SimulatedNode : IOperationTarget
                 _experiment.Costs,
                 Apply,
                 _state.Reader,
-                _settings.IsOrigin ? _settings.Validators.Except(_settings.Joining).Count(v => v != Id) : 0),
+                _settings.IsOrigin ? _settings.Validators.Except(_settings.Joining).Count(v => v != Id) : 0)
+            {
+                Threads = _threads,
+                Driver = _driver,
+            },
             Memory = memory,
             Clock = Clock,
             Generator = _generator.Derive("incarnation", _starts),
@@ -178,6 +195,8 @@ internal sealed class SimulatedNode : IOperationTarget
         _network.Disconnect(Id);
         _gate!.IsCut = true;
         Container.Cores.Cancel(Index);
+        if (_threads is not null)
+            Runtime.OnCrashed(_threads);
         Container.Disk.Cancel(Container.OnDisk(Index));
         Container.Memory.Close(Index);
         _state.Close();
@@ -250,10 +269,14 @@ internal sealed class SimulatedNode : IOperationTarget
     public void Submit(TransactionGroup group)
     {
         _recorder.On(new Submitted(Id, group));
-        if (_entry is { } entry)
-            entry.Submit(group);
-        else
+        _driver?.OnSubmitted(group.Count);
+        if (_entry is not { } entry)
+        {
             _recorder.On(new Rejected(Id, RejectionReason.Unreachable, group, group.Count));
+            return;
+        }
+        _threads?.OnSubmitted(group.Count * _settings.Origin.TransactionBytes);
+        entry.Submit(group);
     }
 
     /// <summary>Rejects transactions of clients that found no leader.</summary>
@@ -261,6 +284,17 @@ internal sealed class SimulatedNode : IOperationTarget
     {
         _recorder.On(new Submitted(Id, group));
         _recorder.On(new Rejected(Id, RejectionReason.Unreachable, group, group.Count));
+    }
+
+    private NodeThreads CreateThreads()
+    {
+        (CorePool cores, NodeLoop loop) = (Container.Cores, Container.Loops[Index]);
+        WriterThread writer = Id.Role == NodeRole.Slim
+            ? WriterThread.OfArchive(cores, Index, loop, Container.Disk, Container.OnDisk(Index))
+            : WriterThread.OfLog(cores, Index, loop, Container.Disk, Container.OnDisk(Index));
+        var threads = new NodeThreads(cores, Index, loop, writer, NetworkNode, _experiment.Costs);
+        Runtime.Add(threads);
+        return threads;
     }
 
     private sealed class DiskFailure(SimulatedNode node) : IKernelEvent

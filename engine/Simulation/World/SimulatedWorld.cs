@@ -7,6 +7,7 @@ using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Load.Operations;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Recording;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -20,6 +21,7 @@ internal sealed class SimulatedWorld : IDisposable
 {
     private readonly VirtualActorSystem _actors;
     private readonly NodeMap<SimulatedNode> _byId = new();
+    private readonly SimulatedDriver? _driver;
 
     public SimulatedWorld(ExperimentDefinition experiment, Trace trace, IEventLog? log = null)
     {
@@ -33,7 +35,6 @@ internal sealed class SimulatedWorld : IDisposable
         {
             CompressPerByteNs = experiment.Costs.CompressPerByteNs,
             DecompressPerByteNs = experiment.Costs.DecompressPerByteNs,
-            WakeUpNs = experiment.Costs.WakeUpNs,
         };
         Network = new VirtualNetwork(Kernel, experiment.Network, seeds.Derive("network"), messageCosts);
         Recorder = new Recorder(
@@ -46,6 +47,8 @@ internal sealed class SimulatedWorld : IDisposable
             Log = log,
         };
         Hosts = [.. experiment.Deployment.Hosts.Select(h => new SimulatedHost(Kernel, h, experiment, Network))];
+        if (experiment.Costs.Node.IsStated && Hosts.FirstOrDefault(h => h.Definition.Id == experiment.Workload.ClientHost) is { } shared)
+            _driver = new SimulatedDriver(Kernel, shared.Cores, experiment.Costs);
         Containers = BuildContainers();
         Nodes = _byId.Values();
         Usage = new UsageRecorder(this);
@@ -117,6 +120,9 @@ internal sealed class SimulatedWorld : IDisposable
     public IEnumerable<SimulatedNode> Lagging => Nodes.Where(n => n.IsUp && n.Follows
         && Recorder.Commits.AppliedBy(n.Id).Index < Recorder.Commits.Committed);
 
+    /// <summary>The work so far. The cost table must describe this project's node.</summary>
+    public CountedWork CountWork() => new(Nodes.ToDictionary(n => n.Id, n => n.Work!), _driver?.Read());
+
     /// <summary>Finds a node by its ID.</summary>
     public SimulatedNode Find(NodeId id) => _byId[id] ?? throw new KeyNotFoundException($"The deployment has no {id}.");
 
@@ -134,7 +140,7 @@ internal sealed class SimulatedWorld : IDisposable
 
     private List<SimulatedContainer> BuildContainers()
     {
-        var parts = new WorldParts(Kernel, _actors, Network, Experiment, Recorder, () => Operations);
+        var parts = new WorldParts(Kernel, _actors, Network, Experiment, Recorder, () => Operations) { Driver = _driver };
         var settings = new NodeSettingsBuilder(Experiment);
         var containers = new List<SimulatedContainer>();
         var hosts = Hosts.ToDictionary(h => h.Definition.Id, StringComparer.Ordinal);

@@ -4,6 +4,7 @@ using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Storage;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Worlds.Recording;
 
@@ -18,6 +19,9 @@ internal sealed record WorldParts(
     Recorder Recorder,
     Func<IClientPort?> Clients)
 {
+    /// <summary>The load driver, if it shares a host with nodes.</summary>
+    public SimulatedDriver? Driver { get; init; }
+
     /// <summary>The bodies on the disks of validators.</summary>
     public StoredBodies Bodies { get; } = new();
 }

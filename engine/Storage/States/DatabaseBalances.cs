@@ -1,5 +1,6 @@
 using System.Buffers;
 using Akka.Actor;
+using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Logs;
@@ -11,9 +12,6 @@ namespace Aurigraph.Storage.States;
 /// reads snapshots, and the writer of the state store writes.</summary>
 internal sealed class DatabaseBalances : IBalanceStore, IDisposable
 {
-    /// <summary>How many lookups justify another thread.</summary>
-    private const int LookupsPerThread = 64;
-
     private readonly string _folder;
     private readonly IKeyValueDatabase _database;
     private readonly AccountSettings _accounts;
@@ -55,7 +53,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     /// <inheritdoc/>
     public void Read(ReadOnlyMemory<long> accounts, Memory<long> balances, IActorRef replyTo, object completion)
     {
-        int parts = Math.Clamp(accounts.Length / LookupsPerThread, 1, _readers.Length);
+        int parts = Math.Clamp(accounts.Length / StoreModel.LookupsPerThread, 1, _readers.Length);
         int left = parts;
         for (int part = 0; part < parts; part++)
         {

@@ -70,8 +70,24 @@ internal static class CostTableBuilder
             StoreMergePerByteNs = Ns(CostKeys.StoreMergePerByte),
             StoreCompressionRatio = table.Get(CostKeys.StoreCompressionRatio),
             Quantum = table.Get(CostKeys.Quantum),
+            Node = OfNode(table, speed),
         };
         return WithStatements(costs, table, machine.Get(NodeKeys.Uncertainty), scheme);
+    }
+
+    private static NodeCosts OfNode(KeyValues table, double speed)
+    {
+        NodeCosts costs = NodeCosts.None;
+        foreach ((NodeCostKey cost, Key key) in NodeCostKey.All.Zip(CostKeys.OfNode).Where(k => table.Has(k.Second)))
+        {
+            costs = costs.With(cost.Cost, table.Value(key) switch
+            {
+                Stated<double> time => time.Value / (cost.Unit == NodeCostUnit.Cpu ? speed : 1),
+                Stated<ByteCount> size => size.Value.Bytes,
+                var number => (double)number!,
+            });
+        }
+        return costs;
     }
 
     /// <summary>Adds the uncertainty and the source of each cost.</summary>

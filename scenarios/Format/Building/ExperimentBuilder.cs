@@ -45,6 +45,7 @@ internal static class ExperimentBuilder
             Storage = storage,
             Pauses = Pauses(root.Get(ScenarioKeys.Runtime).Get(NodeKeys.Pauses)),
             Startup = root.Get(ScenarioKeys.Runtime).GetOr(NodeKeys.Startup, Duration.Zero),
+            StartsCold = root.Get(ScenarioKeys.Runtime).GetOr(NodeKeys.StartsCold, false),
             ApplyParallelism = root.Get(ScenarioKeys.Node).Get(NodeKeys.ApplyParallelism),
             Costs = CostTableBuilder.Build(root.Get(ScenarioKeys.Costs), root.Get(ScenarioKeys.Machine), crypto.Get(NodeKeys.Scheme),
                 storage.AccountSize),

@@ -23,6 +23,7 @@ internal static class WorkloadBuilder
         TransactionSize = workload.Get(WorkloadKeys.TransactionSize),
         Arrival = workload.Get(WorkloadKeys.Arrival).Scalar,
         ClientLatency = workload.Get(WorkloadKeys.Client).Get(WorkloadKeys.ClientLatency),
+        ClientHost = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.ClientHost, null),
         SubmitTo = workload.Get(WorkloadKeys.SubmitTo).Role,
         ToLeader = workload.Get(WorkloadKeys.SubmitTo).ToLeader,
         Accounts = Accounts(workload.Get(WorkloadKeys.Accounts)),

@@ -43,7 +43,7 @@ internal static class DeploymentChecks
             context.Errors.Add(values.At(DeploymentKeys.Containers), path,
                 "the deployment has no validators; it needs at least 1, and 3 to survive a failure: " +
                 "add a container with `role: validator`");
-        HostChecks.Run(values, deployment, context);
+        HostChecks.Run(values, deployment, root.GetOr(ScenarioKeys.Workload, null)?.GetOr(WorkloadKeys.Client, null), context);
         foreach (ListItem<KeyValues> group in values.Get(DeploymentKeys.Containers))
         {
             if (group.Value.IsWritten(DeploymentKeys.Follow) && group.Value.Get(DeploymentKeys.Role) != NodeRole.Slim)

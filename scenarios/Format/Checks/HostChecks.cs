@@ -18,14 +18,17 @@ internal sealed class HostChecks
     /// <summary>Adds an error for each problem.</summary>
     /// <param name="values">The deployment as written.</param>
     /// <param name="deployment">The deployment as built.</param>
+    /// <param name="client">The group <c>workload.client</c>; null if it has errors.</param>
     /// <param name="context">Receives the errors.</param>
-    public static void Run(KeyValues values, Deployment deployment, ReadContext context)
+    public static void Run(KeyValues values, Deployment deployment, KeyValues? client, ReadContext context)
     {
         HostChecks checks = new(values, context);
         checks.Collect(deployment);
         foreach (ListItem<KeyValues> group in values.Get(DeploymentKeys.Containers))
             checks.Container(group.Value);
         checks.Reservations(deployment);
+        if (client?.GetOr(WorkloadKeys.ClientHost, null) is { } host)
+            checks.Known(client, WorkloadKeys.ClientHost, host, out _);
     }
 
     private void Collect(Deployment deployment)

@@ -1,3 +1,5 @@
+using Aurigraph.Experiment;
+
 namespace Aurigraph.Scenarios.Costs;
 
 /// <summary>One cost as a cost table states it.</summary>
@@ -15,6 +17,11 @@ public sealed record CostStatement(string Key, double Value, double? Uncertainty
         "diskReadIops" => "perSecond",
         "stateBytesPerTransaction" => "bytes",
         "diskQueueDepth" or "storeReadsPerTransaction" or "storeReadAhead" or "storeCompressionRatio" => "number",
-        _ => "nanoseconds",
+        _ => NodeCostKey.All.FirstOrDefault(k => k.Name == Key)?.Unit switch
+        {
+            NodeCostUnit.Bytes => "bytes",
+            NodeCostUnit.Number => "number",
+            _ => "nanoseconds",
+        },
     };
 }

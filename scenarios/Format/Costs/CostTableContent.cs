@@ -12,6 +12,9 @@ public sealed record CostTableContent
     /// <summary>The machine it was measured on; null if not stated.</summary>
     public string? Machine { get; init; }
 
+    /// <summary>Release of the node that it was measured with; null if not stated.</summary>
+    public string? Version { get; init; }
+
     /// <summary>Nanoseconds per operation of each reference kernel in the table, by name.</summary>
     public IReadOnlyDictionary<string, double> Kernel { get; init; } = new SortedDictionary<string, double>(StringComparer.Ordinal);
 

@@ -68,6 +68,7 @@ public static class CostTableFile
             Name = table.Get(CostKeys.Name),
             Date = table.GetOr(CostKeys.Date, null),
             Machine = table.GetOr(CostKeys.MeasuredOn, null),
+            Version = table.GetOr(CostKeys.Version, null),
             Kernel = kernel,
             Costs = [.. CostKeys.Costs.Where(table.Has).SelectMany(key => Statements(key, table))],
         };
@@ -112,6 +113,8 @@ public static class CostTableFile
             table.Set(CostKeys.Date, date, null);
         if (content.Machine is { } machine)
             table.Set(CostKeys.MeasuredOn, machine, null);
+        if (content.Version is { } version)
+            table.Set(CostKeys.Version, version, null);
         foreach (Key<double> key in KernelKeys.All.Where(k => content.Kernel.ContainsKey(k.Name)))
             kernel.Set(key, content.Kernel[key.Name], null);
         table.Set(CostKeys.Kernel, kernel, null);

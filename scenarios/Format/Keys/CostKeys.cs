@@ -8,6 +8,7 @@ namespace Aurigraph.Scenarios.Keys;
 internal static class CostKeys
 {
     private const string FromBase = "from `base`";
+    private const string FromBaseOrZero = "from `base`, else 0";
 
     /// <summary>Shape of most costs.</summary>
     public static readonly StatedShape<double> CpuCost = new(Quantities.Cost);
@@ -29,6 +30,8 @@ internal static class CostKeys
     public static readonly Key<string> Date = new("date", TextShape.Date, "When the costs were measured.") { DefaultNote = FromBase };
     public static readonly Key<string> MeasuredOn = new("machine", TextShape.Free,
         "Machine that the costs were measured on.") { DefaultNote = FromBase };
+    public static readonly Key<string> Version = new("version", TextShape.Free,
+        "Release of the node that the costs were measured with.") { DefaultNote = FromBase };
     public static readonly Key<KeyValues> Kernel = new("kernel", KernelKeys.Group,
         "Reference timings of that machine. `aurigraph-sim calibrate --quick` compares another machine with them. " +
         "Runs ignore them.") { DefaultNote = FromBase };
@@ -89,6 +92,9 @@ internal static class CostKeys
     public static readonly Key<Duration> Quantum = new("quantum", Quantities.Time.Positive(),
         "Longest time that a job uses a core without interruption.") { DefaultNote = FromBase };
 
+    /// <summary>The costs of this project's node, in the order of <see cref="NodeCostKey.All"/>.</summary>
+    public static readonly IReadOnlyList<Key> OfNode = [.. NodeCostKey.All.Select(NodeKey)];
+
     /// <summary>Costs that are derived from others if neither a table nor its bases state them.</summary>
     public static readonly IReadOnlyList<Key> Derived = [DiskReadBandwidth, StateBytesPerTransaction];
 
@@ -97,15 +103,24 @@ internal static class CostKeys
         HashConstant, HashPerByte, BatchPerTransaction, RequestPerTransaction, SerialPerTransaction, SerialPerCopy, ApplyPerTransaction,
         ContextSwitch, DiskSyncLatency, DiskBandwidth, DiskReadBandwidth, DiskReadIops, DiskQueueDepth, DiskReadLatency, StoreReadCpu,
         StoreMissCpu, StoreReadsPerTransaction, StoreReadAhead, StateBytesPerTransaction, StoreMergePerByte, StoreCompressionRatio,
-        Quantum];
+        Quantum, .. OfNode];
 
     /// <summary>Costs that a table or its bases must state.</summary>
-    public static readonly IReadOnlyList<Key> Required = [.. Costs.Except(Derived)];
+    public static readonly IReadOnlyList<Key> Required = [.. Costs.Except(Derived).Except(OfNode)];
 
     /// <summary>Optional facts about the origin of a table.</summary>
-    public static readonly IReadOnlyList<Key> Origins = [Date, MeasuredOn, Kernel];
+    public static readonly IReadOnlyList<Key> Origins = [Date, MeasuredOn, Version, Kernel];
 
     public static readonly GroupShape Group = new("a cost table", [Name, Base, .. Origins, .. Costs]);
+
+    private static Key NodeKey(NodeCostKey key) => key.Unit switch
+    {
+        NodeCostUnit.Bytes => new Key<Stated<ByteCount>>(key.Name, new StatedShape<ByteCount>(Quantities.Size), key.Meaning)
+            { DefaultNote = FromBaseOrZero },
+        NodeCostUnit.Number => new Key<double>(key.Name, Quantities.Number.AtMost(100), key.Meaning) { DefaultNote = FromBaseOrZero },
+        _ => new Key<Stated<double>>(key.Name, key.Cost is NodeCost.StartCpu or NodeCost.WarmUpCpu or NodeCost.CompileCpu
+            ? new StatedShape<double>(Quantities.Cost.AtMost(1e12)) : CpuCost, key.Meaning) { DefaultNote = FromBaseOrZero },
+    };
 
     private static Key<Stated<double>> Cost(string name, string meaning) => new(name, CpuCost, meaning) { DefaultNote = FromBase };
 }

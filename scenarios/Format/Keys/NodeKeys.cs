@@ -62,7 +62,10 @@ internal static class NodeKeys
     public static readonly Key<Duration> Startup = new("startup", Quantities.Time,
         "Time that a simulated node needs to start after a crash, or to join. Live runs measure it as `health.startupMs`.")
     { DefaultNote = "0s" };
-    public static readonly GroupShape Runtime = new("the runtime group", RuntimeBase, Pauses, Startup);
+    public static readonly Key<bool> StartsCold = new("start", new ChoiceShape<bool>(("warm", false), ("cold", true)),
+        "`warm`: simulated processes have run for long when the load begins. `cold`: they have just started and still compile their " +
+        "code, as in every live run.") { DefaultNote = "`warm`" };
+    public static readonly GroupShape Runtime = new("the runtime group", RuntimeBase, Pauses, Startup, StartsCold);
 
     public static readonly Key<StateEngine> Engine = new("engine",
         new ChoiceShape<StateEngine>(("rocksdb", StateEngine.RocksDb), ("leveldb", StateEngine.LevelDb), ("memory", StateEngine.Memory)),

@@ -80,6 +80,9 @@ internal static class WorkloadKeys
 
     public static readonly Key<Duration> ClientLatency = new("latency", Quantities.Latency,
         "Latency between client and admitting node, in each direction.") { Default = "0ms" };
+    public static readonly Key<string> ClientHost = new("host", TextShape.Name,
+        "`id` of the host whose cores the load driver shares with nodes in a simulation, as it does in `run --live`.")
+        { DefaultNote = "none: clients run elsewhere" };
 
     public static readonly Key<ByteCount> TransactionSize = new("transactionSize",
         Quantities.Size.Between(new ByteCount(1), new ByteCount(100_000_000)),
@@ -93,7 +96,8 @@ internal static class WorkloadKeys
     public static readonly Key<Either<string>> Retry = new("retry",
         new EitherShape<string>(NoneAlone, new GroupShape("a retry", RetryAfter, RetryMax, RetryTimeout) { Flow = true }),
         "What clients do after a rejection or a time-out. A repeated transaction counts as a new one.") { Default = "none" };
-    public static readonly Key<KeyValues> Client = new("client", new GroupShape("the client group", ClientLatency) { Flow = true },
+    public static readonly Key<KeyValues> Client = new("client",
+        new GroupShape("the client group", ClientLatency, ClientHost) { Flow = true },
         "Connection between clients and their node.") { Default = "{}" };
     public static readonly Key<SubmitTarget> SubmitTo = new("submitTo",
         new ChoiceShape<SubmitTarget>(("validator", new(NodeRole.Validator)), ("business", new(NodeRole.Business)),

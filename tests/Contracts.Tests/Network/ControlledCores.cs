@@ -19,8 +19,6 @@ internal sealed class ControlledCores(Kernel kernel) : ICorePool
             kernel.PostAfter(work.Cost, work.Completion, work.Argument);
     }
 
-    public bool IsIdle(int node) => false;
-
     public void Submit(CoreClass coreClass, int node, Duration cost, IKernelEvent completion, long argument = 0)
     {
         if (_holds && coreClass != CoreClass.Control)

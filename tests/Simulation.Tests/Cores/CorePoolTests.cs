@@ -204,26 +204,6 @@ public class CorePoolTests
     }
 
     [Fact]
-    public void A_node_sleeps_while_it_has_no_message_to_process()
-    {
-        CorePool pool = Pool(1, nodes: 2);
-        Message(pool, "first", 10, node: 0);
-        Message(pool, "second", 10, node: 0);
-        // Jobs run on their own threads, and work without cost takes no time.
-        Job(pool, "job", 10, parallelism: 1, node: 1);
-        Message(pool, "free", 0, node: 1);
-        var asleep = new List<(bool, bool)>();
-        foreach (long at in new[] { 5, 15, 21 })
-            At(at, () => asleep.Add((pool.IsIdle(0), pool.IsIdle(1))));
-        Run(25);
-        Assert.Equal([(false, true), (false, true), (true, true)], asleep);
-        Message(pool, "dead", 10, node: 1);
-        Assert.False(pool.IsIdle(1));
-        pool.Cancel(1);
-        Assert.True(pool.IsIdle(1));
-    }
-
-    [Fact]
     public void Cancelling_a_node_frees_its_job_threads()
     {
         CorePool pool = Pool(4, quantum: 10, threads: 2, nodes: 2);

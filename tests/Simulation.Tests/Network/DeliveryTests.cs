@@ -58,20 +58,6 @@ public class DeliveryTests
     }
 
     [Fact]
-    public void A_receiver_without_other_messages_pays_for_waking_up()
-    {
-        NetworkBench bench = new NetworkBench(NetworkBench.Ideal, new MessageCosts(100_000, 0) { WakeUpNs = 1_000_000 }).Apart(3);
-        bench.SendAt(0, 1, 3, 10);
-        // The first receiver is awake until 1.2 ms, so this message waits only for its turn.
-        bench.SendAt(1, 2, 3, 10);
-        bench.SendAt(5, 2, 3, 10);
-        bench.Run(100);
-        Assert.Equal([1.2, 1.3, 6.2], bench.Inbox(3).Deliveries.Select(d => (d.At - VirtualTime.Zero).Milliseconds));
-        // A sender is already awake.
-        Assert.Equal([100_000, 200_000, 2_300_000], bench.Pools.Select(p => p.PaidNs[0]));
-    }
-
-    [Fact]
     public void A_slow_sender_does_not_occupy_a_fast_receivers_NIC_longer_than_the_bytes_take()
     {
         NetworkModel model = NetworkBench.With(nicBytesPerSecond: 1e6);

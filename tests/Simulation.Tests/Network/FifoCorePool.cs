@@ -22,8 +22,6 @@ internal sealed class FifoCorePool(Kernel kernel, int cores) : ICorePool, IKerne
     /// <summary>Unfinished work items per node.</summary>
     public SortedDictionary<int, int> OpenByNode { get; } = [];
 
-    public bool IsIdle(int node) => OpenByNode.GetValueOrDefault(node) == 0;
-
     public void Submit(CoreClass coreClass, int node, Duration cost, IKernelEvent completion, long argument = 0)
     {
         Submissions++;

@@ -1,0 +1,86 @@
+namespace Aurigraph.Experiment;
+
+/// <summary>The costs of this project's node that only a running network shows. <see cref="NodeCostKey.All"/> describes each.</summary>
+public enum NodeCost
+{
+    /// <summary>An event loop wakes.</summary>
+    WakeUp,
+
+    /// <summary>It wakes after a long sleep.</summary>
+    ColdWakeUp,
+
+    /// <summary>The delay until a sleeping thread runs.</summary>
+    WakeUpLatency,
+
+    /// <summary>A node takes a submission of a client.</summary>
+    Submission,
+
+    /// <summary>An admitting node closes and settles a batch.</summary>
+    BatchConstant,
+
+    /// <summary>A node handles an entry of the log.</summary>
+    EntryConstant,
+
+    /// <summary>A job wakes another thread.</summary>
+    HandOver,
+
+    /// <summary>A thread makes a group of writes durable.</summary>
+    SyncCpu,
+
+    /// <summary>A byte is written to a log or an archive.</summary>
+    WritePerByte,
+
+    /// <summary>How much the times of syncs vary.</summary>
+    DiskSyncSpread,
+
+    /// <summary>A checkpoint is written.</summary>
+    CheckpointConstant,
+
+    /// <summary>A byte of a page of balances is written.</summary>
+    CheckpointPerByte,
+
+    /// <summary>An account is written to the state store.</summary>
+    CheckpointPerAccount,
+
+    /// <summary>A process runs for a second.</summary>
+    IdlePerProcess,
+
+    /// <summary>A node runs for a second.</summary>
+    IdlePerNode,
+
+    /// <summary>What a message allocates.</summary>
+    AllocationPerMessage,
+
+    /// <summary>What a byte of a message allocates.</summary>
+    AllocationPerByte,
+
+    /// <summary>What an applied transaction allocates.</summary>
+    AllocationPerTransaction,
+
+    /// <summary>A process collects its garbage.</summary>
+    Collection,
+
+    /// <summary>A process starts.</summary>
+    StartCpu,
+
+    /// <summary>A process that has started joins the cluster.</summary>
+    WarmUpCpu,
+
+    /// <summary>A process compiles its hot code.</summary>
+    CompileCpu,
+
+    /// <summary>The load driver runs for a second.</summary>
+    DriverIdle,
+
+    /// <summary>The load driver submits.</summary>
+    DriverPerSubmission,
+
+    /// <summary>The load driver learns that a batch is final.</summary>
+    DriverPerBatch,
+
+    /// <summary>The load driver creates a transaction.</summary>
+    DriverPerTransaction,
+
+    /// <summary>An emulated network delays a message.</summary>
+    EmulationPerMessage,
+}

@@ -1,0 +1,73 @@
+namespace Aurigraph.Experiment;
+
+/// <summary>How a <see cref="NodeCost"/> appears in cost tables.</summary>
+/// <param name="Cost">The cost.</param>
+/// <param name="Unit">What its value measures.</param>
+/// <param name="Meaning">A sentence for the manual and the schema.</param>
+public sealed record NodeCostKey(NodeCost Cost, NodeCostUnit Unit, string Meaning)
+{
+    /// <summary>All keys, in the order of <see cref="NodeCost"/>.</summary>
+    public static IReadOnlyList<NodeCostKey> All { get; } =
+    [
+        Drawn(NodeCost.WakeUp, "CPU time of a node's event loop to wake and to go back to sleep. A busy loop does not pay it."),
+        Cpu(NodeCost.ColdWakeUp, "Additional CPU time of a wake-up after a long sleep, in which the processor's caches lost the node."),
+        new(NodeCost.WakeUpLatency, NodeCostUnit.Time, "Time until a sleeping thread that gets work asks for a core."),
+        Drawn(NodeCost.Submission, "CPU time to take a submission of a client, without its bytes."),
+        Drawn(NodeCost.BatchConstant, "CPU time of the admitting node per batch, without its transactions and messages."),
+        Drawn(NodeCost.EntryConstant, "CPU time of a node per batch that it applies, without its transactions and messages."),
+        Cpu(NodeCost.HandOver, "CPU time to wake a thread for a job or for lookups."),
+        Drawn(NodeCost.SyncCpu, "CPU time to make a group of writes to a log or an archive durable."),
+        Drawn(NodeCost.WritePerByte, "CPU time per byte written to a log or an archive."),
+        new(NodeCost.DiskSyncSpread, NodeCostUnit.Number, "Sigma of the lognormal time of a sync, whose median is `diskSyncLatency`."),
+        Cpu(NodeCost.CheckpointConstant, "CPU time per checkpoint, without its balances."),
+        Drawn(NodeCost.CheckpointPerByte, "CPU time per byte of changed pages in a checkpoint, with `storage.state: memory`."),
+        Drawn(NodeCost.CheckpointPerAccount, "CPU time per changed account in a checkpoint, with `storage.state: disk`."),
+        Cpu(NodeCost.IdlePerProcess, "CPU time per second of a process without load: membership, timers and the runtime."),
+        Cpu(NodeCost.IdlePerNode, "The same for each node of the process."),
+        new(NodeCost.AllocationPerMessage, NodeCostUnit.Bytes, "Memory allocated per message and submission, at each end."),
+        new(NodeCost.AllocationPerByte, NodeCostUnit.Number, "Bytes allocated per byte that a node receives."),
+        new(NodeCost.AllocationPerTransaction, NodeCostUnit.Bytes, "Memory allocated per transaction that a node applies."),
+        Cpu(NodeCost.Collection, "CPU time of a garbage collection, which stops the process. One follows each 8 MiB allocated."),
+        Cpu(NodeCost.StartCpu, "CPU time of a process that starts after a crash, until its nodes run."),
+        Cpu(NodeCost.WarmUpCpu, "Additional CPU time of a process in the 5 s after its start."),
+        Cpu(NodeCost.CompileCpu, "CPU time in which a new process compiles its hot code, paid over its first few thousand messages."),
+        Cpu(NodeCost.DriverIdle, "CPU time per second of the load driver. Its costs apply only with `workload.client.host`."),
+        Cpu(NodeCost.DriverPerSubmission, "CPU time of the load driver per submission."),
+        Cpu(NodeCost.DriverPerBatch, "CPU time of the load driver per batch."),
+        Cpu(NodeCost.DriverPerTransaction, "CPU time of the load driver per transaction, which it has signed before the run."),
+        Cpu(NodeCost.EmulationPerMessage, "CPU time to delay a message, with `live.emulateNetwork` and `workload.client.host`."),
+    ];
+
+    /// <summary>The key in cost tables.</summary>
+    public string Name { get; } = NameOf(Cost);
+
+    /// <summary>Whether studies draw it from its uncertainty. That is so for the costs that grow with the load.</summary>
+    public bool IsDrawn { get; init; }
+
+    /// <summary>The key of a cost, which is the name of its member in camel case.</summary>
+    public static string NameOf(Enum cost)
+    {
+        string name = cost.ToString();
+        return char.ToLowerInvariant(name[0]) + name[1..];
+    }
+
+    private static NodeCostKey Cpu(NodeCost cost, string meaning) => new(cost, NodeCostUnit.Cpu, meaning);
+
+    private static NodeCostKey Drawn(NodeCost cost, string meaning) => new(cost, NodeCostUnit.Cpu, meaning) { IsDrawn = true };
+}
+
+/// <summary>What the value of a <see cref="NodeCost"/> measures.</summary>
+public enum NodeCostUnit
+{
+    /// <summary>CPU time in nanoseconds. It depends on the speed of the core.</summary>
+    Cpu,
+
+    /// <summary>Elapsed time in nanoseconds.</summary>
+    Time,
+
+    /// <summary>Bytes.</summary>
+    Bytes,
+
+    /// <summary>A number without a unit.</summary>
+    Number,
+}

@@ -1,0 +1,79 @@
+using Aurigraph.Experiment;
+using Aurigraph.Simulation.Cores;
+using Aurigraph.Simulation.Network;
+using Aurigraph.Simulation.Storage;
+
+namespace Aurigraph.Simulation.Threads;
+
+/// <summary>The threads of one simulated node, over all its incarnations. Only nodes whose cost table describes this project's node have
+/// them.</summary>
+/// <param name="cores">The cores of the container.</param>
+/// <param name="index">Index of the node within the container, from 0.</param>
+/// <param name="loop">Its event loop.</param>
+/// <param name="writer">The thread of its log or, on a slim node, of its archive.</param>
+/// <param name="network">Its entry in the network, which counts its messages.</param>
+/// <param name="costs">The cost table.</param>
+internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, WriterThread writer, NetworkNode network, CostTable costs)
+{
+    private (double Messages, double Sent, double Bytes, double Applied) _seen;
+
+    /// <summary>Index of the node within the container, from 0.</summary>
+    public int Index => index;
+
+    /// <summary>The event loop.</summary>
+    public NodeLoop Loop => loop;
+
+    /// <summary>The thread that writes.</summary>
+    public WriterThread Writer => writer;
+
+    /// <summary>Counts the node's work.</summary>
+    public WorkMeter Meter => loop.Meter;
+
+    /// <summary>Whether the node runs.</summary>
+    public bool IsUp { get; set; }
+
+    /// <summary>Charges the submission of a client.</summary>
+    public void OnSubmitted(long bytes)
+    {
+        Meter.SubmittedBytes += bytes;
+        loop.Charge(Meter.Cost(NodeCost.Submission, 1, isOnLoop: true) + (bytes * costs.MessagePerByteNs));
+    }
+
+    /// <summary>Counts the threads that work must wake, and returns their cost in nanoseconds. Threads that still have a job take the
+    /// next without sleeping.</summary>
+    /// <param name="threads">Threads that the work is for.</param>
+    public double HandOver(long threads) => Meter.Cost(NodeCost.HandOver, Math.Clamp(cores.Cores - cores.JobsBeside(index), 0, threads));
+
+    /// <summary>What the node has done since the last call: its messages, those of them that it sent, and the bytes that it
+    /// allocated.</summary>
+    public (double Messages, double Sent, double Allocated) TakeActivity()
+    {
+        CountMessages();
+        (double Messages, double Sent, double Bytes, double Applied) before = _seen;
+        _seen = (Meter.Messages, network.Counts.SentMessages, network.Counts.ReceivedBytes + Meter.SubmittedBytes, Meter.Applied);
+        return (
+            _seen.Messages - before.Messages,
+            _seen.Sent - before.Sent,
+            Meter.Cost(NodeCost.AllocationPerMessage, _seen.Messages - before.Messages)
+                + Meter.Cost(NodeCost.AllocationPerByte, _seen.Bytes - before.Bytes)
+                + Meter.Cost(NodeCost.AllocationPerTransaction, _seen.Applied - before.Applied));
+    }
+
+    /// <summary>The work so far.</summary>
+    /// <param name="store">What the node's state store has done.</param>
+    public WorkCounts Read(StoreUsage store)
+    {
+        CountMessages();
+        Meter.Set(Operation.StoreReadCpu, store.Reads, isOnLoop: false);
+        Meter.Set(Operation.StoreMissCpu, store.Blocks, isOnLoop: false);
+        Meter.Set(Operation.StoreMergePerByte, store.Merged, isOnLoop: false);
+        return Meter.Read(cores.BusyTime(index));
+    }
+
+    private void CountMessages()
+    {
+        ref readonly MessageCounts counts = ref network.Counts;
+        Meter.Set(Operation.MessageConstant, counts.SentMessages + counts.ReceivedMessages, isOnLoop: true);
+        Meter.Set(Operation.MessagePerByte, counts.SentBytes + counts.ReceivedBytes + Meter.SubmittedBytes, isOnLoop: true);
+    }
+}

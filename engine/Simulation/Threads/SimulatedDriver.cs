@@ -1,0 +1,61 @@
+using Aurigraph.Experiment;
+using Aurigraph.Simulation.Cores;
+using Aurigraph.Simulation.Time;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Threads;
+
+/// <summary>The load driver on a host that it shares with nodes. It competes for the cores as a container does, with one thread. Its
+/// submissions do not wait for that work, so a driver that is late for lack of a core is not modelled.</summary>
+internal sealed class SimulatedDriver : IKernelEvent
+{
+    private const long Tick = 0;
+    private const long Done = 1;
+
+    /// <summary>How often a live run looks at its nodes.</summary>
+    private static readonly Duration Period = Duration.FromMilliseconds(50);
+
+    private readonly Kernel _kernel;
+    private readonly CorePool _cores;
+    private readonly WorkMeter _meter;
+    private double _owed;
+    private bool _isWorking;
+
+    /// <summary>Starts the driver.</summary>
+    public SimulatedDriver(Kernel kernel, HostCores host, CostTable costs)
+    {
+        (_kernel, _meter) = (kernel, new WorkMeter(costs.Node));
+        _cores = new CorePool(kernel, new CorePoolSettings { Cores = 1, Quantum = costs.Quantum, ProcessOfNode = [0] }, host);
+        kernel.PostAfter(Period, this, Tick);
+    }
+
+    /// <summary>The work so far.</summary>
+    public WorkCounts Read() => _meter.Read(_cores.BusyTime());
+
+    /// <summary>The driver submits transactions.</summary>
+    public void OnSubmitted(int transactions) =>
+        Charge(_meter.Cost(NodeCost.DriverPerSubmission, 1) + _meter.Cost(NodeCost.DriverPerTransaction, transactions));
+
+    /// <summary>A node has closed a batch, whose answer the driver will read.</summary>
+    public void OnBatch() => Charge(_meter.Cost(NodeCost.DriverPerBatch, 1));
+
+    /// <summary>A period has passed, or work is done.</summary>
+    public void Fire(long argument)
+    {
+        if (argument == Tick)
+            _kernel.PostAfter(Period, this, Tick);
+        else
+            _isWorking = false;
+        Charge(argument == Tick ? _meter.Cost(NodeCost.DriverIdle, Period.Seconds) : 0);
+    }
+
+    private void Charge(double nanoseconds)
+    {
+        _owed += nanoseconds;
+        if (_isWorking || _owed < 1)
+            return;
+        _isWorking = true;
+        _cores.Submit(CoreClass.Handler, 0, WorkMeter.Time(_owed), this, Done);
+        _owed = 0;
+    }
+}

@@ -1,0 +1,70 @@
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Threads;
+
+/// <summary>Counts the work of one node by the cost that applies to it, and by whether its event loop does it. Calibration compares these
+/// counts with the CPU time of live nodes.</summary>
+internal sealed class WorkMeter(NodeCosts costs)
+{
+    private static readonly int FirstJob = NodeCostKey.All.Count;
+
+    private static readonly string[] Names =
+        [.. NodeCostKey.All.Select(k => k.Name), .. Enum.GetValues<Operation>().Select(o => NodeCostKey.NameOf(o))];
+
+    private readonly double[] _onLoop = new double[Names.Length];
+    private readonly double[] _elsewhere = new double[Names.Length];
+
+    /// <summary>The costs.</summary>
+    public NodeCosts Costs => costs;
+
+    /// <summary>Messages and submissions that the loop has handled.</summary>
+    public double Messages => _onLoop[FirstJob + (int)Operation.MessageConstant] + _onLoop[(int)NodeCost.Submission];
+
+    /// <summary>Transactions applied.</summary>
+    public double Applied => Total(FirstJob + (int)Operation.ApplyPerTransaction);
+
+    /// <summary>Bytes that clients have submitted.</summary>
+    public double SubmittedBytes { get; set; }
+
+    /// <summary>Counts work and returns its CPU time in nanoseconds.</summary>
+    public double Cost(NodeCost cost, double amount, bool isOnLoop = false)
+    {
+        (isOnLoop ? _onLoop : _elsewhere)[(int)cost] += amount;
+        return costs.Of(cost) * amount;
+    }
+
+    /// <summary>Counts work whose CPU time the caller charges.</summary>
+    public void Count(Operation operation, double amount, bool isOnLoop = false) =>
+        (isOnLoop ? _onLoop : _elsewhere)[FirstJob + (int)operation] += amount;
+
+    /// <summary>Sets a count that another part keeps.</summary>
+    public void Set(Operation operation, double total, bool isOnLoop) =>
+        (isOnLoop ? _onLoop : _elsewhere)[FirstJob + (int)operation] = total;
+
+    /// <summary>The counts so far.</summary>
+    public WorkCounts Read(Duration busy) => new(Named(_onLoop), Named(_elsewhere), busy);
+
+    /// <summary>Rounds nanoseconds.</summary>
+    public static Duration Time(double nanoseconds) => new((long)Math.Round(nanoseconds));
+
+    private double Total(int index) => _onLoop[index] + _elsewhere[index];
+
+    private static Dictionary<string, double> Named(double[] counts) =>
+        Names.Zip(counts).Where(c => c.Second > 0).ToDictionary(c => c.First, c => c.Second, StringComparer.Ordinal);
+}
+
+/// <summary>Work whose cost every table states. The names are those of the costs.</summary>
+internal enum Operation
+{
+    MessageConstant,
+    MessagePerByte,
+    VerifySignature,
+    HashConstant,
+    HashPerByte,
+    BatchPerTransaction,
+    ApplyPerTransaction,
+    StoreReadCpu,
+    StoreMissCpu,
+    StoreMergePerByte,
+}

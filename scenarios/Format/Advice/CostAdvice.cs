@@ -1,0 +1,29 @@
+using Aurigraph.Experiment;
+using Aurigraph.Scenarios.Keys;
+using Aurigraph.Scenarios.Shapes;
+using Aurigraph.Units;
+
+namespace Aurigraph.Scenarios.Advice;
+
+/// <summary>Warns of cost tables that do not describe the node of this release.</summary>
+internal static class CostAdvice
+{
+    private const string Remedy = "Measure the machine again with `aurigraph-sim calibrate`.";
+
+    /// <summary>Adds these warnings.</summary>
+    public static void Give(ExperimentDefinition experiment, KeyValues root, WarningList warnings)
+    {
+        KeyValues table = root.Get(ScenarioKeys.Costs);
+        string name = experiment.Costs.Name;
+        // Only `calibrate` writes kernels, so tables of other systems get no warning.
+        warnings.When(table.IsWritten(CostKeys.Kernel) && !CostKeys.OfNode.Any(table.IsWritten), "costs.incomplete",
+            $"The cost table {name} lacks the costs of a running node: wake-ups, syncs, checkpoints, idle work, garbage collection and "
+            + $"memory. {(experiment.Costs.Node.IsStated ? "They come from its base, which is another machine" : "Without them, "
+            + "finality and CPU time are far too low")}. {Remedy}");
+        string? version = table.GetOr(CostKeys.Version, null);
+        warnings.When(version is not null && version != ProgramRelease.Version, "costs.other-release",
+            $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");
+        warnings.When(!experiment.Costs.Node.IsStated && (experiment.StartsCold || experiment.Workload.ClientHost is not null),
+            "costs.without-node", $"`runtime.start` and `workload.client.host` have no effect with the cost table {name}. {Remedy}");
+    }
+}
