@@ -19,15 +19,11 @@ internal sealed class FifoCorePool(Kernel kernel, int cores) : ICorePool, IKerne
 
     public int Submissions { get; private set; }
 
-    /// <summary>Unfinished work items per node.</summary>
-    public SortedDictionary<int, int> OpenByNode { get; } = [];
-
     public void Submit(CoreClass coreClass, int node, Duration cost, IKernelEvent completion, long argument = 0)
     {
         Submissions++;
         PaidNs[(int)coreClass] += cost.Nanoseconds;
         PaidNsByNode[node] = PaidNsByNode.GetValueOrDefault(node) + cost.Nanoseconds;
-        OpenByNode[node] = OpenByNode.GetValueOrDefault(node) + 1;
         _waiting[(int)coreClass].Enqueue((node, cost, completion, argument));
         Start();
     }
@@ -38,8 +34,7 @@ internal sealed class FifoCorePool(Kernel kernel, int cores) : ICorePool, IKerne
     public void Fire(long argument)
     {
         _free++;
-        (int node, IKernelEvent completion, long completionArgument) = _running[(int)argument];
-        OpenByNode[node]--;
+        (_, IKernelEvent completion, long completionArgument) = _running[(int)argument];
         Start();
         completion.Fire(completionArgument);
     }
