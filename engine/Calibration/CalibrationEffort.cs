@@ -9,9 +9,9 @@ namespace Aurigraph.Calibration;
 /// <param name="DiskTime">Time for these samples. They are taken in rounds, and a round is always completed.</param>
 public sealed record CalibrationEffort(int Rounds, TimeSpan ProcessorTime, TimeSpan KernelTime, int DiskSamples, TimeSpan DiskTime)
 {
-    /// <summary>Takes less than 3 minutes, even on a busy machine.</summary>
+    /// <summary>Takes about 90 s, even on a busy machine.</summary>
     public static CalibrationEffort Full { get; } =
-        new(300, TimeSpan.FromSeconds(100), TimeSpan.FromSeconds(10), 30, TimeSpan.FromSeconds(45));
+        new(300, TimeSpan.FromSeconds(50), TimeSpan.FromSeconds(10), 30, TimeSpan.FromSeconds(20));
 
     /// <summary>The shortest calibration that still measures everything, for tests.</summary>
     public static CalibrationEffort Quick { get; } = new(2, TimeSpan.FromSeconds(60), TimeSpan.Zero, 2, TimeSpan.FromSeconds(30));

@@ -24,8 +24,17 @@ public enum NodeCost
     /// <summary>A job wakes another thread.</summary>
     HandOver,
 
+    /// <summary>That thread has slept for long.</summary>
+    ColdHandOver,
+
+    /// <summary>The loop prepares the lookup of an account.</summary>
+    LookUpPerAccount,
+
     /// <summary>A thread makes a group of writes durable.</summary>
     SyncCpu,
+
+    /// <summary>That thread has slept for long.</summary>
+    ColdSync,
 
     /// <summary>A byte is written to a log or an archive.</summary>
     WritePerByte,
@@ -38,6 +47,9 @@ public enum NodeCost
 
     /// <summary>A byte of a page of balances is written.</summary>
     CheckpointPerByte,
+
+    /// <summary>The loop copies such a byte.</summary>
+    CheckpointCopyPerByte,
 
     /// <summary>An account is written to the state store.</summary>
     CheckpointPerAccount,
@@ -68,6 +80,9 @@ public enum NodeCost
 
     /// <summary>A process compiles its hot code.</summary>
     CompileCpu,
+
+    /// <summary>Code that is not optimized yet handles a message.</summary>
+    UncompiledPerMessage,
 
     /// <summary>The load driver runs for a second.</summary>
     DriverIdle,

@@ -77,6 +77,7 @@ public sealed class NodeSettingsBuilder
         MaxInflightBytes = _experiment.Network.Window,
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Leader ? _experiment.Mempool.MaxInFlight : 0,
         BodyBudget = _window * Math.Max(1, _origins.Count),
+        GathersInbox = _experiment.Costs.Node.IsStated,
         Verify = _experiment.Crypto.Verify,
         ContainerSlot = index,
         ContainerSlots = container.Nodes.Count,

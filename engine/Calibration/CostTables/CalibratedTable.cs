@@ -1,6 +1,7 @@
 using System.Globalization;
 using Aurigraph.Measurement;
 using Aurigraph.Scenarios.Costs;
+using Aurigraph.Units;
 
 namespace Aurigraph.Calibration.CostTables;
 
@@ -32,6 +33,7 @@ public static class CalibratedTable
             Name = name,
             Date = now.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
             Machine = $"{machine.Cores} cores, {machine.Cpu}, {machine.Os}, {machine.Runtime}",
+            Version = ProgramRelease.Version,
             Kernel = kernel,
             Costs = [.. reference.Costs.Select(cost => result.Costs.FirstOrDefault(m => m.Key == cost.Key) is { } measured
                 ? Statement(measured) : Unmeasured(cost))],

@@ -19,7 +19,10 @@ public static class CalibrationDocument
     /// <param name="result">The measurements.</param>
     /// <param name="table">The cost table built from them.</param>
     /// <param name="folder">The folder whose disk was measured, as the user named it.</param>
-    public static string Text(CalibrationResult result, CostTableContent table, string folder) => Write(new
+    /// <param name="notes">Sentences on how well the costs are known.</param>
+    /// <param name="warnings">Sentences on why the calibration should be repeated.</param>
+    public static string Text(CalibrationResult result, CostTableContent table, string folder, IReadOnlyList<string>? notes = null,
+        IReadOnlyList<string>? warnings = null) => Write(new
     {
         Schema = "aurigraph.sim/calibration/1",
         table.Date,
@@ -38,6 +41,8 @@ public static class CalibrationDocument
             c.Cost.Source,
         }),
         result.Facts,
+        Notes = notes ?? [],
+        Warnings = warnings ?? [],
         Disk = new { Folder = folder, Sets = DiskSettings.Of(result).Select(s => new { s.Key, s.Value }) },
     });
 

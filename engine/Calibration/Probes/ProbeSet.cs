@@ -50,6 +50,7 @@ internal sealed class ProbeSet : IDisposable
     private IEnumerable<ICostProbe> OnDisk(string folder)
     {
         yield return Add(new DiskSyncLatencyProbe(folder));
+        yield return Add(new DiskSyncSpreadProbe(folder));
         yield return Add(new DiskBandwidthProbe(folder));
         // Only Linux can drop a file from the page cache. Elsewhere these probes would measure memory.
         if (OperatingSystem.IsLinux())

@@ -9,11 +9,12 @@ internal static class FittedCosts
     /// <summary>Guesses of the order of magnitude, in nanoseconds. They start the fit, and decide only what it cannot separate.</summary>
     private static readonly (NodeCost Cost, double Guess)[] OfNodes =
     [
-        (NodeCost.WakeUp, 30e3), (NodeCost.ColdWakeUp, 100e3), (NodeCost.Submission, 20e3), (NodeCost.BatchConstant, 30e3),
+        (NodeCost.WakeUp, 30e3), (NodeCost.ColdWakeUp, 300e3), (NodeCost.Submission, 20e3), (NodeCost.BatchConstant, 30e3),
         (NodeCost.EntryConstant, 30e3), (NodeCost.HandOver, 30e3), (NodeCost.SyncCpu, 100e3), (NodeCost.WritePerByte, 2),
         (NodeCost.CheckpointConstant, 1e6), (NodeCost.CheckpointPerByte, 5), (NodeCost.CheckpointPerAccount, 5e3),
         (NodeCost.IdlePerProcess, 10e6), (NodeCost.IdlePerNode, 1e6), (NodeCost.WarmUpCpu, 1e9), (NodeCost.CompileCpu, 1e9),
-        (NodeCost.EmulationPerMessage, 50e3),
+        (NodeCost.EmulationPerMessage, 50e3), (NodeCost.ColdHandOver, 300e3), (NodeCost.ColdSync, 100e3),
+        (NodeCost.UncompiledPerMessage, 50e3), (NodeCost.LookUpPerAccount, 1e3), (NodeCost.CheckpointCopyPerByte, 1),
     ];
 
     private static readonly (NodeCost Cost, double Guess)[] OfDriver =

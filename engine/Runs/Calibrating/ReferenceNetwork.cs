@@ -18,6 +18,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("heartbeats", (1, 5), 2, 20, 10) { HeartbeatMs = 10 },
         new("batches", (3, 1), 1, 600, 3) { Accounts = 10_000 },
         new("alone", (1, 1), 1, 1_500, 1) { Accounts = 1_000 },
+        new("tiny", (1, 3), 1, 6_000, 5) { BatchMax = 3, Accounts = 1_000 },
         new("many", (1, 3), 1, 25_000, 50) { Size = 100, Accounts = 20_000, WriteBufferMB = 64 },
         new("large", (3, 1), 1, 2_000, 40) { Slim = 1, Size = 4_000, Accounts = 20_000 },
         new("observers", (1, 3), 3, 200, 25) { Slim = 5 },
@@ -32,6 +33,8 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
     private int Slim { get; init; }
 
     private int HeartbeatMs { get; init; } = 200;
+
+    private int BatchMax { get; init; } = 100_000;
 
     private int Size { get; init; } = 250;
 
@@ -72,7 +75,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
             network: { default: { latency: {{latency}} }, local: { latency: {{latency}}, bandwidth: 25Gbps } }
             live: { emulateNetwork: {{(IsEmulated ? "true" : "false")}} }
             consensus: { electionTimeout: 2s, heartbeat: {{HeartbeatMs}}ms }
-            batching: { maxDelay: {{BatchMs}}ms }
+            batching: { maxDelay: {{BatchMs}}ms, maxTransactions: {{BatchMax}} }
             runtime: { start: cold }
             storage: { state: {{(IsOnDisk ? "disk" : "memory")}}, cache: {{CacheMB}}MB, writeBuffer: {{WriteBufferMB}}MB }
             crypto: { scheme: {{(IsSigned ? "ed25519" : "none")}} }

@@ -42,6 +42,9 @@ internal sealed class TransactionLoad : ITransactionClients
         double[] shares = NodeShares.Of(doors.Count, _workload.Imbalance);
         int[] clients = NodeShares.Clients(_workload.Closed?.Clients ?? 0, shares);
         Duration span = Granularity.GroupSpan(experiment);
+        NodeCosts costs = experiment.Costs.Node;
+        var driver = new Duration(
+            _workload.ClientHost is null ? 0 : (long)(costs.Of(NodeCost.WakeUpLatency) + costs.Of(NodeCost.DriverPerSubmission)));
         ArrivalProcess process = _workload.Closed is null ? _workload.Arrival : ArrivalProcess.Constant;
         for (int i = 0; i < doors.Count; i++)
         {
@@ -50,7 +53,7 @@ internal sealed class TransactionLoad : ITransactionClients
             Action<TransactionGroup> submitHere = group => Submit(origin, group);
             if (_workload.Closed is null)
                 _ = new ArrivalSource(
-                    kernel, clock, span, experiment.Costs.Node.Of(NodeCost.Submission) > 0, _workload.ClientLatency, submitHere);
+                    kernel, clock, span, costs.Of(NodeCost.Submission) > 0, _workload.ClientLatency + driver, submitHere);
             else
                 _closed.Add(origin, new ClosedSource(kernel, clock, clients[i], span, _workload.ClientLatency, submitHere));
         }

@@ -94,6 +94,7 @@ internal sealed class StateReader(
         if (wakes is not null)
         {
             threads = Math.Clamp(Math.Floor(reads / StoreModel.LookupsPerThread), 1, threads);
+            wakes.Charge(NodeCost.LookUpPerAccount, reads);
             cpu += WorkMeter.Time(wakes.HandOver((long)threads));
         }
         if (cpu > Duration.Zero)

@@ -96,6 +96,8 @@ internal sealed class VirtualStateStore : IStateStore
             staged.Fire(0);
             return;
         }
+        if (model.Pages > 0)
+            _threads.Charge(NodeCost.CheckpointCopyPerByte, changed);
         double cost = meter.Cost(NodeCost.CheckpointConstant, 1) + (changed == 0 ? 0
             : model.Pages > 0 ? meter.Cost(NodeCost.CheckpointPerByte, changed)
             : meter.Cost(NodeCost.CheckpointPerAccount, changed / model.StateBytesPerTransaction * model.ReadsPerTransaction));

@@ -13,11 +13,9 @@ namespace Aurigraph.Simulation.Threads;
 /// for each message.</para>
 /// <para>The queue has no limit of its own: a connection, a writer and a job are in it at most once.</para>
 /// </summary>
-internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration quantum, WorkMeter meter) : IKernelEvent
+internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration quantum, WorkMeter meter, ProcessCode code)
+    : IKernelEvent
 {
-    /// <summary>Guess: a sleep of this length costs half of <see cref="NodeCost.ColdWakeUp"/>.</summary>
-    private const double HalfColdNanoseconds = 10e6;
-
     /// <summary>The most pieces of work in a turn. A live loop sends as it goes, so a long turn would delay its first messages.</summary>
     private const int PiecesMax = 8;
 
@@ -33,6 +31,9 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
 
     /// <summary>Counts the node's work.</summary>
     public WorkMeter Meter => meter;
+
+    /// <summary>The current time.</summary>
+    public VirtualTime Now => kernel.Now;
 
     /// <summary>Queues work whose effect waits for it.</summary>
     /// <param name="cost">CPU time; not negative.</param>
@@ -75,14 +76,13 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
         if (_isAwake)
             return;
         _isAwake = true;
-        double slept = (kernel.Now - _sleepsSince).Nanoseconds;
-        if (slept == 0)
+        if (kernel.Now == _sleepsSince)
         {
             kernel.Post(this, _life); // The work follows from the last turn, so the loop has not slept.
             return;
         }
         _owed += meter.Cost(NodeCost.WakeUp, 1, isOnLoop: true)
-            + meter.Cost(NodeCost.ColdWakeUp, slept / (slept + HalfColdNanoseconds), isOnLoop: true);
+            + meter.Cost(NodeCost.ColdWakeUp, code.Warmth.Run(kernel.Now), isOnLoop: true);
         kernel.PostAfter(_latency, this, _life);
     }
 
@@ -101,6 +101,8 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
             else
                 _waiting.Enqueue(piece with { Cost = piece.Cost - paid });
         }
+        if (code.Uncompiled > 0)
+            cost += (long)meter.Cost(NodeCost.UncompiledPerMessage, _turn.Count * code.Uncompiled, isOnLoop: true);
         cores.Submit(CoreClass.Handler, node, new Duration(cost), this, _life + 1);
     }
 

@@ -12,9 +12,9 @@ namespace Aurigraph.Simulation.Threads;
 /// <param name="loop">Its event loop.</param>
 /// <param name="writer">The thread of its log or, on a slim node, of its archive.</param>
 /// <param name="network">Its entry in the network, which counts its messages.</param>
-/// <param name="costs">The cost table.</param>
-internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, WriterThread writer, NetworkNode network, CostTable costs)
+internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, WriterThread writer, NetworkNode network)
 {
+    private readonly Warmth _jobs = new();
     private (double Messages, double Sent, double Bytes, double Applied) _seen;
 
     /// <summary>Index of the node within the container, from 0.</summary>
@@ -32,17 +32,17 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     /// <summary>Whether the node runs.</summary>
     public bool IsUp { get; set; }
 
-    /// <summary>Charges the submission of a client.</summary>
-    public void OnSubmitted(long bytes)
-    {
-        Meter.SubmittedBytes += bytes;
-        loop.Charge(Meter.Cost(NodeCost.Submission, 1, isOnLoop: true) + (bytes * costs.MessagePerByteNs));
-    }
-
     /// <summary>Counts the threads that work must wake, and returns their cost in nanoseconds. Threads that still have a job take the
     /// next without sleeping.</summary>
     /// <param name="threads">Threads that the work is for.</param>
-    public double HandOver(long threads) => Meter.Cost(NodeCost.HandOver, Math.Clamp(cores.Cores - cores.JobsBeside(index), 0, threads));
+    public double HandOver(long threads)
+    {
+        long woken = Math.Clamp(cores.Cores - cores.JobsBeside(index), 0, threads);
+        return Meter.Cost(NodeCost.HandOver, woken) + Meter.Cost(NodeCost.ColdHandOver, woken * _jobs.Run(loop.Now));
+    }
+
+    /// <summary>Charges work to the loop.</summary>
+    public void Charge(NodeCost cost, double amount) => loop.Charge(Meter.Cost(cost, amount, isOnLoop: true));
 
     /// <summary>What the node has done since the last call: its messages, those of them that it sent, and the bytes that it
     /// allocated.</summary>

@@ -15,8 +15,9 @@ namespace Aurigraph.Simulation.Threads;
 /// </summary>
 internal sealed class ProcessRuntime : IKernelEvent
 {
-    /// <summary>Guess: after this many messages, a process has done all but 1 / e of its compiling.</summary>
-    private const double CompileMessages = 2_000;
+    /// <summary>After this many messages, a process has done all but 1 / e of its compiling. Code that runs once per batch is compiled
+    /// after 1,000 batches, and each takes about ten messages.</summary>
+    private const double CompileMessages = 10_000;
 
     private const double WarmUpSeconds = 5;
     private const long Tick = 0;
@@ -29,13 +30,13 @@ internal sealed class ProcessRuntime : IKernelEvent
     private readonly Kernel _kernel;
     private readonly CorePool _cores;
     private readonly int _process;
+    private readonly ProcessCode _code;
     private readonly bool _emulatesNetwork;
     private readonly List<NodeThreads> _nodes = [];
     private VirtualTime _lastTick;
     private double _allocated;
     private double _owed;
     private double _warmUpLeft;
-    private double _compileLeft;
     private int _turn;
     private bool _hasDied;
     private NodeThreads? _working;
@@ -45,13 +46,14 @@ internal sealed class ProcessRuntime : IKernelEvent
     /// <param name="kernel">Provides time and events.</param>
     /// <param name="cores">The cores of its container.</param>
     /// <param name="process">Index of the process within the container, from 0.</param>
+    /// <param name="code">The code that its loops share.</param>
     /// <param name="experiment">Says whether processes start cold, and whether they emulate the network.</param>
     /// <param name="phase">In [0, 1). It keeps processes from working and collecting at the same instants.</param>
-    public ProcessRuntime(Kernel kernel, CorePool cores, int process, ExperimentDefinition experiment, double phase)
+    public ProcessRuntime(Kernel kernel, CorePool cores, int process, ProcessCode code, ExperimentDefinition experiment, double phase)
     {
-        (_kernel, _cores, _process) = (kernel, cores, process);
+        (_kernel, _cores, _process, _code) = (kernel, cores, process, code);
         _emulatesNetwork = experiment.Live.EmulateNetwork && experiment.Workload.ClientHost is not null;
-        _warmUpLeft = _compileLeft = experiment.StartsCold ? 1 : 0;
+        _warmUpLeft = _code.Uncompiled = experiment.StartsCold ? 1 : 0;
         _allocated = phase * NodeCosts.CollectionBytes;
         kernel.PostAfter(ShortestTick + (LongestTick * phase), this, Tick);
     }
@@ -65,7 +67,7 @@ internal sealed class ProcessRuntime : IKernelEvent
         node.IsUp = true;
         if (!_hasDied)
             return;
-        (_hasDied, _warmUpLeft, _compileLeft) = (false, 1, 1);
+        (_hasDied, _warmUpLeft, _code.Uncompiled) = (false, 1, 1);
         _owed = node.Meter.Cost(NodeCost.StartCpu, 1);
     }
 
@@ -139,8 +141,9 @@ internal sealed class ProcessRuntime : IKernelEvent
             _owed += _emulatesNetwork ? payer.Cost(NodeCost.EmulationPerMessage, done.Sent) : 0;
         }
         double warmedUp = Math.Min(_warmUpLeft, seconds / WarmUpSeconds);
-        double compiled = _compileLeft == 0 ? 0 : _compileLeft * (1 - DeterministicMath.Exp(-messages / CompileMessages));
-        (_warmUpLeft, _compileLeft, _allocated) = (_warmUpLeft - warmedUp, _compileLeft - compiled, _allocated + allocated);
+        double compiled = _code.Uncompiled == 0 ? 0 : _code.Uncompiled * (1 - DeterministicMath.Exp(-messages / CompileMessages));
+        (_warmUpLeft, _code.Uncompiled) = (_warmUpLeft - warmedUp, _code.Uncompiled - compiled);
+        _allocated += allocated;
         _owed += payer.Cost(NodeCost.IdlePerProcess, seconds) + payer.Cost(NodeCost.IdlePerNode, seconds * up)
             + payer.Cost(NodeCost.WarmUpCpu, warmedUp) + payer.Cost(NodeCost.CompileCpu, compiled);
         return allocated;

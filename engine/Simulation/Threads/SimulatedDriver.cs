@@ -6,7 +6,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Simulation.Threads;
 
 /// <summary>The load driver on a host that it shares with nodes. It competes for the cores as a container does, with one thread. Its
-/// submissions do not wait for that work, so a driver that is late for lack of a core is not modelled.</summary>
+/// submissions are late only by their own cost, so a driver that is late for lack of a core is not modelled.</summary>
 internal sealed class SimulatedDriver : IKernelEvent
 {
     private const long Tick = 0;

@@ -24,6 +24,7 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
     private readonly Queue<IKernelEvent> _completions = new();
     private readonly Queue<int> _written = new();
     private readonly Duration _latency = WorkMeter.Time(loop.Meter.Costs.Of(NodeCost.WakeUpLatency));
+    private readonly Warmth _warmth = new();
     private (int Writes, long Bytes) _waiting;
     private (int Writes, long Bytes) _group;
     private bool _isAwake;
@@ -98,7 +99,8 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
         _isAwake = _group.Writes > 0;
         if (!_isAwake)
             return;
-        double cost = loop.Meter.Cost(NodeCost.SyncCpu, 1) + loop.Meter.Cost(NodeCost.WritePerByte, _group.Bytes);
+        double cost = loop.Meter.Cost(NodeCost.SyncCpu, 1) + loop.Meter.Cost(NodeCost.ColdSync, _warmth.Run(kernel.Now))
+            + loop.Meter.Cost(NodeCost.WritePerByte, _group.Bytes);
         cores.Submit(CoreClass.Handler, node, WorkMeter.Time(cost), this, Argument(Step.Paid));
     }
 

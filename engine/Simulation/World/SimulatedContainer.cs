@@ -118,10 +118,11 @@ internal sealed class SimulatedContainer : IKernelEvent
     {
         SeededGenerator phases = new SeededGenerator(experiment.Seed).Derive("runtime", Definition.Nodes[0].Key);
         CostTable costs = experiment.Costs;
+        ProcessCode[] code = [.. Enumerable.Range(0, Definition.Processes).Select(_ => new ProcessCode())];
         return (
-            [.. Definition.Nodes.Select((_, i) => new NodeLoop(kernel, Cores, i, costs.Quantum, new WorkMeter(costs.Node)))],
-            [.. Enumerable.Range(0, Definition.Processes)
-                .Select(i => new ProcessRuntime(kernel, Cores, i, experiment, phases.NextDouble()))]);
+            [.. Definition.Nodes.Select((_, i) =>
+                new NodeLoop(kernel, Cores, i, costs.Quantum, new WorkMeter(costs.Node), code[Cores.ProcessOf(i)]))],
+            [.. code.Select((own, i) => new ProcessRuntime(kernel, Cores, i, own, experiment, phases.NextDouble()))]);
     }
 
     private void Pause(Kernel kernel, RuntimePauses pauses, SeededGenerator generator)

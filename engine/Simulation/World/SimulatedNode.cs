@@ -38,6 +38,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly Func<IClientPort?> _clients;
     private readonly NodeThreads? _threads;
     private readonly SimulatedDriver? _driver;
+    private readonly ClientSocket? _socket;
     private IActorRef? _actor;
     private ClientGate? _gate;
     private NodeEntry? _entry;
@@ -56,6 +57,8 @@ internal sealed class SimulatedNode : IOperationTarget
         Clock = new NodeClock(parts.Kernel);
         NetworkNode = parts.Network.AddNode(settings.Self, container.Network, index, container.Definition.Region);
         (_threads, _driver) = (container.Loops.Count > 0 ? CreateThreads() : null, parts.Driver);
+        if (_threads is not null && settings.IsOrigin)
+            _socket = new ClientSocket(_threads.Loop, _experiment.Costs.MessagePerByteNs, Admit);
         _cache = parts.Experiment.Storage.Sync == SyncMode.None ? new PageCache(parts.Kernel) : null;
         Log = new VirtualLogStore(container.Disk, container.OnDisk(index), settings.IsValidator ? parts.Bodies : new StoredBodies())
         {
@@ -205,6 +208,7 @@ internal sealed class SimulatedNode : IOperationTarget
         _actor = null;
         _entry = null;
         _recorder.On(new NodeDied(Id));
+        _socket?.Flush();
     }
 
     /// <summary>Empties the disk while the node is down. The node then starts with a new disk generation and no memory of earlier
@@ -268,15 +272,20 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Submits transactions of clients to the node. If it is down, they are rejected.</summary>
     public void Submit(TransactionGroup group)
     {
-        _recorder.On(new Submitted(Id, group));
         _driver?.OnSubmitted(group.Count);
-        if (_entry is not { } entry)
-        {
+        if (_socket is not null && IsUp)
+            _socket.Receive(group, group.Count * _settings.Origin.TransactionBytes);
+        else
+            Admit(group);
+    }
+
+    private void Admit(TransactionGroup group)
+    {
+        _recorder.On(new Submitted(Id, group));
+        if (_entry is { } entry)
+            entry.Submit(group);
+        else
             _recorder.On(new Rejected(Id, RejectionReason.Unreachable, group, group.Count));
-            return;
-        }
-        _threads?.OnSubmitted(group.Count * _settings.Origin.TransactionBytes);
-        entry.Submit(group);
     }
 
     /// <summary>Rejects transactions of clients that found no leader.</summary>
@@ -292,7 +301,7 @@ internal sealed class SimulatedNode : IOperationTarget
         WriterThread writer = Id.Role == NodeRole.Slim
             ? WriterThread.OfArchive(cores, Index, loop, Container.Disk, Container.OnDisk(Index))
             : WriterThread.OfLog(cores, Index, loop, Container.Disk, Container.OnDisk(Index));
-        var threads = new NodeThreads(cores, Index, loop, writer, NetworkNode, _experiment.Costs);
+        var threads = new NodeThreads(cores, Index, loop, writer, NetworkNode);
         Runtime.Add(threads);
         return threads;
     }

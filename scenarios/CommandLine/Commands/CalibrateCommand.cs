@@ -3,7 +3,9 @@ using Aurigraph.Calibration;
 using Aurigraph.Calibration.CostTables;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Live.Runs;
 using Aurigraph.Runs;
+using Aurigraph.Runs.Calibrating;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios.Costs;
 
@@ -13,7 +15,7 @@ namespace Aurigraph.CommandLine.Commands;
 internal static class CalibrateCommand
 {
     private const string Description = """
-        Measures the cost of a node's operations on this machine, in less than 3 minutes.
+        Measures the cost of a node's operations on this machine, in up to 10 minutes. It runs small reference networks on loopback.
         --out writes a cost table that scenarios use as `costs: FILE`. --quick prints the `machine` factors, in 20 seconds.
         """;
 
@@ -29,7 +31,7 @@ internal static class CalibrateCommand
         };
         var folder = new Option<string>("--dir")
         {
-            Description = "Folder on the disk to measure. Temporary files there take up to 150 MiB. Default: the current folder.",
+            Description = "Folder on the disk to measure. Temporary files there take up to 2 GB. Default: the current folder.",
             HelpName = "DIR",
         };
         var quick = new Option<bool>("--quick")
@@ -58,7 +60,7 @@ internal static class CalibrateCommand
         {
             return measure(interrupt.Token);
         }
-        catch (CostTableTargetException problem)
+        catch (Exception problem) when (problem is CostTableTargetException or LiveRunException)
         {
             return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
         }
@@ -73,19 +75,19 @@ internal static class CalibrateCommand
     {
         CostTableTarget? target = output is null ? null : CostTableTarget.Checked(output);
         CostTableTarget.EnsureFolder(folder);
-        CalibrationResult result;
-        using (var progress = new CalibrationProgressLine(new ProgressDisplay()))
-            result = new Calibrator(CalibrationEffort.Full, progress.Show, interrupt).Run(folder);
+        var calibration = MachineCalibration.Run(ReferenceNetwork.All, CalibrationEffort.Full, folder, new ProgressDisplay(), interrupt);
+        CalibrationResult result = calibration.Result;
         CostTableContent table = CalibratedTable.Of(result, CostTableFile.Reference, target?.TableName ?? CalibratedTable.DefaultName,
             DateTime.UtcNow, ThisMachine.Environment);
         if (json)
-            Console.Out.Write(CalibrationDocument.Text(result, table, folder));
+            Console.Out.Write(CalibrationDocument.Text(result, table, folder, calibration.Notes, calibration.Warnings));
         else
-            Terminal.Print(
-                [.. CalibrationText.Lines(result, table), .. CalibrationText.Facts(result), .. CalibrationText.Disk(result, folder)]);
-        if (result.Rounds < CalibrationResult.RoundsTarget)
-            Console.Error.WriteLine($"The machine was busy, so only {result.Rounds} rounds were measured instead of at least " +
-                $"{CalibrationResult.RoundsTarget}. The costs are inaccurate; measure again when the machine is idle.");
+            Terminal.Print([
+                .. CalibrationText.Lines(result, table), .. CalibrationText.Facts(result), .. calibration.Notes,
+                .. CalibrationText.Disk(result, folder),
+            ]);
+        foreach (string warning in calibration.Warnings)
+            Console.Error.WriteLine(warning);
         target?.Write(CalibratedTable.Text(table));
         Terminal.Warn(target is null
             ? "No file was written. Use --out FILE to write a cost table for `costs: FILE`."

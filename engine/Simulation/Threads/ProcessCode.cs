@@ -1,0 +1,11 @@
+namespace Aurigraph.Simulation.Threads;
+
+/// <summary>The code that the event loops of one process share. What one of them has run is warm, and compiled, for all.</summary>
+internal sealed class ProcessCode
+{
+    /// <summary>Its presence in the caches.</summary>
+    public Warmth Warmth { get; } = new();
+
+    /// <summary>The share of it that is not optimized yet, from 0 to 1.</summary>
+    public double Uncompiled { get; set; }
+}
