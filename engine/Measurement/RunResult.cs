@@ -1,3 +1,4 @@
+using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Units;
 
 namespace Aurigraph.Measurement;
@@ -92,6 +93,12 @@ public sealed record RunResult
 
     /// <summary>Unmeasured assumptions of the projection, one sentence each; empty without a projection.</summary>
     public IReadOnlyList<string> ProjectionGuesses { get; init; } = [];
+
+    /// <summary>Where measurements of a simulated design are expected; empty if the error of the model is unknown.</summary>
+    public IReadOnlyList<ModelInterval> ModelIntervals { get; init; } = [];
+
+    /// <summary>The figures of a simulated design that are far outside the validated range; null if none is.</summary>
+    public string? OutsideValidated { get; init; }
 
     /// <summary>Thresholds of the scenario, with the measured values.</summary>
     public required IReadOnlyList<ThresholdOutcome> Thresholds { get; init; }

@@ -1,7 +1,9 @@
 using System.Diagnostics;
+using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports;
+using Aurigraph.Reports.Accuracy;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios;
 using Aurigraph.Simulation;
@@ -45,7 +47,8 @@ public static class Simulator
             Wall = measured.Wall with { Seconds = seconds, EventsPerSecond = measured.Wall.Events / seconds },
             Warnings = Together(scenario.Reading.Warnings, measured.Warnings),
         };
-        return new CompletedRun(ResultCompletion.Complete(result, scenario.Experiment), outcome.Blocks);
+        result = ResultCompletion.Complete(result, scenario.Experiment);
+        return new CompletedRun(RunIntervals.AddTo(result, scenario.Experiment, ErrorLedger.For(scenario.Experiment)), outcome.Blocks);
     }
 
     /// <summary>Runs an experiment up to the end of a block of its trace and captures the deliveries in that block as text.</summary>

@@ -23,6 +23,8 @@ public static class AccuracyDocument
             ["commit"] = ProgramRelease.Commit,
             ["holds"] = result.Holds,
             ["errors"] = new JsonArray([.. result.Errors.Select(e => Of(result, e))]),
+            ["metrics"] = new LiveErrors(result).Json(),
+            ["failures"] = new JsonArray([.. result.Failures.Select(f => JsonValue.Create(f))]),
             ["rows"] = new JsonArray([.. result.Rows.Select(Of)]),
         };
         return JsonText.Of(document);

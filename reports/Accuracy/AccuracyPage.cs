@@ -26,8 +26,12 @@ public static class AccuracyPage
             .Append("</span><span>").Append(Html.Escape(result.Version)).Append("</span></header>\n");
         html.Append("<main>\n<h1 class=\"verdict\">").Append(Html.Escape(AccuracyWords.Sentence(result)))
             .Append("</h1>\n<p class=\"beneath\">").Append(Html.Escape(Method)).Append("</p>\n");
+        if (new LiveErrors(result) is { IsEmpty: false } live)
+            html.Append("<section>\n").Append(TableHtml.Render(live.Table)).Append("</section>\n");
+        foreach (string failure in result.Failures)
+            html.Append("<p class=\"beneath\">Failed: ").Append(Html.Escape(failure)).Append("</p>\n");
         html.Append("<section>\n").Append(TableHtml.Render(Errors(result))).Append("</section>\n");
-        foreach (IGrouping<string, PredictedRow> table in result.Rows.GroupBy(r => r.Row.Table))
+        foreach (IGrouping<string, PredictedRow> table in result.Rows.GroupBy(r => r.Row.Series))
         {
             List<PredictedRow> rows = [.. table];
             html.Append("<section>\n<figure>\n").Append(Html.Heading($"{table.Key}: {Finding(result, table.Key)}",

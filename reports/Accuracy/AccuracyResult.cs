@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Measurement.Accuracy;
 
 namespace Aurigraph.Reports.Accuracy;
@@ -11,6 +12,12 @@ public sealed record AccuracyResult(string Folder, string Version, IReadOnlyList
 {
     /// <summary>Errors by table, with separate entries for fitted and held-out rows.</summary>
     public IReadOnlyList<ErrorSummary> Errors { get; } = ErrorSummary.Of(Rows);
+
+    /// <summary>The ledger whose intervals the rows of drawn designs are checked against.</summary>
+    public ErrorLedger Shipped { get; init; } = ErrorLedger.Shipped;
+
+    /// <summary>The live runs that failed while the ledger was filled, each with its design and the cause.</summary>
+    public IReadOnlyList<string> Failures { get; init; } = [];
 
     /// <summary>The recorded error of a table; null when there is none.</summary>
     public RecordedError? RecordOf(ErrorSummary error) => Recorded.FirstOrDefault(r => r.Table == error.Table && r.Use == error.Use);

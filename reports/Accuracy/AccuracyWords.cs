@@ -1,4 +1,5 @@
 using System.Globalization;
+using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
@@ -48,6 +49,13 @@ internal static class AccuracyWords
         List<ErrorSummary> heldOut = [.. result.Errors.Where(e => e.Use == RowUse.HeldOut)];
         if (heldOut.Count == 0)
             return "No measurement is held out, so the error of predictions is unknown.";
+        if (result.Rows.All(r => r.Row.IsDrawn) && MetricError.Of(result.Rows) is [_, ..] metrics)
+        {
+            MetricError least = metrics.MinBy(m => m.MeanAbsolute)!, most = metrics.MaxBy(m => m.MeanAbsolute)!;
+            return $"Projections of {NumberFormat.Plural(result.Rows.DistinctBy(r => r.Row.Scenario).Count(), "design")} without a pilot "
+                + $"are off by {Plain(least.MeanAbsolute)} ({least.Metric.Words}) to {Plain(most.MeanAbsolute)} ({most.Metric.Words}) "
+                + "on average.";
+        }
         ErrorSummary best = heldOut.MinBy(e => e.MeanAbsolute)!, worst = heldOut.MaxBy(e => e.MeanAbsolute)!;
         string span = heldOut.Count == 1 ? $"off by {Plain(best.MeanAbsolute)} on average"
             : $"off by {Plain(best.MeanAbsolute)} ({best.Table}) to {Plain(worst.MeanAbsolute)} ({worst.Table}) on average, table by table";

@@ -20,6 +20,8 @@ public static class CapacityText
         var verdict = CapacityVerdict.Of(view);
         List<string> lines = [verdict.Sentence, .. verdict.Measurement.Length > 0 ? [verdict.Measurement] : Array.Empty<string>(),
             .. view.Scenarios.Select(s => Line(s, width))];
+        if (CapacityVerdict.Outside(view) is { Length: > 0 } outside)
+            lines.Add($"  {outside}");
         if (study.ServiceLevelReason.Length > 0)
             lines.Add($"  service level {ServiceLevel.Explained(study)}");
         if (view.WithKnee.Count > 1)

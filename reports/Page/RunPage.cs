@@ -1,6 +1,7 @@
 using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.TimeCharts;
 using Aurigraph.Units;
@@ -20,6 +21,7 @@ internal static class RunPage
         Header(html, result, options);
         html.Append("<main>\n<h1 class=\"verdict\">").Append(Page.Html.Headline(verdict.Sentence)).Append("</h1>\n<p class=\"beneath\">")
             .Append(Page.Html.Prose($"{verdict.Beneath} {FirstFull.Sentence(result, experiment)}".Trim())).Append("</p>\n");
+        html.Append(RunIntervals.OutsideHtml(result));
         if (result.Slowdown != 1)
             html.Append("<p class=\"scale\"><b>This is a scale model.</b> ").Append(Page.Html.Prose(ScaleModelText.Meaning(result)))
                 .Append("</p>\n");
@@ -38,6 +40,7 @@ internal static class RunPage
             .Append("</figure>\n").Append(PageTables.Elections(result)).Append("</div>\n</section>\n");
         if (result.Projection.Count > 0)
             html.Append("<section>\n").Append(ProjectionTable.Html(result)).Append("</section>\n");
+        html.Append(RunIntervals.SectionHtml(result));
         html.Append("<section>\n").Append(PageTables.Containers(result, experiment)).Append("</section>\n");
         html.Append("<section class=\"columns\">\n").Append(MemoryDrawing.Of(result).Figure())
             .Append("<div>\n").Append(PageTables.Thresholds(result)).Append("</div>\n</section>\n");

@@ -120,6 +120,20 @@ public static class SummaryDocument
         }
         if (result.Hosts.Count > 0)
             document.Insert(document.IndexOf("storage"), "hosts", List(result.Hosts, Of));
+        return WithModelError(document, result);
+    }
+
+    private static JsonObject WithModelError(JsonObject document, RunResult result)
+    {
+        if (result.ModelIntervals.Count > 0)
+        {
+            document.Insert(document.IndexOf("warnings"), "modelIntervals", List(result.ModelIntervals, i => new JsonObject
+            {
+                ["figure"] = i.Figure, ["projected"] = Number(i.Projected), ["low"] = Number(i.Low), ["high"] = Number(i.High),
+            }));
+        }
+        if (result.OutsideValidated is { } outside)
+            document.Insert(document.IndexOf("warnings"), "outsideValidated", outside);
         return document;
     }
 

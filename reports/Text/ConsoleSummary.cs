@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Page;
 using Aurigraph.Units;
@@ -50,6 +51,7 @@ public static class ConsoleSummary
                     : $"{NumberFormat.Plural(result.Safety.Checked.Count, "property", "properties")} checked, no violation")
                 : Plain($"  SAFETY      {result.Safety.Violations[0]}"),
         ];
+        lines.AddRange(RunIntervals.Lines(result));
         if (result.Operations is not null)
             lines.Add($"  operations  {Findings.Operations(result)}");
         lines.AddRange(Compared(result));

@@ -1,4 +1,5 @@
-# Our own node live (commit cbf01661): four validators and a business node, each a process, on the two cores of one machine, with an open load
+# The scenario of the live throughput in docs/trust/measurements.md. Its costs are those of the node of commit cbf01661; no table uses them.
+# Four validators and a business node, each a process, on the two cores of one machine, with an open load
 # of 250 B transactions without signatures. The driver of the load is left out: it takes a part of the cores that is not documented for this machine.
 #
 # From the runs: two cores, batches closed at 50 ms, durable on three of four disks; core time a transaction, messages included: 0.7 us for a validator, 1.5 us for the business node.

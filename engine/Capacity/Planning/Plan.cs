@@ -43,6 +43,13 @@ public sealed record Plan
     /// <summary>The number of draws of the uncertain inputs in which the target is already met or can be reached. Null when no input is
     /// uncertain or the draws were not computed.</summary>
     public PlanChances? Chances { get; init; }
+
+    /// <summary>The 90 % interval of the highest throughput after the changes, transactions per second: the lowest ceiling with the error
+    /// of the model. Null if that error is unknown, nothing limits the rate, or the target cannot be reached.</summary>
+    public (double Low, double High)? HighestTps { get; init; }
+
+    /// <summary>The figures of the planned design at the target that are far outside the validated range; null if none is.</summary>
+    public string? OutsideValidated { get; init; }
 }
 
 /// <summary>The result of planning.</summary>

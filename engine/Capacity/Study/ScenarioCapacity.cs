@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.SteadyStates;
@@ -62,6 +63,9 @@ public sealed record ScenarioCapacity
     /// <summary>The capacity over draws of all uncertain inputs; null when no input is uncertain or draws were not requested.</summary>
     public DrawnCapacity? Drawn { get; init; }
 
+    /// <summary>The known errors of the model, which the intervals include; null if the costs are not those of this node.</summary>
+    public ErrorLedger? Ledger { get; init; }
+
     /// <summary>Name of the scenario.</summary>
     public string Name => Experiment.Name;
 }
@@ -91,9 +95,9 @@ public enum CapacityOutcome
 }
 
 /// <summary>The highest sustained rate with its intervals, in transactions per second.</summary>
-/// <param name="Low">5th percentile over draws of all uncertain inputs.</param>
+/// <param name="Low">5th percentile over draws of all uncertain inputs and the error of the model.</param>
 /// <param name="Mid">With the inputs as stated and the first seed.</param>
-/// <param name="High">95th percentile over draws of all uncertain inputs.</param>
+/// <param name="High">95th percentile over the same.</param>
 /// <param name="SeedLow">Lowest over all seeds, with the inputs as stated.</param>
 /// <param name="SeedHigh">Highest over all seeds, with the inputs as stated.</param>
 public sealed record KneeEstimate(double Low, double Mid, double High, double SeedLow, double SeedHigh);

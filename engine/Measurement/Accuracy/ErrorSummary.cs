@@ -1,7 +1,7 @@
 namespace Aurigraph.Measurement.Accuracy;
 
 /// <summary>The errors of a table's predictions, over its rows of one use. Errors are relative to the measured values.</summary>
-/// <param name="Table">The table.</param>
+/// <param name="Table">The table, as <see cref="MeasuredRow.Series"/> names it.</param>
 /// <param name="Use">Whether the rows are fitted or held out.</param>
 /// <param name="Rows">Number of rows; at least 1.</param>
 /// <param name="MeanAbsolute">Mean of the absolute errors.</param>
@@ -14,11 +14,11 @@ public sealed record ErrorSummary(string Table, RowUse Use, int Rows, double Mea
     public static IReadOnlyList<ErrorSummary> Of(IReadOnlyList<PredictedRow> rows)
     {
         ArgumentNullException.ThrowIfNull(rows);
-        return [.. rows.Where(r => r.Row.Use != RowUse.Compared).GroupBy(r => (r.Row.Table, r.Row.Use)).Select(g =>
+        return [.. rows.Where(r => r.Row.Use != RowUse.Compared).GroupBy(r => (r.Row.Series, r.Row.Use)).Select(g =>
         {
             PredictedRow worst = g.MaxBy(r => Math.Abs(r.Error))!;
             return new ErrorSummary(
-                g.Key.Table, g.Key.Use, g.Count(), g.Average(r => Math.Abs(r.Error)), g.Average(r => r.Error), worst.Error, worst.Row.Id);
+                g.Key.Series, g.Key.Use, g.Count(), g.Average(r => Math.Abs(r.Error)), g.Average(r => r.Error), worst.Error, worst.Row.Id);
         })];
     }
 }

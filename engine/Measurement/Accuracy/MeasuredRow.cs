@@ -1,6 +1,6 @@
 namespace Aurigraph.Measurement.Accuracy;
 
-/// <summary>A published measurement that predictions are compared with.</summary>
+/// <summary>A measurement that predictions are compared with.</summary>
 public sealed record MeasuredRow
 {
     /// <summary>Name of its table: the file name without extension.</summary>
@@ -23,6 +23,18 @@ public sealed record MeasuredRow
 
     /// <summary>The measured value; above 0.</summary>
     public required double Measured { get; init; }
+
+    /// <summary>Whether it is a live run of a drawn design, which was projected before it ran.</summary>
+    public bool IsDrawn { get; init; }
+
+    /// <summary>What was projected then; null if nothing was.</summary>
+    public double? Projected { get; init; }
+
+    /// <summary>What a second live run measured; null if there was none.</summary>
+    public double? Repeated { get; init; }
+
+    /// <summary>The rows that its error is averaged with: those of its table, and for drawn designs only those of its metric.</summary>
+    public string Series => IsDrawn ? $"{Table}:{Metric}" : Table;
 
     /// <summary>Whether anything was fitted to it.</summary>
     public required RowUse Use { get; init; }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Claims;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Search;
@@ -45,7 +46,8 @@ public static class StudyRun
         {
             // Report only the scenarios that are done.
         }
-        List<ScenarioCapacity> done = [.. answers.Where(s => s.IsCompletedSuccessfully).Select(s => s.Result)];
+        List<ScenarioCapacity> done = [.. answers.Where(s => s.IsCompletedSuccessfully)
+            .Select(s => KneeError.AddTo(s.Result, ErrorLedger.For(s.Result.Experiment)))];
         return done.Count == 0 ? null : Study(searches!, done, claims, tally.Effort, jobs.Slots, done.Count < answers.Length);
     }
 

@@ -1,3 +1,5 @@
+using Aurigraph.Capacity.Accuracy;
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
@@ -12,6 +14,9 @@ namespace Aurigraph.Studies.Planning;
 /// <param name="target">The target to reach.</param>
 public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target)
 {
+    /// <summary>The known errors of the model; null if none apply.</summary>
+    public ErrorLedger? Ledger { get; init; } = ErrorLedger.For(scenario.Experiment);
+
     private ExperimentDefinition Experiment => scenario.Experiment;
 
     private IReadOnlyList<int> Groups => scenario.Reading.ContainerGroups;
@@ -23,14 +28,25 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target)
     public Plan Find(double headroom = 0)
     {
         Plan plan = Planner.Find(Experiment, Groups, target, headroom);
+        ErrorFactors? error = Ledger?.FactorsOf(LedgerMetric.Throughput);
+        Ceiling? lowest = plan.Planned.FirstOrDefault(c => c.BoundsCommits && double.IsFinite(c.Tps));
+        plan = plan with
+        {
+            HighestTps = error is null || lowest is null || plan.Outcome == PlanOutcome.Forbidden ? null
+                : (lowest.Tps * error.Low, lowest.Tps * error.High),
+            OutsideValidated = Ledger?.Outside(plan.Experiment, target.Tps),
+        };
+        // A draw in which the nodes are faster than the model by a factor needs only that much less of the model.
+        int draw = 0;
+        PlanTarget OfNextDraw() => error is null ? target : target with { Tps = target.Tps / error.OfDraw(draw++) };
         return plan.Outcome switch
         {
             PlanOutcome.Reached => plan with { RestsOn = PlanGuesses.Of(Draws, With(plan.Changes)) },
             PlanOutcome.AlreadyMet =>
-                plan with { Chances = PlanChances.Of(Draws, e => Planner.IsMet(e, target, headroom), Experiment.Seed) },
+                plan with { Chances = PlanChances.Of(Draws, e => Planner.IsMet(e, OfNextDraw(), headroom), Experiment.Seed) },
             _ => plan with
             {
-                Chances = PlanChances.Of(Draws, e => HasThoseContainers(e) && Planner.CanReach(e, Groups, target, headroom),
+                Chances = PlanChances.Of(Draws, e => HasThoseContainers(e) && Planner.CanReach(e, Groups, OfNextDraw(), headroom),
                     Experiment.Seed),
             },
         };

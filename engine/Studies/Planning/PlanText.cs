@@ -2,6 +2,7 @@ using System.Globalization;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -25,6 +26,7 @@ public static class PlanText
     public static IEnumerable<string> Lines(string scenario, string target, Plan plan, IReadOnlyList<VerifiedPlan>? tried) =>
     [
         $"{scenario}: {target}",
+        .. plan.OutsideValidated is { } outside ? [LedgerWords.Outside(outside)] : Array.Empty<string>(),
         "",
         "calculated ceilings now (* does not limit commits, but followers fall behind above it)",
         .. Ladder(plan.Now),
@@ -72,7 +74,14 @@ public static class PlanText
             $"{Milliseconds(plan.Floor.Finality(0.95))} p95, without any queue";
         if (plan.Planned is [var lowest, ..])
             yield return $"the next limit is {lowest.Resource} at {Rate(lowest.Tps)}: {lowest.Formula}";
+        if (plan.HighestTps is { } highest)
+            yield return WithError(highest.Low, highest.High, plan.Target.Tps);
     }
+
+    private static string WithError(double low, double high, double target) =>
+        $"with the error of the model, the highest throughput is {Rate(low)} to {Rate(high)} (90 %): "
+            + (low >= target ? "the target holds at the low end"
+                : $"the low end misses the target by {NumberFormat.Percent(1 - (low / target))}");
 
     private static IEnumerable<string> Changes(Plan plan)
     {
@@ -117,6 +126,8 @@ public static class PlanText
                 yield return $"with ceilings {one.Headroom:0%} above the target";
                 foreach (string line in Changes(one.Plan))
                     yield return line;
+                if (one.Plan.HighestTps is { } highest)
+                    yield return WithError(highest.Low, highest.High, one.Plan.Target.Tps);
             }
             RunResult result = one.Result;
             string measured = $"{Rate(result.Throughput.CommittedTps)} committed, finality p95 " +

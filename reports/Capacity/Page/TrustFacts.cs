@@ -1,3 +1,4 @@
+using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Units;
@@ -27,6 +28,8 @@ internal sealed record TrustFacts(string Name, string Text, bool IsCode = false,
             new("Trace hash", view.Study.TraceHash.Length > 0 ? view.Study.TraceHash : "none", IsCode: true),
             new("Most uncertain inputs", MostUncertain(view)),
             new("Made with", $"{view.Study.Version} on {NumberFormat.Plural(view.Study.Environment.Cores, "core")}"),
+            .. view.Study.Scenarios.Select(s => s.Ledger).FirstOrDefault(l => l is not null) is { } ledger
+                ? [new("Error without a pilot", LedgerWords.Errors(ledger), IsWide: true)] : Array.Empty<TrustFacts>(),
             new("Replay", view.Study.ReplayCommand, IsCode: true, IsWide: true),
             new("Not modelled", NotModelled(view), IsWide: true),
         ];

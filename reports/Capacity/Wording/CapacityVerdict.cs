@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Accuracy;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Wording;
@@ -18,10 +19,22 @@ internal sealed record CapacityVerdict(string Sentence, string Measurement, stri
     {
         if (view.Subject is not { } subject)
             return new CapacityVerdict("No scenario was studied.", "", Scope);
-        string[] beneath = [Misfits(view, subject), Limit(subject), DrawnWords.Binding(subject.Capacity.Drawn), Best(view), Scope];
+        string[] beneath =
+            [Misfits(view, subject), Limit(subject), DrawnWords.Binding(subject.Capacity.Drawn), Best(view), Outside(view), Scope];
         return new CapacityVerdict((view.Study.Partial ? "Incomplete study: " : "") + Subject(view, subject),
             DrawnWords.Measurement(subject.Capacity.Drawn) + DrawnWords.Doubt(subject.Capacity),
             string.Join(' ', beneath.Where(s => s.Length > 0)));
+    }
+
+    /// <summary>Says which scenarios are far outside the validated range at their knee, with the figures of the subject or the first of
+    /// them; empty if none is.</summary>
+    public static string Outside(StudyView view)
+    {
+        List<(string Label, string? Figures)> far = [.. view.Scenarios.OrderBy(s => s != view.Subject)
+            .Select(s => (s.Label, Figures: s.Capacity is { Knee: { } knee } c ? c.Ledger?.Outside(c.Experiment, knee.Mid) : null))
+            .Where(s => s.Figures is not null)];
+        return far.Count == 0 ? "" : $"{far[0].Label} is {LedgerWords.Outside(far[0].Figures!)}"
+            + (far.Count > 1 ? $"; so {(far.Count == 2 ? $"is {far[1].Label}" : $"are {far.Count - 1} more")}." : ".");
     }
 
     private static string Misfits(StudyView view, ScenarioView subject)

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -28,10 +29,10 @@ internal static class MethodNotes
                 $"bracketed by closed forms, {seeds}. {NumberFormat.Plural(study.Effort.Probes, "probe")}, "
                     + $"{NumberFormat.Span(study.Effort.VirtualSeconds)} of virtual time in {NumberFormat.Span(study.Effort.Seconds)}, "
                     + $"{NumberFormat.Plural(study.Effort.Jobs, "simulation")} in parallel."),
-            ("Interval", view.Subject is { Capacity.Drawn: { } drawn } ? DrawnWords.Method(drawn) + SeedSpread(view)
+            ("Interval", (view.Subject is { Capacity.Drawn: { } drawn } ? DrawnWords.Method(drawn)
                 : "each seed draws a new cost table within its uncertainty (Latin hypercube); low and high are the 5th and 95th "
-                    + "percentile of the knees."
-                + SeedSpread(view)),
+                    + "percentile of the knees.")
+                + LedgerWords.InKnee(view.Subject?.Capacity.Ledger) + SeedSpread(view)),
         ];
         if (Attribution(view) is { Length: > 0 } attribution)
             notes.Add(("Attribution", attribution));

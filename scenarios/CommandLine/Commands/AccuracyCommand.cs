@@ -2,18 +2,21 @@ using System.CommandLine;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Experiment;
 using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Output;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Costs;
 using Aurigraph.Scenarios.Validation;
 using Aurigraph.Studies.Accuracy;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
-/// <summary><c>accuracy [FOLDER]</c>: predicts published measurements and reports the errors of the predictions.</summary>
+/// <summary><c>accuracy [FOLDER]</c>: predicts measurements and reports the errors of the predictions. With <c>--live</c>, it makes
+/// the measurements first.</summary>
 internal static class AccuracyCommand
 {
     private static readonly string DefaultFolder = Path.Combine("scenarios", "validation");
@@ -24,7 +27,7 @@ internal static class AccuracyCommand
         var folder = new Argument<string>("FOLDER")
         {
             Description = "Folder of measurements: CSV tables in which each row names the scenario that predicts it (see " +
-                "docs/trust/accuracy.md).",
+                "docs/reference/ledger.md).",
             DefaultValueFactory = _ => DefaultFolder,
         };
         var record = new Option<bool>("--record")
@@ -34,12 +37,57 @@ internal static class AccuracyCommand
         var json = new Option<bool>("--json") { Description = "Prints only accuracy.json." };
         Option<string> output = CommonArguments.Output("Results are written to DIR/accuracy/.");
         var command = new Command("accuracy",
-            "Predicts published measurements and reports the errors of the predictions. " +
+            "Reports the errors of predictions: of recorded measurements, or of new live runs. " +
             "Fails if a table got worse than recorded.") { folder, record, json, output };
         var jobs = new JobOptions(command);
-        command.SetAction(parsed => Run(parsed.GetValue(folder)!, parsed.GetValue(record), parsed.GetValue(json),
-            parsed.GetValue(output)!, jobs.Read(parsed, parsed.GetValue(output)!)));
+        Option[] ofFolders = [.. command.Options.Except([json, output])];
+        var live = new LedgerOptions(command);
+        command.Validators.Add(parsed =>
+        {
+            if (live.Read(new ArgumentReading(parsed)) is null)
+                return;
+            if (parsed.GetResult(folder) is { Tokens.Count: > 0 })
+                parsed.AddError("FOLDER: --live writes a new ledger and reads none; remove it, and name the results with --out.");
+            foreach (Option option in ofFolders.Where(o => parsed.GetResult(o) is { Implicit: false }))
+                parsed.AddError($"{option.Name}: it does not apply to --live, which runs one design at a time on this machine; remove it.");
+        });
+        command.SetAction(parsed => live.Read(new ArgumentReading(parsed.CommandResult)) is { } request
+            ? RunLive(request, parsed.GetValue(json), parsed.GetValue(output)!)
+            : Run(parsed.GetValue(folder)!, parsed.GetValue(record), parsed.GetValue(json), parsed.GetValue(output)!,
+                jobs.Read(parsed, parsed.GetValue(output)!)));
         return command;
+    }
+
+    private static int RunLive(LedgerRequest request, bool json, string output)
+    {
+        if (!CostTableFile.TryRead(request.Costs ?? "reference", out CostTableContent? costs, out IReadOnlyList<ScenarioError> errors))
+            return Terminal.Refuse([.. errors.Select(e => $"--costs: {e}"), "Nothing was run."]);
+        string path = Path.Combine(output, FormattableString.Invariant($"ledger-{request.Seed}"));
+        var folder = new LedgerFolder(path);
+        if (folder.HasRows)
+            return Terminal.Refuse($"aurigraph-sim: {path} already has rows; use another --seed or --out, or remove that folder.");
+        string page = WritablePage(output);
+        folder.Begin(CostTableFile.Text(costs));
+        var display = new ProgressDisplay();
+        if (request.Costs is null)
+            display.Say("The reference costs are those of another machine. For the error on this one, calibrate it and add --costs FILE.");
+        using var interrupt = new Interrupt();
+        var ledger = new LiveLedger(folder, LedgerMachine.Here, new LedgerWorlds(output, display, interrupt.Token), display.Say);
+        bool isCancelled = false;
+        try
+        {
+            for (int number = 1; number <= request.Designs; number++)
+                ledger.Add(DesignDraw.Of(request.Seed, number), repeats: number <= request.Repeated);
+        }
+        catch (OperationCanceledException)
+        {
+            isCancelled = true;
+            Console.Error.WriteLine("aurigraph-sim: cancelled; the ledger has the designs that were done.");
+        }
+        Report(new AccuracyResult(path, ThisMachine.Version, folder.Rows(), []) { Failures = ledger.Failures }, json, page,
+            $"  ledger  {path}");
+        return ledger.IsUnsafe ? ExitCode.Violation : isCancelled ? ExitCode.Cancelled
+            : ledger.Failures.Count > 0 ? ExitCode.Failed : ExitCode.Done;
     }
 
     private static int Run(string folder, bool record, bool json, string output, JobPlace place)
@@ -49,9 +97,7 @@ internal static class AccuracyCommand
         IReadOnlyList<(MeasuredRow Row, IPrediction Prediction)> rows = plan.Of(ledger.Tables);
         if ((ScenarioError[])[.. ledger.Errors, .. plan.Errors] is { Length: > 0 } errors)
             return Refuse(errors);
-        string page = Path.Combine(output, "accuracy", "accuracy.html");
-        Directory.CreateDirectory(Path.GetDirectoryName(page)!);
-        AtomicFile.EnsureWritable(page);
+        string page = WritablePage(output);
         if (record)
             AtomicFile.EnsureWritable(Path.Combine(folder, ErrorRecordFile.Name));
         using var interrupt = new Interrupt();
@@ -73,16 +119,29 @@ internal static class AccuracyCommand
         }
         if (record)
             result = result with { Recorded = Recorded(result.Errors) };
-        if (json)
-            Console.Out.Write(AccuracyDocument.Text(result));
-        else
-            Terminal.Print([.. AccuracyText.Lines(result), $"  page  {page}"]);
-        AtomicFile.Replace(page, AccuracyPage.Render(result));
-        AtomicFile.Replace(Path.ChangeExtension(page, ".json"), AccuracyDocument.Text(result));
-        AtomicFile.Replace(Path.ChangeExtension(page, ".csv"), AccuracyCsv.Text(result));
+        Report(result, json, page);
         if (record)
             AtomicFile.Replace(Path.Combine(folder, ErrorRecordFile.Name), ErrorRecordFile.Write(result.Errors));
         return result.Holds ? ExitCode.Done : ExitCode.Failed;
+    }
+
+    private static string WritablePage(string output)
+    {
+        string page = Path.Combine(output, "accuracy", "accuracy.html");
+        Directory.CreateDirectory(Path.GetDirectoryName(page)!);
+        AtomicFile.EnsureWritable(page);
+        return page;
+    }
+
+    private static void Report(AccuracyResult result, bool json, string page, params string[] more)
+    {
+        if (json)
+            Console.Out.Write(AccuracyDocument.Text(result));
+        else
+            Terminal.Print([.. AccuracyText.Lines(result), .. more, $"  page  {page}"]);
+        AtomicFile.Replace(page, AccuracyPage.Render(result));
+        AtomicFile.Replace(Path.ChangeExtension(page, ".json"), AccuracyDocument.Text(result));
+        AtomicFile.Replace(Path.ChangeExtension(page, ".csv"), AccuracyCsv.Text(result));
     }
 
     private static int Refuse(ScenarioError[] errors) => Terminal.Refuse(

@@ -8,6 +8,8 @@ internal static class MeasurementColumns
     public const string Set = "set";
     public const string Metric = "metric";
     public const string Measured = "measured";
+    public const string Projected = "projected";
+    public const string Repeated = "repeated";
     public const string Unit = "unit";
     public const string Use = "use";
     public const string ReadingError = "readingError";
@@ -18,5 +20,6 @@ internal static class MeasurementColumns
     public static readonly IReadOnlyList<string> Required = [Row, Scenario, Metric, Measured, Unit, Use, Source];
 
     /// <summary>All columns, in their usual order.</summary>
-    public static readonly IReadOnlyList<string> All = [Row, Scenario, Set, Metric, Measured, Unit, Use, ReadingError, Source, Note];
+    public static readonly IReadOnlyList<string> All =
+        [Row, Scenario, Set, Metric, Measured, Unit, Use, ReadingError, Source, Note, Projected, Repeated];
 }

@@ -92,21 +92,16 @@ internal sealed class MeasurementTableReader
         string Optional(string column) => Index(column) < 0 ? "" : Cell(column).Text;
         MeasurementCell id = Cell(MeasurementColumns.Row), scenario = Cell(MeasurementColumns.Scenario),
             source = Cell(MeasurementColumns.Source);
-        if (id.Text.Length == 0)
-            Add(id, MeasurementColumns.Row, "the row has no name; give it a unique one, such as `three-servers`");
-        else if (!_ids.Add(id.Text))
-            Add(id, MeasurementColumns.Row, $"`{id.Text}` is the name of another row; names must be unique");
-        if (scenario.Text.Length == 0)
-            Add(scenario, MeasurementColumns.Scenario,
-                "the row has no scenario; write a path relative to the folder of this file, " +
-                $"or `{MeasurementRow.Elections}` for the election study");
-        if (source.Text.Length == 0)
-            Add(source, MeasurementColumns.Source, "the row has no source; state where the measurement was published");
+        CheckNames(id, scenario, source);
         RowUse use = Use(Cell(MeasurementColumns.Use));
         double? readingError = Index(MeasurementColumns.ReadingError) < 0 ? null : Share(Cell(MeasurementColumns.ReadingError));
         (double measured, MetricUnit unit) = Figure(Cell(MeasurementColumns.Metric), Cell(MeasurementColumns.Measured),
             Cell(MeasurementColumns.Unit),
             scenario.Text == MeasurementRow.Elections);
+        double? Further(string column) => _errors.Count > before || Optional(column).Length == 0 ? null
+            : Figure(Cell(MeasurementColumns.Metric), Cell(column), Cell(MeasurementColumns.Unit),
+                scenario.Text == MeasurementRow.Elections, column).Measured;
+        double? projected = Further(MeasurementColumns.Projected), repeated = Further(MeasurementColumns.Repeated);
         if (_errors.Count > before)
             return null;
         var row = new MeasuredRow
@@ -118,6 +113,9 @@ internal sealed class MeasurementTableReader
             Metric = Cell(MeasurementColumns.Metric).Text,
             Unit = MeasurementUnits.Symbol(unit),
             Measured = measured,
+            IsDrawn = Index(MeasurementColumns.Projected) >= 0,
+            Projected = projected,
+            Repeated = repeated,
             Use = use,
             ReadingError = readingError,
             Source = source.Text,
@@ -125,6 +123,20 @@ internal sealed class MeasurementTableReader
         };
         int set = Index(MeasurementColumns.Set) < 0 ? scenario.Column : Cell(MeasurementColumns.Set).Column;
         return new MeasurementRow(row, _file, id.Line, scenario.Column, set);
+    }
+
+    private void CheckNames(MeasurementCell id, MeasurementCell scenario, MeasurementCell source)
+    {
+        if (id.Text.Length == 0)
+            Add(id, MeasurementColumns.Row, "the row has no name; give it a unique one, such as `three-servers`");
+        else if (!_ids.Add(id.Text))
+            Add(id, MeasurementColumns.Row, $"`{id.Text}` is the name of another row; names must be unique");
+        if (scenario.Text.Length == 0)
+            Add(scenario, MeasurementColumns.Scenario,
+                "the row has no scenario; write a path relative to the folder of this file, " +
+                $"or `{MeasurementRow.Elections}` for the election study");
+        if (source.Text.Length == 0)
+            Add(source, MeasurementColumns.Source, "the row has no source; state where the measurement was published");
     }
 
     private int Index(string column)
@@ -162,7 +174,7 @@ internal sealed class MeasurementTableReader
     }
 
     private (double Measured, MetricUnit Unit) Figure(MeasurementCell metric, MeasurementCell measured, MeasurementCell unit,
-        bool isOfElections)
+        bool isOfElections, string column = MeasurementColumns.Measured)
     {
         if (MeasurementUnits.Of(metric.Text, isOfElections, out string? unknown) is not { } kind)
         {
@@ -173,7 +185,7 @@ internal sealed class MeasurementTableReader
             && double.IsFinite(plain);
         if (!isNumber || plain <= 0)
         {
-            Add(measured, MeasurementColumns.Measured,
+            Add(measured, column,
                 $"`{Yaml.ScalarNode.Shorten(measured.Text)}` was found where a plain number above 0 was expected, " +
                 $"such as `583` or `1.6`; write the unit in the column `{MeasurementColumns.Unit}`");
             return default;

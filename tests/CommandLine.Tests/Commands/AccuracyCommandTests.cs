@@ -44,7 +44,7 @@ public sealed class AccuracyCommandTests : IDisposable
         Assert.All((string[])["recorded.csv", "out/accuracy/accuracy.html", "out/accuracy/accuracy.json", "out/accuracy/accuracy.csv"],
             file => Assert.True(new FileInfo(_folder[file]).Length > 0, file));
         Assert.Equal(WrittenFigures.In(_folder["out/accuracy"])["accuracy.csv"],
-            new ReferencePage("docs/trust/accuracy.md").Rows("accuracy.csv").Select(row => row[0]));
+            new ReferencePage("docs/reference/ledger.md").Rows("accuracy.csv").Select(row => row[0]));
         using var document =
             JsonDocument.Parse((await _folder.RunAsync("accuracy", ".", "--json", "--out", "out")).Exits(0).Output);
         Assert.All(document.RootElement.GetProperty("rows").EnumerateArray(),
@@ -81,6 +81,41 @@ public sealed class AccuracyCommandTests : IDisposable
         CommandOutcome outcome = (await _folder.RunAsync("accuracy", ".", "--out", "locked.yaml")).Exits(2);
         Assert.Empty(outcome.Output);
         Assert.Contains("locked.yaml", Assert.Single(outcome.ErrorLines), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_rows_of_live_runs_are_projected_again_and_their_errors_are_kept_apart_by_metric()
+    {
+        await File.WriteAllTextAsync(_folder["live.csv"], "row,scenario,metric,projected,measured,repeated,unit,use,source\n"
+            + "a,locked.yaml,throughput.committedTps,1,80000,,/s,held-out,here\nb,locked.yaml,finality.p50,1,20,22,ms,held-out,here\n");
+
+        string output = (await _folder.RunAsync("accuracy", ".", "--out", "out")).Exits(0).Output;
+
+        Assert.Matches(@"highest throughput +1 +2\d % +\+2\d %", output);
+        Assert.Matches(@"finality p50 +1 .* 9\.5 % \(1\)", output);
+    }
+
+    [Theory]
+    [InlineData("--designs 3: it applies only to live runs", "--designs", "3")]
+    [InlineData("--designs 0: a whole number from 1 to", "--live", "--designs", "0")]
+    [InlineData("--repeat 3: a whole number from 0 to the number of designs", "--live", "--designs", "2", "--repeat", "3")]
+    [InlineData("--record: it does not apply to --live", "--live", "--record")]
+    [InlineData("FOLDER: --live writes a new ledger", ".", "--live")]
+    [InlineData("--costs: ", "--live", "--costs", "away.yaml")]
+    public async Task Wrong_options_of_live_runs_are_refused_before_anything_is_written(string error, params string[] options)
+    {
+        Assert.Contains(error, (await _folder.RunAsync(["accuracy", .. options])).Exits(2).Error, StringComparison.Ordinal);
+        Assert.Equal(["locked.yaml"], _folder.Entries);
+    }
+
+    [Fact]
+    public async Task A_ledger_with_rows_is_never_replaced()
+    {
+        Directory.CreateDirectory(_folder["out/ledger-7"]);
+        Table("out/ledger-7/live", "");
+
+        Assert.Contains("already has rows", (await _folder.RunAsync("accuracy", "--live", "--seed", "7", "--out", "out")).Exits(2).Error,
+            StringComparison.Ordinal);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -75,7 +75,7 @@ public sealed class ReferenceTests
         (string Name, double Rows, double Mean, double Bias, double Worst)[] tables =
         [
             .. File.ReadLines(RepositoryFolder.PathOf("scenarios/validation/recorded.csv")).Select(l => l.Split(','))
-                .Where(c => c[1] == "held-out" && !c[0].StartsWith("own-", StringComparison.Ordinal))
+                .Where(c => c[1] == "held-out")
                 .Select(c => (c[0], Number(c[2]), Number(c[3]), Number(c[4]), Number(c[5]))),
         ];
         double rows = tables.Sum(t => t.Rows);

@@ -23,6 +23,8 @@ internal static class WholeResults
             Operations = SampleResult.Operations,
             Projection = Projection,
             ProjectedBottleneck = SampleResult.Result.Bottleneck,
+            ModelIntervals = [new("p50", 10, 8, 13)],
+            OutsideValidated = "Text",
             Standstills = [new(6_000, 7_000)],
             MemoryShortages = [new("validator-container-1", 2, 1)],
             Warnings = [new("run.not-drained", "Text.")],

@@ -1,0 +1,31 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Accuracy;
+
+/// <summary>The sizes of the designs whose projections were compared with live runs.</summary>
+/// <param name="Least">The lowest value of each figure.</param>
+/// <param name="Most">The highest value of each figure.</param>
+public sealed record ValidatedRange(DesignSize Least, DesignSize Most)
+{
+    /// <summary>A figure is far outside if it is beyond an end of the range by more than this factor.</summary>
+    private const double Far = 2;
+
+    /// <summary>The range of designs; null if there is none.</summary>
+    public static ValidatedRange? Of(IReadOnlyList<DesignSize> sizes) => sizes.Count == 0 ? null : new ValidatedRange(
+        new DesignSize(sizes.Min(s => s.Nodes), sizes.Min(s => s.Tps), sizes.Min(s => s.BatchTransactions)),
+        new DesignSize(sizes.Max(s => s.Nodes), sizes.Max(s => s.Tps), sizes.Max(s => s.BatchTransactions)));
+
+    /// <summary>Names what is far outside, such as "51 nodes (validated: 2 to 12)"; null if nothing is.</summary>
+    public string? Outside(DesignSize size)
+    {
+        IEnumerable<string> Check(Func<DesignSize, double> figure, string unit, Func<double, string> format) =>
+            figure(size) > figure(Most) * Far || figure(size) < figure(Least) / Far
+                ? [$"{format(figure(size))} {unit} (validated: {NumberFormat.Range(format(figure(Least)), format(figure(Most)))})"] : [];
+        string[] far =
+        [
+            .. Check(s => s.Nodes, size.Nodes == 1 ? "node" : "nodes", NumberFormat.Count), .. Check(s => s.Tps, "TPS", NumberFormat.Short),
+            .. Check(s => s.BatchTransactions, "per batch", NumberFormat.Count),
+        ];
+        return far.Length == 0 ? null : string.Join(", ", far);
+    }
+}

@@ -1,0 +1,72 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Studies.Accuracy;
+
+/// <summary>Draws the designs of a ledger. Each choice is dealt from a shuffled deck of its values, so a few designs cover every range,
+/// and a design does not depend on how many follow. Designs with an overload have decks of their own.</summary>
+public sealed class DesignDraw
+{
+    /// <summary>The highest share of its highest rate that a design without an overload is offered.</summary>
+    public const double ShareMax = 0.7;
+
+    private const double ShareMin = 0.001;
+    private const double OverloadShare = 2;
+    private const int OverloadEvery = 4;
+    private const int Strata = 6;
+
+    /// <summary>More validators always share a process, so that a design fits a small machine.</summary>
+    private const int ValidatorProcessesMax = 5;
+
+    private readonly SeededGenerator _decks;
+    private readonly int _turn;
+
+    private DesignDraw(SeededGenerator decks, int turn) => (_decks, _turn) = (decks, turn);
+
+    /// <summary>A design of a seed.</summary>
+    /// <param name="seed">The seed.</param>
+    /// <param name="number">Its place in the ledger, from 1.</param>
+    public static DrawnDesign Of(ulong seed, int number)
+    {
+        bool isOverloaded = number % OverloadEvery == 0;
+        int overloads = number / OverloadEvery;
+        return new DesignDraw(new SeededGenerator(seed).Derive(isOverloaded ? "overloaded designs" : "designs"),
+            (isOverloaded ? overloads : number - overloads) - 1).Design(number, isOverloaded);
+    }
+
+    private DrawnDesign Design(int number, bool isOverloaded)
+    {
+        int validators = Deal("validators", [1, 3, 3, 4, 5, 7]);
+        return new DrawnDesign
+        {
+            Number = number,
+            Validators = validators,
+            SharesProcess = Deal("processes", [true, false]) || validators > ValidatorProcessesMax,
+            Business = Deal("business", [1, 1, 2]),
+            Slim = Deal("slim", [0, 0, 1, 3]),
+            BatchDelayMs = (int)Math.Round(LogUniform("delay", 5, 60)),
+            HeartbeatMs = Deal("heartbeat", [50, 100, 200]),
+            // The driver could not offer an overload of large transactions.
+            TransactionBytes = isOverloaded ? Deal("size", [128, 250]) : Deal("size", [128, 250, 600, 1500]),
+            IsSigned = Deal("signatures", [true, false]),
+            IsOnDisk = Deal("state", [true, false]),
+            Accounts = Deal("accounts", [30_000, 100_000, 300_000]),
+            CacheMb = Deal("cache", [8, 32]),
+            WriteBufferMb = Deal("write buffer", [8, 16, 64]),
+            LatencyMs = isOverloaded ? 0 : Deal("latency", [0, 0, 0, 0, 2, 5]),
+            LoadShare = isOverloaded ? OverloadShare : LogUniform("load", ShareMin, ShareMax),
+        };
+    }
+
+    private T Deal<T>(string choice, T[] deck)
+    {
+        SeededGenerator shuffle = _decks.Derive(choice, _turn / deck.Length);
+        return deck.OrderBy(_ => shuffle.NextUInt64()).ToArray()[_turn % deck.Length];
+    }
+
+    private double LogUniform(string choice, double low, double high)
+    {
+        int stratum = Deal<int>(choice, [.. Enumerable.Range(0, Strata)]);
+        double place = (stratum + _decks.Derive($"{choice} within", _turn).NextDouble()) / Strata;
+        return low * DeterministicMath.Pow(high / low, place);
+    }
+}

@@ -1,0 +1,77 @@
+using Aurigraph.Capacity.Accuracy;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Measurement.Accuracy;
+using Aurigraph.Reports.Judgement;
+using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Tables;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Accuracy;
+
+/// <summary>Gives the main figures of a simulated run their 90 % intervals from a ledger of live runs, and shows them.</summary>
+public static class RunIntervals
+{
+    /// <summary>The result with its intervals, and with what is far outside the validated range.</summary>
+    /// <param name="result">The result of a simulation.</param>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="ledger">The ledger; null if none applies.</param>
+    public static RunResult AddTo(RunResult result, ExperimentDefinition experiment, ErrorLedger? ledger)
+    {
+        if (ledger is null || result.Partial || result.MemoryShortages.Count > 0)
+            return result;
+        // Under overload, finality is the length of a queue, and the ledger has no such rows.
+        bool isCarried = RunJudgement.IsCarried(result);
+        IEnumerable<ModelInterval> Of(LedgerMetric metric, double? projected) =>
+            projected is > 0 and double value && ledger.FactorsOf(metric) is { } factors
+                ? [new ModelInterval(metric.Key, value, value * factors.Low, value * factors.High)] : [];
+        double cores = result.Containers.Sum(c => c.Cores);
+        return result with
+        {
+            ModelIntervals =
+            [
+                .. Of(LedgerMetric.P50, isCarried ? result.Finality.P50 : null),
+                .. Of(LedgerMetric.P95, isCarried ? result.Finality.P95 : null),
+                .. Of(LedgerMetric.Cpu, result.Containers.Sum(c => c.CpuUtilisation * c.Cores))
+                    .Select(i => i with { Low = Math.Min(i.Low, cores), High = Math.Min(i.High, cores) }),
+                .. Of(LedgerMetric.Memory, result.Containers.Sum(c => c.MemoryPeak)),
+            ],
+            OutsideValidated = ledger.Outside(experiment, result.Throughput.CommittedTps),
+        };
+    }
+
+    /// <summary>The lines for the terminal: at most one with the intervals, and one about the range.</summary>
+    internal static IEnumerable<string> Lines(RunResult result)
+    {
+        if (result.ModelIntervals.Count > 0)
+            yield return "  90 % within " + string.Join(", ", result.ModelIntervals.Select(i => $"{Short(i)} {Range(i)}"));
+        if (result.OutsideValidated is { } outside)
+            yield return $"  untested    {LedgerWords.Outside(outside)}";
+    }
+
+    /// <summary>The line about the range, for the top of the page; empty if the design is not far outside.</summary>
+    internal static string OutsideHtml(RunResult result) => result.OutsideValidated is { } outside
+        ? $"<p class=\"beneath\">This design is {Html.Escape(LedgerWords.Outside(outside))}.</p>\n" : "";
+
+    /// <summary>The section of the page; empty without intervals.</summary>
+    internal static string SectionHtml(RunResult result) => result.ModelIntervals.Count == 0 ? ""
+        : "<section>\n" + TableHtml.Render(new ReportTable("model-intervals", "Where a measurement is expected",
+            "90 % intervals from the errors of projections without a pilot, on small designs without faults and a calibrated machine",
+            [new("Figure", ColumnKind.Head), new("Projected", ColumnKind.Number), new("90 % interval", ColumnKind.Strong)],
+            [.. result.ModelIntervals.Select(i => new[] { Name(i), Figure(i, i.Projected), Range(i) })])) + "</section>\n";
+
+    private static string Short(ModelInterval interval) => interval.Figure == LedgerMetric.Cpu.Key ? "CPU" : interval.Figure;
+
+    private static string Name(ModelInterval interval) => LedgerMetric.All.Single(m => m.Key == interval.Figure).Words
+        + (interval.Figure == LedgerMetric.Cpu.Key || interval.Figure == LedgerMetric.Memory.Key ? " of all containers" : "");
+
+    private static string Range(ModelInterval interval)
+    {
+        string low = Figure(interval, interval.Low), high = Figure(interval, interval.High), unit = high[high.LastIndexOf(' ')..];
+        return low == high ? low : $"{(low.EndsWith(unit, StringComparison.Ordinal) ? low[..^unit.Length] : low)} to {high}";
+    }
+
+    private static string Figure(ModelInterval interval, double value) =>
+        interval.Figure == LedgerMetric.Cpu.Key ? FormattableString.Invariant($"{value:0.00} cores")
+        : interval.Figure == LedgerMetric.Memory.Key ? NumberFormat.Bytes(value) : NumberFormat.Milliseconds(value);
+}

@@ -1,0 +1,80 @@
+using Aurigraph.Capacity.Accuracy;
+using Aurigraph.Units;
+using MathNet.Numerics.Distributions;
+
+namespace Aurigraph.Capacity.Tests.Accuracy;
+
+public sealed class ErrorFactorsTests
+{
+    [Theory]
+    [InlineData(3)]
+    [InlineData(6)]
+    [InlineData(24)]
+    public void The_interval_holds_nine_of_ten_further_designs_however_few_rows_it_has(int rows)
+    {
+        const int Trials = 2_000;
+        var generator = new SeededGenerator(1);
+        double Ratio() => Math.Exp(Normal.InvCDF(0.1, 0.2, generator.NextPositiveDouble()));
+
+        int inside = Enumerable.Range(0, Trials)
+            .Count(_ => ErrorFactors.Of(Enumerable.Range(0, rows).Select(_ => Ratio()))!.Holds(Ratio()));
+
+        Assert.InRange((double)inside / Trials, 0.88, 0.92);
+    }
+
+    [Fact]
+    public void Two_rows_give_no_interval() => Assert.Null(ErrorFactors.Of([0.9, 1.1]));
+
+    [Fact]
+    public void Projections_that_are_too_low_give_an_interval_above_them() =>
+        Assert.InRange(new MetricError(LedgerMetric.P50, [-0.5, -0.51, -0.49]).Factors!.Low, 1.8, 2);
+
+    [Fact]
+    public void A_row_is_left_out_of_the_interval_that_judges_it()
+    {
+        var error = new MetricError(LedgerMetric.Cpu, [0.01, -0.01, 0.02, 1]);
+
+        Assert.Equal(4, error.Within(error.Factors)!.Inside);
+        Assert.Equal(3, error.LeavingOneOut()!.Inside);
+    }
+
+    [Fact]
+    public void A_row_without_a_projection_counts_as_an_error_and_is_outside_the_interval()
+    {
+        var error = new MetricError(LedgerMetric.P95, [0.01, -0.01, 0.02, -1]);
+
+        Assert.Equal(-1, error.Worst);
+        Assert.Equal(3, error.Within(error.Factors)!.Inside);
+    }
+
+    [Fact]
+    public void Draws_have_the_percentiles_of_the_interval()
+    {
+        double[] drawn = [.. Enumerable.Range(0, 1_000).Select(new ErrorFactors(0.6, 1.2).OfDraw)];
+
+        Assert.Equal(0.6, Quantile.Of(drawn, 0.05), 0.01);
+        Assert.Equal(1.2, Quantile.Of(drawn, 0.95), 0.01);
+    }
+
+    [Fact]
+    public void Independent_uncertainties_add_in_squares_of_their_logarithms()
+    {
+        (double low, double high) = new ErrorFactors(Math.Exp(-0.4), Math.Exp(0.4)).Widen(100 * Math.Exp(-0.3), 100, 100 * Math.Exp(0.3));
+
+        Assert.Equal(100 * Math.Exp(-0.5), low, 1e-9);
+        Assert.Equal(100 * Math.Exp(0.5), high, 1e-9);
+    }
+
+    [Fact]
+    public void An_interval_that_begins_at_nothing_still_does() => Assert.Equal(0, new ErrorFactors(0.8, 1.2).Widen(0, 100, 120).Low);
+
+    [Fact]
+    public void Only_figures_beyond_twice_the_range_are_far_outside()
+    {
+        var range = new ValidatedRange(new DesignSize(2, 50, 1), new DesignSize(12, 20_000, 500));
+
+        Assert.Null(range.Outside(new DesignSize(24, 40_000, 1_000)));
+        Assert.Equal("51 nodes (validated: 2 to 12), 10 TPS (validated: 50 to 20K), 1,001 per batch (validated: 1 to 500)",
+            range.Outside(new DesignSize(51, 10, 1_001)));
+    }
+}

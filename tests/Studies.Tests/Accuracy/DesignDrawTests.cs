@@ -1,0 +1,39 @@
+using Aurigraph.Scenarios;
+using Aurigraph.Studies.Accuracy;
+
+namespace Aurigraph.Studies.Tests.Accuracy;
+
+public sealed class DesignDrawTests
+{
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Eight_designs_cover_the_ranges(ulong seed)
+    {
+        DrawnDesign[] designs = [.. Enumerable.Range(1, 8).Select(number => DesignDraw.Of(seed, number))];
+
+        Assert.Equal([4, 8], designs.Where(d => d.IsOverloaded).Select(d => d.Number));
+        Assert.Equal([1, 3, 4, 5, 7], designs.Select(d => d.Validators).Distinct().Order());
+        Assert.Contains(designs, d => d.LoadShare < 0.003);
+        Assert.Contains(designs, d => d.LoadShare is > 0.23 and <= 0.7);
+        Assert.All(
+            (Func<DrawnDesign, bool>[])[d => d.IsSigned, d => d.IsOnDisk, d => d.LatencyMs > 0, d => d.Slim > 0, d => d.SharesProcess],
+            choice => Assert.Equal(2, designs.Select(choice).Distinct().Count()));
+    }
+
+    [Fact]
+    public void A_seed_gives_the_same_design_again_and_another_seed_another()
+    {
+        Assert.Equal(DesignDraw.Of(1, 5), DesignDraw.Of(1, 5));
+        Assert.NotEqual(DesignDraw.Of(1, 5), DesignDraw.Of(2, 5));
+    }
+
+    [Theory]
+    [InlineData(1, 4)]
+    [InlineData(64, 256)]
+    public void Designs_are_valid_scenarios_on_small_and_large_machines(int cores, long gigabytes) =>
+        Assert.All(Enumerable.Range(1, 8), number => Assert.Empty(ScenarioReader.ReadText(
+            DesignDraw.Of(1, number).Yaml(new LedgerMachine(cores, gigabytes * 1_000_000_000, ""), 100)
+                .Replace(LedgerFolder.CostsName, "reference", StringComparison.Ordinal), "design.yaml").Errors));
+}
