@@ -11,7 +11,7 @@ internal sealed class LedgerOptions
     private readonly Option<bool> _live = new("--live")
     {
         Description = "Draws designs, projects each without a pilot, runs it live on this machine, and writes the rows to the ledger " +
-            "DIR/ledger-SEED. Takes about 40 s for each design.",
+            "DIR/ledger-SEED. Takes about half a minute for each design.",
     };
 
     private readonly Option<string> _designs =

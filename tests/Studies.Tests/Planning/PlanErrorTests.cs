@@ -3,7 +3,6 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Reports.Tests.Accuracy;
 using Aurigraph.Runs;
-using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
 using Aurigraph.Studies.Planning;
 
@@ -11,7 +10,20 @@ namespace Aurigraph.Studies.Tests.Planning;
 
 public sealed class PlanErrorTests
 {
-    private static readonly LoadedScenario Scenario = RepositoryScenario.Load("samples/quickstart.yaml");
+    private const string Validators = """
+        schema: aurigraph.sim/1
+        name: validators
+        duration: 1s
+        deployment: { containers: [ { role: validator, count: 3, cores: 2, memory: 4GB } ] }
+        network: ideal
+        storage: { engine: memory }
+        crypto: { scheme: ed25519 }
+        costs: { base: free, verifySignature: { value: 200us, range: [190us, 210us], source: guess } }
+        workload: { submitTo: validator, stages: [ { rate: 100/s, for: rest } ] }
+        """;
+
+    private static readonly ScenarioReading Reading = ScenarioReader.ReadText(Validators, "validators.yaml");
+    private static readonly LoadedScenario Scenario = new("validators.yaml", [], Reading.Experiment!, Reading);
 
     [Fact]
     public void A_target_that_is_just_met_misses_at_the_low_end_of_the_error_and_in_more_draws()
@@ -24,11 +36,10 @@ public sealed class PlanErrorTests
         Assert.Equal(PlanOutcome.AlreadyMet, plan.Outcome);
         Assert.Null(exact.HighestTps);
         Assert.True(plan.Chances!.Reached < exact.Chances!.Reached);
-        Assert.Contains(PlanText.Lines("quickstart", "a rate", plan, null),
+        Assert.Contains(PlanText.Lines("validators", "a rate", plan, null),
             line => line.Contains("the low end misses the target", StringComparison.Ordinal));
     }
 
     [Fact]
-    public void The_ledger_says_nothing_about_costs_that_are_not_those_of_this_node() =>
-        Assert.Null(ErrorLedger.For(ScenarioReader.Read(Scenario.File, ["costs=free"]).Experiment!));
+    public void The_ledger_says_nothing_about_costs_that_are_not_those_of_this_node() => Assert.Null(ErrorLedger.For(Scenario.Experiment));
 }
