@@ -10,7 +10,8 @@ using Aurigraph.Reports.Tables;
 namespace Aurigraph.Reports;
 
 /// <summary>Writes all files of a run: summary.json, scenario.yaml, the CSV tables, report.html and the charts. Adds history.txt if
-/// clients used the key-value store, and events.html and events.txt if the run went wrong.</summary>
+/// clients used the key-value store, projected.yaml after a projection, and events.html and events.txt if the run went
+/// wrong.</summary>
 public static class RunReport
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
@@ -50,6 +51,8 @@ public static class RunReport
             }
             if (result.Operations is { } operations)
                 Text(into, "history.txt", operations.History);
+            if (result.ProjectionBasis is { } basis)
+                Text(into, "projected.yaml", basis.Scenario);
             ChartFiles.Write(Path.Combine(into, "charts"), result, experiment);
             Text(into, "report.html", page);
             Text(into, "summary.json", summary);

@@ -5,6 +5,9 @@ namespace Aurigraph.Experiment;
 /// <summary>A container: its nodes, and the cores, memory, NIC and disk that they share.</summary>
 public sealed record Container
 {
+    /// <summary>The <see cref="NetworkHost"/> of a container that has a NIC of its own.</summary>
+    public const string NoHost = "none";
+
     /// <summary><c>&lt;role&gt;-container-&lt;k&gt;</c>, k from 1 within the role.</summary>
     public required string Id { get; init; }
 
@@ -16,6 +19,12 @@ public sealed record Container
 
     /// <summary>The host it runs on; null if it shares nothing with other containers.</summary>
     public string? Host { get; init; }
+
+    /// <summary>The host that it is on for the network and for faults, or <see cref="NoHost"/>; null for <see cref="Host"/>.</summary>
+    public string? NetworkHost { get; init; }
+
+    /// <summary>The host whose NIC it shares; null if it has its own.</summary>
+    public string? HostOnNetwork => NetworkHost == NoHost ? null : NetworkHost ?? Host;
 
     /// <summary>How its CPU use is limited.</summary>
     public CpuLimit CpuLimit { get; init; } = CpuLimit.Pinned;

@@ -39,7 +39,7 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
         : Math.Min(shared.Sum(c => c.Cores), host.Cores - Infrastructure.Where(r => r.Host == host.Id).Sum(r => r.Cores)));
 
     /// <summary>The names of hosts and regions that have nodes.</summary>
-    public IEnumerable<string> Places => Containers.SelectMany(c => new[] { c.Host, c.Region }).OfType<string>().Distinct();
+    public IEnumerable<string> Places => Containers.SelectMany(c => new[] { c.HostOnNetwork, c.Region }).OfType<string>().Distinct();
 
     /// <summary>The nodes of a target: a node itself, or all nodes of a container, a host or a region. Empty for "leader".</summary>
     public IReadOnlyList<NodeId> NodesOf(string target)
@@ -47,7 +47,7 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
         if (NodeId.TryParse(target, out NodeId node))
             return [node];
         return Containers.FirstOrDefault(c => c.Id == target)?.Nodes
-            ?? [.. Containers.Where(c => c.Host == target || c.Region == target).SelectMany(c => c.Nodes)];
+            ?? [.. Containers.Where(c => c.HostOnNetwork == target || c.Region == target).SelectMany(c => c.Nodes)];
     }
 
     /// <summary>The container of a node.</summary>

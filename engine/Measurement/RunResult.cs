@@ -47,6 +47,9 @@ public sealed record RunResult
     /// <summary>Consecutive parts of finality.</summary>
     public required Phases Phases { get; init; }
 
+    /// <summary>Further times that projections are compared by; null if not recorded.</summary>
+    public DelayFigures? Delays { get; init; }
+
     /// <summary>Batches closed in the window.</summary>
     public required BatchFigures Batches { get; init; }
 
@@ -86,6 +89,12 @@ public sealed record RunResult
 
     /// <summary>What a simulation projected for a live run; empty without a projection.</summary>
     public IReadOnlyList<ProjectedFigure> Projection { get; init; } = [];
+
+    /// <summary>The mean time of each stage, projected and measured, in milliseconds; empty without a projection.</summary>
+    public IReadOnlyList<ProjectedFigure> ProjectionStages { get; init; } = [];
+
+    /// <summary>What the projection rests on; null without a projection.</summary>
+    public ProjectionBasis? ProjectionBasis { get; init; }
 
     /// <summary>The projected bottleneck; null without a projection.</summary>
     public Bottleneck? ProjectedBottleneck { get; init; }

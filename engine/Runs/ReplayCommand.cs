@@ -51,7 +51,7 @@ public static class ReplayCommand
 
     private static string Live(LiveArguments live) =>
         $" --live{(live.InProcess ? " --in-process" : "")}{(live.Compare is null ? "" : " --compare")}"
-            + (live.Compare is { Length: > 0 } costs ? $" --costs {Word(costs)}" : "");
+            + (live.Compare is { Length: > 0 } costs ? $" --costs {Word(costs)}" : "") + (live.Pilot ? "" : " --no-pilot");
 
     private static string Word(string text) =>
         text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || Bare.Contains(c, StringComparison.Ordinal))

@@ -4,6 +4,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Page;
 
@@ -14,14 +15,13 @@ internal static class ProjectionTable
     {
         StringBuilder html = new(TableHtml.Render(new ReportTable("projection", Finding(result.Projection),
             "Projected by a simulation of this machine before the run; low and high with costs within their uncertainty",
-            [new("Figure", ColumnKind.Head), new("Projected", ColumnKind.Number), new("Low", ColumnKind.Number),
-                new("High", ColumnKind.Number), new("Measured", ColumnKind.Number), new("Error", ColumnKind.Strong)],
-            [.. result.Projection.Select(f => new[] { f.Metric, ValueText(f.Metric, f.Projected), ValueText(f.Metric, f.Low),
-                ValueText(f.Metric, f.High), ValueText(f.Metric, f.Measured), ErrorText(f) })])
+            Columns("Figure"), [.. result.Projection.Select(f => Row(f, value => ValueText(f.Metric, value)))])
         {
             Note = result.ProjectedBottleneck is { } bottleneck
                 ? $"Projected bottleneck: {Place(bottleneck)}; measured: {Place(result.Bottleneck)}." : "",
         }));
+        if (ProjectionBrief.LargestDifference(result) is { } difference)
+            html.Append(TableHtml.Render(Stages(result, difference)));
         if (result.ProjectionGuesses.Count > 0)
         {
             html.Append("<h3>Assumptions of the projection besides its cost table</h3>\n<ul class=\"lines guesses\">\n");
@@ -37,7 +37,8 @@ internal static class ProjectionTable
     {
         if (ProjectionBrief.Rows(result) is not [var names, ..] rows)
             return "";
-        ReportTable table = new("compared", "Projection and measurement", "The error is the projection's, relative to the measurement",
+        ReportTable table = new("compared", "Projection and measurement",
+            $"The error is the projection's, relative to the measurement{ProjectionBrief.Pilot(result)}",
             [new("", ColumnKind.Head), .. names.Skip(1).Select(n => new TableColumn(n, ColumnKind.Strong))], [.. rows.Skip(1)]);
         return TableHtml.Render(table with { Css = "compared" });
     }
@@ -66,7 +67,30 @@ internal static class ProjectionTable
     }
 
     /// <summary>A figure with its unit.</summary>
-    internal static string ValueText(string metric, double? value) => MetricText.Format(metric, value);
+    internal static string ValueText(string metric, double? value) => value switch
+    {
+        { } ms when metric == ProjectedFigure.CpuPerTransaction && ms < 1 => $"{NumberFormat.Short(ms * 1e3)} us",
+        { } ms when metric is ProjectedFigure.CpuPerTransaction or ProjectedFigure.P50WithoutWaits => NumberFormat.Milliseconds(ms),
+        { } cores when metric.StartsWith("cpu", StringComparison.Ordinal) => FormattableString.Invariant($"{cores:0.000} cores"),
+        _ => MetricText.Format(metric, value),
+    };
+
+    private static ReportTable Stages(RunResult result, string difference) => new(
+        "stages", $"By stage, {difference}",
+        "Mean time of a transaction in each phase of finality; for disk, of a validator's write to its log",
+        Columns("Stage"), [.. result.ProjectionStages.Select(s => Row(s, NumberFormat.Milliseconds))])
+    {
+        Note = "Dissemination and ordering each include a write to the disk. The five other stages add up to the mean finality.",
+    };
+
+    private static TableColumn[] Columns(string first) =>
+    [
+        new(first, ColumnKind.Head), new("Projected", ColumnKind.Number), new("Low", ColumnKind.Number), new("High", ColumnKind.Number),
+        new("Measured", ColumnKind.Number), new("Error", ColumnKind.Strong),
+    ];
+
+    private static string[] Row(ProjectedFigure figure, Func<double?, string> text) =>
+        [figure.Metric, text(figure.Projected), text(figure.Low), text(figure.High), text(figure.Measured), ErrorText(figure)];
 
     private static string Place(Bottleneck bottleneck) =>
         string.Create(CultureInfo.InvariantCulture, $"{bottleneck.Resource} of {bottleneck.Where}, {100 * bottleneck.Utilisation:0} %");

@@ -111,16 +111,25 @@ public static class SummaryDocument
         if (result.Operations is { } operations)
             document.Insert(document.IndexOf("thresholds"), "operations", Of(operations));
         if (result.Projection.Count > 0)
-        {
-            document.Insert(document.IndexOf("thresholds"), "projection", List(result.Projection, Of));
-            if (result.ProjectedBottleneck is { } bottleneck)
-                document.Insert(document.IndexOf("thresholds"), "projectedBottleneck", Of(bottleneck));
-            document.Insert(document.IndexOf("thresholds"), "projectionGuesses",
-                List(result.ProjectionGuesses, text => JsonValue.Create(text)));
-        }
+            AddProjection(document, result);
         if (result.Hosts.Count > 0)
             document.Insert(document.IndexOf("storage"), "hosts", List(result.Hosts, Of));
         return document;
+    }
+
+    private static void AddProjection(JsonObject document, RunResult result)
+    {
+        void Add(string name, JsonNode value) => document.Insert(document.IndexOf("thresholds"), name, value);
+
+        Add("projection", List(result.Projection, figure => Of(figure, "metric")));
+        if (result.ProjectionStages.Count > 0)
+            Add("projectionStages", List(result.ProjectionStages, figure => Of(figure, "stage")));
+        if (result.ProjectionBasis is { } basis)
+            Add("projectionBasis",
+                new JsonObject { ["pilot"] = basis.Pilot, ["cpuFactor"] = basis.CpuFactor, ["traceHash"] = basis.TraceHash });
+        if (result.ProjectedBottleneck is { } bottleneck)
+            Add("projectedBottleneck", Of(bottleneck));
+        Add("projectionGuesses", List(result.ProjectionGuesses, text => JsonValue.Create(text)));
     }
 
     private static JsonObject Of(Bottleneck bottleneck) => new()
@@ -130,9 +139,9 @@ public static class SummaryDocument
         ["utilisation"] = Number(bottleneck.Utilisation),
     };
 
-    private static JsonObject Of(ProjectedFigure figure) => new()
+    private static JsonObject Of(ProjectedFigure figure, string kind) => new()
     {
-        ["metric"] = figure.Metric,
+        [kind] = figure.Metric,
         ["projected"] = Number(figure.Projected),
         ["low"] = Number(figure.Low),
         ["high"] = Number(figure.High),

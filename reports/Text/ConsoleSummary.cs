@@ -53,6 +53,8 @@ public static class ConsoleSummary
         if (result.Operations is not null)
             lines.Add($"  operations  {Findings.Operations(result)}");
         lines.AddRange(Compared(result));
+        if (ProjectionBrief.LargestDifference(result) is { } difference)
+            lines.Add($"  stages      {difference}{ProjectionBrief.Pilot(result)}");
         List<string> last = [Speed(result, peakMemory), $"  report      {reportPath}"];
         if (result.LastEvents.Count > 0)
             last.Add($"  events      {Path.Combine(Path.GetDirectoryName(reportPath) ?? "", EventPage.FileName)}");

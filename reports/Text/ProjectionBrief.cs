@@ -1,5 +1,6 @@
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Page;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Text;
 
@@ -10,6 +11,7 @@ internal static class ProjectionBrief
     [
         ("throughput.committedTps", "TPS"), ("finality.p50", "p50"), ("finality.p95", "p95"),
         ("node.cpuUtilisation.mean", "CPU per node"), ("node.memoryPeak.mean", "memory per node"),
+        (ProjectedFigure.P50WithoutWaits, "p50 less waits"), (ProjectedFigure.CpuPerTransaction, "CPU per transaction"),
     ];
 
     /// <summary>A row of names, then the rows projected, measured and error. Each starts with its label. Empty without a
@@ -26,4 +28,16 @@ internal static class ProjectionBrief
             ["error", .. shown.Select(c => ProjectionTable.ErrorText(c.Figure))],
         ];
     }
+
+    /// <summary>Names the stage whose projected time is furthest from the measured one; null if no stage has both.</summary>
+    public static string? LargestDifference(RunResult result) =>
+        result.ProjectionStages.Where(s => s.Projected is not null && s.Measured is not null)
+            .MaxBy(s => Math.Abs(s.Projected!.Value - s.Measured!.Value)) is { } stage
+        ? $"largest difference in {stage.Metric}: projected {NumberFormat.Milliseconds(stage.Projected)}, "
+            + $"measured {NumberFormat.Milliseconds(stage.Measured)}"
+        : null;
+
+    /// <summary>Says whether a pilot was used, as the end of a sentence; empty if that is unknown.</summary>
+    public static string Pilot(RunResult result) =>
+        result.ProjectionBasis is not { } basis ? "" : basis.Pilot ? "; projected with a pilot" : "; projected without a pilot";
 }

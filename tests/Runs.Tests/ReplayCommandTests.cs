@@ -21,6 +21,10 @@ public class ReplayCommandTests
             @"aurigraph-sim run 'my file.yaml' --seed 1 --set 'workload.stages[0].rate=1/s' --set 'description=it'\''s $HOME'",
             ReplayCommand.For("my file.yaml", 1, ["workload.stages[0].rate=1/s", "description=it's $HOME"]));
 
+    [Fact]
+    public void A_projection_without_a_pilot_is_repeated_without_one() => Assert.EndsWith(" --live --compare --no-pilot",
+        ReplayCommand.For("a.yaml", 7, [], new LiveArguments(false, null, "") { Pilot = false }), StringComparison.Ordinal);
+
     [Theory]
     [InlineData("--live", false, null)]
     [InlineData("--live --in-process", true, null)]

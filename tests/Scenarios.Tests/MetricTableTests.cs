@@ -7,8 +7,9 @@ namespace Aurigraph.Scenarios.Tests;
 /// <summary>Compares the hand-written table of metrics with the records of a result.</summary>
 public sealed class MetricTableTests
 {
-    // Excluded: inputs, values that only show whether a run had settled, and projections of a live run.
-    private static readonly string[] NotMeasured = ["seed", "slowdown", "operations.clients", "steadiness", "projectedBottleneck"];
+    // Excluded: inputs, values that only show whether a run had settled, and the comparison of a live run with its projection.
+    private static readonly string[] NotMeasured =
+        ["seed", "slowdown", "operations.clients", "steadiness", "projectedBottleneck", "projectionBasis", "delays"];
 
     // Series are written to separate files.
     private static readonly Type[] Series = [typeof(TimelineRow), typeof(PercentilePoint), typeof(ElectionRow), typeof(LeaderSpan),

@@ -48,6 +48,7 @@ internal sealed class RunReplay
             experiment.Consensus.Heartbeat)
         {
             Log = log,
+            AppendDelay = experiment.Consensus.AppendDelay,
         };
         Resources = new ResourceRecorder(Recorder, experiment.Deployment.Containers);
         _replay = new JournalReplay(Recorder, _clock, start);

@@ -48,16 +48,15 @@ public static class LiveSession
         LoadedScenario scenario, string output, LiveArguments live, EventLogFile? log, IProgressDisplay display,
         CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
-        if (live.Compare is not null && scenario.Experiment.Live.EmulateNetwork)
-            throw new LiveRunException("--compare projects onto this machine's own network, not an emulated one; remove it, "
-                + "and run the scenario without --live for the comparison.") { IsRefusal = true };
         if (live.Keep is not null)
             EnsureKeepable(live.Keep);
-        LiveProjection? projection = live.Compare is null ? null : PilotRun.Project(scenario, output, live, display, cancellation);
+        LiveProjection? projection = live.Compare is null ? null : LiveProjection.Of(scenario, output, live, display, cancellation);
+        if (projection is not null)
+            live = live with { Leader = projection.Leader };
         RunResult measured =
             Run(scenario, scenario.Experiment, output, live, Duration.Zero, log, display, cancellation, observer).Result;
         if (projection is not null && !measured.Partial)
-            measured = projection.AddTo(measured, cancellation);
+            measured = projection.AddTo(measured, scenario.Experiment);
         return Completed(scenario, scenario.Experiment, measured);
     }
 
@@ -78,7 +77,7 @@ public static class LiveSession
         EventLogFile? log, IProgressDisplay display, CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
         string folder = Path.GetFullPath(live.Keep ?? Path.Combine(output, $".{scenario.Experiment.Name}-live-{Environment.ProcessId}"));
-        return RunIn(folder, live.Keep is not null, scenario, experiment, live.InProcess, idle, null, log, display, cancellation, observer);
+        return RunIn(folder, scenario, experiment, live, idle, null, log, display, cancellation, observer);
     }
 
     /// <summary>Runs a scenario, or a variant of it with another load and other faults.</summary>
@@ -93,7 +92,8 @@ public static class LiveSession
     public static RunResult Execute(LoadedScenario scenario, ExperimentDefinition experiment, string folder, bool inProcess,
         Func<AddressBook, CancellationToken, Task>? whileRunning, IProgressDisplay display, CancellationToken cancellation) =>
         Completed(scenario, experiment,
-            RunIn(folder, keeps: false, scenario, experiment, inProcess, Duration.Zero, whileRunning, null, display, cancellation).Result);
+            RunIn(folder, scenario, experiment, new LiveArguments(inProcess, null, null), Duration.Zero, whileRunning, null, display,
+                cancellation).Result);
 
     /// <summary>Checks before a run that the files of the nodes can be kept in a folder, and creates it.</summary>
     private static void EnsureKeepable(string folder)
@@ -107,14 +107,14 @@ public static class LiveSession
     }
 
     private static LiveOutcome RunIn(
-        string folder, bool keeps, LoadedScenario scenario, ExperimentDefinition experiment, bool inProcess, Duration idle,
+        string folder, LoadedScenario scenario, ExperimentDefinition experiment, LiveArguments live, Duration idle,
         Func<AddressBook, CancellationToken, Task>? whileRunning, EventLogFile? log, IProgressDisplay display,
         CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
         Exception? failure = null;
         try
         {
-            return RunKept(folder, keeps, scenario, experiment, inProcess, idle, whileRunning, log, display, cancellation, observer);
+            return RunKept(folder, scenario, experiment, live, idle, whileRunning, log, display, cancellation, observer);
         }
         catch (Exception problem)
         {
@@ -123,13 +123,13 @@ public static class LiveSession
         }
         finally
         {
-            if (!keeps)
+            if (live.Keep is null)
                 new RunFolder(folder).Clear(failure);
         }
     }
 
     private static LiveOutcome RunKept(
-        string folder, bool keeps, LoadedScenario scenario, ExperimentDefinition experiment, bool inProcess, Duration idle,
+        string folder, LoadedScenario scenario, ExperimentDefinition experiment, LiveArguments live, Duration idle,
         Func<AddressBook, CancellationToken, Task>? whileRunning, EventLogFile? log, IProgressDisplay display,
         CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
@@ -147,10 +147,10 @@ public static class LiveSession
                 Digest = ScenarioDigest.Of(reading.ResolvedYaml),
                 Identity = new RunIdentity(ThisMachine.Version, ThisMachine.Environment),
                 WorkFolder = folder,
-                KeepsFolder = keeps,
-                Command = inProcess ? null : ThisProgram.Command,
+                KeepsFolder = live.Keep is not null,
+                Command = live.InProcess ? null : ThisProgram.Command,
                 // Between regions, finality depends on where the leader is. With the simulation's leader, the two can be compared.
-                FirstLeader = experiment.Live.EmulateNetwork ? FirstLeader.Of(experiment, cancellation) : NodeId.None,
+                FirstLeader = experiment.Live.EmulateNetwork && live.Leader.IsNone ? FirstLeader.Of(experiment, cancellation) : live.Leader,
                 IdleTime = idle,
                 Progress = (Action<RunProgress>)progress.Show + watched.Add + observer,
                 WhileRunning = whileRunning,

@@ -1,158 +1,131 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
+using Aurigraph.Calibration;
+using Aurigraph.Calibration.CostTables;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Runs;
 using Aurigraph.Measurement;
-using Aurigraph.NetworkModels;
-using Aurigraph.Reports.Summary;
+using Aurigraph.Runs.Live;
+using Aurigraph.Runs.Progress;
+using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Costs;
 using Aurigraph.Simulation;
+using Aurigraph.Simulation.Elections;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
 
 namespace Aurigraph.Runs.Projection;
 
-/// <summary>Projects a live run by simulating this machine: one host with its cores, memory and disk, loopback as the network, and the
-/// costs measured here. The CPU time of the load driver and of background work is reserved.</summary>
+/// <summary>The projection of a live run. It is complete before the run starts, so nothing that the run measures can enter it.</summary>
 public sealed class LiveProjection
 {
-    /// <summary>Largest share of the cores to reserve. A pilot on a busy machine may suggest more.</summary>
-    private const double ReservedMax = 0.7;
-
-    /// <summary>Smallest part of a container's quota that remains after background work: a share of the quota, and a number of
-    /// cores.</summary>
-    private static readonly (double Share, double Cores) QuotaMin = (0.05, 0.001);
-
-    /// <summary>Name of the host, the same as in live runs.</summary>
-    private const string MachineName = "this machine";
-
-    private static readonly string[] Metrics =
-    [
-        "throughput.committedTps", "finality.p50", "finality.p95", "finality.p99", "node.cpuUtilisation.mean", "node.memoryPeak.mean",
-        "storage.cacheHitRatio", "storage.readsPerTransaction",
-    ];
-
-    private readonly ExperimentDefinition _machine;
-    private readonly ExperimentDefinition _experiment;
-    private readonly double _backgroundPerNode;
+    private readonly RunFigures[] _simulated;
+    private readonly double? _latencyMs;
+    private readonly ProjectionBasis _basis;
     private readonly IReadOnlyList<string> _guesses;
+    private readonly Warning[] _warnings;
 
-    /// <summary>Creates the model of this machine.</summary>
-    /// <param name="experiment">The scenario.</param>
-    /// <param name="costs">Costs of operations on this machine.</param>
-    /// <param name="fit">Parameters found by a pilot run.</param>
-    public LiveProjection(ExperimentDefinition experiment, CostTable costs, PilotFit fit)
-    {
-        _machine = OnThisMachine(experiment, costs, fit);
-        (_experiment, _backgroundPerNode) = (experiment, fit.BackgroundCores / experiment.Deployment.AllNodes.Count());
-        _guesses = ProjectionGuesses.Of(costs, fit, _machine.Costs);
-    }
-
-    /// <summary>Places the scenario on a host that models this machine.</summary>
-    public static ExperimentDefinition OnThisMachine(ExperimentDefinition experiment, CostTable costs, PilotFit fit)
-    {
-        var memory = new ByteCount(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
-        double background = fit.BackgroundCores / experiment.Deployment.AllNodes.Count();
-        var host = new Host { Id = MachineName, Cores = Environment.ProcessorCount, Memory = memory };
-        return experiment with
-        {
-            Costs = costs with
-            {
-                WakeUpNs = fit.WakeUpNs,
-                MessagePerByteNs = costs.MessagePerByteNs * fit.WorkFactor,
-                HashPerByteNs = costs.HashPerByteNs * fit.WorkFactor,
-                BatchPerTransactionNs = costs.BatchPerTransactionNs * fit.WorkFactor,
-                ApplyPerTransactionNs = costs.ApplyPerTransactionNs * fit.WorkFactor,
-            },
-            Network = experiment.Network with
-            {
-                Nic = Bandwidth.Unlimited,
-                Default = experiment.Network.Default with { Latency = fit.Latency, Loss = 0 },
-                Local = new LocalLink(fit.Latency, fit.Bandwidth),
-                Links = [],
-            },
-            Deployment = experiment.Deployment with
-            {
-                Hosts = [host],
-                Containers = [.. experiment.Deployment.Containers.Select(c => c with { Host = host.Id, CpuLimit = CpuLimit.Quota,
-                    CoreShare = Remaining(QuotaOf(c, experiment), background * c.Nodes.Count) / c.Cores })],
-                Infrastructure = [new Reservation("driver and background of processes", host.Id,
-                    Math.Min(fit.BackgroundCores + fit.DriverCores, host.Cores * ReservedMax), new ByteCount(0))],
-            },
-        };
-    }
-
-    /// <summary>Simulates the scenario on this model.</summary>
-    public RunResult Simulate(CancellationToken cancellation) => Run(_machine, cancellation);
-
-    /// <summary>Adds the projection to the measured result.</summary>
-    /// <param name="measured">Result of the live run.</param>
+    /// <summary>Simulates a scenario with its costs, and with all costs at either end of their uncertainty.</summary>
+    /// <param name="scenario">The scenario on this machine.</param>
+    /// <param name="pilot">What a pilot found; null without one.</param>
+    /// <param name="inProcess">Whether all nodes of the live run are in one process.</param>
     /// <param name="cancellation">Cancels the simulations.</param>
-    /// <returns>The measured result with its projection.</returns>
-    public RunResult AddTo(RunResult measured, CancellationToken cancellation)
+    /// <exception cref="LiveRunException">The cost table cannot be read.</exception>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    public LiveProjection(ProjectedScenario scenario, PilotFit? pilot, bool inProcess, CancellationToken cancellation)
     {
-        ExperimentDefinition[] machines = [_machine, Scaled(-1), Scaled(1)];
-        RunResult[] simulated = [.. machines.AsParallel().AsOrdered().Select(m => Run(m, cancellation))];
-        JsonObject[] projected = [.. simulated.Select(Document)];
-        JsonObject live = SummaryDocument.Build(measured);
+        ArgumentNullException.ThrowIfNull(scenario);
+        double factor = pilot?.CpuFactor ?? 1;
+        ScenarioReading reading = scenario.Read(factor);
+        ExperimentDefinition experiment = reading.Experiment!;
+        ExperimentDefinition[] variants = [experiment, Scaled(experiment, -1), Scaled(experiment, 1)];
+        _simulated = [.. variants.AsParallel().AsOrdered().Select(e => Simulate(e, cancellation))];
+        cancellation.ThrowIfCancellationRequested();
+        Leader = experiment.Live.EmulateNetwork ? FirstLeader.Of(experiment, cancellation) : NodeId.None;
+        _latencyMs = experiment.Live.EmulateNetwork ? LatencyMs(scenario.ReadWithoutCosts().Experiment!, cancellation) : 0;
+        _basis = new ProjectionBasis(pilot is not null, factor, _simulated[0].Result.TraceHash, reading.ResolvedYaml);
+        _guesses = ProjectionGuesses.Of(experiment, pilot, inProcess);
+        _warnings = [.. reading.Warnings.Where(w => w.Code.StartsWith("costs.", StringComparison.Ordinal))
+            .Select(w => new Warning(w.Code, w.Text))];
+    }
+
+    /// <summary>The first leader of the projection, if the network is emulated; otherwise none.</summary>
+    public NodeId Leader { get; }
+
+    /// <summary>Projects a live run on this machine, after a calibration and a pilot if the options ask for them.</summary>
+    /// <exception cref="LiveRunException">The pilot cannot be run, or the cost table cannot be read.</exception>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    internal static LiveProjection Of(
+        LoadedScenario scenario, string output, LiveArguments live, IProgressDisplay display, CancellationToken cancellation)
+    {
+        string table = live.Compare!.Length > 0 ? Path.GetFullPath(live.Compare) : Calibrate(output, display, cancellation);
+        var projected = new ProjectedScenario(scenario, table, Environment.ProcessorCount, ThisMachine.Memory);
+        PilotFit? pilot = live.Pilot ? PilotRun.Fit(scenario, projected, output, live, display, cancellation) : null;
+        display.Say("Simulating the run on a model of this machine.");
+        var projection = new LiveProjection(projected, pilot, live.InProcess, cancellation);
+        // This process drives the load next, and may hold nodes. The garbage of the simulations must not be measured with them.
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        return projection;
+    }
+
+    /// <summary>Returns the result of a live run with the projection beside it.</summary>
+    /// <param name="measured">The result.</param>
+    /// <param name="experiment">What ran live.</param>
+    public RunResult AddTo(RunResult measured, ExperimentDefinition experiment)
+    {
+        var live = new RunFigures(measured, experiment);
+        Bottleneck bottleneck = _simulated[0].Result.Bottleneck;
         return measured with
         {
-            Projection = [.. Metrics.Select(metric =>
-            {
-                double?[] values = [.. projected.Select(d => Value(d, metric))];
-                return new ProjectedFigure(metric, values[0], values.Min(), values.Max(), Value(live, metric));
-            })],
-            ProjectedBottleneck = Named(simulated[0].Bottleneck),
+            Projection = Beside(live, run => run.Totals(_latencyMs)),
+            ProjectionStages = Beside(live, run => run.Stages()),
+            ProjectionBasis = _basis,
+            // Live runs have this name for the machine.
+            ProjectedBottleneck =
+                bottleneck.Where == $"host {ProjectedScenario.HostId}" ? bottleneck with { Where = "this machine" } : bottleneck,
             ProjectionGuesses = _guesses,
+            Warnings = [.. _warnings, .. measured.Warnings],
         };
     }
 
-    private static double QuotaOf(Container container, ExperimentDefinition experiment) =>
-        experiment.Live.CoresOf(container, Environment.ProcessorCount);
+    /// <summary>Simulates without safety checks, which do not change a run. A cancelled simulation has a partial result.</summary>
+    internal static RunFigures Simulate(ExperimentDefinition experiment, CancellationToken cancellation) => new(
+        SimulationRun.Execute(experiment with { SafetyChecks = false }, new RunIdentity(ThisMachine.Version, ThisMachine.Environment),
+            cancellation: cancellation).Result,
+        experiment);
 
-    private static double Remaining(double quota, double background) =>
-        Math.Max(quota - background, Math.Max(quota * QuotaMin.Share, QuotaMin.Cores));
-
-    /// <summary>The summary of a simulation, plus the CPU time of background work, which is not simulated.</summary>
-    private JsonObject Document(RunResult simulated)
+    private static string Calibrate(string output, IProgressDisplay display, CancellationToken cancellation)
     {
-        JsonObject summary = SummaryDocument.Build(simulated);
-        foreach ((NodeFigures figures, JsonNode? node) in simulated.Nodes.Zip(summary["nodes"]!.AsArray()))
-        {
-            double quota = QuotaOf(_experiment.Deployment.ContainerOf(figures.Id), _experiment);
-            node!["cpuUtilisation"] = ((figures.CpuUtilisation * _machine.Deployment.ContainerOf(figures.Id).CoreQuota)
-                + _backgroundPerNode) / quota;
-        }
-        return summary;
+        Directory.CreateDirectory(output);
+        string path = Path.GetFullPath(Path.Combine(output, ".costs-of-this-machine.yaml"));
+        using var progress = new CalibrationProgressLine(display);
+        CalibrationResult result = new Calibrator(CalibrationEffort.Full, progress.Show, cancellation).Run(output);
+        File.WriteAllText(path, CalibratedTable.Text(CalibratedTable.Of(
+            result, CostTableFile.Reference, "this-machine", DateTime.UtcNow, ThisMachine.Environment)));
+        return path;
     }
 
-    private static Bottleneck Named(Bottleneck found) => found.Where == $"host {MachineName}" ? found with { Where = MachineName } : found;
+    /// <summary>The part of finality that the emulated network accounts for. It depends on where the leader is, so it is unknown if the
+    /// simulation without costs elects another one.</summary>
+    private double? LatencyMs(ExperimentDefinition withoutCosts, CancellationToken cancellation)
+    {
+        double? latency = FirstLeader.Of(withoutCosts, cancellation) == Leader
+            ? Simulate(withoutCosts, cancellation).Result.Delays?.WithoutTimersP50 : null;
+        cancellation.ThrowIfCancellationRequested();
+        return latency;
+    }
+
+    private ProjectedFigure[] Beside(RunFigures live, Func<RunFigures, IReadOnlyList<(string Name, double? Value)>> figures)
+    {
+        IReadOnlyList<(string Name, double? Value)>[] projected = [.. _simulated.Select(figures)];
+        return [.. figures(live).Select((figure, i) => new ProjectedFigure(
+            figure.Name, projected[0][i].Value, projected.Min(p => p[i].Value), projected.Max(p => p[i].Value), figure.Value))];
+    }
 
     /// <summary>Raises or lowers all costs by their uncertainty.</summary>
-    private ExperimentDefinition Scaled(int side)
+    private static ExperimentDefinition Scaled(ExperimentDefinition experiment, int side)
     {
-        CostTable costs = _machine.Costs;
+        CostTable costs = experiment.Costs;
         foreach ((string key, double uncertainty) in costs.Uncertainties)
             costs = costs.Scaled(key, 1 + (side * uncertainty));
-        return _machine with { Costs = costs };
+        return experiment with { Costs = costs };
     }
-
-    private static RunResult Run(ExperimentDefinition experiment, CancellationToken cancellation) =>
-        SimulationRun.Execute(experiment with { SafetyChecks = false }, new RunIdentity(ThisMachine.Version, ThisMachine.Environment),
-            cancellation: cancellation).Result;
-
-    private static double? Value(JsonObject summary, string metric)
-    {
-        if (metric.StartsWith("node.", StringComparison.Ordinal))
-        {
-            string name = metric.Split('.')[1];
-            return summary["nodes"]!.AsArray().Select(n => Number(n![name])).Average();
-        }
-        JsonNode? value = summary;
-        foreach (string part in metric.Split('.'))
-            value = value?[part];
-        return Number(value);
-    }
-
-    /// <summary>Reads a JSON number, whole or not.</summary>
-    private static double? Number(JsonNode? value) =>
-        value is null ? null : double.Parse(value.ToJsonString(), CultureInfo.InvariantCulture);
 }

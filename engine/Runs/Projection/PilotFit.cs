@@ -1,56 +1,44 @@
-using Aurigraph.NetworkModels;
-using Aurigraph.Units;
-
 namespace Aurigraph.Runs.Projection;
 
-/// <summary>Parameters of this machine that a calibration cannot measure. A pilot run at a small part of the load provides them.</summary>
-public sealed record PilotFit
+/// <summary>The factor on all CPU costs with which a simulation of a pilot uses the CPU time that the pilot did.</summary>
+/// <param name="CpuFactor">The factor; above 0.</param>
+/// <param name="MeasuredCores">Cores that the nodes of the pilot used.</param>
+/// <param name="SimulatedCores">Cores that they use in the simulation with this factor.</param>
+public sealed record PilotFit(double CpuFactor, double MeasuredCores, double SimulatedCores)
 {
-    /// <summary>CPU time of a message whose receiver is idle, in nanoseconds: waking threads, system calls and actors.</summary>
-    public required double WakeUpNs { get; init; }
+    /// <summary>A table that is further off than this describes another machine, or the pilot was disturbed.</summary>
+    private const double FactorMax = 10;
 
-    /// <summary>CPU time of work per byte and per transaction, relative to the cost table. It includes copies, garbage collection and
-    /// journals.</summary>
-    public required double WorkFactor { get; init; }
+    /// <summary>Two pilots differ by more than this share.</summary>
+    private const double Tolerance = 0.01;
 
-    /// <summary>Latency of messages, including delays of the system's scheduler.</summary>
-    public required LatencyModel Latency { get; init; }
+    private const int StepsMax = 8;
 
-    /// <summary>Share of the machine's cores that was busy in the pilot, and that is busy at the projected load.</summary>
-    public (double InPilot, double Projected) Busy { get; init; }
+    /// <summary>Whether the factor explains the measured CPU time.</summary>
+    public bool Matches => Math.Abs(SimulatedCores - MeasuredCores) <= Tolerance * MeasuredCores;
 
-    /// <summary>Finality of the pilot that these parameters come from.</summary>
-    public PilotTail? Tail { get; init; }
-
-    /// <summary>Finality of a second pilot that was not used; null if there was only one.</summary>
-    public PilotTail? PassedOver { get; init; }
-
-    /// <summary>Bandwidth of loopback. This is assumed, not measured.</summary>
-    public Bandwidth Bandwidth { get; init; } = Bandwidth.FromBitsPerSecond(16e9);
-
-    /// <summary>Cores that all node processes use in total without load.</summary>
-    public required double IdleCores { get; init; }
-
-    /// <summary>Cores that all node processes use in total at the projected load for work that delays no message: idle wake-ups, garbage
-    /// collection, compilation.</summary>
-    public double BesideCores { get; init; }
-
-    /// <summary>Cores that all node processes use in total for work that is not simulated.</summary>
-    public double BackgroundCores => IdleCores + BesideCores;
-
-    /// <summary>Cores that the load driver uses at the projected load.</summary>
-    public required double DriverCores { get; init; }
-
-    /// <summary>The latency as text.</summary>
-    public string LatencyText => Latency is LognormalLatency lognormal
-        ? FormattableString.Invariant($"lognormal, median {lognormal.Median.Nanoseconds / 1e3:0.#} us, sigma {lognormal.Sigma:0.##}")
-        : FormattableString.Invariant($"{Latency.Mean.Nanoseconds / 1e3:0.#} us");
+    /// <summary>Finds the factor. CPU time grows more slowly than the costs, because a busier node does more work at once, so one step is
+    /// not enough.</summary>
+    /// <param name="measuredCores">Cores that the nodes of the pilot used.</param>
+    /// <param name="simulate">Returns the cores that they use in a simulation with a factor.</param>
+    public static PilotFit Of(double measuredCores, Func<double, double> simulate)
+    {
+        ArgumentNullException.ThrowIfNull(simulate);
+        var fit = new PilotFit(1, measuredCores, simulate(1));
+        for (int step = 0; step < StepsMax && !fit.Matches && fit.SimulatedCores > 0; step++)
+        {
+            double factor = Math.Round(Math.Clamp(fit.CpuFactor * measuredCores / fit.SimulatedCores, 1 / FactorMax, FactorMax), 3);
+            if (factor == fit.CpuFactor)
+                break;
+            fit = new PilotFit(factor, measuredCores, simulate(factor));
+        }
+        return fit;
+    }
 
     /// <inheritdoc/>
-    public override string ToString() => FormattableString.Invariant(
-        $"Pilot results: waking a receiver takes {WakeUpNs / 1000:0.0} us, work takes {WorkFactor:0.0} times the cost table, ")
-        + FormattableString.Invariant(
-            $"latency is {LatencyText} with {Busy.Projected * 100:0} % of the machine busy (pilot {Busy.InPilot * 100:0} %); ")
-        + FormattableString.Invariant($"{IdleCores:0.00} cores without load, {BesideCores:0.00} for background work, ")
-        + FormattableString.Invariant($"{DriverCores:0.00} for the driver.{(Tail is { } tail ? $" Finality of the pilot: {tail}." : "")}");
+    public override string ToString() =>
+        FormattableString.Invariant($"All CPU costs are {CpuFactor:0.###} times those of the table: ")
+        + FormattableString.Invariant($"a pilot used {MeasuredCores:0.###} cores")
+        + (Matches ? "." : FormattableString.Invariant(
+            $", but its simulation still uses {SimulatedCores:0.###}. Calibrate this machine while it is quiet."));
 }

@@ -1,94 +1,56 @@
-using System.Globalization;
-using Aurigraph.Calibration;
-using Aurigraph.Calibration.CostTables;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Runs;
 using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Progress;
-using Aurigraph.Scenarios;
-using Aurigraph.Scenarios.Costs;
+using Aurigraph.Runs.Scaling;
 using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Projection;
 
-/// <summary>Prepares the projection of a live run. Costs come from a table or a calibration, and the parameters in <see cref="PilotFit"/>
-/// from a pilot run at 10 % and then 30 % of the load. The pilot is short and its load is small, so the full load is still a genuine
-/// projection.</summary>
-public static class PilotRun
+/// <summary>Runs a design live for a short time at a low load, and fits the CPU costs of its projection to that.</summary>
+internal static class PilotRun
 {
-    private static readonly Duration Warmup = Duration.FromSeconds(8);
-    private static readonly Duration IdleTime = Duration.FromSeconds(5);
+    /// <summary>Share of the scenario's highest rate.</summary>
+    private const double LoadShare = 0.3;
 
-    /// <summary>Measured time at each of the two loads.</summary>
-    internal static readonly Duration StageTime = Duration.FromSeconds(4);
+    /// <summary>A simulation has a leader after this many of the longest election timeouts.</summary>
+    private const long ElectionTimeouts = 3;
 
-    /// <summary>The two loads, relative to the highest rate of the scenario.</summary>
-    internal static readonly (double Low, double High) Shares = (0.1, 0.3);
+    /// <summary>Shortest real time of the warm-up, and of the window.</summary>
+    private static readonly Duration PartMin = Duration.FromSeconds(8);
 
-    /// <summary>Runs the pilot and creates the projection.</summary>
+    /// <summary>Runs the pilot and returns the fit.</summary>
     /// <exception cref="LiveRunException">The pilot cannot be run, or the cost table cannot be read.</exception>
-    public static LiveProjection Project(LoadedScenario scenario, string output, LiveArguments live, IProgressDisplay display,
-        CancellationToken cancellation)
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    public static PilotFit Fit(LoadedScenario scenario, ProjectedScenario projected, string output, LiveArguments live,
+        IProgressDisplay display, CancellationToken cancellation)
     {
-        string table = live.Compare!.Length > 0 ? Path.GetFullPath(live.Compare) : Calibrate(output, display, cancellation);
-        ScenarioReading reading = ScenarioReader.Read(scenario.File, [.. scenario.Overrides, $"costs={table}"]);
-        if (!reading.IsValid)
-            throw new LiveRunException($"--costs: {reading.Errors[0]}") { IsRefusal = true };
-        ExperimentDefinition experiment = reading.Experiment;
-        LoadedScenario pilot = PilotOf(scenario);
-        (LiveOutcome seen, PilotTail? passedOver) = CalmOf(
-            () => LiveSession.Run(pilot, pilot.Experiment, output, live with { Keep = null }, IdleTime, null, display, cancellation),
-            display);
-        PilotFit fit = new PilotFitting(pilot.Experiment, experiment.Costs, seen, cancellation).Fit(experiment)
-            with { Tail = PilotTail.Of(seen.Result), PassedOver = passedOver };
+        _ = projected.Read(); // A wrong cost table is refused before any node starts.
+        ExperimentDefinition pilot = PilotOf(scenario.Experiment, Duration.Zero);
+        display.Say($"A pilot at {NumberFormat.Percent(LoadShare)} of the load measures the CPU time of the nodes; --no-pilot skips it.");
+        LiveOutcome seen = LiveSession.Run(scenario, pilot, output, live with { Keep = null }, Duration.Zero, null, display, cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        var fit = PilotFit.Of(new RunFigures(seen.Result, pilot).Cores, factor => SimulatedCores(projected, factor, cancellation));
         display.Say(fit.ToString());
-        return new LiveProjection(experiment, experiment.Costs, fit);
+        return fit;
     }
 
-    /// <summary>Runs the pilot, and runs it again if it was disturbed. Returns the less disturbed run, and the tail of the other one for
-    /// the report.</summary>
-    private static (LiveOutcome Seen, PilotTail? PassedOver) CalmOf(Func<LiveOutcome> run, IProgressDisplay display)
+    /// <summary>Cores that the nodes use in a simulation of the pilot.</summary>
+    internal static double SimulatedCores(ProjectedScenario projected, double cpuFactor, CancellationToken cancellation)
     {
-        LiveOutcome first = run();
-        if (PilotTail.Of(first.Result) is not { IsDisturbed: true } tail)
-            return (first, null);
-        display.Say($"The pilot was disturbed ({tail}) and runs again.");
-        LiveOutcome second = run();
-        return PilotTail.Of(second.Result) is { } again && again.IsLessDisturbedThan(tail) ? (second, tail)
-            : (first, PilotTail.Of(second.Result));
+        ExperimentDefinition experiment = projected.Read(cpuFactor).Experiment!;
+        // A live run waits for its leader. In a scale model, the election of a simulation can take longer than the whole pilot.
+        Duration election = experiment.Consensus.ElectionTimeoutMax * ElectionTimeouts;
+        double cores = LiveProjection.Simulate(PilotOf(experiment, election), cancellation).Cores;
+        cancellation.ThrowIfCancellationRequested();
+        return cores;
     }
 
-    private static string Calibrate(string output, IProgressDisplay display, CancellationToken cancellation)
+    private static ExperimentDefinition PilotOf(ExperimentDefinition experiment, Duration idle)
     {
-        Directory.CreateDirectory(output);
-        string path = Path.GetFullPath(Path.Combine(output, ".costs-of-this-machine.yaml"));
-        using var progress = new CalibrationProgressLine(display);
-        CalibrationResult result = new Calibrator(CalibrationEffort.Full, progress.Show, cancellation).Run(output);
-        File.WriteAllText(path, CalibratedTable.Text(CalibratedTable.Of(
-            result, CostTableFile.Reference, "this-machine", DateTime.UtcNow, ThisMachine.Environment)));
-        return path;
+        // The timers of a scale model can be seconds long.
+        var round = Duration.Max(experiment.Consensus.Heartbeat, experiment.Batching.MaxDelay + experiment.Consensus.AppendDelay);
+        var part = Duration.Max(PartMin, round * 2L);
+        return SteadyLoad.Of(experiment, LoadShare, idle, part, part);
     }
-
-    /// <summary>Creates the pilot: the scenario with small loads, without faults, for a short time. Containers have all their cores,
-    /// because otherwise the processes would still compile code at the end of the pilot. The pilot of a scale model has the
-    /// same slowdown, and takes the same real time as any other.</summary>
-    private static LoadedScenario PilotOf(LoadedScenario scenario)
-    {
-        // Overrides state times and rates at full speed.
-        double slowdown = scenario.Experiment.Live.Slowdown;
-        double peak = Math.Max(200, scenario.Experiment.Workload.PeakRate * slowdown);
-        string Time(Duration real) => $"{Text(real.Milliseconds / slowdown)}ms";
-        string[] overrides =
-        [
-            .. scenario.Overrides, $"warmup={Time(Warmup)}", $"duration={Time(StageTime * 2)}", "faults=[]",
-            "thresholds=[]", "live.coreShare=1",
-            $"workload.stages=[{{rate: {Text(peak * Shares.Low)}/s, for: {Time(Warmup + StageTime)}}}, " +
-            $"{{rate: {Text(peak * Shares.High)}/s, for: rest}}]",
-        ];
-        ScenarioReading reading = ScenarioReader.Read(scenario.File, overrides);
-        return reading.IsValid ? new LoadedScenario(scenario.File, overrides, reading.Experiment, reading)
-            : throw new LiveRunException($"A pilot of {scenario.File} cannot be created: {reading.Errors[0]}");
-    }
-
-    private static string Text(double value) => value.ToString("0.###", CultureInfo.InvariantCulture);
 }

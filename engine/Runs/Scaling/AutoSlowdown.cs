@@ -1,5 +1,4 @@
 using Aurigraph.Experiment;
-using Aurigraph.Experiment.Faults;
 using Aurigraph.Live.Runs;
 using Aurigraph.Measurement;
 using Aurigraph.Runs.Live;
@@ -80,8 +79,8 @@ public sealed class AutoSlowdown
         {
             display.Say(FormattableString.Invariant($"A pilot at --slowdown {factor} measures what the nodes need on this machine."));
             LoadedScenario scenario = At(factor);
-            LiveOutcome seen = LiveSession.Run(
-                scenario, PilotOf(scenario.Experiment), _output, live with { Keep = null }, IdleTime, null, display, cancellation);
+            ExperimentDefinition pilot = SteadyLoad.Of(scenario.Experiment, 1, Duration.Zero, Warmup, Window);
+            LiveOutcome seen = LiveSession.Run(scenario, pilot, _output, live with { Keep = null }, IdleTime, null, display, cancellation);
             cancellation.ThrowIfCancellationRequested();
             double cores = seen.Usage.Nodes(Warmup, Warmup + Window) + seen.Usage.Driver(Warmup, Warmup + Window);
             double share = cores / _fit.MachineCores;
@@ -98,25 +97,6 @@ public sealed class AutoSlowdown
                 throw new LiveRunException($"--slowdown auto: this machine did not carry the nodes: {basis}. " +
                     "Use fewer nodes or a larger machine, or name a factor.") { IsRefusal = true };
         }
-    }
-
-    /// <summary>The highest load without faults, for a short real time. Validators that join later stay away.</summary>
-    private static ExperimentDefinition PilotOf(ExperimentDefinition experiment)
-    {
-        var peak = new Rate(new LiveDemand(experiment).PeakRate);
-        return experiment with
-        {
-            Warmup = Warmup,
-            Duration = Window,
-            Drain = Duration.Zero,
-            Faults = [.. experiment.Faults.OfType<JoinFault>().Select(join => join with { At = ScaleModel.RunTimeMax })],
-            Workload = experiment.Workload with
-            {
-                Burst = null,
-                Trace = null,
-                Stages = [new LoadStage(Duration.Zero, Warmup + Window, peak, peak)],
-            },
-        };
     }
 
     private LoadedScenario At(double factor) => factor == 1 ? _fullSpeed : Slowed(_fullSpeed, factor);

@@ -18,7 +18,7 @@ internal sealed class SimulatedContainer : IKernelEvent
 
     public SimulatedContainer(
         Kernel kernel, Container definition, ExperimentDefinition experiment, VirtualNetwork network, SimulatedHost? host,
-        double quotaPhase)
+        double quotaPhase, NetworkHost? onNetwork)
     {
         Definition = definition;
         Host = host;
@@ -28,7 +28,7 @@ internal sealed class SimulatedContainer : IKernelEvent
         _firstOnDisk = host?.AddToDisk(definition) ?? 0;
         Memory = new ContainerMemory(
             kernel, ContainerMemorySettings.Of(definition, experiment.Deployment.OnMemoryLimit), this, host?.Memory);
-        Network = network.AddContainer(definition.Id, Cores, host?.Network);
+        Network = network.AddContainer(definition.Id, Cores, onNetwork);
         _availableMemory = host is null ? definition.Memory : ByteCount.Min(definition.Memory, host.Memory.Unreserved);
         LacksMemory = definition.FixedMemory > definition.Memory || host?.Memory.TryReserve(definition.FixedMemory) == false;
         if (experiment.Pauses is { } pauses)

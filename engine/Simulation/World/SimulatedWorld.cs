@@ -44,6 +44,7 @@ internal sealed class SimulatedWorld : IDisposable
             experiment.Consensus.Heartbeat)
         {
             Log = log,
+            AppendDelay = experiment.Consensus.AppendDelay,
         };
         Hosts = [.. experiment.Deployment.Hosts.Select(h => new SimulatedHost(Kernel, h, experiment, Network))];
         Containers = BuildContainers();
@@ -144,7 +145,8 @@ internal sealed class SimulatedWorld : IDisposable
         {
             SimulatedHost? host = definition.Host is { } id ? hosts[id] : null;
             double quotaPhase = definition is { Host: null, HasQuota: true } ? quotasMade++ / quotas : 0;
-            var container = new SimulatedContainer(Kernel, definition, Experiment, Network, host, quotaPhase);
+            NetworkHost? onNetwork = definition.HostOnNetwork is { } shared ? hosts[shared].Network : null;
+            var container = new SimulatedContainer(Kernel, definition, Experiment, Network, host, quotaPhase, onNetwork);
             for (int i = 0; i < definition.Nodes.Count; i++)
             {
                 var node = new SimulatedNode(settings.Build(definition, i), container, i, parts);

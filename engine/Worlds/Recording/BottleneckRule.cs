@@ -33,10 +33,15 @@ internal static class BottleneckRule
     public static IEnumerable<Bottleneck> Hardware(IReadOnlyList<HostFigures> hosts, IReadOnlyList<ContainerFigures> containers) =>
     [
         .. hosts.SelectMany(h => Machine($"host {h.Id}", h.CpuUtilisation, h.EgressUtilisation, h.IngressUtilisation, h.DiskUtilisation)),
-        .. containers.SelectMany(c => hosts.Any(h => h.Id == c.Host)
-            ? [new Bottleneck("cpu", c.Id, c.CpuUtilisation)]
+        .. containers.SelectMany(c => hosts.FirstOrDefault(h => h.Id == c.Host) is { } host
+            ? [new Bottleneck("cpu", c.Id, c.CpuUtilisation), .. OtherNic(c, host)]
             : Machine(c.Id, c.CpuUtilisation, c.EgressUtilisation, c.IngressUtilisation, c.DiskUtilisation)),
     ];
+
+    /// <summary>With <c>networkHost</c>, a container does not use the NIC of its host.</summary>
+    private static Bottleneck[] OtherNic(ContainerFigures container, HostFigures host) =>
+        (container.EgressUtilisation, container.IngressUtilisation) == (host.EgressUtilisation, host.IngressUtilisation) ? []
+        : [new("egress", container.Id, container.EgressUtilisation), new("ingress", container.Id, container.IngressUtilisation)];
 
     private static Bottleneck[] Machine(string name, double cpu, double egress, double ingress, double disk) =>
         [new("cpu", name, cpu), new("egress", name, egress), new("ingress", name, ingress), new("disk", name, disk)];

@@ -26,6 +26,7 @@ public sealed class RecordedFigures(Recorder recorder)
             Finality = finality.ToDistribution(),
             Intervals = Intervals(),
             Phases = Phases(),
+            Delays = new DelayFigures(recorder.LogWrites.MeanMs, recorder.Transactions.WithoutTimers.ToDistribution().P50),
             Batches = recorder.Batches.Figures(),
             Consensus = Consensus(window, end),
             Nodes = world.Nodes,

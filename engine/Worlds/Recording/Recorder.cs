@@ -33,6 +33,12 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
     /// <summary>Records batches.</summary>
     public BatchRecorder Batches { get; } = new(window);
 
+    /// <summary>Records how long the log writes of validators take.</summary>
+    public LogWriteRecorder LogWrites { get; } = new(window);
+
+    /// <summary>The time for which a leader collects entries for an append.</summary>
+    public Duration AppendDelay { get => Transactions.AppendWaits.Delay; init => Transactions.AppendWaits.Delay = value; }
+
     /// <summary>Records leaders and elections.</summary>
     public LeadershipRecorder Leadership => _leadership ??= new LeadershipRecorder(window, Members, Standstills);
 
@@ -145,6 +151,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 break;
             case Proposed proposed:
                 Commits.OnProposed(proposed.Index, now);
+                Transactions.AppendWaits.OnProposed(proposed.Node, now);
                 break;
             case Committed committed:
                 Commits.OnCommitted(committed.Node, committed.IsLeader, committed.Entries, now);
@@ -180,7 +187,21 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 NodeStopped?.Invoke(failed.Node);
                 break;
             default:
+                RecordLog(nodeEvent, now);
                 break;
+        }
+    }
+
+    private void RecordLog(NodeEvent nodeEvent, VirtualTime now)
+    {
+        if (nodeEvent is LogAppended appended)
+        {
+            LogWrites.OnAppended(appended.Node, appended.Entries[^1].Index, now);
+            Transactions.AppendWaits.OnEnded(appended.Node, now);
+        }
+        else if (nodeEvent is Durable durable)
+        {
+            LogWrites.OnDurable(durable.Node, durable.Entries[^1].Index, now);
         }
     }
 
@@ -190,6 +211,8 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         long abandoned = Transactions.OnDied(node, now);
         Clients?.OnAbandoned(node, abandoned);
         Leadership.OnDied(node, now);
+        LogWrites.OnDied(node);
+        Transactions.AppendWaits.OnEnded(node, now);
         Clock(Windows, node).Set(blocked: false, now);
         Clock(Stalls, node).Set(blocked: false, now);
     }

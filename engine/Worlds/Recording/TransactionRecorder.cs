@@ -29,6 +29,12 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     /// <summary>Time from when a transaction was due to its commit at the leader.</summary>
     public LatencyHistogram SubmitToCommit { get; } = new();
 
+    /// <summary>Finality less the time in the open batch, and less the <see cref="AppendWaits"/> after the leader had the batch.</summary>
+    public LatencyHistogram WithoutTimers { get; } = new();
+
+    /// <summary>When leaders waited to fill their appends.</summary>
+    public AppendWaits AppendWaits { get; } = new();
+
     /// <summary>Time from when a transaction was due until a quorum has applied it.</summary>
     public LatencyHistogram SubmitToApplied { get; } = new();
 
@@ -162,6 +168,7 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
         standstills.OnFinal(now);
         standstills.OnWork(InFlight > 0, now);
         Span<Duration> phases = stackalloc Duration[Phases.Length];
+        Duration waited = AppendWaits.Between(Between(batch.ClosedAt, stamp.Held, now), now);
         foreach (TransactionGroup group in batch.Groups)
         {
             _outstanding.Settled(group.Scheduled);
@@ -176,6 +183,7 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
             for (int i = 0; i < phases.Length; i++)
                 Phases[i].Record(phases[i], counted);
             SubmitToCommit.Record(now - mean - phases[^1], counted);
+            WithoutTimers.Record(Duration.Max(Duration.Zero, now - mean - phases[1] - waited), counted);
         }
     }
 

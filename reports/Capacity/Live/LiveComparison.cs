@@ -12,4 +12,7 @@ public sealed record LiveComparison(string Scenario, DateOnly Date, MachineEnvir
 {
     /// <summary>Shown in reports when no comparison is known.</summary>
     public const string NoneKnown = "No live run has been compared on this machine: the error of the projection is unknown.";
+
+    /// <summary>Whether the projection was fitted to a pilot run; null if the result does not say.</summary>
+    public bool? Pilot { get; init; }
 }

@@ -29,7 +29,11 @@ public static class LiveComparisonFile
         ProjectedFigure[] figures = [.. projection.Select(f => Figure(f)
             ?? throw new ResultFileException(result.Path, "the field `projection` is not a list of figures with a `metric`.", Remedy))];
         return new LiveComparison(ResultFile.Text(result.Document["scenario"])!,
-            DateOnly.FromDateTime(File.GetLastWriteTimeUtc(result.Path)), Machine(result.Document["environment"]), figures);
+            DateOnly.FromDateTime(File.GetLastWriteTimeUtc(result.Path)), Machine(result.Document["environment"]), figures)
+        {
+            Pilot = (result.Document["projectionBasis"] as JsonObject)?["pilot"] is JsonValue pilot && pilot.TryGetValue(out bool used)
+                ? used : null,
+        };
     }
 
     /// <summary>Returns the newest comparison among the results in the given folders, each in its own subfolder; null when there is none.

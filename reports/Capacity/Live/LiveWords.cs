@@ -38,6 +38,7 @@ internal static class LiveWords
         string machine = facts.Length == 0 ? "on an unnamed machine" : $"on {string.Join(", ", facts)}";
         string other = facts.Length > 0 && (live.Machine.Cores, live.Machine.Cpu) != (here.Cores, here.Cpu)
             ? ", not the machine of this study" : "";
-        return $"Live run of {live.Scenario}, {date}, {machine}{other}; errors in percent of the measured value";
+        string pilot = live.Pilot is not { } used ? "" : used ? ", projected with a pilot" : ", projected without a pilot";
+        return $"Live run of {live.Scenario}, {date}, {machine}{other}{pilot}; errors in percent of the measured value";
     }
 }

@@ -49,6 +49,11 @@ internal sealed class RunArguments
         HelpName = "FILE",
     };
 
+    private readonly Option<bool> _noPilot = new("--no-pilot")
+    {
+        Description = "With --compare: projects from the cost table alone, as `run` and `capacity` do, without a pilot run of the design.",
+    };
+
     private readonly Option<bool> _emulateNetwork = new("--emulate-network")
     {
         Description = "With --live: gives the connections the latency, bandwidth and loss of the scenario's network.",
@@ -61,7 +66,7 @@ internal sealed class RunArguments
     {
         command.Add(_file);
         foreach (Option option in (Option[])[_output, _seed, _set, _json, _stream, _junit, _force, _live, _inProcess, _keep, _compare,
-            _costs, _emulateNetwork])
+            _costs, _noPilot, _emulateNetwork])
             command.Add(option);
         _slowdown.AddTo(command);
         command.Validators.Add(Validate);
@@ -80,7 +85,9 @@ internal sealed class RunArguments
             Stream = parsed.GetValue(_stream),
             JUnit = parsed.GetValue(_junit),
             Force = parsed.GetValue(_force),
-            Live = parsed.GetValue(_live) ? new LiveArguments(parsed.GetValue(_inProcess), parsed.GetValue(_keep), compared) : null,
+            Live = parsed.GetValue(_live)
+                ? new LiveArguments(parsed.GetValue(_inProcess), parsed.GetValue(_keep), compared) { Pilot = !parsed.GetValue(_noPilot) }
+                : null,
         };
     }
 
@@ -95,6 +102,8 @@ internal sealed class RunArguments
                 "add --live, or name a factor such as --slowdown 10.");
         if (!parsed.GetValue(_compare) && parsed.GetValue(_costs) is not null)
             parsed.AddError("--costs needs --compare; add it or remove --costs.");
+        if (!parsed.GetValue(_compare) && parsed.GetValue(_noPilot))
+            parsed.AddError("--no-pilot needs --compare; add it or remove --no-pilot.");
         if (parsed.GetValue(_json) && parsed.GetValue(_stream))
             parsed.AddError("--json and --stream both need standard output; remove one of them.");
     }

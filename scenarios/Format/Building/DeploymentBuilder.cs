@@ -41,6 +41,7 @@ internal static class DeploymentBuilder
                     Memory = group.Get(DeploymentKeys.Memory),
                     Region = group.GetOr(DeploymentKeys.Region, null),
                     Host = group.GetOr(DeploymentKeys.Host, null),
+                    NetworkHost = group.GetOr(DeploymentKeys.NetworkHost, null),
                     CpuLimit = group.GetOr(DeploymentKeys.CpuLimit, CpuLimit.Pinned),
                     Follow = group.GetOr(DeploymentKeys.Follow, StreamContent.Full),
                     Processes = processPerNode ? nodes : 1,

@@ -44,6 +44,8 @@ internal sealed class HostChecks
 
     private void Container(KeyValues group)
     {
+        if (group.TryGet(DeploymentKeys.NetworkHost, out string? onNetwork) && onNetwork != Experiment.Container.NoHost)
+            Known(group, DeploymentKeys.NetworkHost, onNetwork, out _);
         bool quota = group.TryGet(DeploymentKeys.CpuLimit, out CpuLimit limit) && limit == CpuLimit.Quota;
         if (!group.TryGet(DeploymentKeys.Host, out string? name))
         {

@@ -40,6 +40,9 @@ internal static class DeploymentKeys
         "Region of the containers. The links of `network` refer to it.");
     public static readonly Key<string> Host = new("host", TextShape.Name,
         "`id` of the host that the containers run on.") { DefaultNote = "none: it shares nothing" };
+    public static readonly Key<string> NetworkHost = new("networkHost", TextShape.Name,
+        "`id` of the host that the containers are on for the network and for faults, or `none` for a NIC of their own. Cores, memory " +
+        "and disk stay those of `host`. Ceilings and rollouts use only `host`.") { DefaultNote = "from `host`" };
     public static readonly Key<CpuLimit> CpuLimit = new("cpuLimit",
         new ChoiceShape<CpuLimit>(("pinned", Experiment.CpuLimit.Pinned), ("quota", Experiment.CpuLimit.Quota)),
         "`pinned`: a container has its cores to itself and uses no others. `quota`: it may use every core of its host, " +
@@ -54,8 +57,8 @@ internal static class DeploymentKeys
         new GroupShape("the runtime of a container", RuntimeBase) { Flow = true }, "Runtime settings of these containers.");
     public static readonly Key<KeyValues> Node = new("node",
         new GroupShape("the node settings of a container", Threads, ThreadStack) { Flow = true }, "Thread settings of these containers.");
-    public static readonly GroupShape Container = new("a container", Role, Count, Nodes, Cores, Memory, Region, Host, CpuLimit, Follow,
-        Storage, Runtime, Node) { Flow = true };
+    public static readonly GroupShape Container = new("a container", Role, Count, Nodes, Cores, Memory, Region, Host, NetworkHost,
+        CpuLimit, Follow, Storage, Runtime, Node) { Flow = true };
 
     public static readonly Key<string> Name = new("name", TextShape.Name,
         "Name of the deployment, shown in reports.") { DefaultNote = "name in the catalog or of the file, or `inline`" };

@@ -12,6 +12,7 @@ public sealed class SlowdownOptionTests
     [InlineData("run small.yaml --slowdown auto", "--slowdown auto needs --live")]
     [InlineData("run small.yaml --live --slowdown auto --set duration=20h --set workload.stages[0].rate=900M/s", "more than a day")]
     [InlineData("run small.yaml --emulate-network", "--emulate-network needs --live")]
+    [InlineData("run small.yaml --live --no-pilot", "--no-pilot needs --compare")]
     [InlineData("node --config small.yaml --id validator-1 --slowdown auto", "a number of at least 1 was expected")]
     [InlineData("capacity small.yaml --set live.slowdown=2", "takes no scale model")]
     [InlineData("rollout small.yaml --set live.slowdown=2", "takes no scale model")]

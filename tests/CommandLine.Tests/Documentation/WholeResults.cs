@@ -22,6 +22,8 @@ internal static class WholeResults
             FinalityCorrected = SampleResult.Result.Finality,
             Operations = SampleResult.Operations,
             Projection = Projection,
+            ProjectionStages = [new("disk", 2, 1, 3, 2)],
+            ProjectionBasis = new(Pilot: false, 1, "0", SampleResult.Yaml),
             ProjectedBottleneck = SampleResult.Result.Bottleneck,
             Standstills = [new(6_000, 7_000)],
             MemoryShortages = [new("validator-container-1", 2, 1)],

@@ -24,6 +24,31 @@ public sealed class ProjectionTableTests
     }
 
     [Fact]
+    public void Stages_are_in_the_page_and_in_the_summary()
+    {
+        RunResult result = Projected with
+        {
+            ProjectionStages = [new("disk", 20, 10, 30, 40)],
+            ProjectionBasis = new(Pilot: true, 1.25, "ab", "name: a"),
+        };
+        JsonObject summary = SummaryDocument.Build(result);
+
+        Assert.Contains("largest difference in disk: projected 20 ms, measured 40 ms", ProjectionTable.Html(result), StringComparison.Ordinal);
+        Assert.Equal("""[{"stage":"disk","projected":20,"low":10,"high":30,"measured":40,"errorPercent":-50}]""",
+            summary["projectionStages"]!.ToJsonString());
+        Assert.Equal("""{"pilot":true,"cpuFactor":1.25,"traceHash":"ab"}""", summary["projectionBasis"]!.ToJsonString());
+    }
+
+    [Theory]
+    [InlineData(ProjectedFigure.CpuPerTransaction, 0.25, "250 us")]
+    [InlineData(ProjectedFigure.CpuPerTransaction, 12, "12 ms")]
+    [InlineData(ProjectedFigure.P50WithoutWaits, 12, "12 ms")]
+    [InlineData("cpu[slim].cores", 0.25, "0.250 cores")]
+    [InlineData("container[slim].memoryPeak.mean", 163e6, "163.0 MB")]
+    public void Figures_have_their_units(string metric, double value, string text) =>
+        Assert.Equal(text, ProjectionTable.ValueText(metric, value));
+
+    [Fact]
     public void Only_projected_runs_have_guesses_in_their_summary()
     {
         JsonObject summary = SummaryDocument.Build(Projected);

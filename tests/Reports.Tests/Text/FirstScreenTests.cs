@@ -15,6 +15,11 @@ public sealed class FirstScreenTests
             new("finality.p95", 15, null, null, 100), new("finality.p99", 20, null, null, 200),
             new("node.cpuUtilisation.mean", 0.1, null, null, 0.2), new("node.memoryPeak.mean", 163e6, null, null, 100e6),
         ],
+        ProjectionStages =
+        [
+            new("admission", 0.1, null, null, 1), new("ordering", 12, null, null, 15), new("disk", null, null, null, 90),
+        ],
+        ProjectionBasis = new(Pilot: false, 1, "0", ""),
     };
 
     [Fact]
@@ -29,6 +34,10 @@ public sealed class FirstScreenTests
             ],
             table.Select(l => string.Join('|', l.Split("  ", StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))));
     }
+
+    [Fact]
+    public void The_terminal_names_the_stage_that_is_off_by_the_most_time() => Assert.Contains(
+        "  stages      largest difference in ordering: projected 12 ms, measured 15 ms; projected without a pilot", Lines(Compared));
 
     [Fact]
     public void The_page_has_errors_and_the_meaning_of_a_scale_model_above_its_charts()

@@ -56,11 +56,12 @@ internal sealed class EmulatedNetwork
             Lines((FirstLineOf(sender), NicOf(sender)), (linkLine, link.Bandwidth), (FirstLineOf(receiver) + 1, NicOf(receiver))));
     }
 
-    private static string HostOf(Container container) => container.Host ?? container.Id;
+    private static string HostOf(Container container) => container.HostOnNetwork ?? container.Id;
 
     private long FirstLineOf(Container container) => 3L * _hosts.IndexOf(HostOf(container));
 
-    private Bandwidth NicOf(Container container) => _deployment.HostOf(container)?.Nic ?? _model.Nic;
+    private Bandwidth NicOf(Container container) =>
+        _deployment.Hosts.FirstOrDefault(h => h.Id == container.HostOnNetwork)?.Nic ?? _model.Nic;
 
     private SharedLine[] Lines(params (long Number, Bandwidth Bandwidth)[] lines) =>
         [.. lines.Where(l => !l.Bandwidth.IsUnlimited).Select(l => new SharedLine(_lines, l.Number, l.Bandwidth))];
