@@ -163,7 +163,7 @@ public static class LiveSession
 
     private static RunResult Completed(LoadedScenario scenario, ExperimentDefinition experiment, RunResult measured) =>
         ResultCompletion.Complete(
-            measured with { Warnings = [.. scenario.Reading.Warnings.Select(w => new Warning(w.Code, w.Text)), .. measured.Warnings] },
+            measured with { Warnings = [.. scenario.Reading.Warnings.Select(w => new Warning(w.Code, w.Text)).Union(measured.Warnings)] },
             experiment);
 
     /// <summary>Sets free ports, unless the scenario has its own live settings. Draws a secret for the run, unless the scenario has one or
