@@ -9,28 +9,35 @@ public sealed record PilotFit(double CpuFactor, double MeasuredCores, double Sim
     /// <summary>A table that is further off than this describes another machine, or the pilot was disturbed.</summary>
     private const double FactorMax = 10;
 
-    /// <summary>Two pilots differ by more than this share.</summary>
+    /// <summary>The relative difference in CPU time at which the search ends.</summary>
     private const double Tolerance = 0.01;
 
     private const int StepsMax = 8;
 
+    /// <summary>Limits a step where CPU time hardly follows the costs, as on saturated cores.</summary>
+    private const double SlopeMin = 0.2;
+
     /// <summary>Whether the factor explains the measured CPU time.</summary>
     public bool Matches => Math.Abs(SimulatedCores - MeasuredCores) <= Tolerance * MeasuredCores;
 
-    /// <summary>Finds the factor. CPU time grows more slowly than the costs, because a busier node does more work at once, so one step is
-    /// not enough.</summary>
+    /// <summary>Finds the factor by the secant method. CPU time grows more slowly than the costs, because a busier node does more work at
+    /// once.</summary>
     /// <param name="measuredCores">Cores that the nodes of the pilot used.</param>
     /// <param name="simulate">Returns the cores that they use in a simulation with a factor.</param>
     public static PilotFit Of(double measuredCores, Func<double, double> simulate)
     {
         ArgumentNullException.ThrowIfNull(simulate);
         var fit = new PilotFit(1, measuredCores, simulate(1));
+        double slope = 1; // Of CPU time over the factor, both logarithmic.
         for (int step = 0; step < StepsMax && !fit.Matches && fit.SimulatedCores > 0; step++)
         {
-            double factor = Math.Round(Math.Clamp(fit.CpuFactor * measuredCores / fit.SimulatedCores, 1 / FactorMax, FactorMax), 3);
+            double wanted = fit.CpuFactor * Math.Pow(measuredCores / fit.SimulatedCores, 1 / slope);
+            double factor = Math.Round(Math.Clamp(wanted, 1 / FactorMax, FactorMax), 3);
             if (factor == fit.CpuFactor)
                 break;
-            fit = new PilotFit(factor, measuredCores, simulate(factor));
+            double cores = simulate(factor);
+            slope = Math.Clamp(Math.Log(cores / fit.SimulatedCores) / Math.Log(factor / fit.CpuFactor), SlopeMin, 1);
+            fit = new PilotFit(factor, measuredCores, cores);
         }
         return fit;
     }

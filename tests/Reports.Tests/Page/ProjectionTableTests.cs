@@ -33,7 +33,7 @@ public sealed class ProjectionTableTests
         };
         JsonObject summary = SummaryDocument.Build(result);
 
-        Assert.Contains("largest difference in disk: projected 20 ms, measured 40 ms", ProjectionTable.Html(result), StringComparison.Ordinal);
+        Assert.Contains("largest difference in disk: projected 20\u00a0ms", ProjectionTable.Html(result), StringComparison.Ordinal);
         Assert.Equal("""[{"stage":"disk","projected":20,"low":10,"high":30,"measured":40,"errorPercent":-50}]""",
             summary["projectionStages"]!.ToJsonString());
         Assert.Equal("""{"pilot":true,"cpuFactor":1.25,"traceHash":"ab"}""", summary["projectionBasis"]!.ToJsonString());

@@ -119,6 +119,10 @@ public sealed class ProjectedScenarioTests
     }
 
     [Fact]
+    public void The_fit_converges_where_cpu_time_grows_slowly() =>
+        Assert.Equal(4, PilotFit.Of(Math.Pow(4, 0.25), factor => Math.Pow(factor, 0.25)).CpuFactor, 0.01);
+
+    [Fact]
     public void A_pilot_that_no_factor_explains_says_so()
     {
         var fit = PilotFit.Of(2, factor => Math.Min(0.1 * factor, 0.5));
