@@ -19,7 +19,7 @@ internal sealed class SimulatedContainer : IKernelEvent
 
     public SimulatedContainer(
         Kernel kernel, Container definition, ExperimentDefinition experiment, VirtualNetwork network, SimulatedHost? host,
-        double quotaPhase)
+        double quotaPhase, NetworkHost? onNetwork)
     {
         Definition = definition;
         Host = host;
@@ -31,7 +31,7 @@ internal sealed class SimulatedContainer : IKernelEvent
             kernel, ContainerMemorySettings.Of(definition, experiment.Deployment.OnMemoryLimit), this, host?.Memory);
         if (experiment.Costs.Node.IsStated)
             (Loops, Runtimes) = CreateThreads(kernel, experiment);
-        Network = network.AddContainer(definition.Id, Loops.Count > 0 ? new EventLoops(Cores, Loops) : Cores, host?.Network);
+        Network = network.AddContainer(definition.Id, Loops.Count > 0 ? new EventLoops(Cores, Loops) : Cores, onNetwork);
         _availableMemory = host is null ? definition.Memory : ByteCount.Min(definition.Memory, host.Memory.Unreserved);
         LacksMemory = definition.FixedMemory > definition.Memory || host?.Memory.TryReserve(definition.FixedMemory) == false;
         if (experiment.Pauses is { } pauses)
