@@ -1,5 +1,4 @@
 using Aurigraph.Simulation.Time;
-using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Disk;
 
@@ -11,9 +10,6 @@ internal sealed class DiskOperation
 
     /// <summary>The incarnation of that node. If it has ended, the completion does not fire.</summary>
     public int Incarnation { get; set; }
-
-    /// <summary>The size of the request.</summary>
-    public long Bytes { get; set; }
 
     /// <summary>Bytes that are not transferred yet.</summary>
     public long Remaining { get; set; }
@@ -30,8 +26,12 @@ internal sealed class DiskOperation
     /// <summary>The size of each block in a scattered read; 0 for sequential operations.</summary>
     public double BytesPerBlock { get; set; }
 
-    /// <summary>The earliest completion time. It covers latency during which the disk serves other requests.</summary>
-    public VirtualTime NotBefore { get; set; }
+    /// <summary>The kind of traffic, which determines its queue.</summary>
+    public DiskTraffic Traffic { get; set; }
+
+    /// <summary>The earliest completion, by <see cref="VirtualDisk.ClockOf"/> its node. It covers latency during which the disk serves
+    /// other requests.</summary>
+    public double NotBeforeNs { get; set; }
 
     /// <summary>The next operation in the same <see cref="DiskQueue"/>.</summary>
     public DiskOperation? Next { get; set; }

@@ -29,4 +29,19 @@ internal struct DiskQueue
         Count--;
         return first;
     }
+
+    /// <summary>Removes the operations that meet a condition, and returns them. Both queues keep their order.</summary>
+    public DiskQueue TakeAll(Func<DiskOperation, bool> condition)
+    {
+        DiskQueue taken = default;
+        for (int left = Count; left > 0; left--)
+        {
+            DiskOperation operation = Take();
+            if (condition(operation))
+                taken.Add(operation);
+            else
+                Add(operation);
+        }
+        return taken;
+    }
 }

@@ -12,6 +12,10 @@ public sealed record DiskSettings
     /// <summary>The duration of a sync, however much it makes durable; not negative.</summary>
     public required Duration SyncLatency { get; init; }
 
+    /// <summary>How much syncs vary, from 0 to 10: the standard deviation of the natural logarithm of their durations, which are lognormal
+    /// with <see cref="SyncLatency"/> as the median. With 0, all syncs take the same time and nothing is drawn.</summary>
+    public double SyncSpread { get; init; }
+
     /// <summary>Write throughput; positive.</summary>
     public required Bandwidth Bandwidth { get; init; }
 
@@ -53,6 +57,7 @@ public sealed record DiskSettings
     {
         Require(Nodes >= 1, $"it needs at least one node, not {Nodes}");
         Require(SyncLatency >= Duration.Zero, $"the sync latency must not be negative, but is {SyncLatency}");
+        Require(SyncSpread is >= 0 and <= 10, $"the spread of its syncs must lie between 0 and 10, not {SyncSpread}");
         Require(Bandwidth.BytesPerSecond > 0, $"its bandwidth must be positive, not {Bandwidth.BytesPerSecond} bytes per second");
         Require(
             ReadBandwidth is null or { BytesPerSecond: > 0 },

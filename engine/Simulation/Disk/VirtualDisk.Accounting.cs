@@ -2,10 +2,12 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Disk;
 
-/// <content>Counters. Busy time includes the operation in progress; bytes count when their transfer ends.</content>
+/// <content>Counters. The disk is busy while it works for any node, also a slowed one. Busy time includes the operation in progress;
+/// bytes count when their transfer ends.</content>
 public sealed partial class VirtualDisk
 {
-    private VirtualTime _startedAt;
+    private bool _busy;
+    private VirtualTime _busyCountedAt;
     private long _busyTime;
     private long _bytesRead;
     private long _syncs;
@@ -30,7 +32,7 @@ public sealed partial class VirtualDisk
     public DiskUsage Snapshot() => new()
     {
         At = _kernel.Now,
-        Busy = new Duration(_busyTime + (_busy ? (_kernel.Now - _startedAt).Nanoseconds : 0)),
+        Busy = new Duration(BusyTime),
         BytesWritten = new ByteCount(_users.Sum(u => u.Written)),
         BytesRead = new ByteCount(_bytesRead),
         Syncs = _syncs,
@@ -43,10 +45,10 @@ public sealed partial class VirtualDisk
     /// <exception cref="InvariantException">Operations or bytes are missing or counted twice.</exception>
     public void CheckConservation()
     {
-        int queued = _queues[0].Count + _queues[1].Count + _queues[2].Count;
+        int queued = _tiers.Sum(t => t.Waiting);
         int late = _users.Sum(u => u.Late.Count);
         Conservation.Require("disk operations", entered: _accepted, done: _finished, waiting: queued,
-            inService: _inService.Count + late, dropped: _dropped);
+            inService: _inService.Count + _tiers.Sum(t => t.Held.Count) + late, dropped: _dropped);
         Conservation.RequireEqual("waiting disk operations", _waiting, queued);
         if (!_busy)
         {
@@ -61,6 +63,10 @@ public sealed partial class VirtualDisk
         _bytesDropped += operation.Remaining;
     }
 
+    private long BusyTime => _busyTime + (_busy ? (_kernel.Now - _busyCountedAt).Nanoseconds : 0);
+
+    private void SetBusy(bool busy) => (_busyTime, _busyCountedAt, _busy) = (BusyTime, _kernel.Now, busy);
+
     private long WaitedArea => checked(_waitedArea + (_waiting * (_kernel.Now - _waitingSince).Nanoseconds));
 
     private void ChangeWaiting(int by)
@@ -70,9 +76,9 @@ public sealed partial class VirtualDisk
         _waiting += by;
     }
 
-    private void Count(DiskTraffic served, DiskOperation operation)
+    private void Count(DiskOperation operation)
     {
-        long moved = served == DiskTraffic.Durable ? operation.Remaining : Math.Min(operation.Remaining, _chunk);
+        long moved = NextPiece(operation);
         operation.Remaining -= moved;
         if (operation.Reads)
             _bytesRead += moved;

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Aurigraph.Experiment;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
@@ -12,43 +11,50 @@ namespace Aurigraph.Simulation.Disk;
 /// limited by the number of blocks that the device can read per second. Durable groups, read chunks and background chunks are served in
 /// turn, so none of them starves, and a durable write waits for at most one chunk of each other kind. A read can have an additional latency
 /// during which the disk serves other requests, since devices handle many reads at once.</para>
-/// <para>A slowed node does not slow other nodes. Its operations pass the disk as usual, and then a stage of its own that handles them one
-/// after the other and takes (1 / factor - 1) times the disk time of the node's part. Latency and throughput are then those of a disk at
-/// that fraction of the speed.</para>
+/// <para>A slowed disk is a slower disk: if all nodes have the factor f, the disk behaves as one whose times are all 1 / f times as long.
+/// If only some have it, they share such a disk, and take no more of the device from the others than at full speed.</para>
 /// <para>When a node crashes, its completions that have not fired are dropped. A group in progress keeps the disk busy until it
 /// ends.</para>
 /// <para>Not modelled: seeks, caches and queues inside the device, content.</para>
 /// </summary>
 public sealed partial class VirtualDisk : IKernelEvent
 {
-    private const int Kinds = 3;
-
     private readonly Kernel _kernel;
     private readonly DiskSettings _settings;
     private readonly Pool<DiskOperation> _operations;
     private readonly long _chunk;
     private readonly Bandwidth _reads;
     private readonly User[] _users;
-    private InlineArray3<DiskQueue> _queues;
+    private readonly SeededGenerator? _syncDraws;
+
+    /// <summary>What the device works on; empty while it is free.</summary>
     private DiskQueue _inService;
-    private DiskTraffic _serving;
-    private bool _busy;
-    private long _groups;
+
+    /// <summary>The duration at full speed of the sync in service; zero for other traffic.</summary>
+    private Duration _syncTime;
+
+    /// <summary>The index of the tier that had the last turn.</summary>
+    private int _turn;
 
     /// <summary>Creates an idle disk.</summary>
     /// <param name="kernel">Provides time and events.</param>
     /// <param name="settings">Sync latency, bandwidth and the number of nodes.</param>
-    /// <exception cref="ArgumentException">A setting is out of its range.</exception>
-    public VirtualDisk(Kernel kernel, DiskSettings settings)
+    /// <param name="syncDraws">Draws the durations of syncs; needed only with a <see cref="DiskSettings.SyncSpread"/>.</param>
+    /// <exception cref="ArgumentException">A setting is out of its range, or syncs vary and there is no generator.</exception>
+    public VirtualDisk(Kernel kernel, DiskSettings settings, SeededGenerator? syncDraws = null)
     {
         settings.Validate();
+        if (settings.SyncSpread > 0 && syncDraws is null)
+            throw new ArgumentException("Disk: its syncs vary, so it needs a generator to draw them.", nameof(syncDraws));
         _kernel = kernel;
         _settings = settings;
+        _syncDraws = settings.SyncSpread > 0 ? syncDraws : null;
         // If transfers take no time, operations need not be split into chunks.
         _reads = settings.ReadBandwidth ?? settings.Bandwidth;
         _chunk = IsFree ? long.MaxValue : settings.Chunk.Bytes;
         _operations = kernel.PoolOf<DiskOperation>();
-        _users = [.. Enumerable.Range(0, settings.Nodes).Select(_ => new User())];
+        _tiers = [new SpeedTier(1)];
+        _users = [.. Enumerable.Range(0, settings.Nodes).Select(_ => new User(_tiers[0]))];
     }
 
     /// <summary>The kernel that runs the disk.</summary>
@@ -90,7 +96,7 @@ public sealed partial class VirtualDisk : IKernelEvent
     public void Read(int node, long bytes, IKernelEvent completion, long argument = 0, Duration latency = default)
     {
         DiskOperation operation = Accept(node, bytes, completion, argument);
-        (operation.Reads, operation.NotBefore) = (true, _kernel.Now + (latency * Slowdown(node)));
+        (operation.Reads, operation.NotBeforeNs) = (true, ClockOf(node) + latency.Nanoseconds);
         Enqueue(DiskTraffic.Read, operation);
     }
 
@@ -104,7 +110,7 @@ public sealed partial class VirtualDisk : IKernelEvent
     public void ReadBlocks(int node, long blocks, long bytes, IKernelEvent completion, Duration latency)
     {
         DiskOperation operation = Accept(node, bytes, completion, 0, reads: true);
-        (operation.BytesPerBlock, operation.NotBefore) = ((double)bytes / blocks, _kernel.Now + (latency * Slowdown(node)));
+        (operation.BytesPerBlock, operation.NotBeforeNs) = ((double)bytes / blocks, ClockOf(node) + latency.Nanoseconds);
         Enqueue(DiskTraffic.Read, operation);
     }
 
@@ -116,81 +122,33 @@ public sealed partial class VirtualDisk : IKernelEvent
     public void ReadBehind(int node, long bytes, IKernelEvent completion, long argument = 0) =>
         Enqueue(DiskTraffic.Background, Accept(node, bytes, completion, argument, reads: true));
 
-    /// <summary>The factor by which a node's disk latencies are longer; 1 unless the node is slowed.</summary>
-    /// <param name="node">Index of the node among those that share the disk, from 0.</param>
-    internal double Slowdown(int node) => 1 / _users[node].Factor;
-
     /// <summary>Whether writes take no time apart from syncs.</summary>
     internal bool IsUnlimited => _settings.Bandwidth.IsUnlimited;
 
     /// <summary>Whether reads and writes take no time apart from syncs.</summary>
     internal bool IsFree => _settings.Bandwidth.IsUnlimited && _reads.IsUnlimited && double.IsInfinity(_settings.ReadIops);
 
-    /// <summary>Sets the speed of a node's disk operations; 1 is full speed. When the speed rises, operations in progress get faster
-    /// too.</summary>
-    /// <param name="node">Index of the node among those that share the disk, from 0.</param>
-    /// <param name="factor">In (0, 1].</param>
-    public void SetSpeed(int node, double factor)
-    {
-        if (!(factor > 0 && factor <= 1))
-            throw new ArgumentOutOfRangeException(nameof(factor), factor, "A speed factor lies in (0, 1].");
-        double before = _users[node].Factor;
-        _users[node].Factor = factor;
-        if (factor > before)
-            ShortenDelays(ref _users[node], before / factor);
-    }
-
-    /// <summary>Shortens the delays that remain in a node's slow stage, so that a stall ends together with its cause.</summary>
-    private void ShortenDelays(ref User user, double share)
-    {
-        VirtualTime Sooner(VirtualTime at) => at <= _kernel.Now ? at : _kernel.Now + ((at - _kernel.Now) * share);
-        user.BusyUntil = Sooner(user.BusyUntil);
-        LateCompletion[] late = [.. user.Late];
-        user.Late.Clear();
-        foreach (LateCompletion completion in late)
-            completion.Move(Sooner(completion.At));
-    }
-
     /// <summary>Drops all operations of a node that crashed. None of their completions fires.</summary>
     /// <param name="node">Index of the node among those that share the disk, from 0.</param>
     public void Cancel(int node)
     {
         _users[node].Incarnation++;
-        _users[node].BusyUntil = VirtualTime.Zero;
-        foreach (ref DiskQueue queue in _queues)
+        foreach (ref DiskQueue queue in _users[node].Tier.Queues)
         {
-            int before = queue.Count;
-            for (int i = 0; i < before; i++)
-            {
-                DiskOperation operation = queue.Take();
-                if (operation.Node == node)
-                    Drop(operation);
-                else
-                    queue.Add(operation);
-            }
-            ChangeWaiting(queue.Count - before);
+            DiskQueue dropped = queue.TakeAll(operation => operation.Node == node);
+            ChangeWaiting(-dropped.Count);
+            while (dropped.Count > 0)
+                Drop(dropped.Take());
         }
     }
 
-    /// <summary>The group or chunk in progress is done.</summary>
+    /// <summary>The device is done with a group or a chunk.</summary>
     void IKernelEvent.Fire(long argument)
     {
-        _busyTime += (_kernel.Now - _startedAt).Nanoseconds;
-        _groups++;
-        _syncs += _serving == DiskTraffic.Durable ? 1 : 0;
-        DiskTraffic served = _serving;
-        DiskQueue done = _inService;
+        DiskQueue served = _inService;
         _inService = default;
-        for (DiskOperation? operation = done.First; operation is not null; operation = operation.Next)
-            Count(served, operation);
-        if (done.First!.Remaining > 0 && IsCurrent(done.First))
-            Enqueue(served, done.Take());
-        // The disk continues before the completions fire, so their writes queue behind those that already wait.
-        ServeNext();
-        for (DiskOperation? operation = done.First; operation is not null; operation = operation.Next)
-            Delay(served, operation);
-        while (done.Count > 0)
-            Complete(done.Take());
+        _syncs += served.First!.Traffic == DiskTraffic.Durable ? 1 : 0;
+        Conclude(_tiers is [{ HoldsBack: false }] ? served : HoldBack(served));
     }
 
     /// <inheritdoc/>
@@ -204,84 +162,106 @@ public sealed partial class VirtualDisk : IKernelEvent
         _bytesAccepted += bytes;
         DiskOperation operation = _operations.TryTake() ?? new DiskOperation();
         (operation.Node, operation.Incarnation) = (node, _users[node].Incarnation);
-        (operation.Bytes, operation.Remaining, operation.Completion, operation.Argument) = (bytes, bytes, completion, argument);
-        (operation.Reads, operation.BytesPerBlock, operation.NotBefore) = (reads, 0, VirtualTime.Zero);
+        (operation.Remaining, operation.Completion, operation.Argument) = (bytes, completion, argument);
+        (operation.Reads, operation.BytesPerBlock, operation.NotBeforeNs) = (reads, 0, 0);
         return operation;
     }
 
     private void Enqueue(DiskTraffic traffic, DiskOperation operation)
     {
-        _queues[(int)traffic].Add(operation);
-        ChangeWaiting(1);
-        if (!_busy)
-            ServeNext();
+        operation.Traffic = traffic;
+        Queue(operation);
+        ServeNext();
     }
 
+    private void Queue(DiskOperation operation)
+    {
+        _users[operation.Node].Tier.Queues[(int)operation.Traffic].Add(operation);
+        ChangeWaiting(1);
+    }
+
+    /// <summary>If the device is free, gives it to the next tier that is ready. Every change of queues or tiers ends here.</summary>
     private void ServeNext()
     {
-        _busy = false;
-        for (int turn = 1; turn <= Kinds && _waiting > 0; turn++)
+        bool holds = false;
+        for (int step = 1; step <= _tiers.Count && _inService.Count == 0; step++)
         {
-            var traffic = (DiskTraffic)(((int)_serving + turn) % Kinds);
-            if (_queues[(int)traffic].Count > 0)
+            int index = (_turn + step) % _tiers.Count;
+            holds |= _tiers[index].Held.Count > 0;
+            if (_tiers[index].Next is { } traffic)
             {
-                Serve(traffic);
-                return;
+                _turn = index;
+                Serve(_tiers[index], traffic);
             }
         }
+        SetBusy(holds || _inService.Count > 0);
     }
 
-    private void Serve(DiskTraffic traffic)
+    private void Serve(SpeedTier tier, DiskTraffic traffic)
     {
-        ref DiskQueue queue = ref _queues[(int)traffic];
-        int taken = traffic == DiskTraffic.Durable && _settings.GroupCommit ? queue.Count : 1;
-        long bytes = 0;
-        for (int i = 0; i < taken; i++)
+        if (traffic == DiskTraffic.Durable && _settings.GroupCommit)
         {
-            DiskOperation operation = queue.Take();
-            bytes += operation.Remaining;
-            _inService.Add(operation);
+            foreach (SpeedTier sharing in _tiers)
+            {
+                if (sharing.Next == traffic)
+                    sharing.Take(traffic, int.MaxValue, ref _inService);
+            }
         }
-        ChangeWaiting(-taken);
-        if (traffic != DiskTraffic.Durable)
-            bytes = Math.Min(bytes, _chunk);
-        _busy = true;
-        _serving = traffic;
-        _startedAt = _kernel.Now;
-        _kernel.PostAfter(traffic == DiskTraffic.Durable
-            ? _settings.Bandwidth.TimeFor(new ByteCount(bytes)) + _settings.SyncLatency
-            : TimeFor(_inService.First!, bytes), this);
+        else
+        {
+            tier.Take(traffic, 1, ref _inService);
+        }
+        ChangeWaiting(-_inService.Count);
+        _syncTime = traffic == DiskTraffic.Durable ? DrawSync() : Duration.Zero;
+        _kernel.PostAfter(TransferTime(_inService) + _syncTime, this);
     }
 
-    /// <summary>How long an operation's bytes occupy the device.</summary>
-    private Duration TimeFor(DiskOperation operation, long bytes)
+    private Duration DrawSync() => _syncDraws is null
+        ? _settings.SyncLatency
+        : Bounded(_settings.SyncLatency.Nanoseconds * DeterministicMath.Exp(_settings.SyncSpread * _syncDraws.NextStandardNormal()));
+
+    /// <summary>The bytes of an operation that are served in one turn.</summary>
+    private long NextPiece(DiskOperation operation) =>
+        operation.Traffic == DiskTraffic.Durable ? operation.Remaining : Math.Min(operation.Remaining, _chunk);
+
+    /// <summary>How long the bytes of a group of writes, or of a chunk, occupy the device.</summary>
+    private Duration TransferTime(DiskQueue served)
     {
-        if (!operation.Reads)
+        DiskOperation first = served.First!;
+        long bytes = 0;
+        for (DiskOperation? operation = first; operation is not null; operation = operation.Next)
+            bytes += NextPiece(operation);
+        if (!first.Reads)
             return _settings.Bandwidth.TimeFor(new ByteCount(bytes));
         Duration transfer = _reads.TimeFor(new ByteCount(bytes));
-        return operation.BytesPerBlock == 0 || double.IsInfinity(_settings.ReadIops)
+        return first.BytesPerBlock == 0 || double.IsInfinity(_settings.ReadIops)
             ? transfer
-            : Duration.Max(transfer, Duration.FromSeconds(bytes / operation.BytesPerBlock / _settings.ReadIops));
+            : Duration.Max(transfer, Duration.FromSeconds(bytes / first.BytesPerBlock / _settings.ReadIops));
     }
 
-    /// <summary>Adds an operation to its node's slow stage: the time for its bytes, and one sync per group.</summary>
-    private void Delay(DiskTraffic served, DiskOperation operation)
+    /// <summary>Ends the turn of operations: each completes, or queues for its next chunk.</summary>
+    private void Conclude(DiskQueue served)
     {
-        ref User user = ref _users[operation.Node];
-        if (user.Factor >= 1 || !IsCurrent(operation))
-            return;
-        Duration own = TimeFor(operation, operation.Bytes);
-        if (served == DiskTraffic.Durable && user.LastGroup != _groups)
-            own += _settings.SyncLatency;
-        user.LastGroup = _groups;
-        user.BusyUntil = VirtualTime.Max(user.BusyUntil, _kernel.Now) + (own * ((1 / user.Factor) - 1));
+        DiskQueue done = default;
+        while (served.Count > 0)
+        {
+            DiskOperation operation = served.Take();
+            Count(operation);
+            if (operation.Remaining > 0 && IsCurrent(operation))
+                Queue(operation);
+            else
+                done.Add(operation);
+        }
+        // The disk continues before the completions fire, so their writes queue behind those that already wait.
+        ServeNext();
+        while (done.Count > 0)
+            Complete(done.Take());
     }
 
     private void Complete(DiskOperation operation)
     {
-        var at = VirtualTime.Max(_users[operation.Node].BusyUntil, operation.NotBefore);
-        if (at > _kernel.Now && operation.Completion is not null && IsCurrent(operation))
-            new LateCompletion(this, operation).Move(at);
+        if (operation.NotBeforeNs > ClockOf(operation.Node) && IsCurrent(operation))
+            new LateCompletion(this, operation).Schedule();
         else
             Finish(operation);
     }
@@ -302,20 +282,20 @@ public sealed partial class VirtualDisk : IKernelEvent
 
     private bool IsCurrent(DiskOperation operation) => _users[operation.Node].Incarnation == operation.Incarnation;
 
-    /// <summary>A node that uses the disk, with the stage that delays its operations while it is slowed.</summary>
-    private struct User()
+    /// <summary>A node that uses the disk.</summary>
+    private struct User(SpeedTier tier)
     {
         public int Incarnation { get; set; }
 
         public long Written { get; set; }
 
-        public double Factor { get; set; } = 1;
+        /// <summary>The tier of its speed. All its waiting and held operations are there.</summary>
+        public SpeedTier Tier { get; set; } = tier;
 
-        public VirtualTime BusyUntil { get; set; }
+        /// <summary>When its speed last changed, and what <see cref="ClockOf"/> showed then.</summary>
+        public (VirtualTime At, double ClockNs) Changed { get; set; }
 
-        public long LastGroup { get; set; }
-
-        /// <summary>Pending completions, in the order of their requests.</summary>
+        /// <summary>Reads that only wait for their latency, in the order in which they were served.</summary>
         public LinkedList<LateCompletion> Late { get; } = [];
     }
 
@@ -325,15 +305,11 @@ public sealed partial class VirtualDisk : IKernelEvent
         private LinkedListNode<LateCompletion>? _place;
         private long _moves;
 
-        /// <summary>The time at which it fires.</summary>
-        public VirtualTime At { get; private set; }
-
-        /// <summary>Sets a new time. The event for the earlier one then does nothing.</summary>
-        public void Move(VirtualTime at)
+        /// <summary>Sets the time by the node's current speed. The event for an earlier setting then does nothing.</summary>
+        public void Schedule()
         {
-            At = at;
-            _place = disk._users[operation.Node].Late.AddLast(this);
-            disk._kernel.PostAt(at, this, ++_moves);
+            _place ??= disk._users[operation.Node].Late.AddLast(this);
+            disk._kernel.PostAfter(disk.TimeUntil(operation.Node, operation.NotBeforeNs), this, ++_moves);
         }
 
         public void Fire(long argument)

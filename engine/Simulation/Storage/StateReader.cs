@@ -20,8 +20,10 @@ internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cor
 {
     private readonly Queue<Lookup> _begun = new();
     private LogIndex _last;
-    private VirtualTime _threadsFree;
     private double _owed;
+
+    /// <summary>When the threads have read all that was begun, by the disk's clock for this node.</summary>
+    private double _threadsFreeNs;
 
     /// <summary>Whether transactions need accounts from the store at all.</summary>
     public bool ReadsAccounts { get; } = shape.Model.ReadsPerTransaction > 0;
@@ -64,7 +66,7 @@ internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cor
     {
         _begun.Clear();
         _last = LogIndex.Zero;
-        _threadsFree = VirtualTime.Zero;
+        _threadsFreeNs = 0;
     }
 
     private Lookup LookUp(LogIndex entry, long transactions)
@@ -80,13 +82,16 @@ internal sealed class StateReader(Kernel kernel, VirtualDisk disk, ICorePool cor
         Blocks += blocks;
         var cpu = new Duration((long)Math.Round((reads * model.ReadCpuNs) + (blocks * model.MissCpuNs)));
         double threads = model.ReadAhead * model.Parallelism;
-        var busy = new Duration((long)Math.Round((cpu.Nanoseconds + (blocks * model.ReadLatencyNs)) / threads));
-        _threadsFree = VirtualTime.Max(_threadsFree, kernel.Now) + busy;
-        var lookup = new Lookup(entry, _threadsFree);
+        // A slowed disk stretches the waits for blocks, but not the work on cores.
+        double busyNs = Math.Round(((cpu.Nanoseconds * disk.SpeedOf(onDisk)) + (blocks * model.ReadLatencyNs)) / threads);
+        double clockNs = disk.ClockOf(onDisk);
+        _threadsFreeNs = Math.Max(_threadsFreeNs, clockNs) + busyNs;
+        var lookup = new Lookup(entry, kernel.Now + disk.TimeUntil(onDisk, _threadsFreeNs));
         if (blocks > 0 && (model.ReadLatencyNs > 0 || !disk.IsFree))
         {
             lookup.Parts++;
-            disk.ReadBlocks(onDisk, blocks, (long)Math.Round(blocks * model.BlockBytesOnDisk), lookup, _threadsFree - kernel.Now);
+            var latency = new Duration((long)Math.Round(_threadsFreeNs - clockNs));
+            disk.ReadBlocks(onDisk, blocks, (long)Math.Round(blocks * model.BlockBytesOnDisk), lookup, latency);
         }
         if (cpu > Duration.Zero)
         {

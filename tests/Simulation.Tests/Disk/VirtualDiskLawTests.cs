@@ -44,6 +44,43 @@ public class VirtualDiskLawTests
                 .All(pair => pair.First <= pair.Second);
         });
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(0.1)]
+    public void Syncs_are_lognormal_around_their_median_at_any_speed(double speed)
+    {
+        const int Syncs = 20_000;
+        const double Spread = 0.7;
+        var kernel = new Kernel();
+        var disk = new VirtualDisk(kernel, SyncsOnly with { SyncSpread = Spread }, new SeededGenerator(3));
+        disk.SetSpeed(0, speed);
+        List<double> deviations = [];
+        for (int i = 0; i < Syncs; i++)
+        {
+            VirtualTime start = kernel.Now;
+            disk.Write(0, 0, new Callback(() => deviations.Add(Math.Log((kernel.Now - start).Milliseconds * speed) / Spread)));
+            kernel.RunUntil(start + Duration.FromSeconds(10));
+        }
+        // The standard normal distribution at -1, 0, 1 and 2.
+        foreach ((int z, double share) in ((int, double)[])[(-1, 0.1587), (0, 0.5), (1, 0.8413), (2, 0.9772)])
+            Assert.Equal(share, deviations.Count(d => d <= z) / (double)Syncs, 4 * Math.Sqrt(share * (1 - share) / Syncs));
+    }
+
+    [Fact]
+    public void Only_syncs_that_vary_use_a_generator()
+    {
+        var kernel = new Kernel();
+        var generator = new SeededGenerator(3);
+        new VirtualDisk(kernel, SyncsOnly, generator).Write(0, 0, new Callback(() => { }));
+        kernel.RunUntil(VirtualTime.Never);
+        Assert.Equal(new SeededGenerator(3).NextUInt64(), generator.NextUInt64());
+        Assert.Throws<ArgumentException>(() => new VirtualDisk(kernel, SyncsOnly with { SyncSpread = 0.5 }));
+        Assert.Throws<ArgumentException>(() => new VirtualDisk(kernel, SyncsOnly with { SyncSpread = double.NaN }, generator));
+    }
+
+    private static DiskSettings SyncsOnly =>
+        new() { Nodes = 1, SyncLatency = Duration.FromMilliseconds(1), Bandwidth = Bandwidth.Unlimited };
+
     private static long[] Durable(long[] arrivals, long[] bytes, bool groupCommit)
     {
         var kernel = new Kernel();

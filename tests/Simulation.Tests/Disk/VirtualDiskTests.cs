@@ -170,11 +170,38 @@ public class VirtualDiskTests
         });
         Run();
         // Of the remaining 900 of the first write, 850 are left, and they now pass ten times as fast.
-        Assert.Equal(["first@235", "second@250"], _seen);
+        Assert.Equal(["first@235", "second@335"], _seen);
     }
 
     [Fact]
-    public void A_crash_drops_writes_in_the_slow_stage()
+    public void A_stalled_node_holds_up_no_other_and_continues_when_the_stall_ends()
+    {
+        VirtualDisk disk = Disk();
+        disk.SetSpeed(0, 1e-9);
+        Write(disk, "stalled", 0);
+        disk.Read(0, 10, Noting("read"), latency: new Duration(500));
+        At(200, () => Write(disk, "other", 0, node: 1));
+        At(1_000, () => disk.SetSpeed(0, 1));
+        Run();
+        Assert.Equal(["other@300", "stalled@1100", "read@1500"], _seen);
+        Assert.Equal(1_110, disk.Snapshot().Busy.Nanoseconds);
+    }
+
+    [Fact]
+    public void Nodes_of_different_speeds_share_a_sync()
+    {
+        VirtualDisk disk = Disk();
+        disk.SetSpeed(0, 0.5);
+        Write(disk, "first", 0, node: 1);
+        Write(disk, "slow", 0, node: 0);
+        Write(disk, "fast", 0, node: 1);
+        Run();
+        Assert.Equal(["first@100", "fast@200", "slow@300"], _seen);
+        Assert.Equal(2, disk.Snapshot().Syncs);
+    }
+
+    [Fact]
+    public void A_crash_drops_a_slowed_write_in_progress()
     {
         VirtualDisk disk = Disk();
         disk.SetSpeed(0, 0.1);

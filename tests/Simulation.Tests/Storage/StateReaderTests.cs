@@ -61,6 +61,19 @@ public sealed class StateReaderTests
     }
 
     [Fact]
+    public void A_slowed_disk_stretches_the_waits_for_blocks_but_not_the_work_on_cores()
+    {
+        VirtualDisk disk = GivenStore.Disk(_kernel);
+        disk.SetSpeed(0, 0.1);
+        StateReader reader = Reader(GivenStore.Model with { ReadLatencyNs = 100_000 }, disk);
+        Look(reader, 1, 10, out _);
+        _kernel.PostAt(new VirtualTime(1_000_000), new Callback(() => Look(reader, 2, 8, out _)));
+        Run();
+        // 12 and then 10 blocks of 1 ms and 10 ns each, shared by two threads.
+        Assert.Equal(["1@6000060", "2@11000110"], _seen);
+    }
+
+    [Fact]
     public void Look_ups_from_before_a_crash_are_not_waited_for()
     {
         StateReader reader = Reader(GivenStore.Model);
@@ -79,10 +92,10 @@ public sealed class StateReaderTests
         Assert.Equal(0, reader.Reads);
     }
 
-    private StateReader Reader(StoreModel model)
+    private StateReader Reader(StoreModel model, VirtualDisk? disk = null)
     {
         var cores = new CorePool(_kernel, new CorePoolSettings { Cores = 4, Quantum = Duration.FromSeconds(1), ProcessOfNode = [0] });
-        return new StateReader(_kernel, GivenStore.Disk(_kernel), cores, 0, 0, new StoreShape(model));
+        return new StateReader(_kernel, disk ?? GivenStore.Disk(_kernel), cores, 0, 0, new StoreShape(model));
     }
 
     private bool Look(StateReader reader, int entry, long transactions, out Duration atMost)
