@@ -7,6 +7,8 @@
 //       cost of whole simulations against nodes and against load, with charts in FOLDER; under a minute
 //   lane
 //       throughput of a lane between two nodes over loopback
+//   loss [SECONDS [CONGESTION_CONTROL]]
+//       the model of packet loss beside TCP connections whose packets the kernel drops; needs root, ip and nft; 40 seconds
 //   consensus FOLDER [--rounds N] [--seconds S] [--loads NAME,...] [--sides NAME,...]
 //       our consensus and that of DotNext, three processes each on the disk of FOLDER; about ten minutes
 //   etcd PROGRAM FOLDER [--seconds S] [--idle S] [--sides NAME,...] [--etcd PATH] ...
@@ -46,6 +48,8 @@ using BenchmarkDotNet.Toolchains.InProcess.Emit;
 
 if (args is ["lane", .. var rest])
     return await LaneBenchmark.RunAsync(rest).ConfigureAwait(false);
+if (args is ["loss", .. var lossy])
+    return LossComparison.Run(lossy);
 if (args is ["etcd", .. var beside])
     return await EtcdComparison.RunAsync(beside).ConfigureAwait(false);
 if (args is ["projection", .. var study])

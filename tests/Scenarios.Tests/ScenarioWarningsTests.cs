@@ -22,7 +22,8 @@ public sealed class ScenarioWarningsTests
     [InlineData("consensus.timeout-within-round-trip", "network.default.latency=60ms")]
     [InlineData("consensus.heartbeat-within-latency", "network.default.latency=40ms", "consensus.heartbeat=90ms")]
     [InlineData("consensus.one-lost-heartbeat", "consensus.heartbeat=60ms")]
-    [InlineData("consensus.timeout-within-retransmission", "network={ default: { latency: 1ms, loss: 0.01 } }")]
+    [InlineData("consensus.timeout-within-retransmission", "network={ default: { latency: 15ms, loss: 0.01 } }",
+        "consensus.heartbeat=40ms")]
     [InlineData("consensus.narrow-timeout-range", "consensus.electionTimeout={ min: 120ms, max: 121ms }", "network.default.latency=1ms")]
     [InlineData("consensus.timeout-within-disk-sync", "costs.diskSyncLatency=60ms")]
     [InlineData("storage.not-durable", "storage.sync=none")]

@@ -71,23 +71,38 @@ internal sealed partial class Connection
         Travel(number, _link.Served, bytes, start, finish);
     }
 
-    /// <summary>Sends a piece on its way. It arrives after the latency of its message, but not before anything sent earlier.</summary>
+    /// <summary>Sends a piece on its way, or keeps it until the losses in it and before it are repaired.</summary>
     private void Travel(long number, long position, long bytes, VirtualTime start, VirtualTime finish)
     {
-        ref MessageSlot slot = ref _messages[number];
-        Duration way = slot.Latency;
-        if (position == slot.End)
-            way += _path.DrawRetransmission(bytes, _class, _kernel.Now);
-        var first = VirtualTime.Max(start + way, _lastArrival);
-        var last = VirtualTime.Max(finish + way, _lastArrival);
+        var piece = new Piece(number, position, bytes, start, finish, _messages[number].Latency);
+        if (_path.Loss > 0 || _blocked is { Count: > 0 })
+            TravelWithLoss(piece);
+        else
+            Arrive(piece, Duration.Zero);
+    }
+
+    /// <summary>Lets a piece arrive after its latency and a delay, but not before anything sent earlier.</summary>
+    private void Arrive(in Piece piece, Duration delay)
+    {
+        (long number, long position, long bytes, VirtualTime start, VirtualTime finish, Duration latency) = piece;
+        var first = VirtualTime.Max(start + latency + delay, _lastArrival);
+        var last = VirtualTime.Max(finish + latency + delay, _lastArrival);
         _lastArrival = last;
+        // A message can be dropped while its pieces wait for a repair.
+        if (number < _messages.Head || _messages[number].IsLost)
+            return;
+        ref MessageSlot slot = ref _messages[number];
         if (_ingress is not null)
-            Post(VirtualTime.Max(first, last - _ingress.Lane.TimeFor(bytes)), ConnectionEvent.PieceAtIngress, position);
+            Post(Later(first, last - _ingress.Lane.TimeFor(bytes)), ConnectionEvent.PieceAtIngress, position);
         else if (position == slot.End)
             Post(last, ConnectionEvent.MessageArrived, number);
         else
             CreditPiece(ref slot, bytes, last);
     }
+
+    /// <summary>The later of two times, and not before now: a repaired piece may be known to arrive only after its first bytes
+    /// have.</summary>
+    private VirtualTime Later(VirtualTime a, VirtualTime b) => VirtualTime.Max(_kernel.Now, VirtualTime.Max(a, b));
 
     private void CreditPiece(ref MessageSlot slot, long bytes, VirtualTime at)
     {
@@ -112,4 +127,7 @@ internal sealed partial class Connection
             return 0;
         return _class == Node.Ports.TrafficClass.Control ? waiting : Math.Min(waiting, _network.Chunk);
     }
+
+    /// <summary>A part of a message, which ends at a position of the connection and leaves from start to finish.</summary>
+    private readonly record struct Piece(long Message, long Position, long Bytes, VirtualTime Start, VirtualTime Finish, Duration Latency);
 }

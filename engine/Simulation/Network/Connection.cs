@@ -104,6 +104,9 @@ internal sealed partial class Connection : IKernelEvent
             case ConnectionEvent.DrainedNotice:
                 OnDrainedNotice();
                 break;
+            case ConnectionEvent.RepairDue:
+                OnRepairDue();
+                break;
             case ConnectionEvent.GatheringEnds:
                 Buffer.OnGatheringEnds(value);
                 break;

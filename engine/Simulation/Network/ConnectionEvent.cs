@@ -36,4 +36,7 @@ internal enum ConnectionEvent
 
     /// <summary>The first gathered message has waited for the maximum delay. Value: the number of bundles sent before.</summary>
     GatheringEnds = 10,
+
+    /// <summary>The oldest lost packet is sent for the last time, unless that has happened sooner.</summary>
+    RepairDue = 11,
 }

@@ -67,18 +67,11 @@ internal sealed class NetworkPath
     /// <summary>Draws the latency of a message.</summary>
     internal Duration DrawLatency(TrafficClass trafficClass) => Latency.Draw(Draws(trafficClass));
 
-    /// <summary>Draws the delay caused by lost packets in a message's last piece. Losses in earlier pieces are repaired while later ones
-    /// are sent; <see cref="ConnectionLimit"/> covers their effect on throughput.</summary>
-    /// <param name="lastPiece">Size of the piece in bytes.</param>
-    /// <param name="trafficClass">Class of the message.</param>
-    /// <param name="now">The current time. A fault only affects packets and copies that are sent before it ends.</param>
-    internal Duration DrawRetransmission(long lastPiece, TrafficClass trafficClass, VirtualTime now)
-    {
-        if (Loss == 0)
-            return Duration.Zero;
-        Duration delay = Retransmission.DelayFor(new ByteCount(lastPiece), Loss, RoundTrip, Draws(trafficClass));
-        return now + delay > _lossEnds ? Duration.Min(delay, Retransmission.DelayUntil(_lossEnds - now, RoundTrip)) : delay;
-    }
+    /// <summary>Loss and round trip now. A fault only affects packets and copies that are sent before it ends.</summary>
+    internal LossyPath Losses => new(Loss, RoundTrip, _lossEnds);
+
+    /// <summary>Creates the state with which a connection repairs its losses.</summary>
+    internal LossRecovery NewRecovery(TrafficClass trafficClass) => new(Retransmission, Draws(trafficClass));
 
     /// <summary>Measures how long connections of a class wait for credits.</summary>
     internal ref WaitClock WindowWait(TrafficClass trafficClass) =>

@@ -37,11 +37,13 @@ internal static class TimingAdvice
         warnings.When(!within && latest < timeout && latest + consensus.Heartbeat >= timeout, "consensus.one-lost-heartbeat",
             $"Between {leader} and {follower}, a single lost heartbeat causes an election: " +
             $"two intervals and the latency take {Rounded(latest + consensus.Heartbeat)}, and election timeouts start at {timeout}.");
-        Duration repeated = latest + RetransmissionModel.Tcp.MinimumTimeout;
+        // The next heartbeat reveals a loss, unless TCP's timeout comes first.
+        Duration repair = Duration.Min(consensus.Heartbeat + consensus.HeartbeatJitter, RetransmissionModel.Tcp.MinimumTimeout) + roundTrip;
+        Duration repeated = latest + repair;
         warnings.When(!within && latest < timeout && repeated >= timeout && LosesPackets(experiment, leader, follower),
             "consensus.timeout-within-retransmission",
             $"Packets between {leader} and {follower} are lost, and TCP repeats a lost heartbeat only after " +
-            $"{RetransmissionModel.Tcp.MinimumTimeout}. Election timeouts start at {timeout}: packet loss causes elections.");
+            $"{Rounded(repair)}. Election timeouts start at {timeout}: packet loss causes elections.");
         Duration range = consensus.ElectionTimeoutMax - timeout;
         warnings.When(!within && range < roundTrip, "consensus.narrow-timeout-range",
             $"Election timeouts are drawn from a range of {range}, which is shorter than a round trip ({Rounded(roundTrip)}): " +

@@ -126,9 +126,27 @@ public class ThroughputLawTests
             bench.SendAt(i * 10_000.0, 1, 2, 1_000, number: i);
         bench.Run(Messages * 10_000.0);
         Assert.Equal(Messages, bench.Inbox(2).Count);
-        // One packet: k losses in a row have probability p^k (1 - p) and cost 200 ms (2^k - 1).
-        double mean = Enumerable.Range(1, 15).Sum(k => Math.Pow(Loss, k) * (1 - Loss) * 200 * (Math.Pow(2, k) - 1));
+        // One packet: k losses in a row have probability p^k (1 - p) and cost 2^(k - 1) timeouts of 220 ms.
+        double mean = Enumerable.Range(1, 15).Sum(k => Math.Pow(Loss, k) * (1 - Loss) * 220 * Math.Pow(2, k - 1));
         Assert.InRange(delays / Messages / mean, 0.93, 1.07);
+    }
+
+    [Theory]
+    [InlineData(double.PositiveInfinity)]
+    [InlineData(1e9)]
+    public void In_a_steady_stream_a_loss_costs_the_gap_to_the_next_message_and_a_round_trip(double nic)
+    {
+        const double Loss = 0.02, GapMs = 50, LatencyMs = 1;
+        const int Messages = 20_000;
+        NetworkBench bench = new NetworkBench(NetworkBench.With(LatencyMs, nic, Loss)).Apart(2);
+        for (int i = 0; i < Messages; i++)
+            bench.SendAt(i * GapMs, 1, 2, 100, number: i);
+        bench.Run((Messages * GapMs) + 10_000);
+        Assert.Equal(Enumerable.Range(0, Messages).Select(i => (long)i), bench.Inbox(2).Deliveries.Select(d => d.Number));
+        double[] delaysMs = [.. bench.Inbox(2).Deliveries.Select(d => d.At.Milliseconds - (d.Number * GapMs) - LatencyMs)];
+        // The next message reveals the loss, and its acknowledgement takes a round trip. Only a second loss changes that.
+        Assert.InRange(delaysMs.Count(d => Math.Abs(d - GapMs - (2 * LatencyMs)) < 0.01) / (Loss * Messages), 0.8, 1.15);
+        Assert.InRange(delaysMs.Count(d => d >= 200), 0, 2);
     }
 
     [Fact]

@@ -23,10 +23,16 @@ internal sealed class ShapedTransport(
     private static readonly Duration Lead = Duration.FromMilliseconds(2);
 
     // The reader continues on the sender's thread until it sets its alarm: a piece costs one wake-up, when it is due.
-    private readonly Channel<(byte[] Bytes, VirtualTime Arrival)> _way = Channel.CreateUnbounded<(byte[], VirtualTime)>(
+    private readonly Channel<(byte[] Bytes, Passage Passage)> _way = Channel.CreateUnbounded<(byte[], Passage)>(
         new UnboundedChannelOptions { SingleReader = true, AllowSynchronousContinuations = true });
     private readonly Timetable _timetable = new(route, trafficClass, new SeededGenerator((ulong)Random.Shared.NextInt64()));
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Guards the timetable, the repairs that it has handed out, and <see cref="_nextBooking"/>.</summary>
+    private readonly Lock _gate = new();
+
+    /// <summary>Wakes the reader while it waits for a repair, which the next piece can bring forward.</summary>
+    private TaskCompletionSource? _nextBooking;
     private bool _hasWay;
 
     /// <summary>Gives a connection between a driver and a node a constant latency.</summary>
@@ -50,15 +56,21 @@ internal sealed class ShapedTransport(
             at += piece.Count;
         }
         VirtualTime now = MonotonicClock.Instance.Now;
-        (VirtualTime departure, VirtualTime arrival) = _timetable.Book(now, new ByteCount(bytes.Length), rule);
-        _way.Writer.TryWrite((bytes, arrival));
+        Passage passage;
+        lock (_gate)
+        {
+            passage = _timetable.Book(now, new ByteCount(bytes.Length), rule);
+            _nextBooking?.SetResult();
+            _nextBooking = null;
+        }
+        _way.Writer.TryWrite((bytes, passage));
         if (!_hasWay)
         {
             _hasWay = true; // From now on everything goes this way, or it would overtake.
             _ = TravelAsync();
         }
-        return departure - now > Lead + WaitMin
-            ? new ValueTask(Task.WhenAny(Alarms.AtAsync(departure - Lead), _closed.Task))
+        return passage.Departure - now > Lead + WaitMin
+            ? new ValueTask(Task.WhenAny(Alarms.AtAsync(passage.Departure - Lead), _closed.Task))
             : ValueTask.CompletedTask;
     }
 
@@ -70,13 +82,30 @@ internal sealed class ShapedTransport(
         _way.Writer.TryComplete();
     }
 
+    /// <summary>Waits until no later piece can bring the repair of a piece forward, and returns its arrival.</summary>
+    private async Task<VirtualTime> RepairedAsync(Passage passage)
+    {
+        while (true)
+        {
+            var booking = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            VirtualTime arrival;
+            lock (_gate)
+                (arrival, _nextBooking) = (passage.Arrival, booking);
+            VirtualTime repairedAt = arrival - passage.Latency;
+            if (repairedAt - MonotonicClock.Instance.Now <= WaitMin || _closed.Task.IsCompleted)
+                return arrival;
+            await Task.WhenAny(Alarms.AtAsync(repairedAt), booking.Task, _closed.Task).ConfigureAwait(false);
+        }
+    }
+
     private async Task TravelAsync()
     {
         List<ArraySegment<byte>> pieces = [];
         try
         {
-            await foreach ((byte[] bytes, VirtualTime arrival) in _way.Reader.ReadAllAsync().ConfigureAwait(false))
+            await foreach ((byte[] bytes, Passage passage) in _way.Reader.ReadAllAsync().ConfigureAwait(false))
             {
+                VirtualTime arrival = passage.Repair is null ? passage.Arrival : await RepairedAsync(passage).ConfigureAwait(false);
                 if (arrival - MonotonicClock.Instance.Now > WaitMin)
                     await Task.WhenAny(Alarms.AtAsync(arrival), _closed.Task).ConfigureAwait(false);
                 pieces.Clear();

@@ -8,14 +8,15 @@ namespace Aurigraph.Live.Network.Shaping;
 /// the loss of the route, and adds a limit to the bandwidth of the connection.</summary>
 internal sealed class Timetable(Route route, TrafficClass trafficClass, SeededGenerator draws)
 {
+    private readonly LossRecovery _recovery = new(route.Retransmission, draws.Derive("loss"));
     private LeakyBucket _bucket;
+    private VirtualTime _lastDeparture;
 
     /// <summary>Books a piece that is sent now.</summary>
     /// <param name="now">The time.</param>
     /// <param name="bytes">Size of the piece.</param>
     /// <param name="fault">The rule of the faults on this path, and when its loss and its limit end; null for none.</param>
-    /// <returns>When its last byte leaves the sender, and when that reaches the receiver unless earlier pieces are later.</returns>
-    public (VirtualTime Departure, VirtualTime Arrival) Book(VirtualTime now, ByteCount bytes, (PathRule Rule, VirtualTime Ends)? fault)
+    public Passage Book(VirtualTime now, ByteCount bytes, (PathRule Rule, VirtualTime Ends)? fault)
     {
         (PathRule? rule, VirtualTime ends) = (fault?.Rule, fault?.Ends ?? VirtualTime.Never);
         PathRule? limiting = now < ends && rule is { IsLimiting: true } ? rule : null;
@@ -30,9 +31,9 @@ internal sealed class Timetable(Route route, TrafficClass trafficClass, SeededGe
         for (int i = 0; i < route.Lines.Count; i++)
             departure = VirtualTime.Max(departure, route.Lines[i].Book(now, bytes, trafficClass));
 
-        Duration late = route.Retransmission.DelayFor(bytes, loss, roundTrip, draws);
-        if (limiting?.Loss is not null && now + late > ends)
-            late = Duration.Min(late, route.Retransmission.DelayUntil(ends - now, roundTrip));
-        return (departure, departure + (rule?.Latency ?? route.Latency.Draw(draws)) + late);
+        var start = VirtualTime.Max(now, _lastDeparture);
+        _lastDeparture = VirtualTime.Max(start, departure);
+        var path = new LossyPath(loss, roundTrip, limiting?.Loss is null ? VirtualTime.Never : ends);
+        return new Passage(departure, rule?.Latency ?? route.Latency.Draw(draws), _recovery.Send(start, _lastDeparture, bytes, path));
     }
 }

@@ -41,6 +41,17 @@ public sealed class TimetableTests
     }
 
     [Fact]
+    public void The_next_piece_brings_the_repair_of_a_loss_forward()
+    {
+        Timetable timetable = Of(Far);
+        (PathRule, VirtualTime) fault = (Normal with { Loss = 1 - 1e-12 }, Now + Duration.FromMilliseconds(1));
+        Passage lost = timetable.Book(Now, Small, fault);
+        Assert.Equal(300 + 50, (lost.Arrival - Now).Milliseconds);
+        timetable.Book(Now + Duration.FromMilliseconds(30), Small, fault);
+        Assert.Equal(30 + 100 + 50, (lost.Arrival - Now).Milliseconds);
+    }
+
+    [Fact]
     public void Loss_limits_a_connection_by_the_round_trip_of_its_route()
     {
         // 1,460 B per 100 ms, times 1.22 / sqrt(0.01), are 178 KB/s.
