@@ -6,7 +6,7 @@ namespace Aurigraph.NetworkModels;
 /// <para>Packets are lost independently, and so are their copies. Any later packet that arrives reveals a loss, whichever message it
 /// belongs to: the copy leaves a round trip after that packet. If the last two packets are both lost, a probe follows after two round
 /// trips. A lone packet that nothing follows waits for the retransmission timeout, because its acknowledgement might only be
-/// delayed.</para>
+/// delayed. So does a lost copy, unless other packets were in flight when it left (RFC 6937).</para>
 /// <para>Not modelled: the effect of losses on the sending rate, for which there is <see cref="MathisLimit"/>; bursts of losses; lost and
 /// delayed acknowledgements; round-trip estimation.</para></summary>
 /// <param name="model">Packet size and timers.</param>
@@ -38,10 +38,11 @@ public sealed class LossRecovery(RetransmissionModel model, SeededGenerator gene
         else if (_open is [.., { IsUnnoticed: true }] && last.Probe() is { } probe)
             Reveal(probe, 1);
 
-        // Of the packets before the last, the nearest have too few followers to prove a loss. The unluckiest stands for each group.
+        // Of the packets before the last, the nearest have too few followers to prove a loss. The unluckiest stands for each group,
+        // and is taken to lie in its middle.
         long near = Math.Min(packets, LostPacket.FollowersForProof) - 1;
         Repair? repair = null;
-        OpenBeforeLast(ref repair, Draw(packets - 1 - near, end, path), end, LostPacket.FollowersForProof);
+        OpenBeforeLast(ref repair, Draw(packets - 1 - near, end, path), end, (LostPacket.FollowersForProof + packets - 1) / 2);
         OpenBeforeLast(ref repair, Draw(near, end, path), end, 1);
         if (last is not null)
         {

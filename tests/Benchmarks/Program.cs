@@ -8,7 +8,7 @@
 //   lane
 //       throughput of a lane between two nodes over loopback
 //   loss [SECONDS [CONGESTION_CONTROL]]
-//       the model of packet loss beside TCP connections whose packets the kernel drops; needs root, ip and nft; 40 seconds
+//       the model of packet loss beside TCP connections whose packets the kernel drops; needs root, ip and nft; under a minute
 //   consensus FOLDER [--rounds N] [--seconds S] [--loads NAME,...] [--sides NAME,...]
 //       our consensus and that of DotNext, three processes each on the disk of FOLDER; about ten minutes
 //   etcd PROGRAM FOLDER [--seconds S] [--idle S] [--sides NAME,...] [--etcd PATH] ...

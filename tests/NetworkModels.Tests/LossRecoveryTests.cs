@@ -56,6 +56,15 @@ public class LossRecoveryTests
     }
 
     [Fact]
+    public void A_lost_copy_waits_for_the_timeout_if_nothing_else_was_in_flight()
+    {
+        Repair repair = Lose(0, lossEndsMs: 61);
+        Send(20);
+        Send(70);
+        Assert.Equal(At(60 + 240), repair.At);
+    }
+
+    [Fact]
     public void Two_lost_packets_at_the_tail_are_probed_after_two_round_trips()
     {
         Repair first = Lose(0, lossEndsMs: 21), second = Lose(20, lossEndsMs: 21);

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Time;
+using Aurigraph.NetworkModels;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -36,7 +37,9 @@ internal sealed record LossCase(MirrorWire Wire, int Bytes, int PerSecond, int C
             sender.Connect(Wire.Far, port);
             connections.Add((sender, listener.Accept()));
         }
-        network.Run("nft", $"add rule ip lossy in ip daddr {Wire.Near} tcp dport {port} numgen random mod 1000 < {LostPerThousand} drop");
+        string packets = $"ip daddr {Wire.Near} tcp dport {port}";
+        if (LostPerThousand > 0)
+            network.Run("nft", $"add rule ip lossy in {packets} numgen random mod 1000 < {LostPerThousand} drop");
         return connections;
     }
 
@@ -54,9 +57,9 @@ internal sealed record LossCase(MirrorWire Wire, int Bytes, int PerSecond, int C
     }
 
     /// <summary>The delays by the timetable of emulated links, which has the loss model and the rate limit of simulations.</summary>
-    public List<double> Model(SeededGenerator draws)
+    public List<double> Model(LatencyModel latency, SeededGenerator draws)
     {
-        var timetable = new Timetable(Route.Delayed(Wire.Latency) with { Loss = LostPerThousand / 1e3 }, TrafficClass.Control, draws);
+        var timetable = new Timetable(new Route(latency, latency.Mean, LostPerThousand / 1e3, []), TrafficClass.Control, draws);
         List<(VirtualTime Sent, Passage Passage)> messages = [];
         for (VirtualTime now = VirtualTime.Zero; messages.Count < ModelledMessages; now += Gap(draws))
             messages.Add((now, timetable.Book(now, new ByteCount(Bytes), null)));

@@ -146,7 +146,8 @@ public class ThroughputLawTests
         double[] delaysMs = [.. bench.Inbox(2).Deliveries.Select(d => d.At.Milliseconds - (d.Number * GapMs) - LatencyMs)];
         // The next message reveals the loss, and its acknowledgement takes a round trip. Only a second loss changes that.
         Assert.InRange(delaysMs.Count(d => Math.Abs(d - GapMs - (2 * LatencyMs)) < 0.01) / (Loss * Messages), 0.8, 1.15);
-        Assert.InRange(delaysMs.Count(d => d >= 200), 0, 2);
+        // A lost copy waits for the timeout, and so does the message behind it: 2 p^2 of all messages, against 2 % for a lone message.
+        Assert.InRange(delaysMs.Count(d => d >= 200), 1, 3 * 2 * Loss * Loss * Messages);
     }
 
     [Fact]
