@@ -62,11 +62,14 @@ internal sealed partial class MirrorWire
         Alarms.AtAsync(MonotonicClock.Instance.Now + Latency).GetAwaiter().UnsafeOnCompleted(() => Check(Write(device, packet, length)));
 
     [LibraryImport("libc", EntryPoint = "ioctl", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int Control(SafeFileHandle device, nuint request, [In, Out] byte[] argument);
 
     [LibraryImport("libc", EntryPoint = "read", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial nint Read(SafeFileHandle device, [Out] byte[] buffer, nint size);
 
     [LibraryImport("libc", EntryPoint = "write", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial nint Write(SafeFileHandle device, [In] byte[] buffer, nint size);
 }

@@ -35,5 +35,6 @@ internal sealed partial class PrivateNetwork
     }
 
     [LibraryImport("libc", EntryPoint = "unshare", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int Unshare(int flags);
 }
