@@ -13,6 +13,10 @@ public sealed record CalibrationEffort(int Rounds, TimeSpan ProcessorTime, TimeS
     public static CalibrationEffort Full { get; } =
         new(300, TimeSpan.FromSeconds(50), TimeSpan.FromSeconds(10), 30, TimeSpan.FromSeconds(20));
 
+    /// <summary>Takes about 30 s, for a table that serves one comparison.</summary>
+    public static CalibrationEffort Short { get; } =
+        new(CalibrationResult.RoundsTarget, TimeSpan.FromSeconds(30), TimeSpan.Zero, 8, TimeSpan.FromSeconds(5));
+
     /// <summary>The shortest calibration that still measures everything, for tests.</summary>
     public static CalibrationEffort Quick { get; } = new(2, TimeSpan.FromSeconds(60), TimeSpan.Zero, 2, TimeSpan.FromSeconds(30));
 }

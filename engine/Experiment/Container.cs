@@ -38,12 +38,6 @@ public sealed record Container
     /// <summary>Whether a quota limits its core time: stated, or because part of a core cannot be pinned.</summary>
     public bool HasQuota => CpuLimit == CpuLimit.Quota || Cores < WholeCores;
 
-    /// <summary>The part of the quota that it gets, in (0, 1]. Allows trying a design scaled down on a small machine.</summary>
-    public double CoreShare { get; init; } = 1;
-
-    /// <summary>The quota that it gets, core seconds per second.</summary>
-    public double CoreQuota => Cores * CoreShare;
-
     /// <summary>Memory limit.</summary>
     public required ByteCount Memory { get; init; }
 

@@ -3,6 +3,7 @@ using Aurigraph.Calibration.CostTables;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Runs;
 using Aurigraph.Measurement;
+using Aurigraph.Runs.Calibrating;
 using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios;
@@ -56,7 +57,8 @@ public sealed class LiveProjection
     internal static LiveProjection Of(
         LoadedScenario scenario, string output, LiveArguments live, IProgressDisplay display, CancellationToken cancellation)
     {
-        string table = live.Compare!.Length > 0 ? Path.GetFullPath(live.Compare) : Calibrate(output, display, cancellation);
+        string table = live.Compare!.Length > 0 ? Path.GetFullPath(live.Compare)
+            : Calibrate(scenario.Experiment, output, display, cancellation);
         var projected = new ProjectedScenario(scenario, table, Environment.ProcessorCount, ThisMachine.Memory);
         PilotFit? pilot = live.Pilot ? PilotRun.Fit(scenario, projected, output, live, display, cancellation) : null;
         display.Say("Simulating the run on a model of this machine.");
@@ -92,14 +94,17 @@ public sealed class LiveProjection
             cancellation: cancellation).Result,
         experiment);
 
-    private static string Calibrate(string output, IProgressDisplay display, CancellationToken cancellation)
+    /// <summary>Calibrates with those reference networks that have the costs of an experiment. Returns the path of the table.</summary>
+    private static string Calibrate(ExperimentDefinition experiment, string output, IProgressDisplay display, CancellationToken cancellation)
     {
         Directory.CreateDirectory(output);
         string path = Path.GetFullPath(Path.Combine(output, ".costs-of-this-machine.yaml"));
-        using var progress = new CalibrationProgressLine(display);
-        CalibrationResult result = new Calibrator(CalibrationEffort.Full, progress.Show, cancellation).Run(output);
+        var calibration = MachineCalibration.Run(
+            [.. ReferenceNetwork.All.Where(n => n.IsNeededFor(experiment))], CalibrationEffort.Short, output, display, cancellation);
+        foreach (string warning in calibration.Warnings)
+            display.Say(warning);
         File.WriteAllText(path, CalibratedTable.Text(CalibratedTable.Of(
-            result, CostTableFile.Reference, "this-machine", DateTime.UtcNow, ThisMachine.Environment)));
+            calibration.Result, CostTableFile.Reference, "this-machine", DateTime.UtcNow, ThisMachine.Environment)));
         return path;
     }
 

@@ -37,7 +37,7 @@ public sealed record CorePoolSettings
     {
         Cores = threads is not { } most ? container.WholeCores
             : container.CpuLimit == CpuLimit.Quota ? most : Math.Min(container.WholeCores, most),
-        Quota = container.HasQuota ? new QuotaSettings(container.CoreQuota, quotaPeriod, quotaPeriod * phase) : null,
+        Quota = container.HasQuota ? new QuotaSettings(container.Cores, quotaPeriod, quotaPeriod * phase) : null,
         Quantum = costs.Quantum,
         ContextSwitch = new Duration((long)Math.Round(costs.ContextSwitchNs)),
         ProcessOfNode = ProcessesOf(container),

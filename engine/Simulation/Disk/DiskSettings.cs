@@ -42,14 +42,15 @@ public sealed record DiskSettings
     /// <param name="costs">Sync latency and bandwidth.</param>
     /// <param name="sync">Whether writes are synced before they are acknowledged.</param>
     public static DiskSettings Of(Container container, CostTable costs, SyncMode sync) =>
-        Of(DiskModel.Of(costs), container.Nodes.Count, sync);
+        Of(DiskModel.Of(costs), container.Nodes.Count, costs, sync);
 
     /// <summary>Settings for the disk of a host.</summary>
     /// <param name="host">The host. Values that it does not set come from the cost table.</param>
     /// <param name="nodes">The number of nodes in all containers on the host.</param>
     /// <param name="costs">Sync latency and bandwidth.</param>
     /// <param name="sync">Whether writes are synced before they are acknowledged.</param>
-    public static DiskSettings Of(Host host, int nodes, CostTable costs, SyncMode sync) => Of(DiskModel.Of(costs, host.Disk), nodes, sync);
+    public static DiskSettings Of(Host host, int nodes, CostTable costs, SyncMode sync) =>
+        Of(DiskModel.Of(costs, host.Disk), nodes, costs, sync);
 
     /// <summary>Throws if a value is out of range.</summary>
     /// <exception cref="ArgumentException">The message names the value and its range.</exception>
@@ -66,10 +67,11 @@ public sealed record DiskSettings
         Require(Chunk > ByteCount.Zero, $"a chunk must hold at least one byte, not {Chunk}");
     }
 
-    private static DiskSettings Of(DiskModel disk, int nodes, SyncMode sync) => new()
+    private static DiskSettings Of(DiskModel disk, int nodes, CostTable costs, SyncMode sync) => new()
     {
         Nodes = nodes,
         SyncLatency = disk.SyncLatency,
+        SyncSpread = costs.Node.Of(NodeCost.DiskSyncSpread),
         Bandwidth = disk.Writes,
         ReadBandwidth = disk.Reads,
         ReadIops = 1 / disk.SecondsPerRead(0),

@@ -24,7 +24,8 @@ internal sealed class SimulatedContainer : IKernelEvent
         Definition = definition;
         Host = host;
         Cores = host?.AddCores(definition, experiment.Costs) ?? OwnCores(kernel, definition, experiment, quotaPhase);
-        Disk = host?.Disk ?? new VirtualDisk(kernel, DiskSettings.Of(definition, experiment.Costs, experiment.Storage.Sync));
+        Disk = host?.Disk ?? new VirtualDisk(kernel, DiskSettings.Of(definition, experiment.Costs, experiment.Storage.Sync),
+            new SeededGenerator(experiment.Seed).Derive("syncs", definition.Nodes[0].Key));
         Store = StoreModel.Of(experiment, definition);
         _firstOnDisk = host?.AddToDisk(definition) ?? 0;
         Memory = new ContainerMemory(

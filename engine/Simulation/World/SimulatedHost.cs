@@ -26,7 +26,8 @@ internal sealed class SimulatedHost
         _quotas = containers.Count(c => c.HasQuota);
         Cores = new HostCores(HostCoresSettings.Of(definition, _deployment));
         int nodes = Math.Max(1, containers.Sum(c => c.Nodes.Count));
-        Disk = new VirtualDisk(kernel, DiskSettings.Of(definition, nodes, experiment.Costs, experiment.Storage.Sync));
+        Disk = new VirtualDisk(kernel, DiskSettings.Of(definition, nodes, experiment.Costs, experiment.Storage.Sync),
+            new SeededGenerator(experiment.Seed).Derive($"syncs of {definition.Id}"));
         ByteCount reserved = new(_deployment.Infrastructure.Where(r => r.Host == definition.Id).Sum(r => r.Memory.Bytes));
         Memory = new HostMemory(definition.Memory - reserved);
         Network = network.AddHost(definition.Id, definition.Nic);

@@ -81,7 +81,8 @@ internal sealed class SimulatedNode : IOperationTarget
         {
             Cache = _cache,
         };
-        _archive = new VirtualArchive(container.Disk, container.OnDisk(index), settings.Self.Role == NodeRole.Slim ? _threads?.Writer : null);
+        _archive = new VirtualArchive(
+            container.Disk, container.OnDisk(index), settings.Self.Role == NodeRole.Slim ? _threads?.Writer : null);
     }
 
     /// <summary>The node's ID.</summary>

@@ -1,0 +1,110 @@
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Scenarios;
+using Aurigraph.Simulation.Threads;
+using Aurigraph.Worlds;
+
+namespace Aurigraph.Simulation.Tests.Threads;
+
+/// <summary>Whole networks in which only the costs under test are above 0.</summary>
+public class ProcessLawTests
+{
+    private const string Network = """
+        schema: aurigraph.sim/1
+        name: laws
+        warmup: 1s
+        duration: 8s
+        network: lan-10g
+        deployment:
+          hosts: [ { id: here, cores: 4, memory: 8GB } ]
+          containers:
+            - { role: validator, nodes: 3, cores: 2, memory: 1GB, host: here }
+            - { role: business, cores: 2, memory: 1GB, host: here }
+        batching: { maxDelay: 50ms }
+        storage: { state: memory }
+        crypto: { scheme: none }
+        workload: { accounts: { count: 5120 }, arrival: constant, stages: [ { rate: 2K/s, for: rest } ] }
+        """;
+
+    [Fact]
+    public void Idle_work_follows_processes_and_nodes()
+    {
+        Assert.Equal(0.010 + (3 * 0.002), Cores(Run("idlePerProcess: 10ms, idlePerNode: 2ms").Result), 0.0003);
+        Assert.Equal(3 * 0.012, Cores(Run("idlePerProcess: 10ms, idlePerNode: 2ms", "deployment.process=node").Result), 0.001);
+    }
+
+    [Theory]
+    [InlineData(10_000)]
+    [InlineData(100_000)]
+    public void Collections_follow_allocation(int bytes)
+    {
+        double expected = 3 * 2_000.0 * bytes / NodeCosts.CollectionBytes * 0.002;
+        Assert.InRange(Cores(Run($"allocationPerTransaction: {bytes}B, collection: 2ms").Result), 0.95 * expected, 1.05 * expected);
+    }
+
+    [Fact]
+    public void Only_a_cold_process_warms_up_and_it_does_so_once()
+    {
+        const string Costs = "warmUpCpu: 1s";
+        Assert.Equal(0, Cores(Run(Costs).Result));
+        Assert.Equal(0.8, 8 * Cores(Run(Costs, "runtime.start=cold").Result), 0.03);
+    }
+
+    [Fact]
+    public void Compiling_follows_the_messages_of_the_process()
+    {
+        (_, _, CountedWork end) = Run("compileCpu: 1s", "runtime.start=cold");
+        WorkCounts[] validators = [.. end.Nodes.Where(n => n.Key.Role == NodeRole.Validator).Select(n => n.Value)];
+        double messages = validators.Sum(v => v.OnLoop["messageConstant"]);
+        Assert.Equal(1 - Math.Exp(-messages / 10_000), validators.Sum(v => v.Busy.Seconds), 0.01);
+    }
+
+    [Theory]
+    [InlineData("validator-container-1", 0.5)]
+    [InlineData("validator-2", 0)]
+    public void A_process_pays_for_its_start_only_after_it_has_died(string crashed, double seconds) => Assert.Equal(
+        seconds, 8 * Cores(Run("startCpu: 500ms", $"faults=[{{ at: 2s, crash: {crashed}, restartAfter: 1s }}]").Result), 0.001);
+
+    [Fact]
+    public void A_checkpoint_pays_for_each_changed_page_once()
+    {
+        // 1,500 transfers change all ten pages between two checkpoints.
+        double expected = 3 * 10 * StoreModel.BlockBytes * 1e-6 / StoreModel.CheckpointInterval.Seconds;
+        Assert.InRange(Cores(Run("checkpointPerByte: 1us").Result), 0.88 * expected, 1.05 * expected);
+    }
+
+    [Theory]
+    [InlineData(200, 200)]
+    [InlineData(20_000, 1_000)]
+    public void Clients_submit_at_most_once_a_millisecond(int rate, int submissions) => Assert.Equal(
+        submissions * 50e-6,
+        Cores(Run("submission: 50us", $"workload.stages=[{{ rate: {rate}/s, for: rest }}]").Result, container: 1),
+        submissions * 1e-6);
+
+    [Fact]
+    public void The_driver_uses_the_cores_of_its_host_and_of_no_container()
+    {
+        const string Costs = "driverIdle: 100ms, driverPerTransaction: 200us";
+        RunResult shared = Run(Costs, "workload.client.host=here").Result;
+        Assert.Equal((0.1 + 0.4) / 4, shared.Hosts[0].CpuUtilisation, 0.002);
+        Assert.Equal(0, Cores(shared) + Cores(shared, container: 1));
+        Assert.Equal(0, Run(Costs).Result.Hosts[0].CpuUtilisation);
+    }
+
+    [Fact]
+    public void Submissions_that_wait_for_a_node_which_crashes_are_rejected()
+    {
+        Throughput counts = Run("submission: 2ms", "faults=[{ at: 2s, crash: business-1, restartAfter: 1s }]").Result.Throughput;
+        Assert.Equal(counts.Submitted, counts.Admitted + counts.Rejected);
+        Assert.InRange(counts.Submitted, 17_950, 18_000);
+    }
+
+    private static double Cores(RunResult result, int container = 0) =>
+        result.Containers[container].CpuUtilisation * result.Containers[container].Cores;
+
+    private static (RunResult Result, CountedWork AtStart, CountedWork AtEnd) Run(string costs, params string[] overrides) =>
+        SimulationRun.Count(
+            ScenarioReader.ReadText($"{Network}\ncosts: {{ base: free, {costs} }}\n", "laws.yaml", overrides).Experiment!,
+            new RunIdentity("", new MachineEnvironment("", "", 1, "")),
+            CancellationToken.None);
+}
