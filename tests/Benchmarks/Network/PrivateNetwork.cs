@@ -28,7 +28,7 @@ internal sealed partial class PrivateNetwork
     {
         if (Environment.CurrentManagedThreadId != _thread)
             throw new InvalidOperationException($"On this thread, `{program}` would change the network of the machine.");
-        using Process process = Process.Start(program, arguments);
+        using var process = Process.Start(program, arguments);
         process.WaitForExit();
         if (process.ExitCode != 0)
             throw new IOException($"`{program} {arguments}` ended with exit code {process.ExitCode}.");
