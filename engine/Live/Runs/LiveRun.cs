@@ -8,6 +8,7 @@ using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 using Aurigraph.Worlds.Journal;
 
 namespace Aurigraph.Live.Runs;
@@ -82,7 +83,7 @@ public sealed class LiveRun : IAsyncDisposable
     {
         var watch = Stopwatch.StartNew();
         bool partial = false;
-        if (NetworkNotes.OfRun(_experiment) is { } note)
+        foreach (Warning note in IgnoredSettings.OfLiveRun(_experiment).Prepend(NetworkNotes.OfRun(_experiment)).OfType<Warning>())
         {
             _options.Log($"warning: {note.Text}");
             _warnings.Add(note);

@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 using Aurigraph.Worlds.Recording;
 
 namespace Aurigraph.Simulation.Recording;
@@ -35,6 +36,7 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
                 $"{Counted.With(inFlight, "transaction", "was", "were")} still in flight when the run ended."));
         }
         warnings.AddRange(world.Faults.Warnings);
+        warnings.AddRange(IgnoredSettings.OfSimulation(world.Experiment));
         Stalls(warnings);
         if (operations is { LimitOption: { } option })
         {

@@ -1,0 +1,61 @@
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Worlds;
+
+/// <summary>The settings that one world does not honour. A run warns of those that its scenario uses; docs/reference/worlds.md lists
+/// all of them.</summary>
+public static class IgnoredSettings
+{
+    /// <summary>That of the default network, <c>lan-10g</c>. Loopback is about as fast.</summary>
+    private const double LoopbackBytesPerSecond = 10e9 / 8;
+
+    private static readonly Setting[] Live =
+    [
+        new("deployment.hosts", e => e.Deployment.Hosts.Count > 1 || e.Deployment.Hosts.Any(h => h.Disk is not null),
+            "all containers share the cores and the disk of this machine"),
+        new("deployment.infrastructure", e => e.Deployment.Infrastructure.Count > 0, "nothing takes cores or memory in its place"),
+        new("deployment.quotaPeriod", e => e.Deployment.QuotaPeriod != Duration.FromMilliseconds(100), "the period is 100ms"),
+        new("machine", e => e.Machine is not { CoreSpeed: 1, CryptoSpeed: 1 }, "the cores of this machine keep their speed"),
+        new("network", e => !e.Live.EmulateNetwork && HasNarrowLinks(e), "bandwidths apply only with --emulate-network"),
+        new("node.applyParallelism", e => e.ApplyParallelism > 1, "a node applies one transaction after the other"),
+        new("runtime.pauses", e => e.Pauses is not null, "a process pauses only for its own garbage collection"),
+        new("runtime.startup", e => e.Startup > Duration.Zero, "a node starts as fast as it can"),
+        new("safety.liveness", e => e.MustRecover, "a run that does not recover only warns"),
+        new("storage.writeAmplification", e => e.Storage.WriteAmplification is not null, "the state store writes what it needs"),
+    ];
+
+    private static readonly Setting[] Simulated =
+    [
+        new("live.certificates", e => e.Live.Certificates is not null, "encryption takes no CPU time"),
+        new("live.coreShare", e => e.Live.CoreShare < 1 && e.Deployment.Containers.All(c => c.CoreShare == 1),
+            "containers have all their cores"),
+        new("storage.engine", e => e.Storage.Engine == StateEngine.LevelDb, "LevelDB has the costs of RocksDB"),
+    ];
+
+    /// <summary>The keys that a live run may warn of.</summary>
+    public static IEnumerable<string> LiveKeys => Live.Select(s => s.Key);
+
+    /// <summary>The keys that a simulation may warn of.</summary>
+    public static IEnumerable<string> SimulatedKeys => Simulated.Select(s => s.Key);
+
+    /// <summary>A warning for each setting of a scenario that a live run does not honour.</summary>
+    public static IEnumerable<Warning> OfLiveRun(ExperimentDefinition experiment) => Live.Where(s => s.IsUsed(experiment))
+        .Select(s => new Warning("live.setting-ignored", $"A live run does not honour `{s.Key}`: {s.Instead}."));
+
+    /// <summary>A warning for each setting of a scenario that a simulation does not honour.</summary>
+    public static IEnumerable<Warning> OfSimulation(ExperimentDefinition experiment) => Simulated.Where(s => s.IsUsed(experiment))
+        .Select(s => new Warning("simulation.setting-ignored", $"A simulation does not honour `{s.Key}`: {s.Instead}."));
+
+    /// <summary>Whether a NIC or a link is slower than loopback. A scale model is judged by the scenario that it stands for.</summary>
+    private static bool HasNarrowLinks(ExperimentDefinition experiment) => experiment.Network.Links.Select(l => l.Link.Bandwidth)
+        .Concat(experiment.Deployment.Hosts.Select(h => h.Nic).OfType<Bandwidth>())
+        .Concat([experiment.Network.Nic, experiment.Network.Default.Bandwidth, experiment.Network.Local.Bandwidth])
+        .Any(b => Math.Round(b.BytesPerSecond * experiment.Live.Slowdown) < LoopbackBytesPerSecond);
+
+    /// <param name="Key">Its path in scenario files.</param>
+    /// <param name="IsUsed">Whether a scenario departs from what the world does anyway.</param>
+    /// <param name="Instead">What the world does.</param>
+    private sealed record Setting(string Key, Func<ExperimentDefinition, bool> IsUsed, string Instead);
+}

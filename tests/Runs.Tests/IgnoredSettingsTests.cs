@@ -1,0 +1,87 @@
+using Aurigraph.Architecture.Tests;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Scenarios;
+using Aurigraph.Simulation;
+using Aurigraph.Worlds;
+
+namespace Aurigraph.Runs.Tests;
+
+/// <summary>A run names each setting of its scenario that it does not honour, and docs/reference/worlds.md lists them.</summary>
+public sealed class IgnoredSettingsTests
+{
+    private const string Scenario = """
+        schema: aurigraph.sim/1
+        name: worlds
+        warmup: 0s
+        duration: 1s
+        deployment:
+          hosts: [{ id: h, cores: 4, memory: 8GB }]
+          containers: [{ role: validator, cores: 2, memory: 1GB, host: h }, { role: business, cores: 2, memory: 1GB }]
+        workload: { stages: [{ rate: 10/s, for: rest }] }
+        """;
+
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData("live.slowdown=7")]
+    [InlineData("network.nic=1Gbps", "live.emulateNetwork=true")]
+    public void Neither_world_warns_of_what_it_honours(params string[] changes)
+    {
+        ExperimentDefinition experiment = With(changes);
+
+        Assert.Empty(IgnoredSettings.OfLiveRun(experiment).Concat(IgnoredSettings.OfSimulation(experiment)));
+    }
+
+    [Theory]
+    [InlineData("deployment.hosts", "deployment.hosts[1]={ id: other, cores: 2, memory: 1GB }")]
+    [InlineData("deployment.hosts", "deployment.hosts[0].disk={ syncLatency: 5ms }")]
+    [InlineData("deployment.infrastructure", "deployment.infrastructure=[{ name: cache, host: h, cores: 1 }]")]
+    [InlineData("deployment.quotaPeriod", "deployment.quotaPeriod=10ms")]
+    [InlineData("machine", "machine.coreSpeed=2")]
+    [InlineData("network", "network.nic=1Gbps")]
+    [InlineData("node.applyParallelism", "node.applyParallelism=4")]
+    [InlineData("runtime.pauses", "runtime.pauses={ every: 1s, length: 1ms }")]
+    [InlineData("runtime.startup", "runtime.startup=1s")]
+    [InlineData("safety.liveness", "safety.liveness=on")]
+    [InlineData("storage.writeAmplification", "storage.writeAmplification=3")]
+    public void A_live_run_names_what_only_simulations_honour(string key, string change)
+    {
+        ExperimentDefinition experiment = With(change);
+
+        Assert.Contains($"`{key}`", Assert.Single(IgnoredSettings.OfLiveRun(experiment)).Text, StringComparison.Ordinal);
+        Assert.Empty(IgnoredSettings.OfSimulation(experiment));
+    }
+
+    [Fact]
+    public void A_simulation_names_what_only_live_runs_honour()
+    {
+        ExperimentDefinition experiment = With("storage.engine=leveldb", "live.coreShare=0.5");
+        experiment = experiment with { Live = experiment.Live with { Certificates = new CertificateFiles("a.pem", "a.key", "ca.pem") } };
+
+        RunResult result = SimulationRun.Execute(experiment, new RunIdentity("test", new MachineEnvironment("", "", 1, ""))).Result;
+
+        Assert.Equal(
+            ["live.certificates", "live.coreShare", "storage.engine"],
+            result.Warnings.Where(w => w.Code == "simulation.setting-ignored").Select(w => w.Text.Split('`')[1]));
+        Assert.Empty(IgnoredSettings.OfLiveRun(experiment));
+    }
+
+    [Fact]
+    public void The_manual_lists_each_with_its_world_and_only_keys_that_exist()
+    {
+        string[][] rows = [.. File.ReadLines(RepositoryFolder.PathOf("docs/reference/worlds.md"))
+            .Where(l => l.StartsWith("| `", StringComparison.Ordinal)).Select(l => l[2..].Split(" | "))];
+        string keys = ScenarioKeyTable.Markdown();
+
+        Assert.All(IgnoredSettings.LiveKeys, key => Assert.Contains(rows, r => r[0] == $"`{key}`" && r[1] == "live"));
+        Assert.All(IgnoredSettings.SimulatedKeys, key => Assert.Contains(rows, r => r[0] == $"`{key}`" && r[1] == "simulation"));
+        Assert.All(rows.SelectMany(r => r[0].Split(", ")), key => Assert.Contains($"| {key} |", keys, StringComparison.Ordinal));
+    }
+
+    private static ExperimentDefinition With(params string[] changes)
+    {
+        ScenarioReading reading = ScenarioReader.ReadText(Scenario, "worlds.yaml", changes);
+        Assert.True(reading.IsValid, string.Join('\n', reading.Errors));
+        return reading.Experiment;
+    }
+}
