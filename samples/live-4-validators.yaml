@@ -13,7 +13,6 @@ network: lan-10g
 consensus: { electionTimeout: 500ms, heartbeat: 100ms }
 batching: { maxDelay: 50ms } # Each batch costs every node CPU time: few batches leave half of two cores idle.
 storage: { cache: 32MB, writeBuffer: 16MB, dataSize: 16MB }
-runtime: { base: 100MB }
 node: { threads: 64 }
 workload:
   accounts: { count: 100K, skew: none }

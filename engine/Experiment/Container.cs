@@ -47,13 +47,13 @@ public sealed record Container
     /// <summary>Number of processes: 1 if its nodes share one, else one per node.</summary>
     public required int Processes { get; init; }
 
-    /// <summary>Memory of a process before it does any work.</summary>
+    /// <summary>Memory of a process before it does any work: as stated, or <see cref="ProcessBudget.Reserve"/>.</summary>
     public required ByteCount RuntimeBase { get; init; }
 
     /// <summary>Largest number of concurrent CPU jobs of a process.</summary>
     public required int Threads { get; init; }
 
-    /// <summary>Memory per thread.</summary>
+    /// <summary>Memory per thread; 0 unless the scenario states a budget.</summary>
     public required ByteCount ThreadStack { get; init; }
 
     /// <summary>Memory for the state, per process: the cache of the state store, or all balances if accounts are held in memory.</summary>
@@ -65,6 +65,7 @@ public sealed record Container
     /// <summary>Number of write buffers, per process.</summary>
     public required int WriteBuffers { get; init; }
 
-    /// <summary>Memory taken before the first transaction: runtime, stacks, caches and write buffers of all processes.</summary>
+    /// <summary>Memory set aside before the first transaction: runtime, stacks, caches and write buffers of all processes. The rest is
+    /// for the load, in both worlds.</summary>
     public ByteCount FixedMemory => (RuntimeBase + ThreadStack * Threads + StateCache + WriteBuffer * WriteBuffers) * Processes;
 }

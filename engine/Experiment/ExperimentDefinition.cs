@@ -69,6 +69,10 @@ public sealed record ExperimentDefinition
     /// <summary>What each operation costs, already divided by the machine's speed factors.</summary>
     public required CostTable Costs { get; init; }
 
+    /// <summary>Whether a simulated process holds what a real one would: see <see cref="ProcessFootprint"/>. Otherwise it holds the
+    /// budget that the scenario states, in full from the start.</summary>
+    public bool ModelsProcessMemory { get; init; }
+
     /// <summary>How the target differs from the machine of the cost table. For reports only: <see cref="Costs"/> already includes
     /// it.</summary>
     public MachineFactors Machine { get; init; } = new(1, 1, 0);

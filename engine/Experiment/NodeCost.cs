@@ -83,4 +83,25 @@ public enum NodeCost
 
     /// <summary>An emulated network delays a message.</summary>
     EmulationPerMessage,
+
+    /// <summary>A process holds its runtime and compiled code.</summary>
+    MemoryPerProcess,
+
+    /// <summary>A process holds a running node.</summary>
+    MemoryPerNode,
+
+    /// <summary>A node holds its connections to a peer.</summary>
+    MemoryPerConnection,
+
+    /// <summary>A validator holds an entry in its log.</summary>
+    MemoryPerLogEntry,
+
+    /// <summary>A node holds a transaction in its mempool.</summary>
+    MemoryPerQueuedTransaction,
+
+    /// <summary>A node leaves dead bodies to the next full garbage collection.</summary>
+    MemoryBodyGarbage,
+
+    /// <summary>The ledgers of a process leave dead objects to the next full garbage collection.</summary>
+    MemoryLedgerGarbage,
 }

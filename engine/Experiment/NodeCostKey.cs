@@ -36,6 +36,13 @@ public sealed record NodeCostKey(NodeCost Cost, NodeCostUnit Unit, string Meanin
         Cpu(NodeCost.DriverPerBatch, "CPU time of the load driver per batch."),
         Cpu(NodeCost.DriverPerTransaction, "CPU time of the load driver per transaction, which it has signed before the run."),
         Cpu(NodeCost.EmulationPerMessage, "CPU time to delay a message, with `live.emulateNetwork` and `workload.client.host`."),
+        Size(NodeCost.MemoryPerProcess, "Memory of a process without nodes. If it is missing, `runtime.base` is a stated budget."),
+        Size(NodeCost.MemoryPerNode, "Memory of a running node without connections."),
+        Size(NodeCost.MemoryPerConnection, "Memory of a node for each peer that it exchanges batches or entries with."),
+        Size(NodeCost.MemoryPerLogEntry, "Memory of the objects of a log entry, beside its bytes."),
+        Size(NodeCost.MemoryPerQueuedTransaction, "Memory of the objects of a transaction in a mempool, beside its bytes."),
+        Size(NodeCost.MemoryBodyGarbage, "Most memory that dead bodies of batches take until they are collected, per node."),
+        Size(NodeCost.MemoryLedgerGarbage, "Most memory that the garbage of ledgers takes until it is collected, per process."),
     ];
 
     /// <summary>The key in cost tables.</summary>
@@ -52,6 +59,8 @@ public sealed record NodeCostKey(NodeCost Cost, NodeCostUnit Unit, string Meanin
     }
 
     private static NodeCostKey Cpu(NodeCost cost, string meaning) => new(cost, NodeCostUnit.Cpu, meaning);
+
+    private static NodeCostKey Size(NodeCost cost, string meaning) => new(cost, NodeCostUnit.Bytes, meaning);
 
     private static NodeCostKey Drawn(NodeCost cost, string meaning) => new(cost, NodeCostUnit.Cpu, meaning) { IsDrawn = true };
 }

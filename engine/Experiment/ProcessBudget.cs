@@ -59,6 +59,9 @@ public sealed record ProcessBudget
     /// <summary>Limit of the managed heap.</summary>
     public required ByteCount Heap { get; init; }
 
+    /// <summary>The part of <see cref="Heap"/> that bodies, mempools, logs and their garbage may fill.</summary>
+    public required ByteCount HeapForLoad { get; init; }
+
     /// <summary>Size of the block cache that the stores share.</summary>
     public required ByteCount Cache { get; init; }
 
@@ -88,6 +91,14 @@ public sealed record ProcessBudget
         long share = experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Min(SparePerNode) / origins;
         return ByteCount.Min(experiment.Batching.MaxBytes, new ByteCount(Math.Max(BatchBytesMin, share / 8)));
     }
+
+    /// <summary>What a process sets aside for its runtime, its nodes and their stores, without caches and write buffers. It takes the
+    /// place of a stated <see cref="Container.RuntimeBase"/>, and does not depend on the machine, so that all nodes derive the same
+    /// windows from it.</summary>
+    /// <param name="role">The role of its nodes.</param>
+    /// <param name="nodes">The number of its nodes.</param>
+    public static ByteCount Reserve(NodeRole role, int nodes) => new(RuntimeBytes + HeapBytes + MergeBytes
+        + (nodes * (NodeBytes + NodeHeapBytes + StoreBytes + (role == NodeRole.Validator ? LogBytes : 0))));
 
     /// <summary>The nodes of each process of a container.</summary>
     public static IEnumerable<IReadOnlyList<NodeId>> ProcessesOf(Container container) =>
@@ -144,6 +155,7 @@ public sealed record ProcessBudget
             Least = new ByteCount(outside + heapLeast + storeLeast),
             Usual = new ByteCount(outside + heapLeast + store),
             Heap = new ByteCount(heap),
+            HeapForLoad = new ByteCount(heap - HeapBytes - containers.Sum(c => NodeHeapBytes + BalanceBytes(experiment, c))),
             Cache = new ByteCount(Math.Max(stores * CacheBytesMin, (long)(cache * storeShare))),
             StoreShare = storeShare,
             StateBuffer = new ByteCount(stores == 0 ? long.MaxValue : Math.Max(WriteBufferBytesMin, checkpoints / 2 / stores)),

@@ -27,6 +27,11 @@ public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, Syn
     /// <summary>Bytes flushed and merged per byte of state, after compression and without the store's own log; at least 1. Null to derive
     /// it from <see cref="LeveledTree"/>.</summary>
     public double? WriteAmplification { get; init; }
+
+    /// <summary>What the stores of a process buffer before they flush. A store needs a second buffer to write to meanwhile, so a single
+    /// one is split, and LevelDB always has two.</summary>
+    public ByteCount FlushSize(Container container) => new(
+        (container.WriteBuffer * container.WriteBuffers).Bytes / (Engine == StateEngine.LevelDb ? 2 : Math.Max(2, container.WriteBuffers)));
 }
 
 /// <summary>The database that holds the state.</summary>

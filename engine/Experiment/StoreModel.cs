@@ -36,7 +36,7 @@ public sealed record StoreModel
     private const int IndexEntryBytes = 20;
 
     /// <summary>Additional bytes that an account takes in a write buffer, for a node of a skip list.</summary>
-    private const int BufferEntryBytes = 40;
+    internal const int BufferEntryBytes = 40;
 
     /// <summary>The part of the cache in which filters and indexes take precedence over accounts.</summary>
     private const double HeldForIndices = 0.5;
@@ -198,7 +198,8 @@ public sealed record StoreModel
         double entry = looksUp ? storage.AccountSize : BlockBytes;
         var tree = new LeveledTree(new ByteCount((long)data), new ByteCount((long)(buffer.Bytes * entry / (entry + BufferEntryBytes))));
         var touched = new TouchedAccounts(new AccountPopularity(accounts.Count, accounts.Zipf));
-        double notBuffered = looksUp ? touched.FirstShare(buffer.Bytes / (storage.AccountSize + BufferEntryBytes)) : 1;
+        double buffered = Share(storage.FlushSize(container), container).Bytes / (storage.AccountSize + BufferEntryBytes);
+        double notBuffered = looksUp ? touched.FirstShare(buffered) : 1;
         double flushed = storage.WriteAmplification is { } given ? Math.Min(given, compression) : compression * notBuffered;
         double merged = storage.WriteAmplification is { } all ? all - flushed : tree.MergedPerByte * compression * notBuffered;
         double log = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;

@@ -47,6 +47,7 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
             CostTableBuilder.Complete(costs, root, context);
         if (root.TryGet(ScenarioKeys.Network, out KeyValues? network))
             NetworkBuilder.Complete(network, root.Node.File, context);
+        RuntimeMemory.Complete(root);
         PauseChecks.Complete(root, context);
         if (root.TryGet(ScenarioKeys.Workload, out KeyValues? workload))
             WorkloadBuilder.Complete(workload, context);

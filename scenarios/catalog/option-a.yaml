@@ -28,9 +28,6 @@ workload:
   accounts: { count: { value: 1M, range: [100K, 100M], source: "guess: the source names no number of accounts" } }
   transactionSize: { value: 250B, range: [250B, 768B], source: "the source has 250, 348, 500 and 512 to 768 bytes" }
 
-runtime:
-  base: { value: 100MB, range: [80MB, 120MB], source: "guess: stated for validators of option B alone, 120MB" }
-
 crypto:
   scheme: { value: ed25519, among: [ed25519, ml-dsa-65, ml-dsa-87], source: "guess: the white paper has Dilithium at level 5, a running system reported level 3, the code checks nothing" }
   verify: { value: ingress, among: [ingress, every-validator], source: "guess: the source does not say whether validators check again" }

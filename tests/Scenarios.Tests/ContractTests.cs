@@ -48,10 +48,10 @@ public sealed class ContractTests
           inFlightScope: node
         node:
           threads: 512
-          threadStack: 96KB
+          threadStack: auto
           applyParallelism: 1
         runtime:
-          base: 100MB
+          base: auto
           pauses: none
         storage:
           engine: rocksdb

@@ -76,7 +76,7 @@ public sealed class ScenarioReaderTests
             ["deployment.process=node", "deployment.containers[0].storage.cache=1MB"]);
         Container container = reading.Experiment!.Deployment.Containers[0];
         Assert.Equal(5, container.Processes);
-        Assert.Equal(5 * (136_000_000L + (512 * 96_000) + 1_000_000 + 64_000_000), container.FixedMemory.Bytes);
+        Assert.Equal(5 * (ProcessBudget.Reserve(NodeRole.Validator, 1).Bytes + 1_000_000 + 64_000_000), container.FixedMemory.Bytes);
         Assert.Equal("option-b", reading.Experiment.Deployment.Name);
     }
 

@@ -12,9 +12,10 @@ internal static class MemoryFit
         foreach (Container container in experiment.Deployment.Containers.Where(c => c.FixedMemory > c.Memory))
         {
             string processes = container.Processes > 1 ? $"{container.Processes} x " : "";
+            string stacks = experiment.ModelsProcessMemory
+                ? "" : $"{Figures.Bytes((container.ThreadStack * container.Threads).Bytes)} stacks + ";
             return Nothing(container.Id,
-                $"{processes}({Figures.Bytes(container.RuntimeBase.Bytes)} runtime + "
-                + $"{Figures.Bytes((container.ThreadStack * container.Threads).Bytes)} stacks + "
+                $"{processes}({Figures.Bytes(container.RuntimeBase.Bytes)} runtime + {stacks}"
                 + $"{Figures.Bytes(container.StateCache.Bytes)} cache + "
                 + $"{Figures.Bytes((container.WriteBuffer * container.WriteBuffers).Bytes)} write buffers) = "
                 + $"{Figures.Bytes(container.FixedMemory.Bytes)} > {Figures.Bytes(container.Memory.Bytes)}",

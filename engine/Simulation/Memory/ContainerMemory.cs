@@ -10,7 +10,8 @@ namespace Aurigraph.Simulation.Memory;
 /// The memory of a container, counted in bytes: by account and node, and for each process the bytes that its nodes share.
 /// <para>Model. A request that would exceed the limit is refused. In kill mode the first refusal also posts an event, which kills the
 /// container as the operating system would. In reject mode the caller must do without the memory.</para>
-/// <para>Not modelled: garbage that is not collected yet, fragmentation, page cache.</para>
+/// <para>A process holds either a stated budget (<see cref="TryTakeFixed"/>), or what a real one would (<see cref="SetResident"/>).</para>
+/// <para>Not modelled: page cache.</para>
 /// </summary>
 public sealed class ContainerMemory
 {
@@ -21,7 +22,9 @@ public sealed class ContainerMemory
     private readonly AccountSheet[] _nodes;
     private readonly AccountSheet[] _own;
     private readonly AccountSheet[] _processes;
+    private readonly ResidentMemory[] _resident;
     private readonly long _limit;
+    private readonly long _loadLimit;
     private readonly NodeMemory?[] _ports;
     private readonly int[] _nodesOfProcess;
     private AccountSheet _container;
@@ -29,6 +32,9 @@ public sealed class ContainerMemory
     private long _taken;
     private long _released;
     private long _freed;
+
+    // What the processes hold. The rest of the container's total is in the accounts of its nodes.
+    private long _shared;
 
     /// <summary>Creates an empty memory.</summary>
     /// <param name="kernel">Provides time and events.</param>
@@ -41,6 +47,7 @@ public sealed class ContainerMemory
         settings.Validate();
         _kernel = kernel;
         (_settings, _limit) = (settings, settings.Limit.Bytes);
+        _loadLimit = settings.LoadLimit?.Bytes ?? long.MaxValue;
         _limitPassed = limitPassed;
         _host = host;
         host?.Add(this);
@@ -48,6 +55,7 @@ public sealed class ContainerMemory
         _nodes = new AccountSheet[nodes];
         _own = new AccountSheet[nodes];
         _processes = new AccountSheet[nodes];
+        _resident = new ResidentMemory[nodes];
         _ports = new NodeMemory?[nodes];
         _nodesOfProcess = new int[nodes];
         foreach (int process in settings.ProcessOfNode)
@@ -59,6 +67,9 @@ public sealed class ContainerMemory
 
     /// <summary>Bytes held now.</summary>
     public ByteCount Used => new(_container.Total);
+
+    /// <summary>Bytes that the load cannot get any more. Unlike <see cref="Used"/>, they do not grow while a cache fills.</summary>
+    public ByteCount Claimed => _settings.LoadLimit is null ? Used : new(_limit - _loadLimit + _container.Total - _shared);
 
     /// <summary>Bytes held now, by account.</summary>
     public MemoryByAccount Held => _container.Held;
@@ -144,6 +155,32 @@ public sealed class ContainerMemory
         && TryTakeShared(process, MemoryAccount.StateCache, container.StateCache.Bytes)
         && TryTakeShared(process, MemoryAccount.WriteBuffer, (container.WriteBuffer * container.WriteBuffers).Bytes);
 
+    /// <summary>Replaces what a process holds beside the accounts of its nodes. It gets only the slack that fits; any other part that
+    /// does not fit is refused.</summary>
+    /// <param name="process">Index of the process within the container, from 0.</param>
+    /// <param name="wanted">No part is negative.</param>
+    public void SetResident(int process, ResidentMemory wanted)
+    {
+        ResidentMemory held = _resident[process];
+        if (wanted == held)
+            return;
+        // Everything is freed first, so that no peak has old and new parts together.
+        ReturnShared(process, MemoryAccount.Runtime, held.Idle + held.Slack);
+        ReturnShared(process, MemoryAccount.StateCache, held.State);
+        ReturnShared(process, MemoryAccount.WriteBuffer, held.Buffers);
+        _resident[process] = default;
+        _resident[process] = new ResidentMemory(
+            Taken(MemoryAccount.Runtime, wanted.Idle), Taken(MemoryAccount.StateCache, wanted.State),
+            Taken(MemoryAccount.WriteBuffer, wanted.Buffers), Taken(MemoryAccount.Runtime, Math.Min(wanted.Slack, Free)));
+
+        long Taken(MemoryAccount account, long bytes)
+        {
+            if (!Fits(bytes))
+                Collect();
+            return TryTakeShared(process, account, bytes) ? bytes : 0;
+        }
+    }
+
     /// <summary>Frees a part of the shared memory of a process.</summary>
     /// <param name="process">Index of the process within the container, from 0.</param>
     /// <param name="account">The account that was charged.</param>
@@ -159,6 +196,7 @@ public sealed class ContainerMemory
     public void ReleaseShared(int process)
     {
         _freed += _processes[process].Total;
+        _resident[process] = default;
         foreach (MemoryAccount account in AccountSheet.Accounts)
             AddShared(process, account, -_processes[process][account]);
     }
@@ -186,10 +224,20 @@ public sealed class ContainerMemory
     internal bool TryTake(int node, MemoryAccount account, long bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(bytes);
-        if (!Fits(bytes))
+        if (bytes > _loadLimit - (_container.Total - _shared))
         {
             _nodes[node].Refusals++;
-            return Refuse(node);
+            Refusals++;
+            return false;
+        }
+        if (!Fits(bytes))
+        {
+            Collect();
+            if (!Fits(bytes))
+            {
+                _nodes[node].Refusals++;
+                return Refuse(node);
+            }
         }
         _taken += bytes;
         AddOwn(node, account, bytes);
@@ -210,7 +258,21 @@ public sealed class ContainerMemory
         $"Node {node} of the container frees {bytes} bytes of {account} at {_kernel.Now}, but holds {_own[node][account]}: " +
         "it freed something twice or never allocated it.");
 
-    private bool Fits(long bytes) => bytes <= _limit - _container.Total && (_host is null || bytes <= _host.Free);
+    private long Free => Math.Min(_limit - _container.Total, _host?.Free ?? long.MaxValue);
+
+    private bool Fits(long bytes) => bytes <= Free;
+
+    /// <summary>Frees the slack of all processes, as the garbage collector does when the heap reaches its limit.</summary>
+    private void Collect()
+    {
+        for (int process = 0; process < _resident.Length; process++)
+        {
+            if (_resident[process].Slack == 0)
+                continue;
+            ReturnShared(process, MemoryAccount.Runtime, _resident[process].Slack);
+            _resident[process] = _resident[process] with { Slack = 0 };
+        }
+    }
 
     private void AddToContainer(MemoryAccount account, long bytes, VirtualTime now)
     {
@@ -245,6 +307,7 @@ public sealed class ContainerMemory
         int sharers = _nodesOfProcess[process];
         long before = _processes[process][account];
         _processes[process].Add(account, bytes, now);
+        _shared += bytes;
         AddToContainer(account, bytes, now);
         int rank = 0;
         for (int node = 0; node < _nodes.Length; node++)

@@ -13,6 +13,10 @@ public sealed record ContainerMemorySettings
     /// <summary>What happens when the limit is exceeded.</summary>
     public required MemoryLimitAction OnLimit { get; init; }
 
+    /// <summary>What the accounts of all nodes may hold. More is refused, as in a live node, and never kills. Null for no such
+    /// limit.</summary>
+    public ByteCount? LoadLimit { get; init; }
+
     /// <summary>The process index of each node of the container, from 0. All 0 when the nodes share one process.</summary>
     public required IReadOnlyList<int> ProcessOfNode { get; init; }
 

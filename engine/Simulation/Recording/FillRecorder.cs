@@ -24,7 +24,7 @@ internal sealed class FillRecorder(SimulatedWorld world)
         foreach ((SimulatedNode node, List<double> debt) in _stores)
             debt.Add(node.StoreDebt);
         foreach ((SimulatedContainer container, List<double> used) in _memory)
-            used.Add(container.Memory.Used.Bytes);
+            used.Add(container.Memory.Claimed.Bytes);
     }
 
     /// <summary>All series: first the stores, in order of nodes, then the memory, in order of containers.</summary>

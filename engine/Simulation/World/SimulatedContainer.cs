@@ -16,6 +16,7 @@ internal sealed class SimulatedContainer : IKernelEvent
 {
     private readonly int _firstOnDisk;
     private readonly ByteCount _availableMemory;
+    private readonly bool _hasStatedBudget;
 
     public SimulatedContainer(
         Kernel kernel, Container definition, ExperimentDefinition experiment, VirtualNetwork network, SimulatedHost? host,
@@ -27,8 +28,12 @@ internal sealed class SimulatedContainer : IKernelEvent
         Disk = host?.Disk ?? new VirtualDisk(kernel, DiskSettings.Of(definition, experiment.Costs, experiment.Storage.Sync));
         Store = StoreModel.Of(experiment, definition);
         _firstOnDisk = host?.AddToDisk(definition) ?? 0;
-        Memory = new ContainerMemory(
-            kernel, ContainerMemorySettings.Of(definition, experiment.Deployment.OnMemoryLimit), this, host?.Memory);
+        _hasStatedBudget = !experiment.ModelsProcessMemory;
+        ContainerMemorySettings memory = ContainerMemorySettings.Of(definition, experiment.Deployment.OnMemoryLimit) with
+        {
+            LoadLimit = _hasStatedBudget ? null : definition.Memory - definition.FixedMemory,
+        };
+        Memory = new ContainerMemory(kernel, memory, this, host?.Memory);
         if (experiment.Costs.Node.IsStated)
             (Loops, Runtimes) = CreateThreads(kernel, experiment);
         Network = network.AddContainer(definition.Id, Loops.Count > 0 ? new EventLoops(Cores, Loops) : Cores, host?.Network);
@@ -89,7 +94,7 @@ internal sealed class SimulatedContainer : IKernelEvent
     /// <summary>A node's memory at its peak, including its share of the process.</summary>
     public MemoryByAccount PeakMemoryOf(int node) => LacksMemory ? FixedMemory(Nodes.Count) : Memory.PeakOf(node).Split;
 
-    /// <summary>Allocates the memory of the container's processes. A container that does not fit is counted as killed.</summary>
+    /// <summary>Allocates the budget that the scenario states, if any. A container that does not fit is counted as killed.</summary>
     public void Start()
     {
         if (LacksMemory)
@@ -97,7 +102,7 @@ internal sealed class SimulatedContainer : IKernelEvent
             MemoryKills++;
             return;
         }
-        for (int process = 0; process < Definition.Processes; process++)
+        for (int process = 0; _hasStatedBudget && process < Definition.Processes; process++)
             Memory.TryTakeFixed(process, Definition);
     }
 

@@ -59,6 +59,8 @@ internal sealed class SimulatedWorld : IDisposable
         Faults = new FaultDriver(Kernel, this);
         Recorder.NodeStopped += OnNodeFailed;
         StartNodes();
+        if (experiment.ModelsProcessMemory)
+            _ = new FootprintKeeper(this);
         StartLoad(seeds);
     }
 

@@ -16,7 +16,8 @@ internal static class MemoryAdvice
             Container container = same.First();
             ByteCount needed = container.FixedMemory;
             string names = same.Count() == 1 ? container.Id : $"{container.Id} to {same.Last().Id}";
-            string parts = $"runtime {Text(container.RuntimeBase)}, stacks {Text(container.ThreadStack * container.Threads)}, " +
+            string stacks = experiment.ModelsProcessMemory ? "" : $"stacks {Text(container.ThreadStack * container.Threads)}, ";
+            string parts = $"runtime {Text(container.RuntimeBase)}, {stacks}" +
                 $"cache {Text(container.StateCache)}, write buffers {Text(container.WriteBuffer * container.WriteBuffers)}"
                 + (container.Processes > 1 ? $", for each of {container.Processes} processes" : "");
             bool fits = needed <= container.Memory;

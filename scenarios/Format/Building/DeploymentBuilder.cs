@@ -44,9 +44,10 @@ internal static class DeploymentBuilder
                     CpuLimit = group.GetOr(DeploymentKeys.CpuLimit, CpuLimit.Pinned),
                     Follow = group.GetOr(DeploymentKeys.Follow, StreamContent.Full),
                     Processes = processPerNode ? nodes : 1,
-                    RuntimeBase = Own(group.GetOr(DeploymentKeys.Runtime, null), DeploymentKeys.RuntimeBase, runtime, NodeKeys.RuntimeBase),
+                    RuntimeBase = Size(group.GetOr(DeploymentKeys.Runtime, null), DeploymentKeys.RuntimeBase, runtime, NodeKeys.RuntimeBase)
+                        ?? ProcessBudget.Reserve(role, processPerNode ? 1 : nodes),
                     Threads = Own(ownNode, DeploymentKeys.Threads, node, NodeKeys.Threads),
-                    ThreadStack = Own(ownNode, DeploymentKeys.ThreadStack, node, NodeKeys.ThreadStack),
+                    ThreadStack = Size(ownNode, DeploymentKeys.ThreadStack, node, NodeKeys.ThreadStack) ?? ByteCount.Zero,
                     StateCache = StorageBuilder.MemoryOf(
                         Own(ownStorage, DeploymentKeys.Cache, storage, NodeKeys.Cache), storage, workload,
                         role == NodeRole.Slim ? 0 : processPerNode ? 1 : nodes),
@@ -95,6 +96,10 @@ internal static class DeploymentBuilder
     private static Reservation Reservation(KeyValues reservation) => new(
         reservation.Get(HostKeys.ReservationName), reservation.Get(HostKeys.ReservationHost), reservation.Get(HostKeys.ReservedCores),
         reservation.Get(HostKeys.ReservedMemory));
+
+    /// <summary>The size that a container or the scenario states; null for <c>auto</c>.</summary>
+    private static ByteCount? Size(KeyValues? own, Key<ByteCount> ownKey, KeyValues? all, Key<ByteCount?> allKey) =>
+        own is not null && own.TryGet(ownKey, out ByteCount value) ? value : all?.GetOr(allKey, null);
 
     private static T? Own<T>(KeyValues? own, Key<T> ownKey, KeyValues? all, Key<T> allKey) =>
         own is not null && own.TryGet(ownKey, out T? value) ? value : all is null ? default : all.GetOr(allKey, default);

@@ -49,6 +49,7 @@ internal static class ExperimentBuilder
             ApplyParallelism = root.Get(ScenarioKeys.Node).Get(NodeKeys.ApplyParallelism),
             Costs = CostTableBuilder.Build(root.Get(ScenarioKeys.Costs), root.Get(ScenarioKeys.Machine), crypto.Get(NodeKeys.Scheme),
                 storage.AccountSize),
+            ModelsProcessMemory = RuntimeMemory.IsModelled(root),
             Machine = Machine(root.Get(ScenarioKeys.Machine)),
             Workload = workload,
             Faults = [.. root.Get(ScenarioKeys.Faults).Select(f => FaultBuilder.Build(f.Value))],

@@ -43,14 +43,17 @@ internal static class NodeKeys
 
     public static readonly Key<int> Threads = new("threads", Quantities.Count.Between(1, 65_536),
         "Most CPU jobs that a process runs at the same time.") { Default = "512" };
-    public static readonly Key<ByteCount> ThreadStack = new("threadStack", Quantities.Size.AtMost(new ByteCount(1_000_000_000)),
-        "Memory per thread.") { Default = "96KB" };
+    public static readonly Key<ByteCount?> ThreadStack = new("threadStack",
+        Quantities.OptionalSize.AtMost(new ByteCount(1_000_000_000)).Or("auto", null),
+        "Memory per thread. A size states a memory budget, as with `runtime.base`. `auto`: 96KB in such a budget.") { Default = "auto" };
     public static readonly Key<int> ApplyParallelism = new("applyParallelism", Quantities.Integer.Between(1, 1_024),
         "Transactions that a node applies in parallel.") { Default = "1" };
     public static readonly GroupShape Node = new("the node group", Threads, ThreadStack, ApplyParallelism);
 
-    public static readonly Key<ByteCount> RuntimeBase = new("base", Quantities.Size,
-        "Memory of a process before it does any work.") { Default = "100MB" };
+    public static readonly Key<ByteCount?> RuntimeBase = new("base", Quantities.OptionalSize.Or("auto", null),
+        "Memory of a process before it does any work. A size states a memory budget, which a simulated process holds in full from the " +
+        "start. `auto`: processes hold what those of the real node would; but 100MB if the scenario states this key or `threadStack` " +
+        "anywhere, or if `costs` lacks `memoryPerProcess`.") { Default = "auto" };
     public static readonly Key<Either<Duration>> PauseEvery = new("every", LatencyKeys.Latency,
         "Time from the end of a pause to the start of the next.") { IsRequired = true };
     public static readonly Key<Either<Duration>> PauseLength = new("length", LatencyKeys.Latency,

@@ -37,3 +37,10 @@ storeReadAhead: 4                # a node looks up accounts with four threads
 storeMergePerByte: { value: 7.54ns, uncertainty: 30%, source: "measured: processor time of RocksDB merging a file of 12500 accounts into one of 100000, over the bytes that were written" }
 storeCompressionRatio: 1         # measured: stored accounts cannot be compressed
 quantum: 1ms                     # longest time that a job uses a core without interruption
+memoryPerProcess: { value: 51.2MB, uncertainty: 4%, source: "measured: fitted to the peak memory of 36 containers of live runs" }
+memoryPerNode: { value: 2.49MB, uncertainty: 34%, source: "measured: fitted to the peak memory of 36 containers of live runs" }
+memoryPerConnection: { value: 74.6KB, uncertainty: 86%, source: "measured: fitted to the peak memory of 36 containers of live runs" }
+memoryPerLogEntry: { value: 401B, uncertainty: 91%, source: "measured: fitted to the peak memory of 36 containers of live runs" }
+memoryPerQueuedTransaction: { value: 1.12KB, uncertainty: 21%, source: "measured: fitted to the peak memory of 36 containers of live runs" }
+memoryBodyGarbage: { value: 15.4MB, uncertainty: 14%, source: "measured: fitted to the peak memory of 36 containers of live runs" }
+memoryLedgerGarbage: { value: 8.88MB, uncertainty: 36%, source: "measured: fitted to the peak memory of 36 containers of live runs" }

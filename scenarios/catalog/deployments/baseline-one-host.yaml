@@ -40,9 +40,9 @@ containers:
     memory: 512MB
     host: h1
     cpuLimit: quota
-    node: { threads: 256, threadStack: 96KB }
+    node: { threads: 256 }
     storage:
-      cache: { value: 195MB, range: [100MB, 250MB], source: "guess: the source has 512MB, as much as the container; cut so that a quarter of the container is left for the load" }
+      cache: { value: 195MB, range: [100MB, 250MB], source: "guess: the source has 512MB, as much as the container; cut to leave room for the load" }
       writeBuffer: 64MB
       writeBuffers: 1
   - role: business
@@ -52,9 +52,9 @@ containers:
     memory: 512MB
     host: h1
     cpuLimit: quota
-    node: { threads: 256, threadStack: 96KB }
+    node: { threads: 256 }
     storage:
-      cache: { value: 195MB, range: [100MB, 256MB], source: "guess: the source has 256MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 195MB, range: [100MB, 256MB], source: "guess: the source has 256MB; cut to leave room for the load" }
       writeBuffer: 64MB
       writeBuffers: 1
   - role: slim
@@ -65,8 +65,8 @@ containers:
     host: h1
     cpuLimit: quota
     follow: { value: full, among: [full, headers], source: "the source has slim nodes as full archives and as keepers of headers" }
-    node: { threads: 256, threadStack: 96KB }
+    node: { threads: 256 }
     storage:
       cache: { value: 35MB, range: [16MB, 64MB], source: "guess: not stated" }
-      writeBuffer: { value: 32MB, range: [16MB, 64MB], source: "guess: the source has 64MB; cut so that a quarter of the container is left for the load" }
+      writeBuffer: { value: 32MB, range: [16MB, 64MB], source: "guess: the source has 64MB; cut to leave room for the load" }
       writeBuffers: 1

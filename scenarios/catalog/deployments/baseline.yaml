@@ -1,5 +1,5 @@
 # 26 nodes in 14 containers, 88 cores. The source document has one cache, one write buffer of 64 MB and 256 threads. With a runtime of 100 MB, the
-# stated caches exceed the limits, so they are reduced until a quarter of each container is left for the load.
+# stated caches exceed the limits, so they are reduced to leave room for the load.
 name: baseline
 process: container
 containers:
@@ -8,9 +8,9 @@ containers:
     nodes: 3
     cores: 8
     memory: 512MB
-    node: { threads: 256, threadStack: 96KB }
+    node: { threads: 256 }
     storage:
-      cache: { value: 195MB, range: [100MB, 250MB], source: "guess: the source has 512MB, as much as the container; cut so that a quarter of the container is left for the load" }
+      cache: { value: 195MB, range: [100MB, 250MB], source: "guess: the source has 512MB, as much as the container; cut to leave room for the load" }
       writeBuffer: 64MB
       writeBuffers: 1
   - role: business
@@ -18,9 +18,9 @@ containers:
     nodes: 2
     cores: 8
     memory: 512MB
-    node: { threads: 256, threadStack: 96KB }
+    node: { threads: 256 }
     storage:
-      cache: { value: 195MB, range: [100MB, 256MB], source: "guess: the source has 256MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 195MB, range: [100MB, 256MB], source: "guess: the source has 256MB; cut to leave room for the load" }
       writeBuffer: 64MB
       writeBuffers: 1
   - role: slim
@@ -29,8 +29,8 @@ containers:
     cores: 4
     memory: 256MB
     follow: { value: full, among: [full, headers], source: "the source has slim nodes as full archives and as keepers of headers" }
-    node: { threads: 256, threadStack: 96KB }
+    node: { threads: 256 }
     storage:
       cache: { value: 35MB, range: [16MB, 64MB], source: "guess: not stated" }
-      writeBuffer: { value: 32MB, range: [16MB, 64MB], source: "guess: the source has 64MB; cut so that a quarter of the container is left for the load" }
+      writeBuffer: { value: 32MB, range: [16MB, 64MB], source: "guess: the source has 64MB; cut to leave room for the load" }
       writeBuffers: 1

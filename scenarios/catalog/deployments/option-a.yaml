@@ -10,9 +10,8 @@ containers:
     memory: 448MB
     node:
       threads: { value: 256, range: [256, 512], source: "guess: not stated for this option; 256 in the baseline, 512 in option B" }
-      threadStack: 96KB
     storage:
-      cache: { value: 147MB, range: [75MB, 190MB], source: "guess: not stated; 512MB in the baseline; cut so that a quarter of the container is left for the load" }
+      cache: { value: 147MB, range: [75MB, 190MB], source: "guess: not stated; 512MB in the baseline; cut to leave room for the load" }
       writeBuffer: 64MB  # not stated for this option; the same as in all others
       writeBuffers: 1
   - role: business
@@ -22,9 +21,8 @@ containers:
     memory: 448MB
     node:
       threads: { value: 256, range: [256, 512], source: "guess: not stated for this option; 256 in the baseline, 512 in option B" }
-      threadStack: 96KB
     storage:
-      cache: { value: 147MB, range: [75MB, 190MB], source: "guess: not stated; 256MB in the baseline; cut so that a quarter of the container is left for the load" }
+      cache: { value: 147MB, range: [75MB, 190MB], source: "guess: not stated; 256MB in the baseline; cut to leave room for the load" }
       writeBuffer: 64MB
       writeBuffers: 1
   - role: slim
@@ -35,8 +33,7 @@ containers:
     follow: { value: full, among: [full, headers], source: "the source has slim nodes as full archives and as keepers of headers" }
     node:
       threads: { value: 256, range: [256, 512], source: "guess: not stated for this option; 256 in the baseline, 512 in option B" }
-      threadStack: 96KB
     storage:
       cache: { value: 35MB, range: [10MB, 35MB], source: "guess: not stated" }
-      writeBuffer: { value: 32MB, range: [16MB, 32MB], source: "guess: not stated; 64MB in the baseline; cut so that a quarter of the container is left for the load" }
+      writeBuffer: { value: 32MB, range: [16MB, 32MB], source: "guess: not stated; 64MB in the baseline; cut to leave room for the load" }
       writeBuffers: 1

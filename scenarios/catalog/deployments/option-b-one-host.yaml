@@ -40,10 +40,9 @@ containers:
     memory: 384MB
     host: h1
     cpuLimit: quota
-    runtime: { base: 136MB }  # runtime 120MB and system 16MB, as in the guide's budget
-    node: { threads: 512, threadStack: 96KB }
+    node: { threads: 512 }
     storage:
-      cache: { value: 38MB, range: [19MB, 80MB], source: "guess: the source has 200MB and 100MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 38MB, range: [19MB, 80MB], source: "guess: the source has 200MB and 100MB; cut to leave room for the load" }
       writeBuffer: 64MB
       writeBuffers: 1  # as in the guide's budget; the container file has 2
   - role: business
@@ -53,9 +52,9 @@ containers:
     memory: 320MB
     host: h1
     cpuLimit: quota
-    node: { threads: 512, threadStack: 96KB }
+    node: { threads: 512 }
     storage:
-      cache: { value: 26MB, range: [13MB, 50MB], source: "guess: the source has 128MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 26MB, range: [13MB, 50MB], source: "guess: the source has 128MB; cut to leave room for the load" }
       writeBuffer: 64MB
       writeBuffers: 1  # the stated 2 do not fit
   - role: slim
@@ -66,10 +65,10 @@ containers:
     host: h1
     cpuLimit: quota
     follow: { value: full, among: [full, headers], source: "the source has slim nodes as full archives and as keepers of headers" }
-    node: { threads: 512, threadStack: 96KB }
+    node: { threads: 512 }
     storage:
-      cache: { value: 10MB, range: [5MB, 30MB], source: "guess: the source has 96MB; cut so that a quarter of the container is left for the load" }
-      writeBuffer: { value: 32MB, range: [16MB, 48MB], source: "guess: the source has 2 x 64MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 10MB, range: [5MB, 30MB], source: "guess: the source has 96MB; cut to leave room for the load" }
+      writeBuffer: { value: 32MB, range: [16MB, 48MB], source: "guess: the source has 2 x 64MB; cut to leave room for the load" }
       writeBuffers: 1
   - role: slim
     count: 3
@@ -79,8 +78,8 @@ containers:
     host: h1
     cpuLimit: quota
     follow: { value: full, among: [full, headers], source: "the source has slim nodes as full archives and as keepers of headers" }
-    node: { threads: 512, threadStack: 96KB }
+    node: { threads: 512 }
     storage:
-      cache: { value: 10MB, range: [5MB, 30MB], source: "guess: the source has 96MB; cut so that a quarter of the container is left for the load" }
-      writeBuffer: { value: 32MB, range: [16MB, 48MB], source: "guess: the source has 2 x 64MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 10MB, range: [5MB, 30MB], source: "guess: the source has 96MB; cut to leave room for the load" }
+      writeBuffer: { value: 32MB, range: [16MB, 48MB], source: "guess: the source has 2 x 64MB; cut to leave room for the load" }
       writeBuffers: 1

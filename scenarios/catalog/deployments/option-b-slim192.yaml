@@ -1,5 +1,5 @@
 # Option B with slim containers of 192 MB, as in its summary (the container file says 256). They add up to 3,968 MB; the summary says 4.3 GB.
-# Runtime and stacks alone use 149 of the 192 MB, so a quarter cannot be left for the load: with a store of 10 MB, 33 MB are left, a sixth.
+# The runtime alone sets aside up to 120 of the 192 MB, so the store has only 10 MB.
 # Validators and business nodes as in option-b.
 name: option-b-slim192
 process: container
@@ -9,10 +9,9 @@ containers:
     nodes: 5
     cores: 12
     memory: 384MB
-    runtime: { base: 136MB }  # runtime 120MB and system 16MB, as in the guide's budget
-    node: { threads: 512, threadStack: 96KB }
+    node: { threads: 512 }
     storage:
-      cache: { value: 38MB, range: [19MB, 80MB], source: "guess: the source has 200MB and 100MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 38MB, range: [19MB, 80MB], source: "guess: the source has 200MB and 100MB; cut to leave room for the load" }
       writeBuffer: 64MB
       writeBuffers: 1  # as in the guide's budget; the container file has 2
   - role: business
@@ -20,9 +19,9 @@ containers:
     nodes: 4
     cores: 11
     memory: 320MB
-    node: { threads: 512, threadStack: 96KB }
+    node: { threads: 512 }
     storage:
-      cache: { value: 26MB, range: [13MB, 50MB], source: "guess: the source has 128MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 26MB, range: [13MB, 50MB], source: "guess: the source has 128MB; cut to leave room for the load" }
       writeBuffer: 64MB
       writeBuffers: 1  # the stated 2 do not fit
   - role: slim
@@ -31,7 +30,7 @@ containers:
     cores: 6
     memory: 192MB
     follow: { value: full, among: [full, headers], source: "the source has slim nodes as full archives and as keepers of headers" }
-    node: { threads: 512, threadStack: 96KB }
+    node: { threads: 512 }
     storage:
       cache: { value: 2MB, range: [1MB, 4MB], source: "guess: the source has 96MB; cut so that something is left for the load" }
       writeBuffer: { value: 8MB, range: [4MB, 8MB], source: "guess: the source has 2 x 64MB; cut so that something is left for the load" }
@@ -42,7 +41,7 @@ containers:
     cores: 6
     memory: 192MB
     follow: { value: full, among: [full, headers], source: "the source has slim nodes as full archives and as keepers of headers" }
-    node: { threads: 512, threadStack: 96KB }
+    node: { threads: 512 }
     storage:
       cache: { value: 2MB, range: [1MB, 4MB], source: "guess: the source has 96MB; cut so that something is left for the load" }
       writeBuffer: { value: 8MB, range: [4MB, 8MB], source: "guess: the source has 2 x 64MB; cut so that something is left for the load" }

@@ -40,10 +40,10 @@ containers:
     memory: 512MB
     host: h1
     cpuLimit: quota
-    node: { threads: 768, threadStack: 96KB }
+    node: { threads: 768 }
     storage:
       cache: 96MB
-      writeBuffer: { value: 114MB, range: [57MB, 128MB], source: "guess: the source has 3 x 128MB; cut so that a quarter of the container is left for the load" }
+      writeBuffer: { value: 114MB, range: [57MB, 128MB], source: "guess: the source has 3 x 128MB; cut to leave room for the load" }
       writeBuffers: 1
   - role: business
     count: 4
@@ -52,10 +52,10 @@ containers:
     memory: 448MB
     host: h1
     cpuLimit: quota
-    node: { threads: 768, threadStack: 96KB }
+    node: { threads: 768 }
     storage:
       cache: 96MB
-      writeBuffer: { value: 66MB, range: [33MB, 100MB], source: "guess: the source has 3 x 128MB; cut so that a quarter of the container is left for the load" }
+      writeBuffer: { value: 66MB, range: [33MB, 100MB], source: "guess: the source has 3 x 128MB; cut to leave room for the load" }
       writeBuffers: 1
   - role: slim
     count: 3
@@ -65,10 +65,10 @@ containers:
     host: h1
     cpuLimit: quota
     follow: { value: full, among: [full, headers], source: "the source has slim nodes as full archives and as keepers of headers" }
-    node: { threads: 768, threadStack: 96KB }
+    node: { threads: 768 }
     storage:
-      cache: { value: 6MB, range: [3MB, 20MB], source: "guess: the source has 96MB; cut so that a quarter of the container is left for the load" }
-      writeBuffer: { value: 12MB, range: [6MB, 24MB], source: "guess: the source has 3 x 128MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 6MB, range: [3MB, 20MB], source: "guess: the source has 96MB; cut to leave room for the load" }
+      writeBuffer: { value: 12MB, range: [6MB, 24MB], source: "guess: the source has 3 x 128MB; cut to leave room for the load" }
       writeBuffers: 1
   - role: slim
     count: 3
@@ -78,8 +78,8 @@ containers:
     host: h1
     cpuLimit: quota
     follow: { value: full, among: [full, headers], source: "the source has slim nodes as full archives and as keepers of headers" }
-    node: { threads: 768, threadStack: 96KB }
+    node: { threads: 768 }
     storage:
-      cache: { value: 6MB, range: [3MB, 20MB], source: "guess: the source has 96MB; cut so that a quarter of the container is left for the load" }
-      writeBuffer: { value: 12MB, range: [6MB, 24MB], source: "guess: the source has 3 x 128MB; cut so that a quarter of the container is left for the load" }
+      cache: { value: 6MB, range: [3MB, 20MB], source: "guess: the source has 96MB; cut to leave room for the load" }
+      writeBuffer: { value: 12MB, range: [6MB, 24MB], source: "guess: the source has 3 x 128MB; cut to leave room for the load" }
       writeBuffers: 1

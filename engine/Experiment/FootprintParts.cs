@@ -1,0 +1,42 @@
+namespace Aurigraph.Experiment;
+
+/// <summary>What a process holds at one moment, beside the bytes in the memory accounts of its nodes. The counts are multiplied by
+/// <see cref="NodeCosts"/>; the sizes follow from the scenario.</summary>
+public readonly record struct FootprintParts
+{
+    /// <summary>Running nodes.</summary>
+    public int Nodes { get; init; }
+
+    /// <summary>Peers that the nodes exchange batches or entries with, summed over the nodes.</summary>
+    public double Connections { get; init; }
+
+    /// <summary>Entries in the logs of all nodes.</summary>
+    public double LogEntries { get; init; }
+
+    /// <summary>Transactions in the mempools of all nodes.</summary>
+    public double QueuedTransactions { get; init; }
+
+    /// <summary>How many nodes' worth of dead bodies wait for collection: from 0 to <see cref="Nodes"/>.</summary>
+    public double BodyGarbage { get; init; }
+
+    /// <summary>The share of the most garbage of ledgers that waits for collection, from 0 to 1.</summary>
+    public double LedgerGarbage { get; init; }
+
+    /// <summary>Bytes of short-lived copies: of queued transactions, and of the checkpoints that are being written.</summary>
+    public double CopyBytes { get; init; }
+
+    /// <summary>Bytes in the block cache, or of the balances if they are in memory.</summary>
+    public double StateBytes { get; init; }
+
+    /// <summary>Bytes in the write buffers.</summary>
+    public double BufferBytes { get; init; }
+
+    /// <summary>Bytes that the process holds without any load.</summary>
+    public double IdleBytes(NodeCosts costs) => Nodes == 0 ? 0 : costs.Of(NodeCost.MemoryPerProcess)
+        + (Nodes * costs.Of(NodeCost.MemoryPerNode)) + (Connections * costs.Of(NodeCost.MemoryPerConnection));
+
+    /// <summary>Bytes of the managed heap that the load adds to the accounts of the nodes, if nothing limits the heap.</summary>
+    public double HeapBytes(NodeCosts costs) => (LogEntries * costs.Of(NodeCost.MemoryPerLogEntry))
+        + (QueuedTransactions * costs.Of(NodeCost.MemoryPerQueuedTransaction))
+        + (BodyGarbage * costs.Of(NodeCost.MemoryBodyGarbage)) + (LedgerGarbage * costs.Of(NodeCost.MemoryLedgerGarbage));
+}

@@ -1,0 +1,148 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Experiment;
+
+/// <summary>Follows what a real process holds in memory while load passes through it, within its <see cref="ProcessBudget"/>. Pure. The
+/// simulation prices the parts, and calibration finds their prices from live runs.
+/// <para>The cache fills with the blocks that lookups touch. The nodes of a process share the blocks of the state that they start with,
+/// but not those that they flush. A write buffer fills with checkpoints, and is emptied when it is full.</para>
+/// <para>Garbage: a collection of new objects moves the bodies in hand to an older generation, where they die and wait for a full
+/// collection. So it grows with collections times the size of a batch, and levels off. The model gives its upper envelope.</para>
+/// <para>Not modelled: a node that lags applies later than the others, and a snapshot is a copy of the balances.</para></summary>
+public sealed class ProcessFootprint
+{
+    // Garbage has reached 63 % of its most after these many bytes of bodies in hand at collections, and these many applied transactions.
+    // Both were chosen to fit the reference networks, whose error hardly depends on them.
+    private const double BodyGarbageBytes = 1_000_000;
+    private const double LedgerGarbageTransactions = 30_000;
+
+    /// <summary>Beside the write buffer, a checkpoint is in the ledger, in a batch of the store and in the store's log.</summary>
+    private const int CheckpointCopies = 3;
+
+    /// <summary>A log is compacted when it has a quarter more entries than it retains.</summary>
+    private const double LogOverhang = 1.25;
+
+    private readonly ExperimentDefinition _experiment;
+    private readonly StoreModel _store;
+    private readonly double _transactionBytes;
+    private readonly double _peers;
+    private readonly bool _getsBodies;
+    private readonly bool _keepsAccounts;
+
+    // Of one node: its write buffers together, and what one holds before it is flushed.
+    private readonly double _buffersBytes;
+    private readonly double _flushBytes;
+
+    // Since the process started, for one node.
+    private double _transactions;
+    private double _recentTransactions;
+    private double _promotedBytes;
+    private double _bufferedBytes;
+    private double _flushedBytes;
+
+    /// <summary>Begins with a process that has just started.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="container">The container of the process.</param>
+    public ProcessFootprint(ExperimentDefinition experiment, Container container)
+    {
+        _experiment = experiment;
+        _store = StoreModel.Of(experiment, container);
+        Budget = ProcessBudget.Of(experiment, ProcessBudget.ProcessesOf(container).First());
+        _transactionBytes = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        _peers = PeersOf(experiment, container);
+        _keepsAccounts = container.Role != NodeRole.Slim;
+        _getsBodies = _keepsAccounts || container.Follow == StreamContent.Full;
+        double share = Budget.StoreShare * container.Processes / container.Nodes.Count;
+        _buffersBytes = (container.WriteBuffer * container.WriteBuffers).Bytes * share;
+        _flushBytes = Math.Max(1, experiment.Storage.FlushSize(container).Bytes * share);
+    }
+
+    /// <summary>The limits of the process.</summary>
+    public ProcessBudget Budget { get; }
+
+    /// <summary>Returns a footprint for another process of the same kind, at the same point of its life.</summary>
+    public ProcessFootprint Copy() => (ProcessFootprint)MemberwiseClone();
+
+    /// <summary>Lets a period pass. If no node runs, the process has ended, and the next one starts empty.</summary>
+    /// <returns>The most that the process held in the period.</returns>
+    public FootprintParts Advance(in ProcessLoad load)
+    {
+        int nodes = load.Nodes;
+        if (nodes == 0)
+        {
+            (_transactions, _recentTransactions, _promotedBytes, _bufferedBytes, _flushedBytes) = (0, 0, 0, 0, 0);
+            return default;
+        }
+        _transactions += load.Transactions;
+        double bodies = _getsBodies ? load.Transactions * _transactionBytes : 0;
+        _promotedBytes += bodies * nodes / NodeCosts.CollectionBytes * bodies / Math.Max(1, load.Batches);
+        (double checkpoint, double buffered) = Write(load);
+        double queued = Math.Min(load.MempoolBytes / _transactionBytes, (double)Budget.OpenTransactions * nodes);
+        return new FootprintParts
+        {
+            Nodes = nodes,
+            Connections = nodes * _peers,
+            LogEntries = Math.Min(load.LogEntries, LogOverhang * Budget.RetainedEntries * nodes),
+            QueuedTransactions = queued,
+            BodyGarbage = nodes * Filled(_promotedBytes / BodyGarbageBytes),
+            LedgerGarbage = _keepsAccounts ? Filled(nodes * _transactions / LedgerGarbageTransactions) : 0,
+            CopyBytes = (queued * _transactionBytes) + (CheckpointCopies * checkpoint * nodes),
+            StateBytes = StateBytes(nodes),
+            BufferBytes = nodes * buffered,
+        };
+    }
+
+    private static double Filled(double ratio) => 1 - DeterministicMath.Exp(-ratio);
+
+    /// <summary>Mean number of peers of a node. Origins send to every validator, and each subscriber is served by one node.</summary>
+    private static double PeersOf(ExperimentDefinition experiment, Container container)
+    {
+        Deployment deployment = experiment.Deployment;
+        int validators = deployment.Nodes(NodeRole.Validator).Count();
+        if (container.Role == NodeRole.Validator)
+        {
+            int observers = deployment.Nodes(NodeRole.Slim).Count();
+            double slim = experiment.Workload.SubmitTo == NodeRole.Slim ? observers
+                : (double)Math.Min(observers, experiment.Observers.FanOut ?? observers) / validators;
+            return validators - 1 + deployment.Nodes(NodeRole.Business).Count() + slim;
+        }
+        // In a tree, an observer has a parent and on average one child.
+        return container.Role == NodeRole.Business || experiment.Workload.SubmitTo == NodeRole.Slim ? validators
+            : experiment.Observers.FanOut is null ? 1 : 2;
+    }
+
+    /// <summary>Writes the checkpoints of a period.</summary>
+    /// <returns>For one node: the size of a checkpoint, and the most that its write buffers held.</returns>
+    private (double Checkpoint, double Buffered) Write(in ProcessLoad load)
+    {
+        if (!_store.HasStore)
+            return (0, 0);
+        // Transactions become final in bursts, so those of one interval between checkpoints are a moving mean.
+        double intervals = load.Seconds / (StoreModel.CheckpointInterval.Seconds * _experiment.Live.Slowdown);
+        _recentTransactions = (_recentTransactions * Math.Max(0, 1 - intervals)) + (load.Transactions / Math.Max(1, intervals));
+        // A checkpoint begins when its time has come, or when the changes take half of what may wait for the disk.
+        double bySize = Math.Min(_buffersBytes, Budget.StateBuffer.Bytes) / 2 / _experiment.Costs.StateBytesPerTransaction.Bytes;
+        double transactions = Math.Max(1, Math.Min(_recentTransactions, bySize));
+        double checkpoint = _store.ChangedBytes(transactions);
+        if (_experiment.Storage.IsOnDisk)
+            checkpoint *= 1 + (StoreModel.BufferEntryBytes / _experiment.Storage.AccountSize);
+        double most = _bufferedBytes + (checkpoint * load.Transactions / transactions);
+        _bufferedBytes = most % _flushBytes;
+        _flushedBytes += most - _bufferedBytes;
+        return (checkpoint, load.FlushesWait ? _buffersBytes : Math.Min(most, _flushBytes));
+    }
+
+    private double StateBytes(int nodes)
+    {
+        (StorageSettings storage, Accounts accounts) = (_experiment.Storage, _experiment.Workload.Accounts);
+        if (!_keepsAccounts)
+            return 0;
+        if (_store.Touched is not { } touched)
+            return (double)sizeof(long) * accounts.Count * nodes;
+        double untouched = 1 - (touched.Among(_transactions * _store.ReadsPerTransaction) / accounts.Count);
+        double perBlock = Math.Max(1, StoreModel.BlockBytes / storage.AccountSize);
+        double read = storage.DataSize.Bytes * (1 - (untouched > 0 ? DeterministicMath.Pow(untouched, perBlock) : 0));
+        int copies = storage.Engine == StateEngine.LevelDb ? nodes : 1;
+        return Math.Min(Budget.Cache.Bytes, (read * accounts.Existing * copies) + (nodes * Math.Min(read, _flushedBytes)));
+    }
+}
