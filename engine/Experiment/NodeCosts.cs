@@ -6,6 +6,9 @@ public sealed record NodeCosts
     /// <summary>Bytes that a process allocates between two garbage collections.</summary>
     public const long CollectionBytes = 8 << 20;
 
+    /// <summary>Guess: a sleep of this length costs half of <see cref="NodeCost.ColdWakeUp"/>.</summary>
+    public const double HalfColdNanoseconds = 10e6;
+
     private readonly double[] _values;
 
     private NodeCosts(double[] values) => (_values, IsStated) = (values, Array.Exists(values, v => v > 0));

@@ -106,6 +106,9 @@ public sealed record StoreModel
     /// <summary>Number of pages of balances if accounts are in memory, else 0.</summary>
     public double Pages { get; init; }
 
+    /// <summary>A checkpoint begins early after this many transactions, because their changes fill half of the write buffers.</summary>
+    public double CheckpointTransactionsMax { get; init; } = double.PositiveInfinity;
+
     /// <summary>Bytes written to files per byte of state, without the store's own log.</summary>
     public double WriteAmplification => FlushedPerByte + MergedPerByte;
 
@@ -152,26 +155,22 @@ public sealed record StoreModel
         ? Pages * BlockBytes * (1 - DeterministicMath.Exp(-transactions * StateBytesPerTransaction / BlockBytes / Pages))
         : transactions * StateBytesPerTransaction * (Touched?.FirstShare(transactions * ReadsPerTransaction) ?? 1);
 
-    /// <summary>Size of a checkpoint at a given rate, relative to what its transactions would write if each were alone.</summary>
-    /// <param name="tps">Transactions per second; positive.</param>
-    /// <returns>Above 0, at most 1.</returns>
-    public double SharedWrites(double tps)
+    /// <summary>CPU time of a checkpoint, nanoseconds.</summary>
+    /// <param name="costs">The costs of the node.</param>
+    /// <param name="transactions">How many transactions were applied since the last checkpoint; not negative.</param>
+    public double CheckpointNs(NodeCosts costs, double transactions)
     {
-        double transactions = Math.Max(1, tps * CheckpointInterval.Seconds);
-        return StateBytesPerTransaction == 0 ? 1 : ChangedBytes(transactions) / (transactions * StateBytesPerTransaction);
+        ArgumentNullException.ThrowIfNull(costs);
+        double perByte = Pages > 0 ? costs.Of(NodeCost.CheckpointPerByte)
+            : StateBytesPerTransaction > 0 ? costs.Of(NodeCost.CheckpointPerAccount) * ReadsPerTransaction / StateBytesPerTransaction : 0;
+        return costs.Of(NodeCost.CheckpointConstant) + (perByte > 0 ? perByte * ChangedBytes(transactions) : 0);
     }
 
-    /// <summary>Seconds of disk time per transaction on one node, without syncs.</summary>
-    /// <param name="disk">The disk.</param>
-    /// <param name="tps">Transactions per second; positive.</param>
-    public double DiskSecondsPerTransaction(DiskModel disk, double tps)
-    {
-        ArgumentNullException.ThrowIfNull(disk);
-        double shared = SharedWrites(tps);
-        return ((LogBytesPerTransaction + (DiskBytesWrittenPerTransaction * shared)) / disk.Writes.BytesPerSecond)
-                + (DiskBytesMergedPerTransaction * shared / disk.Reads.BytesPerSecond)
-                + (DiskReadsPerTransaction * disk.SecondsPerRead(BlockBytesOnDisk));
-    }
+    /// <summary>Size of a checkpoint, relative to what its transactions would write if each were alone.</summary>
+    /// <param name="transactions">How many transactions were applied since the last checkpoint; counts as at least 1.</param>
+    /// <returns>Above 0, at most 1.</returns>
+    public double SharedWrites(double transactions) => StateBytesPerTransaction == 0 ? 1
+        : ChangedBytes(Math.Max(1, transactions)) / (Math.Max(1, transactions) * StateBytesPerTransaction);
 
     /// <summary>The store of each node in a container.</summary>
     /// <param name="experiment">Supplies storage settings, costs, accounts and transactions.</param>
@@ -229,6 +228,7 @@ public sealed record StoreModel
             Parallelism = Math.Max(1, Math.Min(experiment.ApplyParallelism, Math.Min(container.WholeCores, container.Threads))),
             Touched = looksUp ? touched : null,
             Pages = pages,
+            CheckpointTransactionsMax = buffer.Bytes / 2.0 * container.WriteBuffers / Math.Max(1, costs.StateBytesPerTransaction.Bytes),
         };
     }
 

@@ -33,6 +33,26 @@ public static class CeilingLadder
     /// <summary>The lowest ceiling that limits commits; null when there is none.</summary>
     public static Ceiling? Lowest(ExperimentDefinition experiment) => Of(experiment).FirstOrDefault(c => c.BoundsCommits);
 
+    /// <summary>The ceilings of some resources as <see cref="Of"/> gives them, lowest first, but only those below a rate. This is much
+    /// cheaper than the whole ladder.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="tps">Transactions per second of the whole network; positive.</param>
+    /// <param name="resources">Names from <see cref="Resources.All"/>, other than memory and the cores and NICs of hosts.</param>
+    public static IReadOnlyList<Ceiling> Below(ExperimentDefinition experiment, double tps, params string[] resources)
+    {
+        ArgumentNullException.ThrowIfNull(experiment);
+        ArgumentNullException.ThrowIfNull(resources);
+        List<Ceiling> below = [];
+        foreach (Layout layout in Layout.LeaderKinds(experiment).Select(leader => new Layout(experiment, leader)))
+        {
+            var model = new DemandModel(layout);
+            Demand demand = model.At(tps);
+            below.AddRange(ResourceList.Of(layout).Where(r => resources.Contains(r.Resource)).Take(resources.Length)
+                .Where(r => r.Use(demand) > 1).Select(r => CeilingOf(r, model)).OfType<Ceiling>());
+        }
+        return [.. below.OrderBy(c => c.Tps).DistinctBy(c => c.Resource)];
+    }
+
     /// <summary>The resources whose ceiling lies below a rate, most overloaded first, with the share of each that the rate uses.</summary>
     internal static IReadOnlyList<(ResourceModel Rung, double Use)> Overloads(ExperimentDefinition experiment, double tps)
     {
@@ -42,7 +62,7 @@ public static class CeilingLadder
             Demand demand = new DemandModel(layout).At(tps);
             foreach (ResourceModel rung in ResourceList.Of(layout))
             {
-                double use = rung.Use(demand);
+                double use = (rung.UseWithoutRefusals ?? rung.Use)(demand);
                 if (use > 1 + 1e-9 && use > worst.GetValueOrDefault(rung.Resource).Use)
                     worst[rung.Resource] = (rung, use);
             }

@@ -8,14 +8,28 @@ internal sealed class Demand
 {
     private static readonly int Kinds = Enum.GetValues<Work>().Length;
 
-    public Demand(double tps, int containers, int machines)
+    public Demand(double tps, int containers, int machines, int parties)
     {
         Tps = tps;
         (CommitCpu, FollowCpu) = (new double[containers, Kinds], new double[containers, Kinds]);
         (Egress, Ingress, Local) = (new double[machines], new double[machines], new double[machines]);
         (Durable, Background, Reads) = (new double[machines], new double[machines], new double[machines]);
-        (Blocks, BlockSeconds) = (new double[machines], new double[machines]);
+        (Blocks, BlockSeconds, Bursts) = (new double[machines], new double[machines], new double[machines]);
+        (Loops, Allocated, Paused) = (new double[parties], new double[containers], new double[containers]);
     }
+
+    /// <summary>CPU nanoseconds per second on event loops, without wake-ups, by <see cref="Party.Loop"/>. They are also part of the CPU
+    /// time of the containers.</summary>
+    public double[] Loops { get; }
+
+    /// <summary>Bytes allocated per second, by container.</summary>
+    public double[] Allocated { get; }
+
+    /// <summary>Share of the time in which garbage collections stop a process, by container.</summary>
+    public double[] Paused { get; }
+
+    /// <summary>Cores that the load driver keeps busy.</summary>
+    public double DriverCores { get; set; }
 
     /// <summary>Transactions per second of the whole network.</summary>
     public double Tps { get; }
@@ -37,6 +51,9 @@ internal sealed class Demand
 
     /// <summary>Bytes per second of durable writes, by machine.</summary>
     public double[] Durable { get; }
+
+    /// <summary>Bursts of durable writes per second, by machine, if the disk is saturated. Each needs a sync.</summary>
+    public double[] Bursts { get; }
 
     /// <summary>Bytes per second of background writes, by machine.</summary>
     public double[] Background { get; }

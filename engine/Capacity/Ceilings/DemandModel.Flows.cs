@@ -16,8 +16,9 @@ internal sealed partial class DemandModel
     /// <summary>Requests, work under the lock and signature checks of each group of arrivals; building and hashing of batches.</summary>
     private void Admit(Demand demand, OriginLoad[] origins)
     {
-        foreach (OriginLoad origin in origins)
+        for (int i = 0; i < origins.Length; i++)
         {
+            (OriginLoad origin, Party self) = (origins[i], _layout.Origin(i));
             double group = origin.Rate / origin.Groups;
             Compute(demand, origin.Container, Work.Requests, origin.Groups, group * _costs.RequestPerTransactionNs,
                 _containers[origin.Container].WholeCores);
@@ -25,8 +26,9 @@ internal sealed partial class DemandModel
             if (IsSigned)
                 Compute(demand, origin.Container, Work.Verification, origin.Groups, origin.Rate / origin.Groups * _costs.VerifySignatureNs,
                     _containers[origin.Container].WholeCores);
-            Compute(demand, origin.Container, Work.Batching, origin.Batches, _costs.BatchPerTransactionNs * origin.BatchTransactions, 1);
-            Compute(demand, origin.Container, Work.Hashing, origin.Batches, Digest(origin.BatchTransactions * _bytes), 1);
+            double size = origin.BatchTransactions;
+            ForBatch(demand, self, Work.Batching, origin.Batches, size, _costs.BatchPerTransactionNs * size, follows: false);
+            ForBatch(demand, self, Work.Hashing, origin.Batches, size, Digest(size * _bytes), follows: false);
         }
     }
 
@@ -34,36 +36,47 @@ internal sealed partial class DemandModel
     /// and credits return.</summary>
     private void Disseminate(Demand demand, OriginLoad[] origins)
     {
-        foreach (OriginLoad origin in origins)
+        for (int i = 0; i < origins.Length; i++)
         {
+            (OriginLoad origin, Party self) = (origins[i], _layout.Origin(i));
             double body = origin.BatchTransactions * _bytes;
             double credits = Math.Min(origin.Batches, (1 / _layout.CreditSeconds) + (4 * origin.Rate * _bytes / _bodyWindow));
             for (int c = 0; c < _containers.Count; c++)
             {
                 double others = _layout.Validators[c] - (origin.Node.Role == NodeRole.Validator && origin.Container == c ? 1 : 0);
                 if (!ThroughLeader)
-                    Send(demand, origin.Container, c, origin.Batches * others, WireSizes.Push + body);
-                Send(demand, c, origin.Container, credits * others, WireSizes.BodyCredit);
+                    Send(demand, self, Layout.All(c), origin.Batches * others, WireSizes.Push + body);
+                Send(demand, Layout.All(c), self, credits * others, WireSizes.BodyCredit);
                 if (!ThroughLeader)
-                    TakeBodies(demand, c, _layout.Validators[c], origin.Batches, origin.BatchTransactions);
+                    TakeBodies(demand, Layout.All(c), _layout.Validators[c], origin.Batches, origin.BatchTransactions);
             }
             double elsewhere = IsLeader(origin.Node) ? 0 : origin.Batches;
-            Send(demand, origin.Container, _layout.Leader, elsewhere, WireSizes.Proposal + (ThroughLeader ? body : 0));
+            Send(demand, self, _layout.Leading, elsewhere, WireSizes.Proposal + (ThroughLeader ? body : 0));
             if (ThroughLeader)
-                TakeBodies(demand, _layout.Leader, 1, origin.Batches, origin.BatchTransactions);
-            Send(demand, _layout.Leader, origin.Container, elsewhere, WireSizes.FinalNotice);
+                TakeBodies(demand, _layout.Leading, 1, origin.Batches, origin.BatchTransactions);
+            Send(demand, _layout.Leading, self, elsewhere, WireSizes.FinalNotice);
         }
+    }
+
+    /// <summary>Origins that wait for credit send their bodies when it comes. Validators write these together, and then their
+    /// entries.</summary>
+    private void Burst(Demand demand, double batches)
+    {
+        double credits = Math.Min(batches, (1 / _layout.CreditSeconds) + (4 * demand.Tps * _bytes / _bodyWindow));
+        foreach (int machine in _layout.ValidatorMachines)
+            demand.Bursts[machine] += (ThroughLeader ? 1 : 2) * credits;
     }
 
     private bool IsLeader(NodeId node) => node == _containers[_layout.Leader].Nodes[0];
 
     /// <summary>Hashes a body, checks its signatures if configured, and writes it to disk.</summary>
-    private void TakeBodies(Demand demand, int container, int validators, double batches, double transactions)
+    private void TakeBodies(Demand demand, Party party, int validators, double batches, double transactions)
     {
         if (validators == 0)
             return;
         double body = transactions * _bytes;
-        Compute(demand, container, Work.Hashing, batches * validators, Digest(body), 1);
+        int container = party.Container;
+        ForBatch(demand, party, Work.Hashing, batches * validators, transactions, Digest(body), follows: false);
         double checks = !IsSigned ? 0 : _experiment.Crypto.Verify switch
         {
             VerifyAt.EveryValidator => validators,
@@ -73,7 +86,13 @@ internal sealed partial class DemandModel
         Compute(demand, container, Work.Verification, batches * checks, transactions * _costs.VerifySignatureNs,
             _containers[container].WholeCores);
         if (!ThroughLeader)
-            demand.Durable[_layout.Machine[container]] += batches * validators * (WireSizes.RecordHeader + WireSizes.Reference + body);
+            Log(demand, container, batches * validators * (WireSizes.RecordHeader + WireSizes.Reference + body));
+    }
+
+    private void Log(Demand demand, int container, double bytes)
+    {
+        demand.Durable[_layout.Machine[container]] += bytes;
+        Charge(demand, container, Work.Writing, bytes * Cost(NodeCost.WritePerByte));
     }
 
     /// <summary>Appends and their responses, commit notices to idle followers, heartbeats, and writes of the log on every
@@ -90,12 +109,13 @@ internal sealed partial class DemandModel
             double answer = _layout.RoundTrip(_layout.Leader, c) + _layout.DiskOf(_layout.Machine[c]).SyncLatency.Seconds;
             double news = appends * Math.Exp(-batches * answer);
             double entries = appends > 0 ? batches / appends : 0;
-            Send(demand, _layout.Leader, c, appends * followers,
+            Send(demand, _layout.Leading, _layout.Others(c), appends * followers,
                 WireSizes.Consensus + (entries * WireSizes.Entry) + (appends > 0 ? carried / appends : 0));
-            Send(demand, c, _layout.Leader, (appends + news + beats) * followers, WireSizes.Consensus);
-            Send(demand, _layout.Leader, c, (news + beats) * followers, WireSizes.Consensus);
-            demand.Durable[_layout.Machine[c]] += _layout.Validators[c] * ((batches * (WireSizes.RecordHeader + WireSizes.Entry)) + carried
-                + (appends * (WireSizes.RecordHeader + WireSizes.ProtocolState)));
+            Send(demand, _layout.Others(c), _layout.Leading, (appends + news + beats) * followers, WireSizes.Consensus);
+            Send(demand, _layout.Leading, _layout.Others(c), (news + beats) * followers, WireSizes.Consensus);
+            Log(demand, c, _layout.Validators[c] * ((batches * (WireSizes.RecordHeader + WireSizes.Entry)) + carried
+                + (appends * (WireSizes.RecordHeader + WireSizes.ProtocolState))));
+            Charge(demand, c, Work.Writing, _layout.Validators[c] * SyncsNs(c, appends + (ThroughLeader ? 0 : batches)));
         }
     }
 
@@ -112,17 +132,36 @@ internal sealed partial class DemandModel
                 continue;
             double nodes = container.Nodes.Count;
             int machine = _layout.Machine[c];
+            double timely = Math.Min(
+                demand.Tps * StoreModel.CheckpointInterval.Seconds * _experiment.Live.Slowdown,
+                container.Role == NodeRole.Slim ? double.PositiveInfinity : _layout.StoreOf(c).CheckpointTransactionsMax);
+            if (_experiment.Storage.Engine != StateEngine.Memory)
+                Charge(demand, c, Work.Checkpoints,
+                    nodes * Math.Min(batches, demand.Tps / timely) * _layout.StoreOf(c).CheckpointNs(_costs.Node, timely), !isValidator);
             if (container.Role == NodeRole.Slim)
             {
-                if (container.Follow == StreamContent.Full)
-                    demand.Background[machine] += nodes * demand.Tps * _bytes;
+                double archived = container.Follow == StreamContent.Full ? nodes * demand.Tps * _bytes : 0;
+                demand.Background[machine] += archived;
+                Charge(demand, c, Work.Writing, archived * Cost(NodeCost.WritePerByte), follows: true);
                 continue;
             }
-            var store = StoreDemand.Of(_layout.StoreOf(c), demand.Tps);
-            Compute(demand, c, Work.Applying, batches * nodes, transactions * (_costs.ApplyPerTransactionNs + store.CpuNanoseconds),
-                _experiment.ApplyParallelism, follows: !isValidator);
+            StoreModel model = _layout.StoreOf(c);
+            double storeNs = StoreDemand.Of(model, timely).CpuNanoseconds;
+            if (_costs.Node.IsStated)
+            {
+                ForBatch(demand, Layout.All(c), Work.Applying, batches * nodes, transactions, transactions * _costs.ApplyPerTransactionNs,
+                    !isValidator);
+                OnLoop(demand, Layout.All(c), Work.Applying, batches * nodes * Cost(NodeCost.EntryConstant), !isValidator);
+                demand.Allocated[c] += nodes * demand.Tps * Cost(NodeCost.AllocationPerTransaction);
+            }
+            Compute(demand, c, Work.Applying, batches * nodes,
+                transactions * (storeNs + (_costs.Node.IsStated ? 0 : _costs.ApplyPerTransactionNs)), _experiment.ApplyParallelism,
+                follows: !isValidator);
+            // A saturated disk delays checkpoints, so they grow until the write buffers stop them.
+            var store = StoreDemand.Of(model, model.CheckpointTransactionsMax);
             demand.Background[machine] += nodes * demand.Tps * store.WrittenBytes;
             demand.Durable[machine] += nodes * demand.Tps * store.LoggedBytes;
+            demand.Bursts[machine] += model.HasStore ? nodes * demand.Tps / Math.Max(transactions, model.CheckpointTransactionsMax) : 0;
             demand.Reads[machine] += nodes * demand.Tps * store.MergedBytes;
             demand.Blocks[machine] += nodes * demand.Tps * store.Blocks;
             demand.BlockSeconds[machine] += nodes * demand.Tps * store.Blocks * _layout.DiskOf(machine).SecondsPerRead(store.BlockBytes);
@@ -145,12 +184,15 @@ internal sealed partial class DemandModel
             double gather = (role == NodeRole.Slim ? _experiment.Observers.MaxDelay : CommittedStream.CollectTime * slowdown).Seconds;
             double part = CommittedStream.Part(role, _experiment.Observers.MaxDelay, _observerWindow, slowdown).Bytes;
             double bundles = entry >= part ? batches : Math.Min(batches, (1 / (gather + (1 / batches))) + (batches * entry / part));
-            Send(demand, from, to, bundles * subscribers, WireSizes.Stream + (batches / bundles * entry), follows: true);
+            (Party feeder, Party fed) = (_layout.Others(from), Layout.All(to));
+            Send(demand, feeder, fed, bundles * subscribers, WireSizes.Stream + (batches / bundles * entry), follows: true);
             double credits = (1 / (CommittedStream.CheckInterval * slowdown).Seconds)
                 + (CommittedStream.CreditsPerWindow * batches * entry / LoadWindows.OfStream(_experiment, _containers[to]).Bytes);
-            Send(demand, to, from, Math.Min(batches, credits) * subscribers, WireSizes.StreamCredit, follows: true);
+            Send(demand, fed, feeder, Math.Min(batches, credits) * subscribers, WireSizes.StreamCredit, follows: true);
             if (full)
-                Compute(demand, to, Work.Hashing, batches * subscribers, Digest(body), 1, follows: true);
+                ForBatch(demand, fed, Work.Hashing, batches * subscribers, demand.Tps / batches, Digest(body), follows: true);
+            if (role == NodeRole.Slim)
+                Charge(demand, to, Work.Writing, subscribers * SyncsNs(to, bundles), follows: true);
         }
     }
 }

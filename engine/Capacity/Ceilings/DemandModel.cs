@@ -6,7 +6,8 @@ namespace Aurigraph.Capacity.Ceilings;
 
 /// <summary>Computes the demand of a network for its resources at a rate: every message of the steady state, charged to both ends, all CPU
 /// work and all disk writes. Faults, requests for missing bodies, elections and snapshots are not included.</summary>
-/// <remarks>This file charges costs to resources. DemandModel.Flows.cs lists the messages, computations and writes.</remarks>
+/// <remarks>This file charges costs to resources. DemandModel.Flows.cs lists the messages, computations and writes, and
+/// DemandModel.Runtime.cs what threads and processes cost.</remarks>
 internal sealed partial class DemandModel
 {
     private readonly ExperimentDefinition _experiment;
@@ -18,6 +19,7 @@ internal sealed partial class DemandModel
     private readonly double _quantum;
     private readonly double _bodyWindow;
     private readonly ByteCount _observerWindow;
+    private readonly double _emulationNs;
 
     public DemandModel(Layout layout)
     {
@@ -30,31 +32,40 @@ internal sealed partial class DemandModel
         _pieceMin = Granularity.PieceNanosecondsMin(_costs);
         _bodyWindow = LoadWindows.OfBodies(_experiment).Bytes;
         _observerWindow = LoadWindows.OfObservers(_experiment);
+        _emulationNs = _experiment.Live.EmulateNetwork && _experiment.Workload.ClientHost is not null
+            ? Cost(NodeCost.EmulationPerMessage) : 0;
     }
 
     public Demand At(double tps)
     {
-        var demand = new Demand(tps, _containers.Count, _layout.Machines);
+        var demand = new Demand(tps, _containers.Count, _layout.Machines, _layout.Parties);
         OriginLoad[] origins = OriginLoad.Of(_experiment, _layout.Origins, tps, _layout.Round());
         double batches = origins.Sum(o => o.Batches);
         Admit(demand, origins);
         Disseminate(demand, origins);
         Order(demand, batches);
+        Burst(demand, batches);
         Apply(demand, origins, batches);
         Feed(demand, batches);
+        if (_costs.Node.IsStated)
+            Run(demand, origins, batches);
         return demand;
     }
 
     /// <summary>Charges messages from nodes of one container to nodes of another container or of the same one.</summary>
-    private void Send(Demand demand, int from, int to, double messages, double bytesEach, bool follows = false)
+    private void Send(Demand demand, Party sender, Party receiver, double messages, double bytesEach, bool follows = false)
     {
         if (messages <= 0)
             return;
-        double[,] cpu = follows ? demand.FollowCpu : demand.CommitCpu;
-        double onWire = Compressed(bytesEach);
+        (int from, int to) = (sender.Container, receiver.Container);
+        double onWire = IsCompressed(bytesEach) ? bytesEach * _experiment.Network.Compression!.Ratio : bytesEach;
         double cost = messages * (_costs.MessageConstantNs + (_costs.MessagePerByteNs * onWire));
-        cpu[from, (int)Work.Messages] += cost;
-        cpu[to, (int)Work.Messages] += cost;
+        double packed = IsCompressed(bytesEach) ? messages * bytesEach : 0;
+        OnLoop(demand, sender, Work.Messages, cost + (packed * _costs.CompressPerByteNs), follows);
+        OnLoop(demand, receiver, Work.Messages, cost + (packed * _costs.DecompressPerByteNs), follows);
+        Charge(demand, from, Work.Messages, messages * _emulationNs, follows);
+        demand.Allocated[from] += messages * Cost(NodeCost.AllocationPerMessage);
+        demand.Allocated[to] += messages * (Cost(NodeCost.AllocationPerMessage) + (onWire * Cost(NodeCost.AllocationPerByte)));
         double bytes = messages * onWire;
         if (_layout.IsLocal(from, to))
         {
@@ -72,8 +83,29 @@ internal sealed partial class DemandModel
             (demand.Links.GetValueOrDefault((ends.From, ends.To)).Bytes + bytes, link.Bandwidth.BytesPerSecond * ends.Links);
     }
 
-    private double Compressed(double bytes) =>
-        _experiment.Network.Compression is { } compression && bytes >= compression.Above.Bytes ? bytes * compression.Ratio : bytes;
+    private bool IsCompressed(double bytes) => _experiment.Network.Compression is { } compression && bytes >= compression.Above.Bytes;
+
+    private double Cost(NodeCost cost) => _costs.Node.Of(cost);
+
+    private static void Charge(Demand demand, int container, Work work, double nanoseconds, bool follows = false) =>
+        (follows ? demand.FollowCpu : demand.CommitCpu)[container, (int)work] += nanoseconds;
+
+    private static void OnLoop(Demand demand, Party party, Work work, double nanoseconds, bool follows = false)
+    {
+        Charge(demand, party.Container, work, nanoseconds, follows);
+        demand.Loops[party.Loop] += nanoseconds;
+    }
+
+    /// <summary>Charges jobs that each cover one batch. A node with an event loop runs short ones there.</summary>
+    private void ForBatch(Demand demand, Party party, Work work, double jobs, double transactions, double nanosecondsEach, bool follows)
+    {
+        bool applies = work == Work.Applying;
+        if (_costs.Node.IsStated && nanosecondsEach <= _quantum
+            && NodeCosts.IsShortJob(applies, (long)transactions, (long)(transactions * _bytes)))
+            OnLoop(demand, party, work, jobs * nanosecondsEach, follows);
+        else
+            Compute(demand, party.Container, work, jobs, nanosecondsEach, applies ? _experiment.ApplyParallelism : 1, follows);
+    }
 
     /// <summary>Charges jobs to the cores of a container. On busy cores, each piece of a job also costs a context switch.</summary>
     private void Compute(

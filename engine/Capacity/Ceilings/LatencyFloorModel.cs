@@ -23,12 +23,21 @@ internal sealed class LatencyFloorModel
         _throughLeader = _experiment.Consensus.Dissemination == DisseminationMode.Leader;
     }
 
+    /// <summary>The part of a limit on transactions in flight that whole batches fill. Batches of random sizes leave half of one unused.
+    /// One batch is always let through.</summary>
+    public double Filled(double transactions) => Math.Max(_origin.BatchTransactions, _origin.IsFull
+        ? Math.Floor(transactions / _origin.BatchTransactions) * _origin.BatchTransactions
+        : transactions - ((_origin.BatchTransactions - 1) / 2));
+
+    /// <summary>Size of a batch.</summary>
+    public double BodyBytes => _body;
+
     public LatencyFloor Floor() => new(
         _experiment.Workload.ClientLatency.Seconds,
         Admission(),
         _experiment.Batching.Policy == BatchingPolicy.Waiting ? 0
             : Math.Min(_experiment.Batching.MaxDelay.Seconds, Math.Max(0, _origin.BatchTransactions - 1) / _origin.Rate),
-        ((_costs.BatchPerTransactionNs * _origin.BatchTransactions) + Digest) / 1e9,
+        ((_costs.BatchPerTransactionNs * _origin.BatchTransactions) + Digest + Cost(NodeCost.BatchConstant)) / 1e9,
         Dissemination(),
         Ordering(),
         Applying(),
@@ -49,6 +58,11 @@ internal sealed class LatencyFloorModel
 
     private double Digest => _costs.HashConstantNs + (_costs.HashPerByteNs * _body);
 
+    /// <summary>Nanoseconds until a sleeping loop works. Without queueing, every message finds it asleep.</summary>
+    private double Waking => Cost(NodeCost.WakeUpLatency) + Cost(NodeCost.WakeUp);
+
+    private double Cost(NodeCost cost) => _costs.Node.Of(cost);
+
     private double AppendBytes => WireSizes.Entry + (_throughLeader ? _body : 0);
 
     private double Admission()
@@ -56,7 +70,7 @@ internal sealed class LatencyFloorModel
         double group = _origin.Rate / _origin.Groups;
         double check = _experiment.Crypto.Scheme == SignatureScheme.None ? 0 : group * _costs.VerifySignatureNs;
         return (Parallel(group * _costs.RequestPerTransactionNs) + Parallel(check)
-            + (group * _costs.SerialNs(_layout.CopiesFrom(_origin.Node)))) / 1e9;
+            + (group * _costs.SerialNs(_layout.CopiesFrom(_origin.Node))) + Cost(NodeCost.Submission)) / 1e9;
     }
 
     private double Parallel(double job) => job / Pieces(job, _layout.Containers[_origin.Container], int.MaxValue);
@@ -111,10 +125,11 @@ internal sealed class LatencyFloorModel
 
     private double Disk(int container, double bytes)
     {
+        double thread = (Cost(NodeCost.WakeUpLatency) + Cost(NodeCost.SyncCpu) + (bytes * Cost(NodeCost.WritePerByte)) + Waking) / 1e9;
         if (_experiment.Storage.Sync == SyncMode.None)
-            return 0;
+            return thread;
         DiskModel disk = _layout.DiskOf(_layout.Machine[container]);
-        return disk.SyncLatency.Seconds + (bytes / disk.Writes.BytesPerSecond);
+        return thread + disk.SyncLatency.Seconds + (bytes / disk.Writes.BytesPerSecond);
     }
 
     private double Applying()
@@ -123,14 +138,14 @@ internal sealed class LatencyFloorModel
         StoreModel store = _layout.StoreOf(_layout.Leader);
         double job = _origin.BatchTransactions * store.ApplyCpuSecondsPerTransaction;
         return (job / Pieces(job * 1e9, leader, _experiment.ApplyParallelism))
-            + (_origin.BatchTransactions * store.ReadSecondsPerTransaction);
+            + (_origin.BatchTransactions * store.ReadSecondsPerTransaction) + (Cost(NodeCost.EntryConstant) / 1e9);
     }
 
     private double Transfer(int machine, double copies, double bytes) => copies * bytes / _layout.NicOf(machine).BytesPerSecond;
 
-    /// <summary>One-way latency plus the CPU time at both ends.</summary>
+    /// <summary>One-way latency plus the CPU time at both ends, and waking the receiver.</summary>
     private double Message(int from, int to, double bytes) =>
-        _layout.Latency(from, to) + (2 * (_costs.MessageConstantNs + (_costs.MessagePerByteNs * bytes)) / 1e9);
+        _layout.Latency(from, to) + (((2 * (_costs.MessageConstantNs + (_costs.MessagePerByteNs * bytes))) + Waking) / 1e9);
 
     private double MeanLatency()
     {

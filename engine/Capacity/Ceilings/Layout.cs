@@ -30,6 +30,7 @@ internal sealed class Layout
         Machines = machines;
         Origins = OriginLoad.Shares(experiment, leader);
         Validators = [.. Containers.Select(c => c.Role == NodeRole.Validator ? c.Nodes.Count : 0)];
+        ValidatorMachines = [.. Machine.Where((_, c) => Validators[c] > 0).Distinct()];
         CreditSeconds = LoadWindows.CreditDelay(experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count()).Seconds;
         Feeds = MakeFeeds();
         (_links, _stores, _disks) = (new LinkModel?[Containers.Count][], new StoreModel?[Containers.Count], new DiskModel?[machines]);
@@ -53,6 +54,9 @@ internal sealed class Layout
     /// <summary>Number of validators in each container.</summary>
     public int[] Validators { get; }
 
+    /// <summary>The machines that run validators.</summary>
+    public int[] ValidatorMachines { get; }
+
     public int ValidatorCount => Validators.Sum();
 
     /// <summary>Admitting nodes with the index of their container and their share of the load.</summary>
@@ -65,6 +69,23 @@ internal sealed class Layout
     /// From.</summary>
     public SortedDictionary<(int From, int To), int> Feeds { get; }
 
+    /// <summary>Number of different values of <see cref="Party.Loop"/>.</summary>
+    public int Parties => (2 * Containers.Count) + 1 + Origins.Length;
+
+    /// <summary>The leader alone.</summary>
+    public Party Leading => new(Leader, 2 * Containers.Count);
+
+    /// <summary>All nodes of a container, in equal parts.</summary>
+    public static Party All(int container) => new(container, container);
+
+    /// <summary>The nodes of a container in equal parts, without the leader unless it is alone there.</summary>
+    public Party Others(int container) =>
+        container == Leader && Validators[container] == 1 ? Leading : new(container, Containers.Count + container);
+
+    /// <summary>One of <see cref="Origins"/>.</summary>
+    public Party Origin(int index) =>
+        Origins[index].Node == Containers[Leader].Nodes[0] ? Leading : new(Origins[index].Container, (2 * Containers.Count) + 1 + index);
+
     /// <summary>The host of a machine; null when the machine is a container without a host.</summary>
     public Host? HostOf(int machine) => machine < Experiment.Deployment.Hosts.Count ? Experiment.Deployment.Hosts[machine] : null;
 
@@ -74,6 +95,11 @@ internal sealed class Layout
     public Bandwidth NicOf(int machine) => HostOf(machine)?.Nic ?? Experiment.Network.Nic;
 
     public DiskModel DiskOf(int machine) => _disks[machine] ??= DiskModel.Of(Experiment.Costs, HostOf(machine)?.Disk);
+
+    /// <summary>Cores that all containers of a host and the load driver on it keep busy.</summary>
+    public double CoresOnHost(Demand demand, int host) =>
+        Enumerable.Range(0, Containers.Count).Where(c => Machine[c] == host).Sum(c => demand.Cores(c, withFollowing: true))
+        + (HostOf(host)!.Id == Experiment.Workload.ClientHost ? demand.DriverCores : 0);
 
     /// <summary>The store of each node in a container.</summary>
     public StoreModel StoreOf(int container) => _stores[container] ??= StoreModel.Of(Experiment, Containers[container]);

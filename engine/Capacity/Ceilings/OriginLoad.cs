@@ -13,6 +13,9 @@ namespace Aurigraph.Capacity.Ceilings;
 /// <param name="Groups">Groups of arrivals per second. Each group is one job of signature checks.</param>
 internal readonly record struct OriginLoad(NodeId Node, int Container, double Rate, double BatchTransactions, double Groups)
 {
+    /// <summary>Whether batches close at their largest size, and so are all equal.</summary>
+    public bool IsFull { get; init; }
+
     public double Batches => Rate / BatchTransactions;
 
     /// <summary>Computes the load of each admitting node.</summary>
@@ -31,13 +34,19 @@ internal readonly record struct OriginLoad(NodeId Node, int Container, double Ra
         double delay = experiment.Batching.Policy == BatchingPolicy.Waiting ? round / experiment.Batching.UnderWay
             : experiment.Batching.MaxDelay.Seconds;
         double span = Granularity.GroupSpan(experiment).Seconds;
+        double pause = Granularity.SubmissionPause.Seconds;
         var loads = new OriginLoad[origins.Length];
         for (int i = 0; i < origins.Length; i++)
         {
             double rate = tps * origins[i].Share;
             double group = rate > Granularity.GroupAbovePerSecond ? 1 + (rate * span) : 1;
+            if (experiment.Costs.Node.Of(NodeCost.Submission) > 0)
+                group = (rate * pause) + Math.Exp(-rate * pause); // The driver pauses, then waits for a transaction if none is due.
             double batch = experiment.Batching.Policy == BatchingPolicy.Waiting ? Math.Max(1, rate * delay) : 1 + (rate * delay);
-            loads[i] = new OriginLoad(origins[i].Node, origins[i].Container, rate, Math.Min(batch, full), rate / group);
+            loads[i] = new OriginLoad(origins[i].Node, origins[i].Container, rate, Math.Min(batch, full), rate / group)
+            {
+                IsFull = batch >= full,
+            };
         }
         return loads;
     }

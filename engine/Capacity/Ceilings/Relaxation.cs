@@ -28,6 +28,9 @@ public static class Relaxation
             Resources.StoreMerging => experiment with { Costs = costs with { StoreMergePerByteNs = costs.StoreMergePerByteNs / factor } },
             Resources.SerialSection => experiment with { Costs = costs
                 with { SerialPerTransactionNs = costs.SerialPerTransactionNs / factor, SerialPerCopyNs = costs.SerialPerCopyNs / factor } },
+            Resources.EventLoop => experiment with { Costs = FasterLoop(costs, factor) },
+            Resources.Checkpoints => experiment with { Costs =
+                Cheaper(costs, factor, NodeCost.CheckpointConstant, NodeCost.CheckpointPerByte, NodeCost.CheckpointPerAccount) },
             Resources.AdmissionCpu => Cores(experiment, factor, c => c.Role == experiment.Workload.SubmitTo),
             Resources.ValidatorCpu => Cores(experiment, factor, c => c.Role == NodeRole.Validator),
             Resources.BusinessCpu => Cores(experiment, factor, c => c.Role == NodeRole.Business),
@@ -42,7 +45,7 @@ public static class Relaxation
                 with { Network = network with { Local = network.Local with { Bandwidth = Times(network.Local.Bandwidth, factor) } } },
             Resources.RegionLink => Links(experiment, l => l with { Bandwidth = Times(l.Bandwidth, factor) }),
             Resources.TcpLoss => Links(experiment, l => l with { Loss = l.Loss / factor / factor }),
-            Resources.DiskBandwidth => Disks(experiment, factor),
+            Resources.DiskBandwidth or Resources.StreamDisk => Disks(experiment, factor),
             Resources.StoreReads => experiment with { Costs = costs with { StoreReadAhead = costs.StoreReadAhead * factor } },
             Resources.InFlightCap =>
                 experiment with { Mempool = experiment.Mempool with { MaxInFlight = More(experiment.Mempool.MaxInFlight, factor) } },
@@ -107,6 +110,22 @@ public static class Relaxation
             h => h.Disk is { } disk
                 ? h with { Disk = new HostDisk(disk.Bandwidth is { } b ? Times(b, factor) : null,
                     disk.SyncLatency is { } s ? s * (1 / factor) : null) } : h);
+
+    private static CostTable FasterLoop(CostTable costs, double factor) =>
+        Cheaper(costs, factor, NodeCost.Submission, NodeCost.BatchConstant, NodeCost.EntryConstant, NodeCost.Collection) with
+        {
+            MessageConstantNs = costs.MessageConstantNs / factor,
+            MessagePerByteNs = costs.MessagePerByteNs / factor,
+            CompressPerByteNs = costs.CompressPerByteNs / factor,
+            DecompressPerByteNs = costs.DecompressPerByteNs / factor,
+            HashConstantNs = costs.HashConstantNs / factor,
+            HashPerByteNs = costs.HashPerByteNs / factor,
+            BatchPerTransactionNs = costs.BatchPerTransactionNs / factor,
+            ApplyPerTransactionNs = costs.ApplyPerTransactionNs / factor,
+        };
+
+    private static CostTable Cheaper(CostTable costs, double factor, params NodeCost[] which) =>
+        costs with { Node = which.Aggregate(costs.Node, (node, cost) => node.With(cost, node.Of(cost) / factor)) };
 
     private static CostTable FasterDisk(CostTable costs, double factor) => costs with
     {

@@ -44,7 +44,11 @@ internal sealed partial class ResourceList
         yield return LocalLane();
         if (_experiment.Network.Links.Any(l => !l.Link.Bandwidth.IsUnlimited) || !_experiment.Network.Default.Bandwidth.IsUnlimited)
             yield return Links();
-        yield return Disk();
+        int[] voting = _layout.ValidatorMachines;
+        yield return Disk(Resources.DiskBandwidth, voting);
+        if (voting.Length < _layout.Machines)
+            yield return Disk(Resources.StreamDisk, [.. Enumerable.Range(0, _layout.Machines).Except(voting)])
+                with { BoundsCommits = false };
     }
 
     private ResourceModel Nic(string resource, string law, int[] machines, Func<Demand, double[]> bytes, IReadOnlyList<string> keys) =>
@@ -88,14 +92,11 @@ internal sealed partial class ResourceList
             ? $"{Figures.Network(capacity)} / (8 x {Figures.Bytes(bytes / d.Tps)} per transaction)" : "",
     };
 
-    /// <summary>Durable writes, reads and background writes take turns on the disk, so background work adds one sync per
-    /// <see cref="Granularity.DiskChunkBytes"/>.</summary>
-    private ResourceModel Disk()
+    private ResourceModel Disk(string resource, int[] machines)
     {
-        int[] machines = [.. Enumerable.Range(0, _layout.Machines)];
         return new ResourceModel
         {
-            Resource = Resources.DiskBandwidth,
+            Resource = resource,
             Law = "disk with group commit",
             Keys = ["costs.diskBandwidth", "deployment.hosts[].disk", "storage.engine", "storage.writeAmplification"],
             Use = d => machines.Max(m => BusyDisk(d, m)),
@@ -124,8 +125,11 @@ internal sealed partial class ResourceList
             + demand.BlockSeconds[machine] + (Syncs(demand, machine) * disk.SyncLatency.Seconds);
     }
 
-    private double Syncs(Demand demand, int machine) =>
-        _experiment.Storage.Sync == SyncMode.None || demand.Durable[machine] == 0 ? 0
-            : Math.Max(demand.Background[machine], demand.Reads[machine] + (demand.Blocks[machine] * StoreModel.BlockBytes))
-                / Granularity.DiskChunkBytes;
+    /// <summary>Durable writes, reads and background writes take turns on the disk, so there is at most one sync per
+    /// <see cref="Granularity.DiskChunkBytes"/> of other work. A turn has a sync only if a durable write waits, and on a saturated disk
+    /// these come in bursts.</summary>
+    private double Syncs(Demand demand, int machine) => _experiment.Storage.Sync == SyncMode.None ? 0 : Math.Min(
+        demand.Bursts[machine],
+        Math.Max(demand.Background[machine] + demand.Reads[machine], demand.Blocks[machine] * StoreModel.BlockBytes)
+            / Granularity.DiskChunkBytes);
 }

@@ -35,18 +35,19 @@ internal sealed partial class ResourceList
     {
         MempoolSettings mempool = _experiment.Mempool;
         bool atLeader = mempool.InFlightScope == InFlightScope.Leader;
-        double all = atLeader ? mempool.MaxInFlight : mempool.MaxInFlight / LargestShare;
         return new ResourceModel
         {
             Resource = Resources.InFlightCap,
             Law = Law,
             Keys = ["mempool.maxInFlight", "mempool.inFlightScope"],
-            Use = d => d.Tps * Seconds(Times(d).Floor()) / all,
+            Use = d => d.Tps * Seconds(Times(d).Floor()) / All(d),
             Where = _ => atLeader ? "the leader" : "each admitting node",
             Formula = d =>
-                $"{Figures.Scaled(all)} in flight / {Figures.Time(Seconds(Times(d).Floor()))} from "
+                $"{Figures.Scaled(All(d))} in flight / {Figures.Time(Seconds(Times(d).Floor()))} from "
                     + $"{(atLeader ? "appended to applied" : "proposed to final")}",
         };
+
+        double All(Demand demand) => atLeader ? mempool.MaxInFlight : Times(demand).Filled(mempool.MaxInFlight) / LargestShare;
 
         double Seconds(LatencyFloor floor) => atLeader ? floor.Ordering + floor.Applying : floor.InFlight;
     }
@@ -57,24 +58,36 @@ internal sealed partial class ResourceList
             Math.Min(_experiment.Mempool.MaxTransactions, Math.Floor((double)_experiment.Mempool.MaxBytes.Bytes / BytesPerTransaction));
         bool atRandom = _experiment.Workload.Arrival == ArrivalProcess.Poisson;
         double all = (atRandom ? Math.Min(byNode, ErlangLoss.Offered(byNode, LoadShares.RefusedMax)) : byNode) / LargestShare;
+        double full = byNode / LargestShare;
         string places = atRandom
-            ? $"{Figures.Scaled(all)} of {Figures.Scaled(byNode / LargestShare)} transactions (random arrivals, 1 in 1000 refused)"
+            ? $"{Figures.Scaled(all)} of {Figures.Scaled(full)} transactions (random arrivals, 1 in 1000 refused)"
             : $"{Figures.Scaled(all)} transactions";
         return new ResourceModel
         {
             Resource = Resources.Mempool,
             Law = atRandom ? "loss (Erlang)" : Law,
             Keys = ["mempool.maxBytes", "mempool.maxTransactions"],
-            Use = d => d.Tps * Held(Times(d).Floor()) / all,
+            Use = d => d.Tps * Least(Times(d).Floor()),
+            UseWithoutRefusals = d => d.Tps * Held(Times(d).Floor()) / all,
             Where = _ => "each admitting node",
-            Formula = d => $"{places} / {Figures.Time(Held(Times(d).Floor()))} from submission to final",
+            Formula = d =>
+            {
+                LatencyFloor floor = Times(d).Floor();
+                return (Held(floor) / all <= HeldIfFull(floor) / full ? $"{places} / {Figures.Time(Held(floor))}"
+                    : $"{Figures.Scaled(full)} transactions / {Figures.Time(HeldIfFull(floor))}") + " from submission to final";
+            },
         };
 
+        double Least(LatencyFloor floor) => Math.Min(Held(floor) / all, HeldIfFull(floor) / full);
+
         static double Held(LatencyFloor floor) => floor.WithoutBatching - floor.Client + (floor.Batching / 2);
+
+        // A full mempool admits transactions just after a batch has left it, so they wait for the whole delay of the next.
+        static double HeldIfFull(LatencyFloor floor) => floor.WithoutBatching - floor.Client + floor.Batching;
     }
 
     /// <summary>Validators return credit after a quarter of the window or after <see cref="Layout.CreditSeconds"/>, whichever comes
-    /// first.</summary>
+    /// first. So they owe an eighth of it on average. Only whole batches are sent, which leaves half a batch unused.</summary>
     private ResourceModel Body()
     {
         double window = LoadWindows.OfBodies(_experiment).Bytes;
@@ -83,20 +96,26 @@ internal sealed partial class ResourceList
             Resource = Resources.BodyWindow,
             Law = Law,
             Keys = ["batching.window", "deployment.containers[].memory"],
-            Use = d => d.Tps * LargestShare * BytesPerTransaction / Allowed(Times(d).Release()),
+            Use = d => d.Tps * LargestShare * BytesPerTransaction / Allowed(Times(d)),
             Where = _ => "each admitting node",
             Formula = d =>
             {
-                double release = Times(d).Release();
-                bool byTime = window / (release + _layout.CreditSeconds) > 0.75 * window / release;
+                (double release, double used) = (Times(d).Release(), Used(Times(d)));
+                bool byTime = window / (release + _layout.CreditSeconds) > used / release;
                 string way = byTime ? $"{Figures.Bytes(window)} / {Figures.Time(release + _layout.CreditSeconds)}"
-                    : $"3/4 x {Figures.Bytes(window)} / {Figures.Time(release)}";
+                    : $"{Figures.Bytes(used)} of {Figures.Bytes(window)} / {Figures.Time(release)}";
                 return $"{way} until credit returns / ({Figures.Number(LargestShare)} x {Figures.Bytes(BytesPerTransaction)} per "
                     + "transaction)";
             },
         };
 
-        double Allowed(double release) => Math.Max(0.75 * window / release, window / (release + _layout.CreditSeconds));
+        double Used(LatencyFloorModel times) => window - Math.Min((window / 8) + (times.BodyBytes / 2), window / 2);
+
+        double Allowed(LatencyFloorModel times)
+        {
+            double release = times.Release();
+            return Math.Max(Used(times) / release, window / (release + _layout.CreditSeconds));
+        }
     }
 
     private ResourceModel OnItsWay(

@@ -5,7 +5,7 @@ namespace Aurigraph.Capacity.Ceilings;
 
 /// <summary>The resources of one experiment, for a leader in a given container.</summary>
 /// <remarks>This file holds the list and the CPU resources, ResourceList.Traffic.cs NICs, links and disks, and ResourceList.Waiting.cs the
-/// limits on work in progress.</remarks>
+/// limits on work in progress. ResourceList.Threads.cs has the single threads of this project's node.</remarks>
 internal sealed partial class ResourceList
 {
     private readonly Layout _layout;
@@ -23,10 +23,10 @@ internal sealed partial class ResourceList
     }
 
     /// <summary>Lists the resources. Resources that the experiment does not have, or that cost nothing, are left out.</summary>
-    public static IReadOnlyList<ResourceModel> Of(Layout layout)
+    public static IEnumerable<ResourceModel> Of(Layout layout)
     {
         var list = new ResourceList(layout);
-        return [.. list.Cores(), .. list.Traffic(), .. list.Waiting()];
+        return list.Cores().Concat(list.Traffic()).Concat(list.Waiting());
     }
 
     private IEnumerable<ResourceModel> Cores()
@@ -54,6 +54,11 @@ internal sealed partial class ResourceList
         yield return Applying();
         yield return StoreReads();
         yield return Merging();
+        if (!_experiment.Costs.Node.IsStated)
+            yield break;
+        yield return EventLoop();
+        if (_experiment.Storage.Engine != StateEngine.Memory)
+            yield return Checkpoints();
     }
 
     private ResourceModel Verification(int[] containers) => new()
@@ -75,17 +80,17 @@ internal sealed partial class ResourceList
     /// <summary>1 / time under the lock, at the node with the largest share of the load.</summary>
     private ResourceModel SerialSection()
     {
-        (NodeId node, _, double share) = _layout.Origins.MaxBy(o => o.Share);
+        (NodeId node, int container, double share) = _layout.Origins.MaxBy(o => o.Share);
         double seconds = _experiment.Costs.SerialNs(_layout.CopiesFrom(node)) / 1e9;
         return new ResourceModel
         {
             Resource = Resources.SerialSection,
             Law = "one core at a time",
             Keys = ["costs.serialPerTransaction", "costs.serialPerCopy", "machine.coreSpeed", "workload.submitTo", "workload.imbalance"],
-            Use = d => d.Tps * share * seconds / _running,
+            Use = d => (d.Tps * share * seconds / _running) + d.Paused[container],
             Where = _ => node.ToString(),
-            Formula = _ => share >= 1 ? $"1 / {Figures.Time(seconds)}"
-                : $"1 / ({Figures.Time(seconds)} x {Figures.Number(share)} of the load)",
+            Formula = d => (share >= 1 ? $"1 / {Figures.Time(seconds)}"
+                : $"1 / ({Figures.Time(seconds)} x {Figures.Number(share)} of the load)") + Collecting(d.Paused[container]),
         };
     }
 
@@ -120,9 +125,11 @@ internal sealed partial class ResourceList
             Law = "cores of a host",
             BoundsCommits = !follows || _experiment.Workload.SubmitTo == NodeRole.Validator,
             Keys = ["deployment.hosts[].cores", "crypto.verify", "batching.maxDelay", "machine.coreSpeed"],
-            Use = d => here.Sum(c => d.Cores(c, true)) / cores,
+            Use = d => _layout.CoresOnHost(d, host) / cores,
             Where = _ => _experiment.Deployment.Hosts[host].Id,
-            Formula = d => $"{Figures.Cores(cores)} / {Split(d, here, true)}",
+            Formula = d => $"{Figures.Cores(cores)} / {Split(d, here, true)}"
+                + (_layout.HostOf(host)!.Id == _experiment.Workload.ClientHost && d.DriverCores > 0
+                    ? $", beside {Figures.Cores(d.DriverCores)} for the load driver" : ""),
         };
     }
 
@@ -135,9 +142,9 @@ internal sealed partial class ResourceList
             Resource = Resources.Apply,
             Law = "applying",
             Keys = ["node.applyParallelism", "costs.applyPerTransaction", "machine.coreSpeed"],
-            Use = d => d.Tps * store.ApplyCpuSecondsPerTransaction / store.Parallelism / _running,
+            Use = d => (d.Tps * store.ApplyCpuSecondsPerTransaction / store.Parallelism / _running) + ValidatorsPaused(d),
             Where = _ => "every validator",
-            Formula = _ => $"{lanes} / {Figures.Time(store.ApplyCpuSecondsPerTransaction)}",
+            Formula = d => $"{lanes} / {Figures.Time(store.ApplyCpuSecondsPerTransaction)}{Collecting(ValidatorsPaused(d))}",
         };
     }
 
@@ -161,33 +168,37 @@ internal sealed partial class ResourceList
     }
 
     /// <summary>Compaction runs in one thread per node, which reads a piece, merges it and writes it, one step after the other. Uncompacted
-    /// data accumulates, and applying stops when it reaches its limit.</summary>
+    /// data accumulates and delays checkpoints, so they grow until the write buffers are full and applying stops.</summary>
     private ResourceModel Merging()
     {
         int[] validators = [.. Enumerable.Range(0, _containers.Count).Where(c => _containers[c].Role == NodeRole.Validator)];
         int slowest = Scarcest(validators, MergeSeconds);
         StoreModel store = _layout.StoreOf(slowest);
+        StoreDemand demand = Saturated(slowest);
+        (double seconds, double cpu) = (MergeSeconds(slowest), MergeCpuSeconds(slowest));
         return new ResourceModel
         {
             Resource = Resources.StoreMerging,
             Law = "merging of the store",
             Keys = ["costs.storeMergePerByte", "costs.stateBytesPerTransaction", "storage.writeBuffer", "storage.writeAmplification",
                 "costs.diskBandwidth"],
-            Use = d => d.Tps * store.SharedWrites(d.Tps) * MergeSeconds(slowest) / _running,
+            Use = d => d.Tps * (seconds + (cpu * Stretch(d.Paused[slowest]))) / _running,
             Where = _ => "every validator",
-            Formula = _ =>
-                $"1 thread / ({Figures.Time(store.MergeCpuSecondsPerTransaction)} of CPU time + "
-                + $"{Figures.Time(MergeSeconds(slowest) - store.MergeCpuSecondsPerTransaction)} of disk time)"
-                + $" for {Figures.Bytes(store.StateBytesPerTransaction)} of state, rewritten {Figures.Number(store.MergedPerByte)} times",
+            Formula = _ => $"1 thread / ({Figures.Time(cpu)} of CPU time + {Figures.Time(seconds - cpu)} of disk time) for "
+                + $"{Figures.Bytes(demand.LoggedBytes)} of state, rewritten {Figures.Number(store.MergedPerByte)} times",
         };
     }
 
+    private StoreDemand Saturated(int container) =>
+        StoreDemand.Of(_layout.StoreOf(container), _layout.StoreOf(container).CheckpointTransactionsMax);
+
+    private double MergeCpuSeconds(int container) => Saturated(container).LoggedBytes * _layout.StoreOf(container).MergeCpuPerByteNs / 1e9;
+
     private double MergeSeconds(int container)
     {
-        StoreModel store = _layout.StoreOf(container);
-        return store.MergeCpuSecondsPerTransaction + (store.DiskBytesMergedPerTransaction
-            * ((1 / _layout.DiskOf(_layout.Machine[container]).Writes.BytesPerSecond)
-                + (1 / _layout.DiskOf(_layout.Machine[container]).Reads.BytesPerSecond)));
+        DiskModel disk = _layout.DiskOf(_layout.Machine[container]);
+        return MergeCpuSeconds(container)
+            + (Saturated(container).MergedBytes * ((1 / disk.Writes.BytesPerSecond) + (1 / disk.Reads.BytesPerSecond)));
     }
 
     private StoreModel SlowestStore(Func<StoreModel, double> seconds) =>

@@ -18,6 +18,9 @@ internal sealed record ResourceModel
     /// <summary>Share of the resource that a demand uses; 1 means all of it. Rises with the rate.</summary>
     public required Func<Demand, double> Use { get; init; }
 
+    /// <summary>The share that a plan must provide, if the resource refuses transactions before it is saturated; otherwise null.</summary>
+    public Func<Demand, double>? UseWithoutRefusals { get; init; }
+
     /// <summary>The container, host or role where the resource is scarcest.</summary>
     public required Func<Demand, string> Where { get; init; }
 

@@ -30,6 +30,12 @@ public static class Resources
     /// <summary>Cores of a host, shared by all its containers.</summary>
     public const string HostCpu = "host-cpu";
 
+    /// <summary>The one thread on which a validator or an admitting node handles all its messages.</summary>
+    public const string EventLoop = "event-loop";
+
+    /// <summary>Checkpoints of the state, one at a time per node.</summary>
+    public const string Checkpoints = "checkpoints";
+
     /// <summary>Applying transactions in log order.</summary>
     public const string Apply = "apply";
 
@@ -63,8 +69,11 @@ public static class Resources
     /// <summary>Bandwidth of a link that all traffic between two regions shares.</summary>
     public const string RegionLink = "region-link";
 
-    /// <summary>Disk bandwidth, including the syncs between pieces of background writes.</summary>
+    /// <summary>Disks that validators use, including the syncs between pieces of background writes.</summary>
     public const string DiskBandwidth = "disk-bandwidth";
+
+    /// <summary>Disks that only business and slim nodes use.</summary>
+    public const string StreamDisk = "observer-disk";
 
     /// <summary>Reads of the state store that miss the cache.</summary>
     public const string StoreReads = "store-reads";
@@ -96,9 +105,9 @@ public static class Resources
     /// <summary>All names, in the order in which equal ceilings are listed.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
-        Memory, VerificationCpu, AdmissionCpu, SerialSection, ValidatorCpu, BusinessCpu, SlimCpu, Quota, HostCpu, Apply,
+        Memory, VerificationCpu, AdmissionCpu, SerialSection, ValidatorCpu, BusinessCpu, SlimCpu, Quota, HostCpu, EventLoop, Apply,
         LeaderEgress, LeaderIngress, OriginEgress, ValidatorIngress, StreamEgress, StreamIngress, HostEgress, HostIngress,
-        LocalLane, RegionLink, DiskBandwidth, StoreReads, StoreMerging, InFlightCap, Mempool, BodyWindow, Window, AppendWindow,
-        Uncommitted, TcpLoss,
+        LocalLane, RegionLink, DiskBandwidth, StreamDisk, StoreReads, StoreMerging, InFlightCap, Mempool, BodyWindow, Window,
+        AppendWindow, Uncommitted, TcpLoss, Checkpoints,
     ];
 }

@@ -12,11 +12,11 @@ namespace Aurigraph.Capacity.Ceilings;
 internal readonly record struct StoreDemand(
     double CpuNanoseconds, double LoggedBytes, double WrittenBytes, double MergedBytes, double Blocks, double BlockBytes)
 {
-    /// <summary>The demand at a rate. At higher rates, more changes between two checkpoints hit the same accounts and are written
-    /// once.</summary>
-    public static StoreDemand Of(StoreModel model, double tps)
+    /// <summary>The demand with checkpoints of a given number of transactions. In a larger checkpoint, more changes hit the same accounts
+    /// and are written once.</summary>
+    public static StoreDemand Of(StoreModel model, double transactions)
     {
-        double shared = model.SharedWrites(tps);
+        double shared = model.SharedWrites(transactions);
         double state = model.StateBytesPerTransaction * shared;
         return new StoreDemand(
             (model.ReadCpuSecondsPerTransaction + (model.MergeCpuSecondsPerTransaction * shared)) * 1e9,

@@ -11,4 +11,9 @@ internal enum Work
     Switching,
     Requests,
     Serial,
+    Writing,
+    Checkpoints,
+    Waking,
+    Collecting,
+    Idling,
 }

@@ -9,7 +9,7 @@ internal sealed class PlanSearch(ExperimentDefinition now, IReadOnlyList<int> gr
 {
     /// <summary>Resources that no free setting affects. If one of them rules out a candidate, it rules out all.</summary>
     private static readonly string[] WhateverTheSettings =
-        [Resources.Apply, Resources.StoreReads, Resources.DiskBandwidth, Resources.Memory];
+        [Resources.Apply, Resources.StoreReads, Resources.DiskBandwidth, Resources.StreamDisk, Resources.Memory];
 
     private static readonly string[] OfOrigins = [Resources.OriginEgress, Resources.AdmissionCpu, Resources.VerificationCpu,
         Resources.BusinessCpu, Resources.Window, Resources.BodyWindow];

@@ -52,7 +52,7 @@ internal sealed class Repair(PriceTable prices, double tps)
         Resources.LeaderEgress or Resources.LeaderIngress or Resources.OriginEgress or Resources.ValidatorIngress or Resources.StreamEgress
             or Resources.StreamIngress => Nic(experiment, use),
         Resources.HostEgress or Resources.HostIngress => HostNic(experiment, use),
-        Resources.DiskBandwidth => Disk(experiment),
+        Resources.DiskBandwidth or Resources.StreamDisk => Disk(experiment),
         Resources.Apply or Resources.StoreReads => Cache(experiment),
         Resources.InFlightCap =>
             experiment with { Mempool = experiment.Mempool with { MaxInFlight = Upwards(experiment.Mempool.MaxInFlight, use) } },
@@ -104,8 +104,7 @@ internal sealed class Repair(PriceTable prices, double tps)
             Demand demand = new DemandModel(layout).At(tps);
             for (int h = 0; h < hosts.Count; h++)
             {
-                double work = Enumerable.Range(0, layout.Containers.Count).Where(c => layout.Machine[c] == h)
-                    .Sum(c => demand.Cores(c, withFollowing: true)) / Running(experiment);
+                double work = layout.CoresOnHost(demand, h) / Running(experiment);
                 double reserved = experiment.Deployment.Infrastructure.Where(i => i.Host == hosts[h].Id).Sum(i => i.Cores);
                 hosts[h] = hosts[h] with { Cores = Math.Max(hosts[h].Cores, WholeCores((work / hosts[h].SmtYield) + reserved)) };
             }
@@ -147,8 +146,8 @@ internal sealed class Repair(PriceTable prices, double tps)
             IEnumerable<ExperimentDefinition> larger =
                 prices.Disks.Where(d => d.Bandwidth.BytesPerSecond >= experiment.Costs.DiskBandwidth.BytesPerSecond)
                 .Select(d => WithDisk(cached, d.Bandwidth, d.Sync)).Prepend(cached);
-            ExperimentDefinition? enough =
-                larger.FirstOrDefault(e => CeilingLadder.Overloads(e, tps).All(o => o.Rung.Resource != Resources.DiskBandwidth));
+            ExperimentDefinition? enough = larger.FirstOrDefault(e =>
+                CeilingLadder.Overloads(e, tps).All(o => o.Rung.Resource is not (Resources.DiskBandwidth or Resources.StreamDisk)));
             if (enough is not null && (cheapest is null || prices.Of(enough) < prices.Of(cheapest)))
                 cheapest = enough;
         }

@@ -15,9 +15,6 @@ namespace Aurigraph.Simulation.Threads;
 /// </summary>
 internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration quantum, WorkMeter meter) : IKernelEvent
 {
-    /// <summary>Guess: a sleep of this length costs half of <see cref="NodeCost.ColdWakeUp"/>.</summary>
-    private const double HalfColdNanoseconds = 10e6;
-
     /// <summary>The most pieces of work in a turn. A live loop sends as it goes, so a long turn would delay its first messages.</summary>
     private const int PiecesMax = 8;
 
@@ -82,7 +79,7 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
             return;
         }
         _owed += meter.Cost(NodeCost.WakeUp, 1, isOnLoop: true)
-            + meter.Cost(NodeCost.ColdWakeUp, slept / (slept + HalfColdNanoseconds), isOnLoop: true);
+            + meter.Cost(NodeCost.ColdWakeUp, slept / (slept + NodeCosts.HalfColdNanoseconds), isOnLoop: true);
         kernel.PostAfter(_latency, this, _life);
     }
 

@@ -26,6 +26,7 @@ internal static class CapacityWords
         Resources.SlimCpu => "slim cores",
         Resources.HostCpu => "host cores",
         Resources.DiskBandwidth => "disk",
+        Resources.StreamDisk => "business or slim disk",
         Resources.StoreReads => "store reads",
         Resources.StoreMerging => "store compaction",
         "none" or "" => "none found",

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
@@ -80,32 +81,38 @@ internal static class LoadAdvice
             $"it has {tightest.Cores}.");
     }
 
-    /// <summary>Warns if the validators cannot apply or store the load. Every validator applies every transaction.</summary>
+    /// <summary>Warns if the validators cannot apply or store the load. The figures are the ceilings that `plan` and `capacity`
+    /// show.</summary>
     private static void Store(ExperimentDefinition experiment, double peak, WarningList warnings)
     {
-        List<(Container Container, StoreModel Store)> stores = [.. experiment.Deployment.Containers
-            .Where(c => c.Role == NodeRole.Validator).Select(c => (c, StoreModel.Of(experiment, c)))];
-        (Container slowest, StoreModel slow) = stores.MaxBy(s => s.Store.ApplySecondsPerTransaction);
-        double applied = 1 / slow.ApplySecondsPerTransaction;
-        string misses = slow.DiskReadsPerTransaction > 0
-            ? $" because it reads {Counted(slow.DiskReadsPerTransaction, "block")} for each "
-                + $"(the cache serves {slow.HitRatio * 100:0.#} % of reads)"
-            : "";
-        warnings.When(peak > applied, "node.apply-below-load",
-            $"With `applyParallelism` {experiment.ApplyParallelism}, a node of {slowest.Id} applies at most {Transactions(applied)} per " +
-            $"second{misses}; the highest offered rate is {Number(peak)}.");
-        (Container fullest, StoreModel full) = stores.MaxBy(s => Busy(s.Container, s.Store));
-        double carried = 1 / Busy(fullest, full);
-        warnings.When(peak > carried, "storage.disk-below-load", string.Create(CultureInfo.InvariantCulture,
-            $"The disk of {fullest.Id} handles at most {Transactions(carried)} per second: each of its nodes ({fullest.Nodes.Count}) " +
-            $"moves {full.DiskBytesPerTransaction:0} bytes per transaction, {full.LogBytesPerTransaction:0} for the log, " +
-            $"{full.DiskBytesReadPerTransaction:0} for cache misses and " +
-            $"{full.DiskBytesWrittenPerTransaction + full.DiskBytesMergedPerTransaction:0} to write and merge state; " +
-            $"the highest offered rate is {Number(peak)}."));
-
-        double Busy(Container container, StoreModel store) =>
-            store.DiskSecondsPerTransaction(DiskModel.Of(experiment.Costs,
-                experiment.Deployment.Hosts.FirstOrDefault(h => h.Id == container.Host)?.Disk), peak) * container.Nodes.Count;
+        IReadOnlyList<Ceiling> below =
+            CeilingLadder.Below(experiment, peak, Resources.Apply, Resources.StoreReads, Resources.DiskBandwidth);
+        string offered = $"the highest offered rate is {Number(peak)}.";
+        if (below.FirstOrDefault(c => c.Resource != Resources.DiskBandwidth) is { } apply)
+        {
+            (Container slowest, StoreModel slow) = experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator)
+                .Select(c => (c, Store: StoreModel.Of(experiment, c))).MaxBy(s => s.Store.ApplySecondsPerTransaction);
+            string misses = slow.DiskReadsPerTransaction > 0
+                ? $" because it reads {Counted(slow.DiskReadsPerTransaction, "block")} for each "
+                    + $"(the cache serves {slow.HitRatio * 100:0.#} % of reads)"
+                : "";
+            warnings.When(true, "node.apply-below-load",
+                $"With `applyParallelism` {experiment.ApplyParallelism}, a node of {slowest.Id} applies at most " +
+                $"{Transactions(apply.Tps)} per second{misses}; {offered}");
+        }
+        if (below.FirstOrDefault(c => c.Resource == Resources.DiskBandwidth) is { } disk)
+        {
+            Container full = experiment.Deployment.Containers
+                .First(c => c.Role == NodeRole.Validator && (c.Host ?? c.Id) == disk.Where);
+            var store = StoreModel.Of(experiment, full);
+            double state = (store.DiskBytesWrittenPerTransaction + store.DiskBytesMergedPerTransaction)
+                * store.SharedWrites(store.CheckpointTransactionsMax);
+            warnings.When(true, "storage.disk-below-load", string.Create(CultureInfo.InvariantCulture,
+                $"The disk of {disk.Where} handles at most {Transactions(disk.Tps)} per second: each validator on it moves " +
+                $"{store.LogBytesPerTransaction + store.DiskBytesReadPerTransaction + state:0} bytes per transaction, " +
+                $"{store.LogBytesPerTransaction:0} for the log, {store.DiskBytesReadPerTransaction:0} for cache misses and " +
+                $"{state:0} to write and merge state; {offered}"));
+        }
     }
 
     private static int Checks(ExperimentDefinition experiment, Container container) =>
