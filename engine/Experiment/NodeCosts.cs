@@ -6,7 +6,8 @@ public sealed record NodeCosts
     /// <summary>Bytes that a process allocates between two garbage collections.</summary>
     public const long CollectionBytes = 8 << 20;
 
-    /// <summary>Guess: a sleep of this length costs half of <see cref="NodeCost.ColdWakeUp"/>.</summary>
+    /// <summary>After a pause of this length, caches have lost half of some code. Chosen for the best fit to the reference
+    /// networks.</summary>
     public const double HalfColdNanoseconds = 10e6;
 
     private readonly double[] _values;

@@ -1,3 +1,4 @@
+using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Units;
 
 namespace Aurigraph.Measurement;
@@ -47,6 +48,9 @@ public sealed record RunResult
     /// <summary>Consecutive parts of finality.</summary>
     public required Phases Phases { get; init; }
 
+    /// <summary>Further times that projections are compared by; null if not recorded.</summary>
+    public DelayFigures? Delays { get; init; }
+
     /// <summary>Batches closed in the window.</summary>
     public required BatchFigures Batches { get; init; }
 
@@ -87,11 +91,23 @@ public sealed record RunResult
     /// <summary>What a simulation projected for a live run; empty without a projection.</summary>
     public IReadOnlyList<ProjectedFigure> Projection { get; init; } = [];
 
+    /// <summary>The mean time of each stage, projected and measured, in milliseconds; empty without a projection.</summary>
+    public IReadOnlyList<ProjectedFigure> ProjectionStages { get; init; } = [];
+
+    /// <summary>What the projection rests on; null without a projection.</summary>
+    public ProjectionBasis? ProjectionBasis { get; init; }
+
     /// <summary>The projected bottleneck; null without a projection.</summary>
     public Bottleneck? ProjectedBottleneck { get; init; }
 
     /// <summary>Unmeasured assumptions of the projection, one sentence each; empty without a projection.</summary>
     public IReadOnlyList<string> ProjectionGuesses { get; init; } = [];
+
+    /// <summary>Where measurements of a simulated design are expected; empty if the error of the model is unknown.</summary>
+    public IReadOnlyList<ModelInterval> ModelIntervals { get; init; } = [];
+
+    /// <summary>The figures of a simulated design that are far outside the validated range; null if none is.</summary>
+    public string? OutsideValidated { get; init; }
 
     /// <summary>Thresholds of the scenario, with the measured values.</summary>
     public required IReadOnlyList<ThresholdOutcome> Thresholds { get; init; }

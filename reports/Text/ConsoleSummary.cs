@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Page;
 using Aurigraph.Units;
@@ -50,9 +51,12 @@ public static class ConsoleSummary
                     : $"{NumberFormat.Plural(result.Safety.Checked.Count, "property", "properties")} checked, no violation")
                 : Plain($"  SAFETY      {result.Safety.Violations[0]}"),
         ];
+        lines.AddRange(RunIntervals.Lines(result));
         if (result.Operations is not null)
             lines.Add($"  operations  {Findings.Operations(result)}");
         lines.AddRange(Compared(result));
+        if (ProjectionBrief.LargestDifference(result) is { } difference)
+            lines.Add($"  stages      {difference}{ProjectionBrief.Pilot(result)}");
         List<string> last = [Speed(result, peakMemory), $"  report      {reportPath}"];
         if (result.LastEvents.Count > 0)
             last.Add($"  events      {Path.Combine(Path.GetDirectoryName(reportPath) ?? "", EventPage.FileName)}");

@@ -19,7 +19,7 @@ internal sealed class SimulatedContainer : IKernelEvent
 
     public SimulatedContainer(
         Kernel kernel, Container definition, ExperimentDefinition experiment, VirtualNetwork network, SimulatedHost? host,
-        double quotaPhase)
+        double quotaPhase, NetworkHost? onNetwork)
     {
         Definition = definition;
         Host = host;
@@ -31,7 +31,7 @@ internal sealed class SimulatedContainer : IKernelEvent
             kernel, ContainerMemorySettings.Of(definition, experiment.Deployment.OnMemoryLimit), this, host?.Memory);
         if (experiment.Costs.Node.IsStated)
             (Loops, Runtimes) = CreateThreads(kernel, experiment);
-        Network = network.AddContainer(definition.Id, Loops.Count > 0 ? new EventLoops(Cores, Loops) : Cores, host?.Network);
+        Network = network.AddContainer(definition.Id, Loops.Count > 0 ? new EventLoops(Cores, Loops) : Cores, onNetwork);
         _availableMemory = host is null ? definition.Memory : ByteCount.Min(definition.Memory, host.Memory.Unreserved);
         LacksMemory = definition.FixedMemory > definition.Memory || host?.Memory.TryReserve(definition.FixedMemory) == false;
         if (experiment.Pauses is { } pauses)
@@ -118,10 +118,11 @@ internal sealed class SimulatedContainer : IKernelEvent
     {
         SeededGenerator phases = new SeededGenerator(experiment.Seed).Derive("runtime", Definition.Nodes[0].Key);
         CostTable costs = experiment.Costs;
+        ProcessCode[] code = [.. Enumerable.Range(0, Definition.Processes).Select(_ => new ProcessCode())];
         return (
-            [.. Definition.Nodes.Select((_, i) => new NodeLoop(kernel, Cores, i, costs.Quantum, new WorkMeter(costs.Node)))],
-            [.. Enumerable.Range(0, Definition.Processes)
-                .Select(i => new ProcessRuntime(kernel, Cores, i, experiment, phases.NextDouble()))]);
+            [.. Definition.Nodes.Select((_, i) =>
+                new NodeLoop(kernel, Cores, i, costs.Quantum, new WorkMeter(costs.Node), code[Cores.ProcessOf(i)]))],
+            [.. code.Select((own, i) => new ProcessRuntime(kernel, Cores, i, own, experiment, phases.NextDouble()))]);
     }
 
     private void Pause(Kernel kernel, RuntimePauses pauses, SeededGenerator generator)
