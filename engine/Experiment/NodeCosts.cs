@@ -6,6 +6,10 @@ public sealed record NodeCosts
     /// <summary>Bytes that a process allocates between two garbage collections.</summary>
     public const long CollectionBytes = 8 << 20;
 
+    /// <summary>After a pause of this length, caches have lost half of some code. Chosen for the best fit to the reference
+    /// networks.</summary>
+    public const double HalfColdNanoseconds = 10e6;
+
     private readonly double[] _values;
 
     private NodeCosts(double[] values) => (_values, IsStated) = (values, Array.Exists(values, v => v > 0));

@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Threads;
@@ -5,9 +6,6 @@ namespace Aurigraph.Simulation.Threads;
 /// <summary>How much of some code the processor's caches have lost since it last ran.</summary>
 internal sealed class Warmth
 {
-    /// <summary>After a pause of this length, half of it is lost. Chosen for the best fit to the reference networks.</summary>
-    private const double HalfColdNanoseconds = 10e6;
-
     private VirtualTime _ranAt;
 
     /// <summary>The code runs. Returns the share of it that was cold, from 0 to below 1.</summary>
@@ -15,6 +13,6 @@ internal sealed class Warmth
     {
         double paused = (now - _ranAt).Nanoseconds;
         _ranAt = now;
-        return paused / (paused + HalfColdNanoseconds);
+        return paused / (paused + NodeCosts.HalfColdNanoseconds);
     }
 }
