@@ -29,8 +29,7 @@ public static class IgnoredSettings
     private static readonly Setting[] Simulated =
     [
         new("live.certificates", e => e.Live.Certificates is not null, "encryption takes no CPU time"),
-        new("live.coreShare", e => e.Live.CoreShare < 1 && e.Deployment.Containers.All(c => c.CoreShare == 1),
-            "containers have all their cores"),
+        new("live.coreShare", e => e.Live.CoreShare < 1, "containers have all their cores"),
         new("storage.engine", e => e.Storage.Engine == StateEngine.LevelDb, "LevelDB has the costs of RocksDB"),
     ];
 

@@ -41,7 +41,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> runs = runner.Run(networks);
         display.Say("Fitting the costs.");
         var fit = new NodeCostFit([.. runs.Select(r => ReferenceRun.Of(r.Experiment, r.Seen))], runner.Costs, cancellation);
-        return Of(timed, fit, [], yield, runner.Disturbed);
+        return Of(timed, fit, MemoryFit.Of(runs.Select(r => (r.Experiment, r.Seen.Result))), yield, runner.Disturbed);
     }
 
     /// <summary>Puts fitted costs in the place of timed ones. Only Ed25519 runs live, so the other schemes get its factor.</summary>

@@ -44,3 +44,35 @@ memoryPerLogEntry: { value: 401B, uncertainty: 91%, source: "measured: fitted to
 memoryPerQueuedTransaction: { value: 1.12KB, uncertainty: 21%, source: "measured: fitted to the peak memory of 36 containers of live runs" }
 memoryBodyGarbage: { value: 15.4MB, uncertainty: 14%, source: "measured: fitted to the peak memory of 36 containers of live runs" }
 memoryLedgerGarbage: { value: 8.88MB, uncertainty: 36%, source: "measured: fitted to the peak memory of 36 containers of live runs" }
+wakeUp: 35us
+coldWakeUp: 150us
+wakeUpLatency: 30us
+submission: 20us
+batchConstant: 60us
+entryConstant: 40us
+handOver: 40us
+syncCpu: 130us
+writePerByte: 2ns
+checkpointConstant: 2ms
+checkpointPerByte: 8ns
+checkpointPerAccount: 6us
+idlePerProcess: 15ms
+idlePerNode: 2ms
+allocationPerMessage: 1000B
+allocationPerByte: 1.1
+allocationPerTransaction: 100B
+collection: 2ms
+startCpu: 1s
+warmUpCpu: 900ms
+compileCpu: 600ms
+driverIdle: 25ms
+driverPerSubmission: 80us
+driverPerBatch: 150us
+driverPerTransaction: 0.3us
+emulationPerMessage: 60us
+coldHandOver: 400us
+coldSync: 100us
+lookUpPerAccount: 1.5us
+checkpointCopyPerByte: 2ns
+uncompiledPerMessage: 50us
+diskSyncSpread: 0.3
