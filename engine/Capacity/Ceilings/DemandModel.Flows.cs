@@ -152,6 +152,11 @@ internal sealed partial class DemandModel
                 ForBatch(demand, Layout.All(c), Work.Applying, batches * nodes, transactions, transactions * _costs.ApplyPerTransactionNs,
                     !isValidator);
                 OnLoop(demand, Layout.All(c), Work.Applying, batches * nodes * Cost(NodeCost.EntryConstant), !isValidator);
+                OnLoop(demand, Layout.All(c), Work.Applying,
+                    nodes * demand.Tps * model.ReadsPerTransaction * Cost(NodeCost.LookUpPerAccount), !isValidator);
+                double copied = model.Pages > 0 ? StoreDemand.Of(model, timely).LoggedBytes : 0;
+                OnLoop(demand, Layout.All(c), Work.Checkpoints, nodes * demand.Tps * copied * Cost(NodeCost.CheckpointCopyPerByte),
+                    !isValidator);
                 demand.Allocated[c] += nodes * demand.Tps * Cost(NodeCost.AllocationPerTransaction);
             }
             Compute(demand, c, Work.Applying, batches * nodes,

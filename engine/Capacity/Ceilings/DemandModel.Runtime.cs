@@ -44,7 +44,7 @@ internal sealed partial class DemandModel
         Container of = _containers[container];
         double free = Math.Max(0, 1 - (loopsNs / 1e9 / Math.Min(of.Cores, of.Nodes.Count)));
         double wakes = free * eventsPerNode / (1 + (eventsPerNode * UntilRunning(container)));
-        double cold = 1 / (1 + (eventsPerNode * NodeCosts.HalfColdNanoseconds / 1e9));
+        double cold = Cold(eventsPerNode * of.Nodes.Count / of.Processes);
         Charge(demand, container, Work.Waking, of.Nodes.Count * wakes * (Cost(NodeCost.WakeUp) + (cold * Cost(NodeCost.ColdWakeUp))));
     }
 
@@ -64,8 +64,12 @@ internal sealed partial class DemandModel
     {
         double cycle = UntilRunning(container) + (Cost(NodeCost.SyncCpu) / 1e9)
             + _layout.DiskOf(_layout.Machine[container]).SyncLatency.Seconds;
-        return Cost(NodeCost.SyncCpu) * writes / (1 + (writes * cycle));
+        double syncs = writes / (1 + (writes * cycle));
+        return syncs * (Cost(NodeCost.SyncCpu) + (Cold(syncs) * Cost(NodeCost.ColdSync)));
     }
+
+    /// <summary>The share of some code that caches have lost when it runs again.</summary>
+    private static double Cold(double runsPerSecond) => 1 / (1 + (runsPerSecond * NodeCosts.HalfColdNanoseconds / 1e9));
 
     /// <summary>Seconds until a thread that wakes gets one of the busy cores, at most: each is free again within a quantum.</summary>
     private double UntilRunning(int container) => (Cost(NodeCost.WakeUpLatency) + (_quantum / _containers[container].WholeCores)) / 1e9;

@@ -112,7 +112,8 @@ public static class Relaxation
                     disk.SyncLatency is { } s ? s * (1 / factor) : null) } : h);
 
     private static CostTable FasterLoop(CostTable costs, double factor) =>
-        Cheaper(costs, factor, NodeCost.Submission, NodeCost.BatchConstant, NodeCost.EntryConstant, NodeCost.Collection) with
+        Cheaper(costs, factor, NodeCost.Submission, NodeCost.BatchConstant, NodeCost.EntryConstant, NodeCost.Collection,
+            NodeCost.LookUpPerAccount, NodeCost.CheckpointCopyPerByte) with
         {
             MessageConstantNs = costs.MessageConstantNs / factor,
             MessagePerByteNs = costs.MessagePerByteNs / factor,
