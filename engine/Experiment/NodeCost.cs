@@ -52,7 +52,7 @@ public enum NodeCost
     CheckpointCopyPerByte,
 
     /// <summary>An account is written to the state store.</summary>
-    CheckpointPerAccount,
+    StoreWritePerAccount,
 
     /// <summary>A process runs for a second.</summary>
     IdlePerProcess,

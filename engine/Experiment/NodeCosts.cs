@@ -45,5 +45,5 @@ public sealed record NodeCosts
     public bool Equals(NodeCosts? other) => other is not null && _values.AsSpan().SequenceEqual(other._values);
 
     /// <inheritdoc/>
-    public override int GetHashCode() => _values.Sum().GetHashCode();
+    public override int GetHashCode() => (int)BitConverter.DoubleToInt64Bits(_values.Sum());
 }

@@ -162,7 +162,7 @@ public sealed record StoreModel
     {
         ArgumentNullException.ThrowIfNull(costs);
         double perByte = Pages > 0 ? costs.Of(NodeCost.CheckpointPerByte)
-            : StateBytesPerTransaction > 0 ? costs.Of(NodeCost.CheckpointPerAccount) * ReadsPerTransaction / StateBytesPerTransaction : 0;
+            : StateBytesPerTransaction > 0 ? costs.Of(NodeCost.StoreWritePerAccount) * ReadsPerTransaction / StateBytesPerTransaction : 0;
         return costs.Of(NodeCost.CheckpointConstant) + (perByte > 0 ? perByte * ChangedBytes(transactions) : 0);
     }
 

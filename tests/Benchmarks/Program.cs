@@ -21,8 +21,6 @@
 //       look-ups of accounts in the state store, with earlier and current options; some minutes
 //   store-model FOLDER [COSTS]
 //       the model of the state store and RocksDB, with a cost table of this machine; two minutes
-//   projection PROGRAM FOLDER [--rounds N]
-//       projected and measured figures on this machine; an hour
 //   decisions PROGRAM FOLDER [--costs FILE]
 //       pairs of designs, ranked by projection and by live runs; a quarter of an hour
 //   kills PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--shared]
@@ -52,8 +50,6 @@ if (args is ["loss", .. var lossy])
     return LossComparison.Run(lossy);
 if (args is ["etcd", .. var beside])
     return await EtcdComparison.RunAsync(beside).ConfigureAwait(false);
-if (args is ["projection", .. var study])
-    return ProjectionStudy.Run(study);
 if (args is ["kills", .. var kills])
     return KillStudy.Run(kills);
 if (args is ["faults", .. var faults])

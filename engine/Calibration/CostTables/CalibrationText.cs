@@ -76,6 +76,7 @@ public static class CalibrationText
     {
         "bytesPerSecond" => Bandwidth(cost.Value),
         "perSecond" => double.IsInfinity(cost.Value) ? "unlimited" : $"{Number(cost.Value)} /s",
+        "bytes" when cost.Value >= 1e6 => $"{Number(cost.Value / 1e6)} MB",
         "bytes" => $"{Number(cost.Value)} B",
         "number" => Number(cost.Value),
         _ => Time(cost.Value),

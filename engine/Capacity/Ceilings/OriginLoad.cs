@@ -40,7 +40,7 @@ internal readonly record struct OriginLoad(NodeId Node, int Container, double Ra
         {
             double rate = tps * origins[i].Share;
             double group = rate > Granularity.GroupAbovePerSecond ? 1 + (rate * span) : 1;
-            if (experiment.Costs.Node.Of(NodeCost.Submission) > 0)
+            if (experiment.Costs.Node.IsStated)
                 group = (rate * pause) + Math.Exp(-rate * pause); // The driver pauses, then waits for a transaction if none is due.
             double batch = experiment.Batching.Policy == BatchingPolicy.Waiting ? Math.Max(1, rate * delay) : 1 + (rate * delay);
             loads[i] = new OriginLoad(origins[i].Node, origins[i].Container, rate, Math.Min(batch, full), rate / group)

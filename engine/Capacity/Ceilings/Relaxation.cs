@@ -30,7 +30,7 @@ public static class Relaxation
                 with { SerialPerTransactionNs = costs.SerialPerTransactionNs / factor, SerialPerCopyNs = costs.SerialPerCopyNs / factor } },
             Resources.EventLoop => experiment with { Costs = FasterLoop(costs, factor) },
             Resources.Checkpoints => experiment with { Costs =
-                Cheaper(costs, factor, NodeCost.CheckpointConstant, NodeCost.CheckpointPerByte, NodeCost.CheckpointPerAccount) },
+                Cheaper(costs, factor, NodeCost.CheckpointConstant, NodeCost.CheckpointPerByte, NodeCost.StoreWritePerAccount) },
             Resources.AdmissionCpu => Cores(experiment, factor, c => c.Role == experiment.Workload.SubmitTo),
             Resources.ValidatorCpu => Cores(experiment, factor, c => c.Role == NodeRole.Validator),
             Resources.BusinessCpu => Cores(experiment, factor, c => c.Role == NodeRole.Business),

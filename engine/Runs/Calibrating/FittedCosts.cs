@@ -11,7 +11,7 @@ internal static class FittedCosts
     [
         (NodeCost.WakeUp, 30e3), (NodeCost.ColdWakeUp, 300e3), (NodeCost.Submission, 20e3), (NodeCost.BatchConstant, 30e3),
         (NodeCost.EntryConstant, 30e3), (NodeCost.HandOver, 30e3), (NodeCost.SyncCpu, 100e3), (NodeCost.WritePerByte, 2),
-        (NodeCost.CheckpointConstant, 1e6), (NodeCost.CheckpointPerByte, 5), (NodeCost.CheckpointPerAccount, 5e3),
+        (NodeCost.CheckpointConstant, 1e6), (NodeCost.CheckpointPerByte, 5), (NodeCost.StoreWritePerAccount, 5e3),
         (NodeCost.IdlePerProcess, 10e6), (NodeCost.IdlePerNode, 1e6), (NodeCost.WarmUpCpu, 1e9), (NodeCost.CompileCpu, 1e9),
         (NodeCost.EmulationPerMessage, 50e3), (NodeCost.ColdHandOver, 300e3), (NodeCost.ColdSync, 100e3),
         (NodeCost.UncompiledPerMessage, 50e3), (NodeCost.LookUpPerAccount, 1e3), (NodeCost.CheckpointCopyPerByte, 1),

@@ -14,7 +14,7 @@ public sealed class NodeCostFit
     private const double FirstLatencyNs = 30e3;
     private const double LatencyStepNs = 40e3;
     private const double LatencyMaxNs = 1e6;
-    private const string Source = "fitted: live reference networks";
+    private const string Source = "measured: fitted to live reference networks";
 
     private readonly IReadOnlyList<ReferenceRun> _runs;
     private readonly CancellationToken _cancellation;

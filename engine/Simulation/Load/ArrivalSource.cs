@@ -10,7 +10,7 @@ namespace Aurigraph.Simulation.Load;
 /// <summary>Submits the transactions of one node when they are due (open load). Above 10,000 per second it submits them in groups, when the
 /// last of a group is due; each keeps its own scheduled time. A group spans at most a quarter of min(quantum, maxDelay / 10), which changes
 /// no percentile by 1 %.
-/// <para>Where submissions cost CPU time, their number matters. They then follow the load driver of live runs instead: it pauses after
+/// <para>For this project's node, the number of submissions matters. They follow the load driver of live runs instead: it pauses after
 /// each, and submits what has become due meanwhile.</para></summary>
 internal sealed class ArrivalSource : IKernelEvent
 {

@@ -53,7 +53,7 @@ internal sealed class TransactionLoad : ITransactionClients
             Action<TransactionGroup> submitHere = group => Submit(origin, group);
             if (_workload.Closed is null)
                 _ = new ArrivalSource(
-                    kernel, clock, span, costs.Of(NodeCost.Submission) > 0, _workload.ClientLatency + driver, submitHere);
+                    kernel, clock, span, costs.IsStated, _workload.ClientLatency + driver, submitHere);
             else
                 _closed.Add(origin, new ClosedSource(kernel, clock, clients[i], span, _workload.ClientLatency, submitHere));
         }

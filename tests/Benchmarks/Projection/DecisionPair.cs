@@ -39,7 +39,6 @@ internal sealed record Design(string Name, int ValidatorCores, int Origins, int 
         batching: { maxDelay: {{BatchDelay}}ms, maxTransactions: {{BatchMost}} }
         mempool: { maxBytes: 4MB }
         storage: { cache: 32MB, writeBuffer: 16MB, dataSize: 16MB }
-        runtime: { base: 100MB }
         workload:
           accounts: { count: 100K, skew: none }
           stages: [ { rate: {{Rate}}/s, for: rest } ]

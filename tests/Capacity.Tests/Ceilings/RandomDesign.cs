@@ -95,7 +95,7 @@ internal sealed class RandomDesign
             ("diskReadLatency", 50_000), ("storeReadCpu", 2_500), ("storeMissCpu", 5_000), ("storeMergePerByte", 2),
             ("wakeUp", 35_000), ("coldWakeUp", 150_000), ("wakeUpLatency", 30_000), ("submission", 20_000), ("batchConstant", 60_000),
             ("entryConstant", 40_000), ("handOver", 40_000), ("syncCpu", 130_000), ("writePerByte", 2), ("checkpointConstant", 2e6),
-            ("checkpointPerByte", 8), ("checkpointPerAccount", 6_000), ("idlePerProcess", 15e6), ("idlePerNode", 2e6), ("collection", 2e6),
+            ("checkpointPerByte", 8), ("storeWritePerAccount", 6_000), ("idlePerProcess", 15e6), ("idlePerNode", 2e6), ("collection", 2e6),
         ];
         return "diskBandwidth: 2GB/s, storeReadAhead: 4, allocationPerMessage: 1000B, allocationPerByte: 1.1, "
             + string.Join(", ", usual.Select(c => Invariant($"{c.Key}: {Math.Round(c.Ns * Between(0.5, 2), c.Ns < 100 ? 3 : 0)}ns")));
@@ -115,7 +115,7 @@ internal sealed class RandomDesign
             Resources.ValidatorCpu or Resources.HostCpu => a => [Cost("verifySignature", a), .. everyValidator],
             Resources.EventLoop => a => [Invariant($"costs.messagePerByte={200 / a:F2}ns"), .. cores],
             Resources.Checkpoints => a =>
-                [Cost("checkpointPerAccount", a), Invariant($"costs.checkpointPerByte={200 / a:F2}ns"), .. cores],
+                [Cost("storeWritePerAccount", a), Invariant($"costs.checkpointPerByte={200 / a:F2}ns"), .. cores],
             Resources.SerialSection => a => [Cost("serialPerTransaction", a), .. cores],
             Resources.Apply => a => [Cost("applyPerTransaction", a), .. cores],
             Resources.StoreReads => a => [Cost("diskReadLatency", a)],
