@@ -137,6 +137,8 @@ public static class SimulationRun
     private static bool Drain(SimulatedWorld world, CancellationToken cancellation)
     {
         VirtualTime limit = world.Window.End + world.Experiment.Drain;
+        foreach (SimulatedNode node in world.Nodes)
+            node.EndLoad();
         while (!world.IsQuiet && world.Kernel.Now < limit)
         {
             if (!Advance(world, VirtualTime.Min(world.Kernel.Now + Step, limit), cancellation))

@@ -53,6 +53,7 @@ public static class IgnoredSettings
         .Concat([experiment.Network.Nic, experiment.Network.Default.Bandwidth, experiment.Network.Local.Bandwidth])
         .Any(b => Math.Round(b.BytesPerSecond * experiment.Live.Slowdown) < LoopbackBytesPerSecond);
 
+    /// <summary>A setting that a world ignores.</summary>
     /// <param name="Key">Its path in scenario files.</param>
     /// <param name="IsUsed">Whether a scenario departs from what the world does anyway.</param>
     /// <param name="Instead">What the world does.</param>

@@ -31,6 +31,7 @@ public sealed class CostTableScalingTests
         StoreMissCpuNs = 15,
         StateBytesPerTransaction = new ByteCount(1_600_000),
         StoreMergePerByteNs = 17,
+        Node = NodeCostKey.All.Aggregate(NodeCosts.None, (costs, key) => costs.With(key.Cost, 100)),
     };
 
     public static TheoryData<string> Names => [.. CostTable.InputNames];
@@ -43,7 +44,7 @@ public sealed class CostTableScalingTests
             "messageConstant", "messagePerByte", "requestPerTransaction", "serialPerCopy", "serialPerTransaction",
             "stateBytesPerTransaction", "storeMergePerByte", "storeMissCpu", "storeReadCpu", "verifySignature",
         ],
-        CostTable.InputNames);
+        CostTable.InputNames.Except(NodeCostKey.All.Where(k => k.IsDrawn).Select(k => k.Name)));
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -91,12 +92,13 @@ public sealed class CostTableScalingTests
 
     [Fact]
     public void An_unknown_cost_is_rejected_with_the_known_ones() =>
-        Assert.Contains("applyPerTransaction, batchPerTransaction",
+        Assert.Contains("applyPerTransaction, batchConstant",
             Assert.Throws<ArgumentException>(() => Table.Scaled("hashconstant", 2)).Message, StringComparison.Ordinal);
 
     /// <summary>All costs, expressed so that a higher value is worse.</summary>
     private static double[] Costs(CostTable table) =>
     [
+        .. NodeCostKey.All.Select(k => table.Node.Of(k.Cost)),
         table.MessageConstantNs, table.MessagePerByteNs, table.VerifySignatureNs, table.HashConstantNs, table.HashPerByteNs,
         table.BatchPerTransactionNs,
         table.ApplyPerTransactionNs, table.ContextSwitchNs, table.DiskSyncLatency.Nanoseconds, 1 / table.DiskBandwidth.BytesPerSecond,

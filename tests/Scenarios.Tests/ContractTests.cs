@@ -1,3 +1,5 @@
+using Aurigraph.Scenarios.Costs;
+
 namespace Aurigraph.Scenarios.Tests;
 
 /// <summary>Checks the documented keys and their defaults.</summary>
@@ -11,7 +13,11 @@ public sealed class ContractTests
 
         """;
 
-    private const string Full = """
+    /// <summary>Every default, with the costs of the reference table.</summary>
+    private static string Full => CostTableFile.Reference.Costs.Aggregate(FullWithoutCosts, (text, cost) => text.Replace(
+        $"$({cost.Key})", cost.Unit == "nanoseconds" ? ReferenceCost.Time(cost.Key) : ReferenceCost.Bandwidth(cost.Key), StringComparison.Ordinal));
+
+    private const string FullWithoutCosts = """
         schema: aurigraph.sim/1
         name: option-b-lan
         seed: 42
@@ -71,16 +77,16 @@ public sealed class ContractTests
         costs:
           name: reference
           base: reference
-          messageConstant: 3.47us
-          messagePerByte: 0.0674ns
-          verifySignature: 42us
-          hashConstant: 485ns
-          hashPerByte: 0.554ns
-          batchPerTransaction: 19.1ns
-          applyPerTransaction: 38.8ns
-          contextSwitch: 1.4us
-          diskSyncLatency: 182us
-          diskBandwidth: 1.58GB/s
+          messageConstant: $(messageConstant)
+          messagePerByte: $(messagePerByte)
+          verifySignature: $(verifySignature.ed25519)
+          hashConstant: $(hashConstant)
+          hashPerByte: $(hashPerByte)
+          batchPerTransaction: $(batchPerTransaction)
+          applyPerTransaction: $(applyPerTransaction)
+          contextSwitch: $(contextSwitch)
+          diskSyncLatency: $(diskSyncLatency)
+          diskBandwidth: $(diskBandwidth)
           quantum: 1ms
         machine:
           coreSpeed: 1.0

@@ -9,7 +9,8 @@ public sealed class MetricTableTests
 {
     // Excluded: inputs, values that only show whether a run had settled, and the comparison of a live run with its projection.
     private static readonly string[] NotMeasured =
-        ["seed", "slowdown", "operations.clients", "steadiness", "projectedBottleneck", "projectionBasis", "delays"];
+        ["seed", "slowdown", "operations.clients", "steadiness", "projectedBottleneck", "projectionBasis", "delays",
+            "modelIntervals"];
 
     // Series are written to separate files.
     private static readonly Type[] Series = [typeof(TimelineRow), typeof(PercentilePoint), typeof(ElectionRow), typeof(LeaderSpan),

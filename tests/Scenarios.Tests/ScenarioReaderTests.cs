@@ -39,7 +39,7 @@ public sealed class ScenarioReaderTests
         Assert.Equal(new CryptoSettings(SignatureScheme.Ed25519, VerifyAt.Ingress), experiment.Crypto);
         Assert.Equal(new StorageSettings(StateEngine.RocksDb, new ByteCount(125_000_000), SyncMode.Batch), experiment.Storage);
         Assert.Equal(1, experiment.ApplyParallelism);
-        Assert.Equal(("reference", 42_000.0, 38.8),
+        Assert.Equal(("reference", ReferenceCost.Of("verifySignature.ed25519"), ReferenceCost.Of("applyPerTransaction")),
             (experiment.Costs.Name, experiment.Costs.VerifySignatureNs, experiment.Costs.ApplyPerTransactionNs));
         Assert.Equal((250L, ArrivalProcess.Poisson, NodeRole.Business),
             (experiment.Workload.TransactionSize.Bytes, experiment.Workload.Arrival, experiment.Workload.SubmitTo));
@@ -83,20 +83,24 @@ public sealed class ScenarioReaderTests
     [Fact]
     public void Speed_factors_of_the_machine_divide_the_costs()
     {
-        CostTable costs = Valid(Smallest + "\nmachine: { coreSpeed: 2, cryptoSpeed: 4 }\n").Costs;
-        Assert.Equal((42_000.0 / 4, 38.8 / 2, 0.0674 / 2), (costs.VerifySignatureNs, costs.ApplyPerTransactionNs, costs.MessagePerByteNs));
+        CostTable costs = Valid(Smallest + """
+
+            machine: { coreSpeed: 2, cryptoSpeed: 4 }
+            costs: { verifySignature: 40us, applyPerTransaction: 38ns, messagePerByte: 0.5ns, diskSyncLatency: 182us }
+            """).Costs;
+        Assert.Equal((10_000, 19, 0.25), (costs.VerifySignatureNs, costs.ApplyPerTransactionNs, costs.MessagePerByteNs));
         Assert.Equal(0.182, costs.DiskSyncLatency.Milliseconds);
     }
 
     [Theory]
-    [InlineData("none", 0)]
-    [InlineData("ed25519", 42_000)]
-    [InlineData("ecdsa-p256", 50_800)]
-    [InlineData("ml-dsa-44", 85_700)]
-    [InlineData("ml-dsa-65", 135_000)]
-    [InlineData("ml-dsa-87", 220_000)]
-    public void The_signature_scheme_determines_the_cost_of_a_check(string scheme, double nanoseconds) =>
-        Assert.Equal(nanoseconds, Valid(Smallest + $"\ncrypto: {{ scheme: {scheme} }}\n").Costs.VerifySignatureNs);
+    [InlineData("none")]
+    [InlineData("ed25519")]
+    [InlineData("ecdsa-p256")]
+    [InlineData("ml-dsa-44")]
+    [InlineData("ml-dsa-65")]
+    [InlineData("ml-dsa-87")]
+    public void The_signature_scheme_determines_the_cost_of_a_check(string scheme) => Assert.Equal(
+        ReferenceCost.Of($"verifySignature.{scheme}"), Valid(Smallest + $"\ncrypto: {{ scheme: {scheme} }}\n").Costs.VerifySignatureNs);
 
     [Fact]
     public void A_cost_table_inherits_missing_costs_from_its_base()

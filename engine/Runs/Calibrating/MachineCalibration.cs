@@ -87,7 +87,8 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
             warnings.Add($"The machine was busy, so only {timed.Rounds} rounds were measured instead of at least "
                 + $"{CalibrationResult.RoundsTarget}. {Again}");
         if (disturbed.Count > 0)
-            warnings.Add($"Other programs or virtual machines took CPU time while these networks ran: {string.Join(", ", disturbed)}. {Again}");
+            warnings.Add($"Other programs or virtual machines took CPU time while these networks ran: "
+                + $"{string.Join(", ", disturbed)}. {Again}");
         if (error > NoisyError)
             warnings.Add($"The machine was too noisy: the reference networks disagree by {Percent(error)} on average. {Again}");
         return new MachineCalibration(Combined(timed, [.. fit.Costs, .. memory]), notes, warnings);

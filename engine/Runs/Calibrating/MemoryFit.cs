@@ -49,7 +49,7 @@ public static class MemoryFit
     private static Observation Peak(ExperimentDefinition experiment, RunResult live, Container container, ContainerFigures figures)
     {
         FootprintParts parts = Most(experiment, live, container, figures);
-        var counts = Expected.ToDictionary(
+        Dictionary<string, double> counts = Expected.ToDictionary(
             e => NodeCostKey.NameOf(e.Cost),
             e => container.Processes * Priced(parts, NodeCosts.None.With(e.Cost, 1)),
             StringComparer.Ordinal);

@@ -65,7 +65,8 @@ public sealed class NodeCostFit
     {
         NodeUse[] nodes = [.. _runs.SelectMany(r => r.Nodes.Values)];
         double allocated = nodes.Sum(n => (double)n.InWindow.Runtime.AllocatedBytes);
-        double collection = nodes.Sum(n => (double)n.InWindow.Runtime.PauseNanoseconds) / Math.Max(1, allocated) * NodeCosts.CollectionBytes;
+        double paused = nodes.Sum(n => (double)n.InWindow.Runtime.PauseNanoseconds);
+        double collection = paused / Math.Max(1, allocated) * NodeCosts.CollectionBytes;
         Set(NodeCost.Collection, collection, collection / 2);
         double[] starts = [.. _runs.SelectMany(r => r.Experiment.Deployment.Containers
             .Select(c => c.Nodes.Sum(n => (double)r.Nodes[n].ToStart.Nanoseconds) / c.Processes))];

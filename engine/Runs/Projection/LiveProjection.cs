@@ -95,7 +95,8 @@ public sealed class LiveProjection
         experiment);
 
     /// <summary>Calibrates with those reference networks that have the costs of an experiment. Returns the path of the table.</summary>
-    private static string Calibrate(ExperimentDefinition experiment, string output, IProgressDisplay display, CancellationToken cancellation)
+    private static string Calibrate(
+        ExperimentDefinition experiment, string output, IProgressDisplay display, CancellationToken cancellation)
     {
         Directory.CreateDirectory(output);
         string path = Path.GetFullPath(Path.Combine(output, ".costs-of-this-machine.yaml"));

@@ -14,6 +14,7 @@ internal sealed class ClientSocket(NodeLoop loop, double perByteNs, Action<Trans
     private const int WaitingMax = 16;
 
     private readonly Queue<TransactionGroup> _waiting = new();
+    private bool _isLoadOver;
 
     /// <summary>A submission arrives.</summary>
     public void Receive(TransactionGroup group, long bytes)
@@ -21,7 +22,7 @@ internal sealed class ClientSocket(NodeLoop loop, double perByteNs, Action<Trans
         loop.Meter.SubmittedBytes += bytes;
         double cost = loop.Meter.Cost(NodeCost.Submission, 1, isOnLoop: true) + (bytes * perByteNs);
         _waiting.Enqueue(group);
-        if (_waiting.Count <= WaitingMax)
+        if (_waiting.Count <= WaitingMax && !_isLoadOver)
         {
             loop.Add(WorkMeter.Time(cost), this);
             return;
@@ -30,13 +31,24 @@ internal sealed class ClientSocket(NodeLoop loop, double perByteNs, Action<Trans
         Fire(0);
     }
 
-    /// <summary>Passes on what waits, because the node has crashed.</summary>
+    /// <summary>Passes on what waits.</summary>
     public void Flush()
     {
         while (_waiting.Count > 0)
             Fire(0);
     }
 
+    /// <summary>Lets nothing wait from now on. What a paused node has not read must count as in flight when the run ends.</summary>
+    public void EndLoad()
+    {
+        _isLoadOver = true;
+        Flush();
+    }
+
     /// <summary>The oldest submission is read.</summary>
-    public void Fire(long argument) => read(_waiting.Dequeue());
+    public void Fire(long argument)
+    {
+        if (_waiting.TryDequeue(out TransactionGroup? group))
+            read(group);
+    }
 }

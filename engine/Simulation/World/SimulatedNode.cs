@@ -280,6 +280,9 @@ internal sealed class SimulatedNode : IOperationTarget
             Admit(group);
     }
 
+    /// <summary>The load is over.</summary>
+    public void EndLoad() => _socket?.EndLoad();
+
     private void Admit(TransactionGroup group)
     {
         _recorder.On(new Submitted(Id, group));

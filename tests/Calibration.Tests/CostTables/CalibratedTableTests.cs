@@ -109,7 +109,8 @@ public sealed class CalibratedTableTests : IDisposable
         string text = string.Join('\n', CalibrationText.Lines(factors, CostTableFile.Reference)) + "\n";
         ScenarioReading reading = ScenarioReader.ReadText(ScenarioFolder.Small + text, "scenario.yaml");
         Assert.Empty(reading.Errors);
-        Assert.Equal(42_000 / 0.5, reading.Experiment!.Costs.VerifySignatureNs);
+        Assert.Equal(CostTableFile.Reference.Costs.Single(c => c.Key == "verifySignature.ed25519").Value / 0.5,
+            reading.Experiment!.Costs.VerifySignatureNs);
         Assert.EndsWith("machine:\n  coreSpeed: 1.23\n  cryptoSpeed: 0.5\n  uncertainty: 8%\n", text, StringComparison.Ordinal);
     }
 

@@ -9,14 +9,15 @@ public sealed class RelaxationTests
     [Fact]
     public void A_quarter_more_of_a_resource_raises_its_ceiling_by_at_least_a_quarter()
     {
-        ExperimentDefinition experiment = Given.Catalog("option-b");
+        // More cores do not shorten the pauses of garbage collection.
+        ExperimentDefinition experiment = Given.Catalog("option-b", "costs.collection=0ns");
         Assert.All(CeilingLadder.Of(experiment), c =>
         {
             double raised = CeilingLadder.Of(Relaxation.Of(experiment, c.Resource, 1.25)).FirstOrDefault(r => r.Resource == c.Resource)?.Tps
                 ?? double.PositiveInfinity;
-            // Applying also waits for read latency, merging for the disk, and larger windows lengthen the latency of batches.
+            // Applying also waits for read latency, merging and checkpoints for the disk, and larger windows lengthen the latency of batches.
             double least =
-                c.Resource is Resources.Apply or Resources.StoreReads or Resources.StoreMerging or Resources.Mempool or Resources.BodyWindow or Resources.Uncommitted ? 1 : 1.24;
+                c.Resource is Resources.Apply or Resources.Checkpoints or Resources.StoreReads or Resources.StoreMerging or Resources.Mempool or Resources.BodyWindow or Resources.Uncommitted ? 1 : 1.24;
             Assert.True(raised >= c.Tps * least, $"{c.Resource}: {c.Tps} -> {raised}");
         });
     }

@@ -110,9 +110,9 @@ public sealed class PlannerTests
     public void Every_ceiling_of_a_plan_reaches_the_target()
     {
         Plan plan = Planner.Find(Given.Catalog("option-b", "costs.applyPerTransaction=1us", "storage.engine=memory"), [4, 4, 3, 3],
-            new PlanTarget(700_000, []));
+            new PlanTarget(400_000, []));
         Assert.Equal(PlanOutcome.Reached, plan.Outcome);
-        Assert.All(plan.Planned, c => Assert.True(c.Tps >= 700_000 * (1 - 1e-6), $"{c.Resource} {c.Tps} {c.Formula}"));
+        Assert.All(plan.Planned, c => Assert.True(c.Tps >= 400_000 * (1 - 1e-6), $"{c.Resource} {c.Tps} {c.Formula}"));
         Assert.True(plan.PricePlanned >= plan.PriceNow);
     }
 

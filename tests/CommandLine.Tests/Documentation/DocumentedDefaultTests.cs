@@ -32,6 +32,7 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["description: empty"] = "''",
         ["deployment.name: name in the catalog or of the file, or `inline`"] = "inline",
         ["costs.name: name in the catalog or of the file, or `inline`"] = "inline",
+        ["deployment.containers[].networkHost: from `host`"] = "h",
         ["deployment.hosts[].nic: from `network`"] = "9Mbps",
         ["deployment.hosts[].disk: from `costs`"] = "{ bandwidth: 7MB/s, syncLatency: 3ms }",
         ["deployment.hosts[].disk.bandwidth: from `costs`"] = "7MB/s",
@@ -61,6 +62,7 @@ public sealed class DocumentedDefaultTests : IDisposable
     /// <summary>Keys whose default is held as "no value", so that only a run shows what it means.</summary>
     private static readonly string[] DecidedInTheRun =
     [
+        "deployment.containers[].networkHost",
         "deployment.hosts[].nic", "deployment.hosts[].disk", "deployment.hosts[].disk.bandwidth", "deployment.hosts[].disk.syncLatency",
         "costs.diskReadBandwidth", "costs.stateBytesPerTransaction", "workload.retry.timeout", "faults[].until",
         "faults[](crash).restartAfter", "faults[](link).latency", "faults[](link).loss", "faults[](link).bandwidth",
@@ -124,7 +126,7 @@ public sealed class DocumentedDefaultTests : IDisposable
         (string stated, string name) = (Rows[key][2], key.Split('.')[^1]);
         return InWords.GetValueOrDefault($"{key}: {stated}") ?? Empty(key) ?? stated switch
         {
-            "from `base`" => ReferenceCost(name),
+            "from `base`" or "from `base`, else 0" => ReferenceCost(name),
             "from `storage`" or "from `runtime`" or "from `node`" or "from `default`" =>
                 TextSearch.All(string.Join(' ', place), $@"\b{name}(: |=)(?<it>[\w.]+)").Single(),
             "all of them" => $"[{string.Join(", ", TextSearch.All(Rows[key][1], @"`(?<it>\w+)`"))}]",

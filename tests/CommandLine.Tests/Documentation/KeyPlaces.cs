@@ -12,6 +12,7 @@ internal static class KeyPlaces
     /// keys inherit has unusual values, so that a constant cannot pass for it.</summary>
     private static readonly (string Start, string? Path, string[] Overrides)[] Places =
     [
+        ("deployment.containers[].networkHost", null, [Hosts, OnHost]),
         ("deployment.hosts[].", null, [Hosts, OnHost, Disk, "network={ nic: 9Mbps }"]),
         ("deployment.infrastructure[].", null, [Hosts, "deployment.infrastructure=[{ name: other, host: h }]"]),
         ("deployment.containers[].count", "deployment.containers[1].count", []),

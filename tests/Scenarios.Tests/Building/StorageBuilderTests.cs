@@ -43,7 +43,7 @@ public sealed class StorageBuilderTests
     [Fact]
     public void A_disk_with_one_bandwidth_reads_as_fast_as_it_writes()
     {
-        Assert.Equal(4.55e9, DiskModel.Of(Read("").Experiment!.Costs).Reads.BytesPerSecond, 1e9);
+        Assert.Equal(ReferenceCost.Of("diskReadBandwidth"), DiskModel.Of(Read("").Experiment!.Costs).Reads.BytesPerSecond);
         Assert.Equal(50e6, DiskModel.Of(Read("costs: { diskBandwidth: 50MB/s }").Experiment!.Costs).Reads.BytesPerSecond);
         Assert.Equal(80e6,
             DiskModel.Of(Read("costs: { diskBandwidth: 50MB/s, diskReadBandwidth: 80MB/s }").Experiment!.Costs).Reads.BytesPerSecond);

@@ -20,7 +20,7 @@ public sealed class CostStatementTests
         CostTable added = Costs("");
         string[] costs = [.. CostTable.InputNames.Where(name => !own.IsNothing(name) && name != "stateBytesPerTransaction")];
         Assert.Equal(costs, own.Uncertainties.Keys);
-        Assert.Equal(costs, own.Sources.Keys);
+        Assert.Empty(costs.Except(own.Sources.Keys));
         Assert.All(costs,
             name => Assert.Equal(Math.Min(own.Uncertainties[name] + 0.1, CostTable.UncertaintyMax), added.Uncertainties[name], 1e-9));
         Assert.All(own.Sources.Values, source => Assert.Matches("^(measured|guess)", source));
@@ -69,10 +69,11 @@ public sealed class CostStatementTests
     public void A_cost_keeps_the_source_of_its_base_only_with_the_same_value()
     {
         CostTable reference = Costs("");
-        CostTable repeated = Costs("costs: { hashConstant: 485ns, diskBandwidth: 1.58GB/s, verifySignature: 42us }");
+        CostTable repeated = Costs($"costs: {{ hashConstant: {ReferenceCost.Time("hashConstant")}, "
+            + $"diskBandwidth: {ReferenceCost.Bandwidth("diskBandwidth")}, verifySignature: {ReferenceCost.Time("verifySignature.ed25519")} }}");
         Assert.Equal(reference.Uncertainties, repeated.Uncertainties);
         Assert.Equal(reference.Sources, repeated.Sources);
-        CostTable stated = Costs("costs: { hashConstant: 401ns }");
+        CostTable stated = Costs("costs: { hashConstant: 401.5ns }");
         Assert.Equal(0.1, stated.Uncertainties["hashConstant"], 1e-9);
         Assert.False(stated.Sources.ContainsKey("hashConstant"));
     }

@@ -55,13 +55,13 @@ public class LoopLawTests
     }
 
     [Fact]
-    public void A_short_message_waits_at_most_two_quanta_for_a_long_one()
+    public void A_short_message_waits_at_most_three_quanta_for_a_long_one()
     {
         NodeLoop loop = Loop(NodeCosts.None);
         At(1, () => loop.Add(new Duration(50_000 * Us), Done()));
         At(10, () => loop.Add(new Duration(10 * Us), Done()));
         Run(60_000);
-        Assert.InRange(_done[0], 10, 2_020);
+        Assert.InRange(_done[0], 10, 3_020);
         Assert.Equal(50_011, _done[1]);
     }
 

@@ -99,6 +99,15 @@ public class ProcessLawTests
         Assert.InRange(counts.Submitted, 17_950, 18_000);
     }
 
+    [Fact]
+    public void Submissions_that_a_paused_node_never_reads_are_in_flight_at_the_end()
+    {
+        Throughput counts = Run(
+            "submission: 20us", "workload.stages=[{ rate: 5/s, for: rest }]", "faults=[{ at: 8100ms, pause: business-1, for: 1h }]")
+            .Result.Throughput;
+        Assert.InRange(counts.InFlight, 4, 5);
+    }
+
     private static double Cores(RunResult result, int container = 0) =>
         result.Containers[container].CpuUtilisation * result.Containers[container].Cores;
 
