@@ -139,6 +139,9 @@ public static class SimulationRun
         VirtualTime limit = world.Window.End + world.Experiment.Drain;
         foreach (SimulatedNode node in world.Nodes)
             node.EndLoad();
+        // Nodes admit what they have just read, so that it counts as in flight.
+        if (!Advance(world, world.Kernel.Now, cancellation))
+            return false;
         while (!world.IsQuiet && world.Kernel.Now < limit)
         {
             if (!Advance(world, VirtualTime.Min(world.Kernel.Now + Step, limit), cancellation))
