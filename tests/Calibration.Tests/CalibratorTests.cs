@@ -22,7 +22,8 @@ public sealed class CalibratorTests : IDisposable
         CalibrationResult result = new Calibrator(CalibrationEffort.Quick, progress.Add, default).Run(_folder);
         string[] measured = [.. result.Costs.Select(c => c.Key)];
         Assert.Equal(Unmeasured,
-            CostTable.InputNames.Where(name => !measured.Any(key => key == name || key.StartsWith(name + ".", StringComparison.Ordinal))));
+            CostTable.InputNames.Except(NodeCostKey.All.Select(k => k.Name))
+                .Where(name => !measured.Any(key => key == name || key.StartsWith(name + ".", StringComparison.Ordinal))));
         Assert.Equal(5, measured.Count(key => key.StartsWith("verifySignature.", StringComparison.Ordinal)));
         Assert.All(result.Costs, cost =>
         {

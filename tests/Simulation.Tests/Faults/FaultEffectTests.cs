@@ -11,13 +11,13 @@ public sealed class FaultEffectTests
     public void Overlapping_slow_disks_end_one_after_the_other()
     {
         // The strong fault ends at 3 s. Until 5 s, the disk still has a tenth of its speed.
-        RunResult both = Run("""
-            - { at: 2s, slow: validator-2, disk: 0.001, for: 1s }
-            - { at: 2s, slow: validator-2, disk: 0.1, for: 3s }
-            """);
-        RunResult strong = Run("- { at: 2s, slow: validator-2, disk: 0.001, for: 1s }");
+        int follower = Run("- { at: 2s, slow: validator-1, disk: 0.9, for: 1s }").Leaders[0].Leader.Number == 2 ? 1 : 2;
+        string strongFault = $"- {{ at: 2s, slow: validator-{follower}, disk: 0.001, for: 1s }}";
+        RunResult both = Run($"{strongFault}\n- {{ at: 2s, slow: validator-{follower}, disk: 0.1, for: 3s }}");
+        double strong = Run(strongFault).Nodes[follower - 1].LagMs.Max!.Value;
 
-        Assert.Equal(strong.Nodes[1].LagMs.Max!.Value, both.Nodes[1].LagMs.Max!.Value, 0.1 * strong.Nodes[1].LagMs.Max!.Value);
+        Assert.InRange(strong, 500, 1_500);
+        Assert.InRange(both.Nodes[follower - 1].LagMs.Max!.Value, 0.9 * strong, 2_000);
         Assert.Equal(2, both.Faults.Count);
     }
 

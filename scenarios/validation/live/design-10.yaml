@@ -1,0 +1,24 @@
+schema: aurigraph.sim/1
+name: design-10
+seed: 10
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms }
+batching: { maxDelay: 6ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
+crypto: { scheme: none }
+costs: costs.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here }
+  transactionSize: 128B
+  accounts: { count: 30000 }
+  stages: [ { rate: 931/s, for: rest } ]
+live: { emulateNetwork: true }
