@@ -109,7 +109,9 @@ public sealed class PlannerTests
     [Fact]
     public void Every_ceiling_of_a_plan_reaches_the_target()
     {
-        Plan plan = Planner.Find(Given.Catalog("option-b", "costs.applyPerTransaction=1us", "storage.engine=memory"), [4, 4, 3, 3],
+        // No hardware shortens the pauses of garbage collection.
+        Plan plan = Planner.Find(
+            Given.Catalog("option-b", "costs.applyPerTransaction=1us", "costs.collection=0ns", "storage.engine=memory"), [4, 4, 3, 3],
             new PlanTarget(400_000, []));
         Assert.Equal(PlanOutcome.Reached, plan.Outcome);
         Assert.All(plan.Planned, c => Assert.True(c.Tps >= 400_000 * (1 - 1e-6), $"{c.Resource} {c.Tps} {c.Formula}"));
