@@ -24,8 +24,8 @@ public sealed class SourceTests
     [Fact]
     public void Files_are_named_after_a_type_they_contain() =>
         Assert.DoesNotContain(ProductSources, f => NameOf(f) is var name && name != "Program" &&
-            !Lines(f).Any(line => line.Contains(name, StringComparison.Ordinal) &&
-                Holds(line, $@"\b(class|struct|record|interface|enum)\s+{name}\b|\bdelegate\s.*\b{name}\b")));
+            !Lines(f).Any(line => line.Contains(name, StringComparison.Ordinal) && Regex.IsMatch(line,
+                $@"\b(class|struct|record|interface|enum)\s+{name}\b|\bdelegate\s.*\b{name}\b", default, TimeSpan.FromMinutes(1))));
 
     [Fact]
     public void Tests_do_not_sleep() =>

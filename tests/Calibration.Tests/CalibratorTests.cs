@@ -16,7 +16,7 @@ public sealed class CalibratorTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public void Every_cost_except_compression_and_state_size_is_measured_with_its_uncertainty()
+    public void Every_cost_except_compression_and_state_size_is_measured_plausibly_with_its_uncertainty()
     {
         List<CalibrationProgress> progress = [];
         CalibrationResult result = new Calibrator(CalibrationEffort.Quick, progress.Add, default).Run(_folder);
@@ -47,12 +47,11 @@ public sealed class CalibratorTests : IDisposable
         Assert.All(result.Kernels.Values, ns => Assert.True(ns > 0));
         Assert.Equal(progress.Select(p => p.Share).Order(), progress.Select(p => p.Share));
         Assert.Empty(Directory.EnumerateFileSystemEntries(_folder));
+        AssertPlausible(result);
     }
 
-    [Fact]
-    public void Costs_have_a_plausible_order_of_magnitude()
+    private static void AssertPlausible(CalibrationResult result)
     {
-        CalibrationResult result = new Calibrator(CalibrationEffort.Quick, _ => { }, default).Run(_folder);
         double Of(string key) => result.Costs.Single(c => c.Key == key).Value;
         Assert.InRange(Of("verifySignature.ed25519"), 5_000, 5_000_000);
         Assert.True(Of("verifySignature.ml-dsa-87") > Of("verifySignature.ml-dsa-44"));

@@ -10,16 +10,10 @@ public sealed class StoreReadsTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public void A_cache_miss_costs_more_than_a_hit()
+    public void A_cache_miss_costs_more_than_a_hit_and_the_stores_are_deleted()
     {
-        using StoreReads reads = new(_folder);
-        Assert.InRange(reads.SampleHit(), 1, reads.SampleMiss());
-    }
-
-    [Fact]
-    public void The_stores_are_deleted()
-    {
-        new StoreReads(_folder).Dispose();
+        using (StoreReads reads = new(_folder))
+            Assert.InRange(reads.SampleHit(), 1, reads.SampleMiss());
         Assert.Empty(Directory.EnumerateFileSystemEntries(_folder));
     }
 }

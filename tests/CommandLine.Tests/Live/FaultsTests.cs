@@ -6,7 +6,6 @@ namespace Aurigraph.CommandLine.Tests.Live;
 
 /// <summary>Live runs in which processes freeze, paths are cut and disks fail.</summary>
 [Trait("Category", "live")]
-[Collection(LiveCollection.Name)]
 public sealed class FaultsTests
 {
     [SignalFact]

@@ -10,7 +10,10 @@ namespace Aurigraph.PlantedFaults.Tests.Compiling;
 /// again.</summary>
 internal sealed class MutableProject
 {
-    private static readonly CSharpParseOptions Parsing = new(LanguageVersion.Latest);
+    // Only errors matter here.
+    private static readonly CSharpParseOptions Parsing =
+        new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None).WithFeatures([new("run-nullable-analysis", "never")]);
+
     private static readonly string[] Implicit =
         ["System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Threading", "System.Threading.Tasks"];
 
