@@ -99,14 +99,15 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             MoveOn();
     }
 
-    /// <summary>Leaves a validator that has become the leader. Asks again if no validator has answered yet: before a cluster is
-    /// founded, they ignore subscriptions.</summary>
+    /// <summary>Leaves a validator that has become the leader or shares its container. Asks again if no validator has answered yet:
+    /// before a cluster is founded, they ignore subscriptions.</summary>
     public void OnLeader(Term term, NodeId leader)
     {
         if (term < _term || !term.IsWithinReachOf(_term))
             return;
         (_term, _leader) = (term, leader);
-        if (Publisher.IsNone || Publisher == leader || (!_wasAnswered && !_followsParent))
+        if (Publisher.IsNone || Publisher == leader
+            || (!_followsParent && !(_wasAnswered && PublisherOrder.For(settings, leader).Contains(Publisher))))
             Subscribe();
     }
 
