@@ -9,11 +9,9 @@ internal sealed class UsageLog
     private readonly List<(VirtualTime At, UsageSample Sum)> _samples = [];
     private UsageSample? _last;
 
-    /// <summary>Highest resident memory of the process in bytes.</summary>
-    public long PeakResident { get; private set; }
-
-    /// <summary>The sample with the highest resident memory; null if there is none.</summary>
-    public UsageSample? Peak { get; private set; }
+    /// <summary>The sample of the run with the highest resident memory; null if there is none. Earlier ones do not count: the first node
+    /// of a process has all its memory until the others have started.</summary>
+    public UsageSample? Peak => _samples.Select(s => s.Sum).MaxBy(s => s.ResidentBytes);
 
     /// <summary>CPU time before the run began, in nanoseconds.</summary>
     public long StartCpu => At(VirtualTime.Zero).CpuNanoseconds;
@@ -24,8 +22,6 @@ internal sealed class UsageLog
         UsageSample before = _samples.Count == 0 ? Nothing : _samples[^1].Sum;
         UsageSample last = _last ?? Nothing;
         _last = sample;
-        if (sample.ResidentBytes > PeakResident)
-            (PeakResident, Peak) = (sample.ResidentBytes, sample);
         // Samples from before the run all have its start as their time. Only the last one stays, or starting would count as load.
         if (_samples.Count > 0 && _samples[^1].At == at)
             _samples.RemoveAt(_samples.Count - 1);

@@ -26,6 +26,16 @@ public sealed class UsageLogTests
     }
 
     [Fact]
+    public void The_memory_that_a_node_had_alone_before_the_run_is_not_its_peak()
+    {
+        var log = new UsageLog();
+        log.Add(At(0), Sample(cpu: 1) with { ResidentBytes = 60 });
+        log.Add(At(0), Sample(cpu: 2) with { ResidentBytes = 20 });
+        log.Add(At(1), Sample(cpu: 3) with { ResidentBytes = 25 });
+        Assert.Equal(25, log.Peak!.ResidentBytes);
+    }
+
+    [Fact]
     public void Usage_continues_after_a_process_restart()
     {
         var log = new UsageLog();
