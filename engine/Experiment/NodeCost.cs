@@ -51,6 +51,9 @@ public enum NodeCost
     /// <summary>The loop copies such a byte.</summary>
     CheckpointCopyPerByte,
 
+    /// <summary>A store writes a byte from a full write buffer to a file.</summary>
+    FlushPerByte,
+
     /// <summary>An account is written to the state store.</summary>
     StoreWritePerAccount,
 

@@ -25,6 +25,7 @@ public sealed record NodeCostKey(NodeCost Cost, NodeCostUnit Unit, string Meanin
         Cpu(NodeCost.CheckpointConstant, "CPU time per checkpoint, without its balances."),
         Drawn(NodeCost.CheckpointPerByte, "CPU time per byte of changed pages in a checkpoint, with `storage.state: memory`."),
         Cpu(NodeCost.CheckpointCopyPerByte, "CPU time in which the event loop copies such a byte."),
+        Cpu(NodeCost.FlushPerByte, "CPU time per byte that a store flushes from a write buffer to a file."),
         Drawn(NodeCost.StoreWritePerAccount, "CPU time per changed account in a checkpoint, with `storage.state: disk`."),
         Cpu(NodeCost.IdlePerProcess, "CPU time per second of a process without load: membership, timers and the runtime."),
         Cpu(NodeCost.IdlePerNode, "The same for each node of the process."),

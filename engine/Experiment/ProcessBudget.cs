@@ -92,6 +92,15 @@ public sealed record ProcessBudget
         return ByteCount.Min(experiment.Batching.MaxBytes, new ByteCount(Math.Max(BatchBytesMin, share / 8)));
     }
 
+    /// <summary>Most bytes of changed state that a node of a container lets wait for its disk: its share of the write buffers. With
+    /// <see cref="ExperimentDefinition.ModelsProcessMemory"/>, it is at most <see cref="StateBuffer"/>.</summary>
+    public static ByteCount StateBufferOf(ExperimentDefinition experiment, Container container)
+    {
+        long stated = WriteBuffersPerNode(container);
+        return new ByteCount(!experiment.ModelsProcessMemory || experiment.Storage.Engine == StateEngine.Memory ? stated
+            : Math.Min(stated, Waiting(MemoryPerNode(container) / CheckpointsPerLimit, 1)));
+    }
+
     /// <summary>What a process sets aside for its runtime, its nodes and their stores, without caches and write buffers. It takes the
     /// place of a stated <see cref="Container.RuntimeBase"/>, and does not depend on the machine, so that all nodes derive the same
     /// windows from it.</summary>
@@ -158,7 +167,7 @@ public sealed record ProcessBudget
             HeapForLoad = new ByteCount(heap - HeapBytes - containers.Sum(c => NodeHeapBytes + BalanceBytes(experiment, c))),
             Cache = new ByteCount(Math.Max(stores * CacheBytesMin, (long)(cache * storeShare))),
             StoreShare = storeShare,
-            StateBuffer = new ByteCount(stores == 0 ? long.MaxValue : Math.Max(WriteBufferBytesMin, checkpoints / 2 / stores)),
+            StateBuffer = new ByteCount(stores == 0 ? long.MaxValue : Waiting(checkpoints, stores)),
             // A transaction is held twice: as it arrived, and in its batch.
             OpenTransactions = Math.Max(SubmissionsMin, (long)(0.75 * share / ((2 * size) + SubmissionBytes))),
             RememberedSubmissions = (int)Math.Clamp(0.25 * share / (size + SubmissionBytes), SubmissionsMin, RememberedMax),
@@ -181,6 +190,8 @@ public sealed record ProcessBudget
         ExperimentDefinition changed = experiment with { Deployment = experiment.Deployment with { Containers = resized } };
         return Of(changed, ProcessesOf(container).First()).Least * container.Processes;
     }
+
+    private static long Waiting(long checkpointBytes, int stores) => Math.Max(WriteBufferBytesMin, checkpointBytes / 2 / stores);
 
     private static long MemoryPerNode(Container container) => container.Memory.Bytes / container.Nodes.Count;
 

@@ -73,6 +73,12 @@ public sealed record StoreModel
     /// <summary>CPU time of compactions per byte of state, nanoseconds.</summary>
     public required double MergeCpuPerByteNs { get; init; }
 
+    /// <summary>CPU time of flushes per byte of state, nanoseconds.</summary>
+    public double FlushCpuPerByteNs { get; init; }
+
+    /// <summary>How many stores share one thread for flushes and one for compactions; at least 1.</summary>
+    public int Sharing { get; init; } = 1;
+
     /// <summary>Bytes of state that may wait for compaction before flushes are slowed down: the size of one write buffer.</summary>
     public required ByteCount SlowdownBytes { get; init; }
 
@@ -197,8 +203,10 @@ public sealed record StoreModel
         double entry = looksUp ? storage.AccountSize : BlockBytes;
         var tree = new LeveledTree(new ByteCount((long)data), new ByteCount((long)(buffer.Bytes * entry / (entry + BufferEntryBytes))));
         var touched = new TouchedAccounts(new AccountPopularity(accounts.Count, accounts.Zipf));
-        double buffered = Share(storage.FlushSize(container), container).Bytes / (storage.AccountSize + BufferEntryBytes);
-        double notBuffered = looksUp ? touched.FirstShare(buffered) : 1;
+        double flush = Share(storage.FlushSize(container), container).Bytes;
+        // A flush writes each account or page once, however often the buffer holds it.
+        double notBuffered = looksUp ? touched.FirstShare(flush / (storage.AccountSize + BufferEntryBytes))
+            : stores ? Math.Min(1, data / Math.Max(1, flush)) : 1;
         double flushed = storage.WriteAmplification is { } given ? Math.Min(given, compression) : compression * notBuffered;
         double merged = storage.WriteAmplification is { } all ? all - flushed : tree.MergedPerByte * compression * notBuffered;
         double log = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
@@ -219,6 +227,8 @@ public sealed record StoreModel
             FlushedPerByte = flushed,
             MergedPerByte = merged,
             MergeCpuPerByteNs = merged / compression * costs.StoreMergePerByteNs,
+            FlushCpuPerByteNs = flushed * costs.Node.Of(NodeCost.FlushPerByte),
+            Sharing = costs.Node.IsStated ? container.Nodes.Count / container.Processes : 1,
             SlowdownBytes = buffer,
             LogBytesPerTransaction = Logs(container) ? log : 0,
             ApplyNs = executes ? costs.ApplyPerTransactionNs : 0,
@@ -229,7 +239,8 @@ public sealed record StoreModel
             Parallelism = Math.Max(1, Math.Min(experiment.ApplyParallelism, Math.Min(container.WholeCores, container.Threads))),
             Touched = looksUp ? touched : null,
             Pages = pages,
-            CheckpointTransactionsMax = buffer.Bytes / 2.0 * container.WriteBuffers / Math.Max(1, costs.StateBytesPerTransaction.Bytes),
+            CheckpointTransactionsMax =
+                ProcessBudget.StateBufferOf(experiment, container).Bytes / 2.0 / Math.Max(1, costs.StateBytesPerTransaction.Bytes),
         };
     }
 

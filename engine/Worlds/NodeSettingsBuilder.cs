@@ -64,7 +64,7 @@ public sealed class NodeSettingsBuilder
         ObserverWindow = _observerWindow,
         ApplyParallelism = _experiment.ApplyParallelism,
         Follow = container.Role == NodeRole.Slim ? container.Follow : StreamContent.Full,
-        StateBuffer = new ByteCount((container.WriteBuffer * container.WriteBuffers).Bytes * container.Processes / container.Nodes.Count),
+        StateBuffer = ProcessBudget.StateBufferOf(_experiment, container),
         StateBytesPerTransaction = _experiment.Costs.StateBytesPerTransaction,
         StreamWindow = LoadWindows.OfStream(_experiment, container),
         StateSize = _experiment.Storage.DataSize,

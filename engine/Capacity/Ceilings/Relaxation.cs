@@ -25,7 +25,8 @@ public static class Relaxation
         {
             Resources.VerificationCpu => experiment with { Costs = costs with { VerifySignatureNs = costs.VerifySignatureNs / factor } },
             Resources.Apply => experiment with { Costs = costs with { ApplyPerTransactionNs = costs.ApplyPerTransactionNs / factor } },
-            Resources.StoreMerging => experiment with { Costs = costs with { StoreMergePerByteNs = costs.StoreMergePerByteNs / factor } },
+            Resources.StoreMerging => experiment with { Costs =
+                Cheaper(costs, factor, NodeCost.FlushPerByte) with { StoreMergePerByteNs = costs.StoreMergePerByteNs / factor } },
             Resources.SerialSection => experiment with { Costs = costs
                 with { SerialPerTransactionNs = costs.SerialPerTransactionNs / factor, SerialPerCopyNs = costs.SerialPerCopyNs / factor } },
             Resources.EventLoop => experiment with { Costs = FasterLoop(costs, factor) },

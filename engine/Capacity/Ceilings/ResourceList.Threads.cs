@@ -54,7 +54,8 @@ internal sealed partial class ResourceList
         {
             Resource = Resources.Checkpoints,
             Law = "checkpoints",
-            Keys = ["storage.writeBuffer", "storage.writeBuffers", "machine.coreSpeed", "costs.diskBandwidth"],
+            Keys = ["storage.writeBuffer", "storage.writeBuffers", "deployment.containers[].memory", "machine.coreSpeed",
+                "costs.diskBandwidth"],
             Use = d => d.Tps * (cpu + disk + (cpu * Stretch(d.Paused[slowest]))) / transactions / _running,
             Where = _ => "every validator",
             Formula = d => $"{Figures.Scaled(transactions)} transactions in half of the write buffers / ({Figures.Time(cpu)} of CPU time + "

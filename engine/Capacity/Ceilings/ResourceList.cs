@@ -36,9 +36,10 @@ internal sealed partial class ResourceList
             yield return Verification(all);
         if (_experiment.Costs.SerialNs(_layout.ValidatorCount) > 0)
             yield return SerialSection();
+        // In this project's node, a backlog of signatures does not displace the committed stream.
         if (_experiment.Workload.SubmitTo != NodeRole.Validator)
             yield return Pool(Resources.AdmissionCpu, all.Where(c => _containers[c].Role == _experiment.Workload.SubmitTo),
-                withFollowing: false, "cores of admitting containers");
+                withFollowing: _experiment.Costs.Node.IsStated, "cores of admitting containers") with { BoundsCommits = true };
         foreach ((NodeRole role, string resource) in new[] { (NodeRole.Validator, Resources.ValidatorCpu),
             (NodeRole.Business, Resources.BusinessCpu), (NodeRole.Slim, Resources.SlimCpu) })
         {
@@ -167,15 +168,17 @@ internal sealed partial class ResourceList
         };
     }
 
-    /// <summary>Compaction runs in one thread per node, which reads a piece, merges it and writes it, one step after the other. Uncompacted
-    /// data accumulates and delays checkpoints, so they grow until the write buffers are full and applying stops.</summary>
+    /// <summary>A node reads a piece, merges it and writes it, one step after the other. The nodes of a process share one thread for
+    /// merging and one for flushing. Unmerged data delays checkpoints, so they grow until the write buffers are full and applying
+    /// stops.</summary>
     private ResourceModel Merging()
     {
         int[] validators = [.. Enumerable.Range(0, _containers.Count).Where(c => _containers[c].Role == NodeRole.Validator)];
         int slowest = Scarcest(validators, MergeSeconds);
         StoreModel store = _layout.StoreOf(slowest);
         StoreDemand demand = Saturated(slowest);
-        (double seconds, double cpu) = (MergeSeconds(slowest), MergeCpuSeconds(slowest));
+        (double seconds, double shared) = (MergeSeconds(slowest), SharedThreadSeconds(slowest));
+        double cpu = seconds > shared ? MergeCpuSeconds(slowest) : shared;
         return new ResourceModel
         {
             Resource = Resources.StoreMerging,
@@ -185,6 +188,7 @@ internal sealed partial class ResourceList
             Use = d => d.Tps * (seconds + (cpu * Stretch(d.Paused[slowest]))) / _running,
             Where = _ => "every validator",
             Formula = _ => $"1 thread / ({Figures.Time(cpu)} of CPU time + {Figures.Time(seconds - cpu)} of disk time) for "
+                + $"{(seconds > shared || store.Sharing == 1 ? "" : $"{store.Sharing} nodes, each with ")}"
                 + $"{Figures.Bytes(demand.LoggedBytes)} of state, rewritten {Figures.Number(store.MergedPerByte)} times",
         };
     }
@@ -194,11 +198,17 @@ internal sealed partial class ResourceList
 
     private double MergeCpuSeconds(int container) => Saturated(container).LoggedBytes * _layout.StoreOf(container).MergeCpuPerByteNs / 1e9;
 
+    private double SharedThreadSeconds(int container)
+    {
+        StoreModel store = _layout.StoreOf(container);
+        return store.Sharing * Saturated(container).LoggedBytes * Math.Max(store.MergeCpuPerByteNs, store.FlushCpuPerByteNs) / 1e9;
+    }
+
     private double MergeSeconds(int container)
     {
         DiskModel disk = _layout.DiskOf(_layout.Machine[container]);
-        return MergeCpuSeconds(container)
-            + (Saturated(container).MergedBytes * ((1 / disk.Writes.BytesPerSecond) + (1 / disk.Reads.BytesPerSecond)));
+        return Math.Max(SharedThreadSeconds(container), MergeCpuSeconds(container)
+            + (Saturated(container).MergedBytes * ((1 / disk.Writes.BytesPerSecond) + (1 / disk.Reads.BytesPerSecond))));
     }
 
     private StoreModel SlowestStore(Func<StoreModel, double> seconds) =>

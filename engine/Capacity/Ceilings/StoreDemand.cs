@@ -3,7 +3,7 @@ using Aurigraph.Experiment;
 namespace Aurigraph.Capacity.Ceilings;
 
 /// <summary>Resources that the state store of one node needs per applied transaction, from <see cref="StoreModel"/>.</summary>
-/// <param name="CpuNanoseconds">CPU time for account lookups and compaction, in addition to the cost of applying.</param>
+/// <param name="CpuNanoseconds">CPU time for account lookups, flushes and compaction, in addition to the cost of applying.</param>
 /// <param name="LoggedBytes">Bytes written to the store's own log and synced.</param>
 /// <param name="WrittenBytes">Bytes flushed and compacted by background writes.</param>
 /// <param name="MergedBytes">Bytes that compaction reads sequentially.</param>
@@ -19,7 +19,7 @@ internal readonly record struct StoreDemand(
         double shared = model.SharedWrites(transactions);
         double state = model.StateBytesPerTransaction * shared;
         return new StoreDemand(
-            (model.ReadCpuSecondsPerTransaction + (model.MergeCpuSecondsPerTransaction * shared)) * 1e9,
+            (model.ReadCpuSecondsPerTransaction * 1e9) + (state * (model.MergeCpuPerByteNs + model.FlushCpuPerByteNs)),
             state * model.LoggedPerByte,
             state * model.WriteAmplification,
             state * model.MergedPerByte,

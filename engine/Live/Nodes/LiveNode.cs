@@ -21,6 +21,7 @@ using Aurigraph.Storage.Faults;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
 using Aurigraph.Worlds.Journal;
+using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Nodes;
 
@@ -147,7 +148,7 @@ internal sealed class LiveNode : IAsyncDisposable
         _pause = new LoopPause(loop);
         INodeProbe probe = new ProbeChain(meter, new SubmitterProbe());
         var gate = new AdmissionGate(
-            Id, new AdmissionLimit(_shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment)),
+            Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
             journal is null ? probe : new ProbeChain(journal, probe));
         var memory = new CountedMemory(
             new ByteCount(Math.Max(1, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count));
@@ -184,7 +185,7 @@ internal sealed class LiveNode : IAsyncDisposable
 
         void Submit(TransactionGroup group)
         {
-            if (gate.Admit(group) is { } admitted)
+            if (gate.Admit(group, MonotonicClock.Instance.Now) is { } admitted)
                 entry.Submit(admitted);
         }
     }

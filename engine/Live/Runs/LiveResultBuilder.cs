@@ -171,10 +171,6 @@ internal sealed class LiveResultBuilder(ExperimentDefinition experiment, RunIden
         if (_recorder.Transactions.InFlight > 0)
             yield return new Warning("run.not-drained",
                 $"{Counted.With(_recorder.Transactions.InFlight, "transaction", "was", "were")} still in flight when the run ended.");
-        if (_recorder.Transactions.Rejections.GetValueOrDefault("overloaded") > 0)
-            yield return new Warning("live.backlog-limited",
-                $"An overloaded live node rejects what would wait longer than about {AdmissionGate.HorizonOf(experiment)}. "
-                + "A simulated node first fills its mempool, so its finality under overload is longer.");
         if (!_recorder.Leadership.CanCommit)
             yield return new Warning("consensus.no-leader", "No leader had a quorum behind it when the run ended.");
     }

@@ -16,10 +16,18 @@ internal sealed class CountedRun
     /// <summary>Guess: standard deviation of the CPU time of equal runs, as a share and in nanoseconds for each process.</summary>
     private static readonly (double Share, double Least) Noise = (0.1, 15e6);
 
+    /// <summary>Counts that follow the time or the offered load, whatever is committed.</summary>
+    private static readonly HashSet<string> OfTheLoad =
+        [.. new[] { NodeCost.IdlePerProcess, NodeCost.IdlePerNode, NodeCost.Submission }.Select(c => NodeCostKey.NameOf(c))];
+
     private readonly ReferenceRun _live;
     private readonly RunResult _simulated;
     private readonly CountedWork _atStart;
     private readonly CountedWork _atEnd;
+
+    // Overloaded, the two runs commit different amounts, so the counts are scaled by this. Otherwise costs that are too high would lower
+    // the counts, and so rise further.
+    private readonly double _carried;
 
     /// <summary>Simulates a run.</summary>
     /// <param name="live">The live run.</param>
@@ -30,19 +38,12 @@ internal sealed class CountedRun
         _live = live;
         ExperimentDefinition experiment = live.Experiment with { Costs = costs, SafetyChecks = false };
         IsOverloaded = live.CommittedTps < 0.9 * experiment.Workload.PeakRate && live.CommittedTps > 100;
-        if (IsOverloaded)
-        {
-            var rate = new Rate(live.CommittedTps);
-            experiment = experiment with
-            {
-                Workload = experiment.Workload with { Stages = [new LoadStage(Duration.Zero, experiment.LoadTime, rate, rate)] },
-            };
-        }
         (_simulated, _atStart, _atEnd) =
             SimulationRun.Count(experiment, new RunIdentity(ThisMachine.Version, ThisMachine.Environment), cancellation);
+        _carried = IsOverloaded ? live.CommittedTps / Math.Max(1, _simulated.Throughput.CommittedTps) : 1;
     }
 
-    /// <summary>Whether the live nodes fell behind. The simulation then gets the load that they carried.</summary>
+    /// <summary>Whether the live nodes fell behind.</summary>
     public bool IsOverloaded { get; }
 
     /// <summary>The logarithm of the simulated over the measured median finality.</summary>
@@ -86,13 +87,22 @@ internal sealed class CountedRun
         {
             yield return Cpu($"{role.Key} nodes", Both(window), all, processes);
         }
+        if (IsOverloaded)
+            yield break;
         // When a process compiles what depends on how busy the machine is, so this says little about the other costs.
         Observation early =
             Cpu($"{role.Key} warm-up", Both(warmup), role.Sum(n => (double)_live.Nodes[n].InWarmup.CpuNanoseconds), processes);
         yield return early with { Error = 2 * early.Error };
     }
 
-    private WorkCounts InWindow(NodeId node) => _atEnd.Nodes[node].Since(_atStart.Nodes[node]);
+    private WorkCounts InWindow(NodeId node)
+    {
+        WorkCounts work = _atEnd.Nodes[node].Since(_atStart.Nodes[node]);
+        return work with { OnLoop = Scaled(work.OnLoop), Elsewhere = Scaled(work.Elsewhere) };
+    }
+
+    private Dictionary<string, double> Scaled(IReadOnlyDictionary<string, double> counts) => counts.ToDictionary(
+        c => c.Key, c => OfTheLoad.Contains(c.Key) ? c.Value : c.Value * _carried, StringComparer.Ordinal);
 
     private Observation Cpu(string part, IReadOnlyDictionary<string, double> counts, double nanoseconds, int processes) =>
         new(NameOf(part), counts, nanoseconds, (Noise.Share * nanoseconds) + (Noise.Least * processes));

@@ -23,10 +23,11 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("large", (3, 1), 1, 2_000, 40) { Slim = 1, Size = 4_000, Accounts = 20_000 },
         new("observers", (1, 3), 3, 200, 25) { Slim = 5 },
         new("signed", (1, 1), 1, 6_000, 25) { IsSigned = true, Accounts = 1_000_000, WriteBufferMB = 64 },
-        new("full", (1, 3), 1, 20_000, 15) { IsSigned = true, Accounts = 50_000 },
+        new("full", (1, 3), 1, 32_000, 15) { IsSigned = true, Accounts = 50_000 },
+        new("flushed", (1, 3), 1, 80_000, 35) { Size = 100, Accounts = 600_000, WriteBufferMB = 10 },
         new("cached", (1, 3), 1, 2_500, 30) { IsOnDisk = true, Accounts = 20_000 },
         new("missed", (1, 1), 1, 2_500, 60) { IsOnDisk = true, Accounts = 500_000, CacheMB = 4, WriteBufferMB = 4 },
-        new("wide", (2, 5), 4, 30, 150) { IsOnDisk = true, HeartbeatMs = 500, Accounts = 50_000 },
+        new("wide", (2, 8), 10, 20, 150) { Slim = 9, IsOnDisk = true, HeartbeatMs = 500, Accounts = 50_000 },
         new("distant", (1, 3), 1, 500, 8) { IsEmulated = true },
     ];
 

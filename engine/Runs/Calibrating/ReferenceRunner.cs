@@ -15,9 +15,6 @@ internal sealed class ReferenceRunner : IDisposable
     private const long MemoryNeeded = 1_500_000_000;
     private const long DiskNeeded = 2_000_000_000;
 
-    /// <summary>Guess: a run counts as disturbed if others took more than this share of the machine.</summary>
-    private const double ForeignMax = 0.08;
-
     /// <summary>No repetition starts later than this, so that a calibration ends within 10 minutes.</summary>
     private static readonly TimeSpan RepeatsUntil = TimeSpan.FromSeconds(420);
 
@@ -69,12 +66,12 @@ internal sealed class ReferenceRunner : IDisposable
     {
         var spent = Stopwatch.StartNew();
         Attempt[] runs = [.. networks.Select((network, i) => Run(network, $"Reference network {i + 1} of {networks.Count}"))];
-        foreach (int i in Enumerable.Range(0, runs.Length).Where(i => runs[i].Foreign > ForeignMax).OrderByDescending(i => runs[i].Foreign))
+        foreach (int i in Enumerable.Range(0, runs.Length).Where(i => runs[i].IsDisturbed).OrderByDescending(i => runs[i].Foreign))
         {
             if (spent.Elapsed < RepeatsUntil && Run(networks[i], "Disturbed, so again") is var again && again.Foreign < runs[i].Foreign)
                 runs[i] = again;
         }
-        _disturbed.AddRange(runs.Where(r => r.Foreign > ForeignMax).Select(r => r.Experiment.Name));
+        _disturbed.AddRange(runs.Where(r => r.IsDisturbed).Select(r => r.Experiment.Name));
         return [.. runs.Select(r => (r.Experiment, r.Seen))];
     }
 
@@ -89,12 +86,11 @@ internal sealed class ReferenceRunner : IDisposable
     {
         _display.Say($"{title}: {network.Name}.");
         LoadedScenario scenario = Load(network);
-        var others = new ForeignLoad();
         LiveOutcome seen;
         try
         {
             seen = LiveSession.Run(scenario, scenario.Experiment, _folder, new LiveArguments(false, null, null), Duration.Zero, null,
-                _display, _cancellation, progress => others.Sample(progress.Time, scenario.Experiment));
+                _display, _cancellation);
         }
         catch (LiveRunException problem)
         {
@@ -106,7 +102,7 @@ internal sealed class ReferenceRunner : IDisposable
             throw new LiveRunException(Failed(network, $"{violation}.")) { IsRefusal = true };
         if (seen.Result.Finality.P50 is null)
             throw new LiveRunException(Failed(network, "nothing became final.")) { IsRefusal = true };
-        return new Attempt(scenario.Experiment, seen, others.Share(seen.Usage));
+        return new Attempt(scenario.Experiment, seen);
     }
 
     private static string Failed(ReferenceNetwork network, string cause) =>
@@ -123,5 +119,10 @@ internal sealed class ReferenceRunner : IDisposable
             : throw new InvalidOperationException($"The reference network {network.Name} is invalid: {reading.Errors[0]}");
     }
 
-    private sealed record Attempt(ExperimentDefinition Experiment, LiveOutcome Seen, double Foreign);
+    private sealed record Attempt(ExperimentDefinition Experiment, LiveOutcome Seen)
+    {
+        public double Foreign => Seen.ForeignShare;
+
+        public bool IsDisturbed => Foreign > ForeignLoad.ShareMax;
+    }
 }

@@ -112,9 +112,11 @@ public static class LiveSession
         CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
         Exception? failure = null;
+        var others = new ForeignLoad();
+        observer += progress => others.Sample(progress.Time, experiment);
         try
         {
-            return RunKept(folder, scenario, experiment, live, idle, whileRunning, log, display, cancellation, observer);
+            return others.AddTo(RunKept(folder, scenario, experiment, live, idle, whileRunning, log, display, cancellation, observer));
         }
         catch (Exception problem)
         {

@@ -9,8 +9,8 @@ public sealed record PilotFit(double CpuFactor, double MeasuredCores, double Sim
     /// <summary>A table that is further off than this describes another machine, or the pilot was disturbed.</summary>
     private const double FactorMax = 10;
 
-    /// <summary>The relative difference in CPU time at which the search ends.</summary>
-    private const double Tolerance = 0.01;
+    /// <summary>The relative difference in CPU time at which the search ends. Chance moves a short simulation by as much.</summary>
+    private const double Tolerance = 0.03;
 
     private const int StepsMax = 8;
 

@@ -78,9 +78,11 @@ internal sealed class VirtualCompute(
         int parallelism = (int)Math.Clamp(cost.Nanoseconds / _pieceMin, 1, job.Parallelism);
         if (applies)
             apply.Start(kernel.Now);
-        cores.SubmitJob(
-            node, cost, parallelism, TellEvent.From(_tells, replyTo, completion, before: applies || Threads is not null ? this : null),
-            applies ? 1 : 0);
+        var done = TellEvent.From(_tells, replyTo, completion, before: applies || Threads is not null ? this : null);
+        if (Threads is null || cost == Duration.Zero)
+            cores.SubmitJob(node, cost, parallelism, done, applies ? 1 : 0);
+        else
+            Threads.Pools.Compute.Submit(node, cost, parallelism, done, applies ? 1 : 0);
     }
 
     /// <summary>A loop that is charged for more than a quantum at once would read no socket meanwhile. Costs that high describe a ledger

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Disk;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
@@ -37,6 +38,9 @@ internal sealed class Compaction : IKernelEvent
     /// <param name="shape">Provides the costs of merging.</param>
     public Compaction(VirtualDisk disk, ICorePool cores, int node, int onDisk, StoreShape shape) =>
         (_disk, _cores, _node, _onDisk, _shape) = (disk, cores, node, onDisk, shape);
+
+    /// <summary>The thread that merges for all nodes of the process; null if each has its own.</summary>
+    public JobThreads? Shared { get; init; }
 
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long Debt => _debt;
@@ -94,7 +98,11 @@ internal sealed class Compaction : IKernelEvent
         switch (argument)
         {
             case ReadDone:
-                _cores.SubmitJob(_node, new Duration((long)Math.Round(_piece * Model.MergeCpuPerByteNs)), 1, this, MergeDone);
+                var cost = new Duration((long)Math.Round(_piece * Model.MergeCpuPerByteNs));
+                if (Shared is null)
+                    _cores.SubmitJob(_node, cost, 1, this, MergeDone);
+                else
+                    Shared.Submit(_node, cost, 1, this, MergeDone);
                 break;
             case MergeDone:
                 _disk.WriteBehind(_onDisk, OnDisk(_piece), this, WriteDone);

@@ -19,6 +19,7 @@ internal sealed class VirtualStateStore : IStateStore
     private readonly StoreShape _shape;
     private readonly double _bytesPerTransaction;
     private readonly Compaction _compaction;
+    private readonly Flushing? _flushing;
     private readonly ICorePool _cores;
     private readonly NodeThreads? _threads;
     private LedgerState? _durable;
@@ -48,7 +49,8 @@ internal sealed class VirtualStateStore : IStateStore
     {
         (_cores, _threads) = (cores, threads);
         (_disk, _onDisk, _shape, IsDurable, _bytesPerTransaction) = (disk, onDisk, shape, isDurable, bytesPerTransaction);
-        _compaction = new Compaction(disk, cores, node, onDisk, shape);
+        _compaction = new Compaction(disk, cores, node, onDisk, shape) { Shared = threads?.Pools.Merge };
+        _flushing = threads is null ? null : new Flushing(threads, shape);
         Reader = new StateReader(kernel, disk, cores, node, onDisk, shape, threads);
     }
 
@@ -123,7 +125,11 @@ internal sealed class VirtualStateStore : IStateStore
     }
 
     /// <summary>The node crashed.</summary>
-    public void Close() => _compaction.Stop();
+    public void Close()
+    {
+        _compaction.Stop();
+        _flushing?.Stop();
+    }
 
     /// <summary>Empties the disk while the node is down.</summary>
     public void Wipe()
@@ -145,18 +151,30 @@ internal sealed class VirtualStateStore : IStateStore
             return;
         _accountsRead += bytes;
         _flushed += bytes * _shape.Model.FlushedPerByte;
+        _flushing?.Add(bytes);
         _compaction.Add(bytes);
     }
 
     /// <summary>A checkpoint whose CPU time is paid.</summary>
     private sealed class Staged(VirtualStateStore store, long bytes, long changed, CheckpointCompletion kept) : IKernelEvent
     {
+        private bool _hasRoom;
+
         public void Fire(long argument)
         {
-            if (store._shape.Model.HasStore)
+            if (!_hasRoom && store._flushing is { } flushing)
+            {
+                _hasRoom = true;
+                flushing.Admit(this);
+            }
+            else if (store._shape.Model.HasStore)
+            {
                 store._compaction.Admit(changed, new Flush(store, changed, kept));
+            }
             else
+            {
                 store._disk.WriteBehind(store._onDisk, bytes, kept);
+            }
         }
     }
 

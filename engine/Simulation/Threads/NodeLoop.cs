@@ -82,7 +82,7 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
             return;
         }
         _owed += meter.Cost(NodeCost.WakeUp, 1, isOnLoop: true)
-            + meter.Cost(NodeCost.ColdWakeUp, code.Warmth.Run(kernel.Now), isOnLoop: true);
+            + meter.ColdCost(NodeCost.ColdWakeUp, code.Warmth.Run(kernel.Now), isOnLoop: true);
         kernel.PostAfter(_latency, this, _life);
     }
 

@@ -26,6 +26,9 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     /// <summary>The thread that writes.</summary>
     public WriterThread Writer => writer;
 
+    /// <summary>The threads that it shares with the other nodes of its process.</summary>
+    public required ProcessPools Pools { get; init; }
+
     /// <summary>Counts the node's work.</summary>
     public WorkMeter Meter => loop.Meter;
 
@@ -38,7 +41,7 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     public double HandOver(long threads)
     {
         long woken = Math.Clamp(cores.Cores - cores.JobsBeside(index), 0, threads);
-        return Meter.Cost(NodeCost.HandOver, woken) + Meter.Cost(NodeCost.ColdHandOver, woken * _jobs.Run(loop.Now));
+        return Meter.Cost(NodeCost.HandOver, woken) + Meter.ColdCost(NodeCost.ColdHandOver, woken * _jobs.Run(loop.Now));
     }
 
     /// <summary>Charges work to the loop.</summary>

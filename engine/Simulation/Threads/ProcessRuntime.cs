@@ -58,6 +58,9 @@ internal sealed class ProcessRuntime : IKernelEvent
         kernel.PostAfter(ShortestTick + (LongestTick * phase), this, Tick);
     }
 
+    /// <summary>The threads that its nodes share.</summary>
+    public required ProcessPools Pools { get; init; }
+
     /// <summary>Adds a node of the process.</summary>
     public void Add(NodeThreads node) => _nodes.Add(node);
 
@@ -77,6 +80,7 @@ internal sealed class ProcessRuntime : IKernelEvent
         node.IsUp = false;
         node.Loop.Clear();
         node.Writer.Clear();
+        Pools.Drop(node.Index);
         _hasDied = !_nodes.Exists(n => n.IsUp);
         if (_working == node)
             _working = null;

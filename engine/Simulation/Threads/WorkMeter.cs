@@ -5,7 +5,9 @@ namespace Aurigraph.Simulation.Threads;
 
 /// <summary>Counts the work of one node by the cost that applies to it, and by whether its event loop does it. Calibration compares these
 /// counts with the CPU time of live nodes.</summary>
-internal sealed class WorkMeter(NodeCosts costs)
+/// <param name="costs">The costs.</param>
+/// <param name="scatter">Draws the costs of cold code; null to charge their mean.</param>
+internal sealed class WorkMeter(NodeCosts costs, SeededGenerator? scatter = null)
 {
     private static readonly int FirstJob = NodeCostKey.All.Count;
 
@@ -33,6 +35,11 @@ internal sealed class WorkMeter(NodeCosts costs)
         (isOnLoop ? _onLoop : _elsewhere)[(int)cost] += amount;
         return costs.Of(cost) * amount;
     }
+
+    /// <summary>The same for code that has left the caches. What ran meanwhile decides how long that takes, so it varies. Guess: it is
+    /// exponential.</summary>
+    public double ColdCost(NodeCost cost, double amount, bool isOnLoop = false) =>
+        Cost(cost, amount, isOnLoop) is > 0 and var mean ? mean * (scatter?.NextStandardExponential() ?? 1) : 0;
 
     /// <summary>Counts work whose CPU time the caller charges.</summary>
     public void Count(Operation operation, double amount, bool isOnLoop = false) =>

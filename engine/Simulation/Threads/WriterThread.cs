@@ -99,7 +99,7 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
         _isAwake = _group.Writes > 0;
         if (!_isAwake)
             return;
-        double cost = loop.Meter.Cost(NodeCost.SyncCpu, 1) + loop.Meter.Cost(NodeCost.ColdSync, _warmth.Run(kernel.Now))
+        double cost = loop.Meter.Cost(NodeCost.SyncCpu, 1) + loop.Meter.ColdCost(NodeCost.ColdSync, _warmth.Run(kernel.Now))
             + loop.Meter.Cost(NodeCost.WritePerByte, _group.Bytes);
         cores.Submit(CoreClass.Handler, node, WorkMeter.Time(cost), this, Argument(Step.Paid));
     }

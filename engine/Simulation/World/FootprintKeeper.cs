@@ -20,6 +20,9 @@ internal sealed class FootprintKeeper : IKernelEvent
     private readonly SimulatedWorld _world;
     private readonly NodeCosts _costs;
     private readonly List<(SimulatedContainer Container, int Process, ProcessFootprint Footprint)> _processes = [];
+
+    // For each process, what its mempools held when the first transaction became final.
+    private readonly long[] _early;
     private long _final;
     private long _batches;
 
@@ -38,6 +41,7 @@ internal sealed class FootprintKeeper : IKernelEvent
             for (int process = 0; process < definition.Processes; process++)
                 _processes.Add((container, process, fresh.Copy()));
         }
+        _early = new long[_processes.Count];
         Fire(0);
     }
 
@@ -47,12 +51,12 @@ internal sealed class FootprintKeeper : IKernelEvent
         (long final, long batches) = (_world.Recorder.Transactions.Final, _world.Recorder.Commits.Batches);
         var period = new ProcessLoad(Interval.Seconds, 0, final - _final, batches - _batches);
         (_final, _batches) = (final, batches);
-        foreach ((SimulatedContainer container, int process, ProcessFootprint footprint) in _processes)
-            Update(container, process, footprint, period);
+        for (int i = 0; i < _processes.Count; i++)
+            Update(_processes[i].Container, _processes[i].Process, _processes[i].Footprint, period, ref _early[i]);
         _world.Kernel.PostAfter(Interval, this);
     }
 
-    private void Update(SimulatedContainer container, int process, ProcessFootprint footprint, ProcessLoad period)
+    private void Update(SimulatedContainer container, int process, ProcessFootprint footprint, ProcessLoad period, ref long early)
     {
         ContainerMemory memory = container.Memory;
         int count = container.Nodes.Count / container.Definition.Processes;
@@ -66,12 +70,13 @@ internal sealed class FootprintKeeper : IKernelEvent
             bodies += memory.UsedBy(index, MemoryAccount.Bodies).Bytes;
             flushesWait |= node.StoreDebt > container.Store.StopBytes.Bytes;
         }
+        // A simulated load begins before the first election, and that backlog is no property of the design.
+        early = _final == period.Transactions ? Math.Max(early, mempool) : early;
         FootprintParts parts = footprint.Advance(period with
         {
             Nodes = up,
             LogEntries = (double)log / (WireFormat.EntryHeader + WireFormat.Reference),
-            // A simulated load begins before the first election, and its backlog is no property of the design.
-            MempoolBytes = _world.Kernel.Now < _world.Window.Start ? 0 : mempool,
+            MempoolBytes = _world.Kernel.Now < _world.Window.Start ? Math.Max(0, mempool - early) : mempool,
             FlushesWait = flushesWait,
         });
         double heap = Math.Min(parts.HeapBytes(_costs), Math.Max(0, footprint.Budget.HeapForLoad.Bytes - log - mempool - bodies));

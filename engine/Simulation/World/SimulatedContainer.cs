@@ -126,9 +126,12 @@ internal sealed class SimulatedContainer : IKernelEvent
         CostTable costs = experiment.Costs;
         ProcessCode[] code = [.. Enumerable.Range(0, Definition.Processes).Select(_ => new ProcessCode())];
         return (
-            [.. Definition.Nodes.Select((_, i) =>
-                new NodeLoop(kernel, Cores, i, costs.Quantum, new WorkMeter(costs.Node), code[Cores.ProcessOf(i)]))],
-            [.. code.Select((own, i) => new ProcessRuntime(kernel, Cores, i, own, experiment, phases.NextDouble()))]);
+            [.. Definition.Nodes.Select((_, i) => new NodeLoop(
+                kernel, Cores, i, costs.Quantum, new WorkMeter(costs.Node, phases.Derive("cold code", i)), code[Cores.ProcessOf(i)]))],
+            [.. code.Select((own, i) => new ProcessRuntime(kernel, Cores, i, own, experiment, phases.NextDouble())
+            {
+                Pools = new ProcessPools(Cores, Math.Min(Cores.Cores, Math.Min(Definition.WholeCores, Definition.Threads))),
+            })]);
     }
 
     private void Pause(Kernel kernel, RuntimePauses pauses, SeededGenerator generator)

@@ -17,6 +17,7 @@ using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Load;
 using Aurigraph.Worlds.Recording;
 
 namespace Aurigraph.Simulation.World;
@@ -39,6 +40,8 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly NodeThreads? _threads;
     private readonly SimulatedDriver? _driver;
     private readonly ClientSocket? _socket;
+    private readonly long _openMax;
+    private AdmissionGate? _admission;
     private IActorRef? _actor;
     private ClientGate? _gate;
     private NodeEntry? _entry;
@@ -58,7 +61,11 @@ internal sealed class SimulatedNode : IOperationTarget
         NetworkNode = parts.Network.AddNode(settings.Self, container.Network, index, container.Definition.Region);
         (_threads, _driver) = (container.Loops.Count > 0 ? CreateThreads() : null, parts.Driver);
         if (_threads is not null && settings.IsOrigin)
+        {
             _socket = new ClientSocket(_threads.Loop, _experiment.Costs.MessagePerByteNs, Admit);
+            _openMax = _experiment.ModelsProcessMemory
+                ? parts.BudgetOf(container.Definition).OpenTransactions : settings.Origin.MempoolTransactions;
+        }
         _cache = parts.Experiment.Storage.Sync == SyncMode.None ? new PageCache(parts.Kernel) : null;
         Log = new VirtualLogStore(container.Disk, container.OnDisk(index), settings.IsValidator ? parts.Bodies : new StoredBodies())
         {
@@ -159,6 +166,7 @@ internal sealed class SimulatedNode : IOperationTarget
         IMemoryPort memory = Container.Memory.Open(Index);
         var port = new DeferredPort();
         _gate = new ClientGate(_clients);
+        _admission = _socket is null ? null : new AdmissionGate(Id, _openMax, AdmissionGate.HorizonOf(_experiment), _recorder);
         var ports = new NodePorts
         {
             Network = port,
@@ -180,7 +188,7 @@ internal sealed class SimulatedNode : IOperationTarget
             Memory = memory,
             Clock = Clock,
             Generator = _generator.Derive("incarnation", _starts),
-            Probe = _recorder,
+            Probe = (INodeProbe?)_admission ?? _recorder,
             Clients = _gate,
         };
         _entry = new NodeEntry(_settings, ports);
@@ -286,10 +294,10 @@ internal sealed class SimulatedNode : IOperationTarget
     private void Admit(TransactionGroup group)
     {
         _recorder.On(new Submitted(Id, group));
-        if (_entry is { } entry)
-            entry.Submit(group);
-        else
+        if (_entry is null)
             _recorder.On(new Rejected(Id, RejectionReason.Unreachable, group, group.Count));
+        else if ((_admission is null ? group : _admission.Admit(group, _kernel.Now)) is { } admitted)
+            _entry.Submit(admitted);
     }
 
     /// <summary>Rejects transactions of clients that found no leader.</summary>
@@ -305,7 +313,7 @@ internal sealed class SimulatedNode : IOperationTarget
         WriterThread writer = Id.Role == NodeRole.Slim
             ? WriterThread.OfArchive(cores, Index, loop, Container.Disk, Container.OnDisk(Index))
             : WriterThread.OfLog(cores, Index, loop, Container.Disk, Container.OnDisk(Index));
-        var threads = new NodeThreads(cores, Index, loop, writer, NetworkNode);
+        var threads = new NodeThreads(cores, Index, loop, writer, NetworkNode) { Pools = Runtime.Pools };
         Runtime.Add(threads);
         return threads;
     }

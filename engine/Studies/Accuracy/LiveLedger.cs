@@ -3,6 +3,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Runs;
+using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios.Validation;
 using Aurigraph.Units;
 
@@ -58,7 +59,7 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
             if (!repeats)
                 return;
             stage += ", second run";
-            RunResult again = Safe(worlds.Measure(scenario));
+            RunResult again = Measure(scenario);
             MeasuredRow[] repeated = [.. rows.Zip(metrics, (row, m) => row with { Repeated = Measured(again, m) })];
             _rows.RemoveRange(_rows.Count - rows.Length, rows.Length);
             _rows.AddRange(repeated);
@@ -74,6 +75,8 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
     }
 
     private static bool IsCarried(RunResult result) => result.Throughput.CommittedTps >= CarriedShare * result.Throughput.OfferedTps;
+
+    private static bool IsDisturbed(RunResult result) => result.Warnings.Any(w => w.Code == ForeignLoad.WarningCode);
 
     private static RunResult Safe(RunResult result) => result.Safety.Violations is [var violation, ..]
         ? throw new PredictionException($"the {result.Mode} run violated safety ({violation})") { IsUnsafe = true } : result;
@@ -98,6 +101,16 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         return (design, Math.Clamp((long)(highest * design.LoadShare), TpsMin, most));
     }
 
+    /// <summary>Runs live, and once more if others disturbed the run. Its error has no part in that choice.</summary>
+    private RunResult Measure(LoadedScenario scenario)
+    {
+        RunResult first = Safe(worlds.Measure(scenario));
+        if (!IsDisturbed(first))
+            return first;
+        say($"{scenario.Experiment.Name}: other programs or virtual machines took CPU time, so it runs again");
+        return Safe(worlds.Measure(scenario));
+    }
+
     private double Committed(DrawnDesign design, long tps) =>
         Safe(worlds.Project(folder.Put(design.Name, design.Yaml(machine, tps), Short))).Throughput.CommittedTps;
 
@@ -107,7 +120,7 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
     {
         LoadedScenario scenario = folder.Put(design.Name, design.Yaml(machine, tps));
         RunResult projected = Safe(worlds.Project(scenario));
-        RunResult measured = Safe(worlds.Measure(scenario));
+        RunResult measured = Measure(scenario);
         long most = machine.DriverTpsMax(design);
         return design.IsOverloaded && IsCarried(measured) && tps < most ? Compare(design, Math.Min(most, tps * 2))
             : (scenario, projected, measured);
@@ -129,7 +142,8 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
             Projected = Figure(projected, metric),
             Use = saysNothing ? RowUse.Compared : RowUse.HeldOut,
             Source = machine.Source,
-            Note = saysNothing ? "all that the driver can offer was committed" : design.IsOverloaded ? "overload" : "",
+            Note = ((saysNothing ? "all that the driver can offer was committed" : design.IsOverloaded ? "overload" : "")
+                + (IsDisturbed(measured) ? " (the machine was busy)" : "")).TrimStart(),
         };
     }
 }

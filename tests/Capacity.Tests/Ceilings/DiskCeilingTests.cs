@@ -44,6 +44,9 @@ public sealed class DiskCeilingTests
     {
         ExperimentDefinition experiment =
             Given.Catalog("option-b", "storage.state=memory", "costs.diskBandwidth=2GB/s", "costs.diskSyncLatency=0ms");
-        Assert.InRange(Given.Ceiling(experiment, Resources.DiskBandwidth).Tps / (2e9 / (5 * (625 + 314))), 0.85, 1);
+        double withItsMemory = Given.Ceiling(experiment, Resources.DiskBandwidth).Tps;
+        double withPlenty = Given.Ceiling(experiment with { ModelsProcessMemory = false }, Resources.DiskBandwidth).Tps;
+        Assert.InRange(withPlenty / (2e9 / (5 * (625 + 314))), 0.85, 1);
+        Assert.True(withItsMemory < withPlenty / 2, "a small container lets fewer changes wait");
     }
 }

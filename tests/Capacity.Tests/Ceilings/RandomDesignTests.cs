@@ -14,8 +14,8 @@ public sealed class RandomDesignTests
     {
         (string Scarce, double Error)[] designs = [.. Enumerable.Range(0, 30).Select(Compare)];
         string all = string.Join('\n', designs.Select((d, i) => $"{i} {d.Scarce}: {d.Error:P1}"));
-        Assert.True(designs.Count(d => Math.Abs(d.Error) <= 0.05) >= 24, all);
-        Assert.True(designs.All(d => d.Error is >= -0.21 and <= 0.13), all);
+        Assert.True(designs.Count(d => Math.Abs(d.Error) <= 0.05) >= 26, all);
+        Assert.True(designs.All(d => d.Error is >= -0.05 and <= 0.14), all);
     }
 
     private static (string Scarce, double Error) Compare(int design)

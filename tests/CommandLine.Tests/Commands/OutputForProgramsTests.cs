@@ -65,7 +65,7 @@ public sealed class OutputForProgramsTests : IDisposable
 
     [Theory]
     [InlineData("--set", "duration=8760h")]
-    [InlineData("--set", "workload.stages[0].rate=1G/s", "--set", "duration=1h")]
+    [InlineData("--set", "workload.stages[0].rate=30M/s", "--set", "duration=30h")]
     [InlineData("--live", "--in-process", "--set", "duration=20m")]
     public async Task A_run_of_more_than_ten_minutes_needs_a_yes(params string[] arguments)
     {

@@ -74,6 +74,51 @@ public class ProcessLawTests
     }
 
     [Theory]
+    [InlineData("flushPerByte: 400ns")]
+    [InlineData("storeMergePerByte: 400ns")]
+    public void The_stores_of_a_process_share_one_thread_for_flushes_and_one_for_merging(string cost) => Assert.Equal(
+        1,
+        Cores(Run($"{cost}, idlePerNode: 1ns", "workload.accounts.count=1M", "storage.writeBuffer=1MB").Result),
+        0.03);
+
+    [Fact]
+    public void A_backlog_of_signatures_does_not_keep_a_node_from_applying()
+    {
+        RunResult result = Run(
+            "verifySignature: 2ms, storeReadCpu: 100us, idlePerNode: 1ns", "crypto.scheme=ed25519", "storage.state=disk", "drain=100ms").Result;
+        Assert.InRange(result.Throughput.CommittedTps, 0.95 * 2 / 2.2e-3, 1.05 * 2 / 2.2e-3);
+        Assert.InRange(result.Nodes[^1].AppliedIndex, result.Nodes[0].AppliedIndex - 2, result.Nodes[0].AppliedIndex);
+    }
+
+    [Fact]
+    public void An_overloaded_node_holds_what_becomes_final_in_two_seconds()
+    {
+        RunResult result = Run("applyPerTransaction: 1ms, idlePerNode: 1ns", "warmup=20s", "drain=10s").Result;
+        Assert.Equal(2_000 / 3.0, result.Throughput.CommittedTps, 50.0); // Three validators apply on two cores.
+        Assert.InRange(result.Finality.P50!.Value, 1_500, 2_500);
+    }
+
+    [Fact]
+    public void Cold_code_costs_its_mean_and_spreads_finality()
+    {
+        (RunResult result, CountedWork start, CountedWork end) = Run("coldWakeUp: 1ms", "workload.stages=[{ rate: 10/s, for: rest }]");
+        WorkCounts[] work = [.. end.Nodes.Select(n => n.Value.Since(start.Nodes[n.Key]))];
+        Assert.Equal(1, work.Sum(w => w.Busy.Milliseconds) / work.Sum(w => w.OnLoop["coldWakeUp"]), 0.15);
+        Assert.True(result.Finality.P95 - result.Finality.P50 > 1);
+    }
+
+    [Fact]
+    public void The_container_of_the_leader_feeds_no_observer() => Assert.All(Enumerable.Range(1, 6), seed =>
+    {
+        RunResult result = Run("idlePerNode: 1ns", $"seed={seed}", "duration=2s", "consensus.dissemination=leader", "deployment.hosts=[]",
+            "deployment.containers=[{ role: validator, count: 2, nodes: 2, cores: 2, memory: 1GB }, "
+            + "{ role: business, nodes: 4, cores: 2, memory: 1GB }]").Result;
+        NodeFigures[] validators = [.. result.Nodes.Take(4)];
+        NodeFigures leader = validators.Single(n => n.Id == result.Leaders[^1].Leader);
+        Assert.InRange(validators.Single(n => n.Container == leader.Container && n != leader).EgressBytes, 0, 50_000);
+    });
+
+    [Theory]
     [InlineData(200, 200)]
     [InlineData(20_000, 1_000)]
     public void Clients_submit_at_most_once_a_millisecond(int rate, int submissions) => Assert.Equal(

@@ -78,7 +78,7 @@ public sealed class FootprintLawTests
             "memoryPerQueuedTransaction: 1KB, memoryBodyGarbage: 1GB, applyPerTransaction: 1ms", 300_000,
             "storage: { cache: 8MB, writeBuffer: 4MB }\nmempool: { maxBytes: 1GB }", memory: "200MB");
 
-        Assert.True(result.Throughput.Rejections["memory"] > 0);
+        Assert.True(result.Throughput.Rejections["overloaded"] > 0);
         Assert.All(result.Containers, c => Assert.Equal(0, c.MemoryKills));
         // The idle process has 50 MB, and the load fills the 70 MB of heap that the budget leaves for it.
         Assert.InRange(Business(result).MemoryPeak, 120e6, 160e6);

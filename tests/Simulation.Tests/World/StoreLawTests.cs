@@ -86,9 +86,9 @@ public sealed class StoreLawTests
             StringComparison.Ordinal));
         Assert.Null(result.Storage.CacheHitRatio);
         // On each of five nodes the 1,500 changes between two checkpoints fall on 1,049 of 1,954 pages of 4 KB; each page is written to the
-        // store's log and to a file.
+        // store's log. A full write buffer has each of the 8 MB of pages eight times, and flushes it once.
         double bodies = 3 * 1_000 * 250;
-        Given.Within(0.1, (2 * 5 * 1_049 * 4_096 / 0.75) + bodies, result.Storage.WrittenBytesPerSecond);
+        Given.Within(0.1, (1.125 * 5 * 1_049 * 4_096 / 0.75) + bodies, result.Storage.WrittenBytesPerSecond);
     }
 
     [Fact]

@@ -42,6 +42,17 @@ public sealed class LiveLedgerTests : IDisposable
     }
 
     [Fact]
+    public void A_disturbed_run_is_done_once_more_and_its_rows_say_if_that_did_not_help()
+    {
+        _worlds.Warnings = [new Warning(Aurigraph.Runs.Live.ForeignLoad.WarningCode, "busy")];
+
+        _ledger.Add(Loaded, repeats: false);
+
+        Assert.Equal(["project 5000", "measure 5000", "measure 5000"], _worlds.Calls.TakeLast(3));
+        Assert.Equal((30, "(the machine was busy)"), (_folder.Rows()[0].Row.Measured, _folder.Rows()[0].Row.Note));
+    }
+
+    [Fact]
     public void An_overloaded_design_has_throughput_in_place_of_finality_and_validates_the_rate_it_committed()
     {
         _ledger.Add(Overloaded, repeats: false);
@@ -132,6 +143,8 @@ public sealed class LiveLedgerTests : IDisposable
 
         public double MeasuredTpsMax { get; set; } = 8_000;
 
+        public IReadOnlyList<Warning> Warnings { get; set; } = [];
+
         public Exception? Failure { get; set; }
 
         public RunResult Project(LoadedScenario scenario) => Run("project", scenario, ProjectedTpsMax, 10);
@@ -148,6 +161,7 @@ public sealed class LiveLedgerTests : IDisposable
             {
                 Throughput = sample.Throughput with { OfferedTps = offered, CommittedTps = Math.Min(offered, tpsMax) },
                 Finality = sample.Finality with { P50 = p50 },
+                Warnings = Warnings,
             };
         }
     }

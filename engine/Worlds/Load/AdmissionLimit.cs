@@ -1,8 +1,8 @@
 using Aurigraph.Units;
 
-namespace Aurigraph.Live.Nodes;
+namespace Aurigraph.Worlds.Load;
 
-/// <summary>Decides whether a live node takes more transactions. It limits those that are open, from submission until they are final or
+/// <summary>Decides whether a node takes more transactions. It limits those that are open, from submission until they are final or
 /// rejected. Pure, and not thread-safe.
 /// <para>Normally the limit is what fits into memory. That can be minutes of work for an overloaded network, which every later
 /// transaction would wait for. So while a backlog persists although transactions become final, the limit is what becomes final within a

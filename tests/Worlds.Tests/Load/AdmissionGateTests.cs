@@ -1,10 +1,9 @@
-using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
-using Aurigraph.Units;
+using Aurigraph.Worlds.Load;
 
-namespace Aurigraph.Live.Tests.Nodes;
+namespace Aurigraph.Worlds.Tests.Load;
 
 public sealed class AdmissionGateTests : INodeProbe
 {
@@ -13,15 +12,15 @@ public sealed class AdmissionGateTests : INodeProbe
     [Fact]
     public void A_submission_that_exceeds_the_limit_is_admitted_only_up_to_it()
     {
-        var gate = new AdmissionGate(NodeId.Business(1), new AdmissionLimit(2, Duration.FromSeconds(1_000)), this);
+        var gate = new AdmissionGate(NodeId.Business(1), 2, Duration.FromSeconds(1_000), this);
         var submission = new TransactionGroup([1, 2, 3, 4, 5], "aabbccddee"u8.ToArray(), submitter: this);
 
-        TransactionGroup admitted = gate.Admit(submission)!;
+        TransactionGroup admitted = gate.Admit(submission, VirtualTime.Zero)!;
 
         Assert.Equal([1L, 2L], admitted.Scheduled.ToArray());
         Assert.Equal("aabb"u8.ToArray(), admitted.Content.ToArray());
         Assert.Same(this, admitted.Submitter);
-        Assert.Null(gate.Admit(submission));
+        Assert.Null(gate.Admit(submission, VirtualTime.Zero));
         Assert.Equal([3, 5], _events.Cast<Rejected>().Select(r => r.Transactions));
     }
 

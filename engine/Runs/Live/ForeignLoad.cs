@@ -1,21 +1,28 @@
 using System.Globalization;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Runs;
+using Aurigraph.Measurement;
 using Aurigraph.Units;
 
-namespace Aurigraph.Runs.Calibrating;
+namespace Aurigraph.Runs.Live;
 
 /// <summary>The CPU time that others took in the measurement window of a live run: other programs, and the host of a virtual machine. Only
 /// Linux tells.</summary>
-internal sealed class ForeignLoad
+public sealed class ForeignLoad
 {
+    /// <summary>The code of the warning of a run that others disturbed.</summary>
+    public const string WarningCode = "live.machine-busy";
+
+    /// <summary>Guess: a run counts as disturbed if others took more than this share of the machine.</summary>
+    public const double ShareMax = 0.08;
+
     private const string Counters = "/proc/stat";
 
     private (Duration At, long Taken, long All)? _first;
     private (Duration At, long Taken, long All) _last;
 
     /// <summary>Reads the counters of the system if a run is in its window, at most twice a second.</summary>
-    public void Sample(VirtualTime time, ExperimentDefinition experiment)
+    internal void Sample(VirtualTime time, ExperimentDefinition experiment)
     {
         Duration at = time - VirtualTime.Zero;
         if (at < experiment.Warmup || (at - _last.At).Seconds < 0.5 || !File.Exists(Counters))
@@ -27,9 +34,20 @@ internal sealed class ForeignLoad
         _first ??= _last;
     }
 
-    /// <summary>Their share of the machine, from 0 to 1; 0 if it is not known.</summary>
-    /// <param name="own">What the run used.</param>
-    public double Share(ProcessorUsage own) => _first is not { } first || _last.All == first.All ? 0 : Math.Max(
+    /// <summary>Adds their share to the outcome of the run, with a warning if it is too large.</summary>
+    internal LiveOutcome AddTo(LiveOutcome seen)
+    {
+        double share = Share(seen.Usage);
+        var busy = new Warning(WarningCode, FormattableString.Invariant(
+            $"Other programs or virtual machines took {share * 100:0} % of this machine, so the nodes were slower than they can be."));
+        return seen with
+        {
+            ForeignShare = share,
+            Result = share > ShareMax ? seen.Result with { Warnings = [.. seen.Result.Warnings, busy] } : seen.Result,
+        };
+    }
+
+    private double Share(ProcessorUsage own) => _first is not { } first || _last.All == first.All ? 0 : Math.Max(
         0,
         ((double)(_last.Taken - first.Taken) / (_last.All - first.All))
             - ((own.Nodes(first.At, _last.At) + own.Driver(first.At, _last.At)) / Environment.ProcessorCount));

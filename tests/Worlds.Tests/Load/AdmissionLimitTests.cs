@@ -1,7 +1,6 @@
-using Aurigraph.Live.Nodes;
-using Aurigraph.Units;
+using Aurigraph.Worlds.Load;
 
-namespace Aurigraph.Live.Tests.Nodes;
+namespace Aurigraph.Worlds.Tests.Load;
 
 public sealed class AdmissionLimitTests
 {

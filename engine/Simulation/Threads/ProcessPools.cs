@@ -1,0 +1,26 @@
+using Aurigraph.Simulation.Cores;
+
+namespace Aurigraph.Simulation.Threads;
+
+/// <summary>The threads that the nodes of one process share.</summary>
+/// <param name="cores">The cores of its container.</param>
+/// <param name="compute">The number of threads for <see cref="Compute"/>; at least 1.</param>
+internal sealed class ProcessPools(CorePool cores, int compute)
+{
+    /// <summary>They check signatures, hash and apply.</summary>
+    public JobThreads Compute { get; } = new(cores, compute);
+
+    /// <summary>RocksDB has one thread that flushes for all stores of a process.</summary>
+    public JobThreads Flush { get; } = new(cores, 1);
+
+    /// <summary>It has another that merges.</summary>
+    public JobThreads Merge { get; } = new(cores, 1);
+
+    /// <summary>Drops the jobs of a node that has crashed. The cores must have dropped its work.</summary>
+    public void Drop(int node)
+    {
+        Compute.Drop(node);
+        Flush.Drop(node);
+        Merge.Drop(node);
+    }
+}
