@@ -12,6 +12,9 @@ internal static class ResourcePanels
     private const double ShareMin = 0.05;
     private const double QueueMin = 1;
 
+    /// <summary>Shorter phases are left out: they would only stretch the logarithmic axis.</summary>
+    private const double PhaseMinMs = 0.01;
+
     /// <summary>Returns the chart. Panels without anything to show are left out.</summary>
     public static TimeChart Of(RunResult result, ExperimentDefinition experiment)
     {
@@ -93,7 +96,7 @@ internal static class ResourcePanels
         return new TimePanel("Mean time in each phase, of transactions that became final", TimeUnit.Milliseconds, times,
         [
             .. phases.Select((p, i) => new TimeSeries(p.Name, LineLook.All[i],
-                [.. means.Select(m => m is null || p.Of(m) <= 0 ? (double?)null : p.Of(m))])),
+                [.. means.Select(m => m is null || p.Of(m) < PhaseMinMs ? (double?)null : p.Of(m))])),
         ])
         {
             IsLogarithmic = true,

@@ -105,10 +105,31 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     {
         if (term < _term || !term.IsWithinReachOf(_term))
             return;
+        NodeId former = _leader;
         (_term, _leader) = (term, leader);
-        if (Publisher.IsNone || Publisher == leader
-            || (!_followsParent && !(_wasAnswered && PublisherOrder.For(settings, leader).Contains(Publisher))))
+        if (Publisher.IsNone || Publisher == leader || (!_wasAnswered && !_followsParent))
             Subscribe();
+        else if (!_followsParent)
+            LeaveContainerOfLeader(former);
+    }
+
+    /// <summary>The publisher works, so the node does not exchange it for one beside the former leader, whose container may be
+    /// dead.</summary>
+    private void LeaveContainerOfLeader(NodeId former)
+    {
+        IReadOnlyList<NodeId> candidates = PublisherOrder.For(settings, _leader);
+        if (candidates.Contains(Publisher))
+            return;
+        IReadOnlyList<NodeId> trusted = PublisherOrder.For(settings, former);
+        int place = settings.Subscribers.IndexOf(settings.Self) + _detour;
+        for (int skipped = 0; skipped < candidates.Count; skipped++)
+        {
+            if (!trusted.Contains(candidates[(place + skipped) % candidates.Count]))
+                continue;
+            _detour += skipped;
+            Subscribe();
+            return;
+        }
     }
 
     /// <summary>Checks the time-outs. The stream is stuck if the publisher reports more entries but sends none, although everything is

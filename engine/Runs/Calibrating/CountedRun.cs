@@ -37,13 +37,14 @@ internal sealed class CountedRun
     {
         _live = live;
         ExperimentDefinition experiment = live.Experiment with { Costs = costs, SafetyChecks = false };
-        IsOverloaded = live.CommittedTps < 0.9 * experiment.Workload.PeakRate && live.CommittedTps > 100;
         (_simulated, _atStart, _atEnd) =
             SimulationRun.Count(experiment, new RunIdentity(ThisMachine.Version, ThisMachine.Environment), cancellation);
+        IsOverloaded = live.CommittedTps > 100
+            && Math.Min(live.CommittedTps, _simulated.Throughput.CommittedTps) < 0.9 * experiment.Workload.PeakRate;
         _carried = IsOverloaded ? live.CommittedTps / Math.Max(1, _simulated.Throughput.CommittedTps) : 1;
     }
 
-    /// <summary>Whether the live nodes fell behind.</summary>
+    /// <summary>Whether the live nodes or the simulated ones fell behind.</summary>
     public bool IsOverloaded { get; }
 
     /// <summary>The logarithm of the simulated over the measured median finality.</summary>

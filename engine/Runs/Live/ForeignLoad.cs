@@ -18,8 +18,11 @@ public sealed class ForeignLoad
 
     private const string Counters = "/proc/stat";
 
-    private (Duration At, long Taken, long All)? _first;
-    private (Duration At, long Taken, long All) _last;
+    private (Duration At, long Used, long Stolen, long All)? _first;
+    private (Duration At, long Used, long Stolen, long All) _last;
+
+    /// <summary>The counters cover all processors of the system, also those that this process may not use.</summary>
+    private static int Processors => File.ReadLines(Counters).Count(line => line is ['c', 'p', 'u', >= '0' and <= '9', ..]);
 
     /// <summary>Reads the counters of the system if a run is in its window, at most twice a second.</summary>
     internal void Sample(VirtualTime time, ExperimentDefinition experiment)
@@ -30,7 +33,7 @@ public sealed class ForeignLoad
         long[] ticks = [.. File.ReadLines(Counters).First().Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1).Take(8)
             .Select(t => long.Parse(t, CultureInfo.InvariantCulture))];
         // The fields are user, nice, system, idle, iowait, irq, softirq and steal. Interrupts come from the run's own network and disk.
-        _last = (at, ticks[0] + ticks[1] + ticks[2] + ticks[7], ticks.Sum());
+        _last = (at, ticks[0] + ticks[1] + ticks[2], ticks[7], ticks.Sum());
         _first ??= _last;
     }
 
@@ -47,8 +50,14 @@ public sealed class ForeignLoad
         };
     }
 
-    private double Share(ProcessorUsage own) => _first is not { } first || _last.All == first.All ? 0 : Math.Max(
-        0,
-        ((double)(_last.Taken - first.Taken) / (_last.All - first.All))
-            - ((own.Nodes(first.At, _last.At) + own.Driver(first.At, _last.At)) / Environment.ProcessorCount));
+    /// <summary>Time that the host stole is measured against the time that was wanted, since an idle core loses none. It is added apart,
+    /// because the CPU time of a process can include it.</summary>
+    private double Share(ProcessorUsage own)
+    {
+        if (_first is not { } first || _last.Used == first.Used)
+            return 0;
+        (double used, double stolen) = (_last.Used - first.Used, _last.Stolen - first.Stolen);
+        double ours = (own.Nodes(first.At, _last.At) + own.Driver(first.At, _last.At)) / Processors;
+        return Math.Min(1, Math.Max(0, (used / (_last.All - first.All)) - ours) + (stolen / (used + stolen)));
+    }
 }

@@ -68,7 +68,8 @@ internal sealed class VirtualCompute(
             threads.Loop.Charge(constant + (isOnLoop ? cost.Nanoseconds : 0));
             if (isOnLoop && applies)
                 apply.Add(cost);
-            cost = isOnLoop ? Duration.Zero : cost + WorkMeter.Time(threads.HandOver(Math.Min(job.Parallelism, job.Items)));
+            long sleepers = Math.Min(Math.Min(job.Parallelism, job.Items), threads.Pools.Compute.Idle);
+            cost = isOnLoop ? Duration.Zero : cost + WorkMeter.Time(threads.HandOver(sleepers));
         }
         if (cost == Duration.Zero && !cores.IsPaused(node))
         {

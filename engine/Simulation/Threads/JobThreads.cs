@@ -17,10 +17,13 @@ internal sealed class JobThreads(CorePool cores, int threads) : IKernelEvent
     private readonly Queue<Part> _waiting = new();
     private readonly Part?[] _running = new Part?[threads];
 
+    /// <summary>The number of threads without work.</summary>
+    public int Idle { get; private set; } = threads;
+
     /// <summary>Queues a job. The parameters are those of <see cref="CorePool.SubmitJob"/>.</summary>
     public void Submit(int node, Duration cost, int parallelism, IKernelEvent completion, long argument)
     {
-        int parts = Math.Min(parallelism, threads);
+        int parts = Math.Min(parallelism, _running.Length);
         var part = new Part(node, cost / parts, parts == 1 ? completion : new Join(parts, completion), argument);
         for (int i = 0; i < parts; i++)
             _waiting.Enqueue(part);
@@ -35,10 +38,10 @@ internal sealed class JobThreads(CorePool cores, int threads) : IKernelEvent
             if (_waiting.Dequeue() is var part && part.Node != node)
                 _waiting.Enqueue(part);
         }
-        for (int thread = 0; thread < threads; thread++)
+        for (int thread = 0; thread < _running.Length; thread++)
         {
             if (_running[thread]?.Node == node)
-                _running[thread] = null;
+                (_running[thread], Idle) = (null, Idle + 1);
         }
         Start();
     }
@@ -47,19 +50,19 @@ internal sealed class JobThreads(CorePool cores, int threads) : IKernelEvent
     public void Fire(long argument)
     {
         Part done = _running[argument]!.Value;
-        _running[argument] = null;
+        (_running[argument], Idle) = (null, Idle + 1);
         Start();
         done.Completion.Fire(done.Argument);
     }
 
     private void Start()
     {
-        for (int thread = 0; thread < threads && _waiting.Count > 0; thread++)
+        for (int thread = 0; Idle > 0 && _waiting.Count > 0; thread++)
         {
             if (_running[thread].HasValue)
                 continue;
             Part part = _waiting.Dequeue();
-            _running[thread] = part;
+            (_running[thread], Idle) = (part, Idle - 1);
             cores.SubmitJob(part.Node, part.Cost, 1, this, thread);
         }
     }

@@ -6,6 +6,7 @@ using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
+using Aurigraph.Units;
 using Aurigraph.Worlds.Recording;
 
 namespace Aurigraph.Simulation.World;
@@ -19,7 +20,10 @@ internal sealed record WorldParts(
     Recorder Recorder,
     Func<IClientPort?> Clients)
 {
-    private readonly Dictionary<Container, ProcessBudget> _budgets = [];
+    /// <summary>Records compare lists by reference.</summary>
+    private static readonly NodeId[] NoNodes = [];
+
+    private readonly Dictionary<(Container Settings, int Nodes), ProcessBudget> _budgets = [];
 
     /// <summary>The load driver, if it shares a host with nodes.</summary>
     public SimulatedDriver? Driver { get; init; }
@@ -27,7 +31,11 @@ internal sealed record WorldParts(
     /// <summary>The bodies on the disks of validators.</summary>
     public StoredBodies Bodies { get; } = new();
 
-    /// <summary>The budget of each process of a container. It takes a pass over the deployment, so it is computed once.</summary>
-    public ProcessBudget BudgetOf(Container container) => _budgets.TryGetValue(container, out ProcessBudget? known) ? known
-        : _budgets[container] = ProcessBudget.Of(Experiment, ProcessBudget.ProcessesOf(container).First());
+    /// <summary>The budget of each process of a container. It takes a pass over the deployment, so equal containers share one.</summary>
+    public ProcessBudget BudgetOf(Container container)
+    {
+        (Container, int) kind = (container with { Id = "", Nodes = NoNodes }, container.Nodes.Count);
+        return _budgets.TryGetValue(kind, out ProcessBudget? known) ? known
+            : _budgets[kind] = ProcessBudget.Of(Experiment, ProcessBudget.ProcessesOf(container).First());
+    }
 }

@@ -25,8 +25,10 @@ public sealed class JobThreadsTests : IKernelEvent
         _threads.Submit(0, Cost, 1, this, 1);
         _threads.Submit(1, Cost, 1, this, 2);
         _threads.Submit(0, Cost, 8, this, 3);
+        Assert.Equal(0, _threads.Idle);
         _kernel.RunUntil(VirtualTime.Zero + (Cost * 10L));
         Assert.Equal([(1, 10), (2, 10), (3, 15)], _done);
+        Assert.Equal(2, _threads.Idle);
     }
 
     [Fact]

@@ -118,6 +118,24 @@ public class ProcessLawTests
         Assert.InRange(validators.Single(n => n.Container == leader.Container && n != leader).EgressBytes, 0, 50_000);
     });
 
+    [Fact]
+    public void An_observer_does_not_leave_a_working_validator_for_the_dead_container_of_the_last_leader() =>
+        Assert.All(Enumerable.Range(1, 6), seed =>
+        {
+            string[] design =
+            [
+                $"seed={seed}", "duration=4s", "deployment.hosts=[]", "consensus.electionTimeout=150ms", "consensus.heartbeat=40ms",
+                "deployment.containers=[{ role: validator, count: 3, nodes: 2, cores: 2, memory: 1GB }, "
+                    + "{ role: business, nodes: 4, cores: 2, memory: 1GB }]",
+            ];
+            RunResult calm = Run("idlePerNode: 1ns", design).Result;
+            string first = calm.Nodes.Single(n => n.Id == calm.Leaders[^1].Leader).Container;
+            RunResult result = Run("idlePerNode: 1ns", [.. design, $"faults=[{{ at: 2s, crash: {first} }}]"]).Result;
+
+            // Only the observer of the new leader itself has no choice.
+            Assert.InRange(result.Nodes.Count(n => n.Id.Role == NodeRole.Business && n.LagMs.Max > 1_000), 0, 1);
+        });
+
     [Theory]
     [InlineData(200, 200)]
     [InlineData(20_000, 1_000)]
