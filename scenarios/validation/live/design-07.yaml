@@ -7,17 +7,19 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms }
-batching: { maxDelay: 7ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
-crypto: { scheme: ed25519 }
+batching: { maxDelay: 25ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here }
-  transactionSize: 1500B
-  accounts: { count: 30000 }
-  stages: [ { rate: 173/s, for: rest } ]
+  transactionSize: 250B
+  accounts: { count: 100000 }
+  stages: [ { rate: 2662/s, for: rest } ]
+live: { emulateNetwork: true }

@@ -7,13 +7,12 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms }
-batching: { maxDelay: 21ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms }
+batching: { maxDelay: 5ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
@@ -21,4 +20,4 @@ workload:
   client: { host: here }
   transactionSize: 600B
   accounts: { count: 300000 }
-  stages: [ { rate: 541/s, for: rest } ]
+  stages: [ { rate: 4705/s, for: rest } ]

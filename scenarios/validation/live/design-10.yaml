@@ -7,11 +7,11 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms }
-batching: { maxDelay: 6ms }
+batching: { maxDelay: 38ms }
 storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: none }
 costs: costs.yaml
@@ -19,6 +19,5 @@ runtime: { start: cold }
 workload:
   client: { host: here }
   transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 931/s, for: rest } ]
-live: { emulateNetwork: true }
+  accounts: { count: 100000 }
+  stages: [ { rate: 7177/s, for: rest } ]

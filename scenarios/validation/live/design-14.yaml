@@ -7,18 +7,17 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms }
-batching: { maxDelay: 11ms }
+consensus: { electionTimeout: 2s, heartbeat: 50ms }
+batching: { maxDelay: 10ms }
 storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
-crypto: { scheme: ed25519 }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here }
-  transactionSize: 128B
+  transactionSize: 1500B
   accounts: { count: 30000 }
-  stages: [ { rate: 55/s, for: rest } ]
+  stages: [ { rate: 156/s, for: rest } ]

@@ -7,18 +7,18 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms }
-batching: { maxDelay: 12ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
-crypto: { scheme: ed25519 }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms }
+batching: { maxDelay: 10ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here }
   transactionSize: 128B
   accounts: { count: 30000 }
-  stages: [ { rate: 1041/s, for: rest } ]
-live: { emulateNetwork: true }
+  stages: [ { rate: 375/s, for: rest } ]
