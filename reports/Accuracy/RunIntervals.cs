@@ -44,7 +44,7 @@ public static class RunIntervals
     internal static IEnumerable<string> Lines(RunResult result)
     {
         if (result.ModelIntervals.Count > 0)
-            yield return "  90 % within " + string.Join(", ", result.ModelIntervals.Select(i => $"{Short(i)} {Range(i)}"));
+            yield return "  90 % range  " + string.Join(", ", result.ModelIntervals.Select(i => $"{Short(i)} {Range(i)}"));
         if (result.OutsideValidated is { } outside)
             yield return $"  untested    {LedgerWords.Outside(outside)}";
     }

@@ -163,10 +163,13 @@ public static class LiveSession
             cancellation).GetAwaiter().GetResult();
     }
 
-    private static RunResult Completed(LoadedScenario scenario, ExperimentDefinition experiment, RunResult measured) =>
-        ResultCompletion.Complete(
-            measured with { Warnings = [.. scenario.Reading.Warnings.Select(w => new Warning(w.Code, w.Text)).Union(measured.Warnings)] },
-            experiment);
+    private static RunResult Completed(LoadedScenario scenario, ExperimentDefinition experiment, RunResult measured)
+    {
+        // The terminal shows only the first warnings, and a busy machine spoils every figure.
+        IEnumerable<Warning> warnings = scenario.Reading.Warnings.Select(w => new Warning(w.Code, w.Text)).Union(measured.Warnings)
+            .OrderByDescending(w => w.Code == ForeignLoad.WarningCode);
+        return ResultCompletion.Complete(measured with { Warnings = [.. warnings] }, experiment);
+    }
 
     /// <summary>Sets free ports, unless the scenario has its own live settings. Draws a secret for the run, unless the scenario has one or
     /// certificates: other users of this machine can connect to its ports.</summary>

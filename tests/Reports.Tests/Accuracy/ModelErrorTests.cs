@@ -29,7 +29,7 @@ public sealed class ModelErrorTests
         double p50 = result.Finality.P50!.Value;
 
         Assert.Equal(new ModelInterval("p50", p50, p50 * Factors.Low, p50 * Factors.High), result.ModelIntervals[0]);
-        Assert.Single(lines, l => l.StartsWith("  90 % within p50 ", StringComparison.Ordinal));
+        Assert.Single(lines, l => l.StartsWith("  90 % range  p50 ", StringComparison.Ordinal));
         Assert.Single(lines, l => l.Contains("nodes (validated: 2 to 5)", StringComparison.Ordinal));
         Assert.Equal(["p50", "p95", "cpu", "memory"],
             SummaryDocument.Build(result)["modelIntervals"]!.AsArray().Select(i => (string)i!["figure"]!));

@@ -85,7 +85,8 @@ public class ProcessLawTests
     public void A_backlog_of_signatures_does_not_keep_a_node_from_applying()
     {
         RunResult result = Run(
-            "verifySignature: 2ms, storeReadCpu: 100us, idlePerNode: 1ns", "crypto.scheme=ed25519", "storage.state=disk", "drain=100ms").Result;
+            "verifySignature: 2ms, storeReadCpu: 100us, idlePerNode: 1ns", "crypto.scheme=ed25519", "storage.state=disk", "drain=100ms")
+            .Result;
         Assert.InRange(result.Throughput.CommittedTps, 0.95 * 2 / 2.2e-3, 1.05 * 2 / 2.2e-3);
         Assert.InRange(result.Nodes[^1].AppliedIndex, result.Nodes[0].AppliedIndex - 2, result.Nodes[0].AppliedIndex);
     }
