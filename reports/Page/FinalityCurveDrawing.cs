@@ -10,7 +10,7 @@ namespace Aurigraph.Reports.Page;
 /// <summary>Draws finality by percentile, with the tail stretched and the limits of the scenario marked.</summary>
 internal static class FinalityCurveDrawing
 {
-    private const double Top = 26, Bottom = 260, Left = 38;
+    private const double Top = 26, Bottom = 260, Left = 38, LineHeight = 16;
 
     /// <summary>Percentiles with a tick.</summary>
     private static readonly double[] Ticks = [0, 50, 90, 99, 99.9, 99.99, 99.999];
@@ -71,6 +71,7 @@ internal static class FinalityCurveDrawing
         canvas.Group("b", () =>
         {
             canvas.Path("line", points.Select(p => ((double, double)?)(X(p.Percentile), Y(p.Milliseconds))));
+            List<(double End, double Y)> below = [];
             foreach ((string name, double percentile, double? milliseconds) in marks.Where(m => Position(m.Percentile)
                 <= widest + 1e-9))
             {
@@ -78,10 +79,19 @@ internal static class FinalityCurveDrawing
                 string label = $"{name} {NumberFormat.MillisecondsBare(milliseconds)}";
                 canvas.Circle("mark", x, y, 4.5);
                 // The curve rises, so there is room below it to the right and above it to the left.
-                if (x + 8 + SvgCanvas.TextWidth(label) < width && y + 16 < Bottom - 2)
-                    canvas.Text("name", x + 8, y + 16, label);
+                // Where it is flat, each label goes a line below the one that reaches into its place.
+                (double end, double line) = (x + 8 + SvgCanvas.TextWidth(label), y + LineHeight);
+                while (below.Exists(other => other.End > x && Math.Abs(other.Y - line) < LineHeight - 1))
+                    line += LineHeight;
+                if (end < width && line < Bottom - 2)
+                {
+                    canvas.Text("name", x + 8, line, label);
+                    below.Add((end, line));
+                }
                 else
+                {
                     canvas.Text("name end", x - 8, y - 7, label);
+                }
             }
         });
         return canvas;
