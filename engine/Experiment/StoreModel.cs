@@ -3,8 +3,9 @@ using Aurigraph.Units;
 namespace Aurigraph.Experiment;
 
 /// <summary>The costs of transactions in the state store of one node. The simulation and the closed-form model both use this arithmetic.
-/// <para>Accounts on disk: each account of a transaction is looked up before the transaction is applied, by threads of the store that each
-/// wait for a block. Meanwhile, accounts of the next batches are looked up. Write buffers answer lookups of recently written accounts
+/// <para>Accounts on disk: each account of a batch is looked up once before the batch is applied, by threads of the store that each wait
+/// for a block. Meanwhile, accounts of the next batches are looked up. An account that changed since the last durable checkpoint began
+/// needs no lookup (<see cref="LookupShare"/>). Write buffers answer lookups of recently written accounts
 /// (<see cref="TouchedAccounts"/>), and the cache those of cached 4 KB blocks (<see cref="CheApproximation"/>). Filters and indexes share
 /// the cache and take precedence over accounts in up to half of it; what does not fit is read again for every lookup. A miss reads one
 /// block, and one more for each sorted run above it whose filter gives a false positive.</para>
@@ -139,9 +140,8 @@ public sealed record StoreModel
     /// <summary>CPU seconds of applying a transaction whose accounts were looked up.</summary>
     public double ApplyCpuSecondsPerTransaction => ApplyNs * SecondsPerNanosecond;
 
-    /// <summary>CPU seconds of looking up the accounts of a transaction.</summary>
-    public double ReadCpuSecondsPerTransaction =>
-        ((ReadsPerTransaction * ReadCpuNs) + (DiskReadsPerTransaction * MissCpuNs)) * SecondsPerNanosecond;
+    /// <summary>CPU seconds of looking up the accounts of a transaction, while checkpoints follow each other without a break.</summary>
+    public double ReadCpuSecondsPerTransaction => ReadCpuNsAt(CheckpointTransactionsMax) * SecondsPerNanosecond;
 
     /// <summary>CPU seconds of compactions per transaction. They use the container's cores in addition to all other work.</summary>
     public double MergeCpuSecondsPerTransaction => StateBytesPerTransaction * MergeCpuPerByteNs * SecondsPerNanosecond;
@@ -154,6 +154,21 @@ public sealed record StoreModel
     /// <summary>Seconds from one applied transaction to the next. The rate of a node is at most 1 / this, however many cores it has.
     /// Accounts of one batch are looked up while another batch is applied.</summary>
     public double ApplySecondsPerTransaction => Math.Max(ApplyCpuSecondsPerTransaction / Parallelism, ReadSecondsPerTransaction);
+
+    /// <summary>The share of the accounts named by further transactions that need a lookup.</summary>
+    /// <param name="held">How many transactions were applied since the last durable checkpoint began; not negative.</param>
+    /// <param name="transactions">How many transactions follow; not negative.</param>
+    /// <returns>From 0 to 1.</returns>
+    public double LookupShare(double held, double transactions) => transactions * ReadsPerTransaction is > 0 and < double.PositiveInfinity
+        ? Touched?.NewShare(held * ReadsPerTransaction, transactions * ReadsPerTransaction) ?? 1 : 1;
+
+    /// <summary>Lookups per transaction, at least: a node holds the accounts of two checkpoints at most.</summary>
+    /// <param name="transactions">How many transactions a checkpoint has; not negative.</param>
+    public double LookupsAt(double transactions) => ReadsPerTransaction * LookupShare(transactions, transactions);
+
+    /// <summary>CPU time of looking up the accounts of a transaction, nanoseconds.</summary>
+    /// <param name="transactions">How many transactions a checkpoint has; not negative.</param>
+    public double ReadCpuNsAt(double transactions) => (LookupsAt(transactions) * ReadCpuNs) + (DiskReadsPerTransaction * MissCpuNs);
 
     /// <summary>Bytes of state in a checkpoint. An account that changed several times is written once.</summary>
     /// <param name="transactions">How many transactions were applied since the last checkpoint; not negative.</param>

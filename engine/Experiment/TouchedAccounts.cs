@@ -9,6 +9,14 @@ namespace Aurigraph.Experiment;
 /// <param name="popularity">How often each account is used.</param>
 public sealed class TouchedAccounts(AccountPopularity popularity)
 {
+    /// <summary>Points of <see cref="_sampled"/> from one power of two to the next.</summary>
+    private const int Steps = 8;
+
+    private const double UsesMax = 1e18;
+
+    // Among, on a geometric grid; 0 where it is not computed yet. A simulation asks for every batch, and a sum has hundreds of terms.
+    private double[]? _sampled;
+
     /// <summary>The expected number of different accounts.</summary>
     /// <param name="uses">Number of uses; not negative.</param>
     /// <returns>At most <paramref name="uses"/>, and at most all accounts.</returns>
@@ -24,4 +32,29 @@ public sealed class TouchedAccounts(AccountPopularity popularity)
     /// <param name="uses">Number of uses; not negative. The share is 1 if there are none.</param>
     /// <returns>Above 0, at most 1.</returns>
     public double FirstShare(double uses) => uses <= 0 ? 1 : Math.Min(1, Among(uses) / uses);
+
+    /// <summary>The share of further uses that touch an account for the first time. Interpolated, to about 0.02.</summary>
+    /// <param name="earlier">Number of uses before them; not negative.</param>
+    /// <param name="uses">Number of further uses; positive.</param>
+    /// <returns>From 0 to 1.</returns>
+    public double NewShare(double earlier, double uses) => Math.Clamp((Near(earlier + uses) - Near(earlier)) / uses, 0, 1);
+
+    private double Near(double uses)
+    {
+        if (uses < 1)
+            return uses * Sampled(0);
+        uses = Math.Min(uses, UsesMax);
+        int power = Math.ILogB(uses);
+        double place = (Math.ScaleB(uses, -power) - 1) * Steps;
+        int index = (power * Steps) + (int)place;
+        return Sampled(index) + ((place - (int)place) * (Sampled(index + 1) - Sampled(index)));
+    }
+
+    private double Sampled(int index)
+    {
+        double[] sampled = _sampled ??= new double[64 * Steps];
+        if (sampled[index] == 0)
+            sampled[index] = Among(Math.ScaleB(1 + ((double)(index % Steps) / Steps), index / Steps));
+        return sampled[index];
+    }
 }

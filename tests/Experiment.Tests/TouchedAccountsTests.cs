@@ -17,6 +17,19 @@ public sealed class TouchedAccountsTests
         Assert.InRange(new TouchedAccounts(new AccountPopularity(Count, zipf)).Among(Uses) / expected, 0.99, 1.01);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1.1)]
+    public void The_share_of_new_accounts_follows_the_number_of_distinct_ones(double zipf)
+    {
+        var touched = new TouchedAccounts(new AccountPopularity(50_000, zipf));
+        foreach (double earlier in new[] { 0, 300, 20_000, 51_234, 400_000 })
+        {
+            foreach (double uses in new[] { 2, 700, 90_000 })
+                Assert.Equal((touched.Among(earlier + uses) - touched.Among(earlier)) / uses, touched.NewShare(earlier, uses), 0.025);
+        }
+    }
+
     [Fact]
     public void The_first_use_touches_one_account_and_endless_uses_touch_all()
     {

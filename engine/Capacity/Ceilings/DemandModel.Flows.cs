@@ -153,7 +153,7 @@ internal sealed partial class DemandModel
                     !isValidator);
                 OnLoop(demand, Layout.All(c), Work.Applying, batches * nodes * Cost(NodeCost.EntryConstant), !isValidator);
                 OnLoop(demand, Layout.All(c), Work.Applying,
-                    nodes * demand.Tps * model.ReadsPerTransaction * Cost(NodeCost.LookUpPerAccount), !isValidator);
+                    nodes * demand.Tps * model.LookupsAt(timely) * Cost(NodeCost.LookUpPerAccount), !isValidator);
                 double copied = model.Pages > 0 ? StoreDemand.Of(model, timely).LoggedBytes : 0;
                 OnLoop(demand, Layout.All(c), Work.Checkpoints, nodes * demand.Tps * copied * Cost(NodeCost.CheckpointCopyPerByte),
                     !isValidator);

@@ -19,7 +19,7 @@ internal readonly record struct StoreDemand(
         double shared = model.SharedWrites(transactions);
         double state = model.StateBytesPerTransaction * shared;
         return new StoreDemand(
-            (model.ReadCpuSecondsPerTransaction * 1e9) + (state * (model.MergeCpuPerByteNs + model.FlushCpuPerByteNs)),
+            model.ReadCpuNsAt(transactions) + (state * (model.MergeCpuPerByteNs + model.FlushCpuPerByteNs)),
             state * model.LoggedPerByte,
             state * model.WriteAmplification,
             state * model.MergedPerByte,

@@ -25,6 +25,9 @@ internal sealed class StateReader(
     private LogIndex _last;
     private double _owed;
 
+    /// <summary>Transactions applied since the last durable checkpoint began. The node holds their accounts.</summary>
+    private double _held;
+
     /// <summary>When the threads have read all that was begun, by the disk's clock for this node.</summary>
     private double _threadsFreeNs;
 
@@ -33,6 +36,9 @@ internal sealed class StateReader(
 
     /// <summary>Accounts read so far.</summary>
     public double Reads { get; private set; }
+
+    /// <summary>The part of <see cref="Reads"/> that the store was asked for.</summary>
+    public double Lookups { get; private set; }
 
     /// <summary>Accounts read so far without reading an account block from disk.</summary>
     public double Hits { get; private set; }
@@ -55,6 +61,7 @@ internal sealed class StateReader(
     public Lookup? TakeUnfinished(LogIndex entry, long transactions)
     {
         Begin(entry, transactions);
+        _held += transactions;
         while (_begun.TryPeek(out Lookup? lookup) && lookup.Entry <= entry)
         {
             _begun.Dequeue();
@@ -64,12 +71,15 @@ internal sealed class StateReader(
         return null;
     }
 
+    /// <summary>A checkpoint with the changes of so many transactions is durable, so the node drops their accounts.</summary>
+    public void Release(double transactions) => _held = Math.Max(0, _held - transactions);
+
     /// <summary>Forgets all reads, because the node restarted or its state was replaced.</summary>
     public void Forget()
     {
         _begun.Clear();
         _last = LogIndex.Zero;
-        _threadsFreeNs = 0;
+        (_threadsFreeNs, _held) = (0, 0);
     }
 
     private Lookup LookUp(LogIndex entry, long transactions)
@@ -77,13 +87,14 @@ internal sealed class StateReader(
         StoreModel model = shape.Model;
         shape.Applied(transactions);
         double reads = transactions * model.ReadsPerTransaction;
-        Reads += reads;
+        double lookups = reads * model.LookupShare(_held, transactions);
+        (Reads, Lookups) = (Reads + reads, Lookups + lookups);
         Hits += reads * model.HitRatio;
         _owed += transactions * model.DiskReadsPerTransaction;
         long blocks = (long)_owed;
         _owed -= blocks;
         Blocks += blocks;
-        var cpu = new Duration((long)Math.Round((reads * model.ReadCpuNs) + (blocks * model.MissCpuNs)));
+        var cpu = new Duration((long)Math.Round((lookups * model.ReadCpuNs) + (blocks * model.MissCpuNs)));
         double threads = model.ReadAhead * model.Parallelism;
         // A slowed disk stretches the waits for blocks, but not the work on cores.
         double busyNs = Math.Round(((cpu.Nanoseconds * disk.SpeedOf(onDisk)) + (blocks * model.ReadLatencyNs)) / threads);
@@ -98,8 +109,8 @@ internal sealed class StateReader(
         }
         if (wakes is not null)
         {
-            threads = Math.Clamp(Math.Floor(reads / StoreModel.LookupsPerThread), 1, threads);
-            wakes.Charge(NodeCost.LookUpPerAccount, reads);
+            threads = Math.Clamp(Math.Floor(lookups / StoreModel.LookupsPerThread), 1, threads);
+            wakes.Charge(NodeCost.LookUpPerAccount, lookups);
             cpu += WorkMeter.Time(wakes.HandOver((long)threads));
         }
         if (cpu > Duration.Zero)

@@ -65,7 +65,11 @@ internal sealed class VirtualStateStore : IStateStore
 
     /// <summary>The store's activity so far.</summary>
     public StoreUsage Usage =>
-        new(Reader.Reads, Reader.Hits, Reader.Blocks, _accountsRead, _flushed + _compaction.Written) { Merged = _compaction.Written };
+        new(Reader.Reads, Reader.Hits, Reader.Blocks, _accountsRead, _flushed + _compaction.Written)
+        {
+            Merged = _compaction.Written,
+            Lookups = Reader.Lookups,
+        };
 
     /// <summary>The size of the existing accounts in bytes.</summary>
     public long StateBytes => _shape.StateBytes;
@@ -92,7 +96,8 @@ internal sealed class VirtualStateStore : IStateStore
         }
         StoreModel model = _shape.Model;
         long changed = model.HasStore ? (long)Math.Ceiling(model.ChangedBytes(bytes / _bytesPerTransaction)) : 0;
-        var staged = new Staged(this, bytes, changed, new CheckpointCompletion(this, state, changed, replyTo, completion));
+        var kept = new CheckpointCompletion(this, state, changed, replyTo, completion) { Transactions = bytes / _bytesPerTransaction };
+        var staged = new Staged(this, bytes, changed, kept);
         if (_threads is not { Meter: var meter })
         {
             staged.Fire(0);
@@ -192,8 +197,11 @@ internal sealed class VirtualStateStore : IStateStore
     private sealed class CheckpointCompletion(VirtualStateStore store, LedgerState state, long bytes, IActorRef replyTo, object completion)
         : IKernelEvent
     {
+        public double Transactions { get; init; }
+
         public void Fire(long argument)
         {
+            store.Reader.Release(Transactions);
             store.CompleteCheckpoint(state, bytes);
             replyTo.Tell(completion);
         }

@@ -67,7 +67,7 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     public WorkCounts Read(StoreUsage store)
     {
         CountMessages();
-        Meter.Set(Operation.StoreReadCpu, store.Reads, isOnLoop: false);
+        Meter.Set(Operation.StoreReadCpu, store.Lookups, isOnLoop: false);
         Meter.Set(Operation.StoreMissCpu, store.Blocks, isOnLoop: false);
         Meter.Set(Operation.StoreMergePerByte, store.Merged, isOnLoop: false);
         return Meter.Read(cores.BusyTime(index));

@@ -36,6 +36,20 @@ public sealed class StateReaderTests
         Assert.Equal(200, reader.Reads);
     }
 
+    [Fact]
+    public void An_account_is_looked_up_once_until_the_checkpoint_with_its_change_is_durable()
+    {
+        StateReader reader = Reader(GivenStore.Model with { Touched = new TouchedAccounts(new AccountPopularity(1_000, 0)) });
+        foreach (int entry in Enumerable.Range(1, 100))
+            Look(reader, entry, 100, out _);
+        Assert.Equal(20_000, reader.Reads);
+        Assert.Equal(1_000, reader.Lookups, tolerance: 5);
+
+        reader.Release(10_000);
+        Look(reader, 101, 500, out _);
+        Assert.Equal(1_000 + (1_000 * (1 - Math.Exp(-1))), reader.Lookups, tolerance: 5);
+    }
+
     /// <summary>10 transactions: 12 blocks of 100 us each and 10 ns on a core, shared by two threads.</summary>
     [Fact]
     public void A_batch_is_ready_when_the_threads_have_read_its_accounts()
