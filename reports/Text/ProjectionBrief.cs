@@ -11,7 +11,7 @@ internal static class ProjectionBrief
     [
         ("throughput.committedTps", "TPS"), ("finality.p50", "p50"), ("finality.p95", "p95"),
         ("node.cpuUtilisation.mean", "CPU per node"), ("node.memoryPeak.mean", "memory per node"),
-        (ProjectedFigure.P50WithoutWaits, "p50 less waits"), (ProjectedFigure.CpuPerTransaction, "CPU per transaction"),
+        (ProjectedFigure.P50WithoutWaits, "p50 without waits"), (ProjectedFigure.CpuPerTransaction, "CPU per transaction"),
     ];
 
     /// <summary>A row of names, then the rows projected, measured and error. Each starts with its label. Empty without a

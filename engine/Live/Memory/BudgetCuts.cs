@@ -4,7 +4,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Live.Memory;
 
-/// <summary>Says where a live process has less than the scenario states and a simulation assumes.</summary>
+/// <summary>Says where a live process has less than the scenario states.</summary>
 internal static class BudgetCuts
 {
     /// <summary>A warning for the result of a run; none if no budget cuts anything.</summary>
@@ -19,7 +19,8 @@ internal static class BudgetCuts
                group container.Id by cut into same
                select $"In {same.First()}{(same.Count() > 1 ? $" to {same.Last()}" : "")}, {same.Key}.",
         ];
-        return cuts.Length == 0 ? [] : [new Warning("live.memory-budget", $"{string.Join(' ', cuts)} A simulation has the stated sizes.")];
+        string simulated = experiment.ModelsProcessMemory ? "cuts only mempools" : "has the stated sizes";
+        return cuts.Length == 0 ? [] : [new Warning("live.memory-budget", $"{string.Join(' ', cuts)} A simulation {simulated}.")];
     }
 
     /// <summary>Describes what the budget of a process cuts; null if it cuts nothing.</summary>

@@ -53,11 +53,12 @@ public sealed class ProjectedScenario(LoadedScenario scenario, string costs, int
         ];
         // The resolved text has the faults that `chaos` drew. Drawn for the changed deployment, they could be others.
         ScenarioReading reading = ScenarioReader.ReadText(scenario.Reading.ResolvedYaml, FileName, changes);
-        return reading.IsValid ? reading
-            : throw new LiveRunException($"--compare: the scenario cannot be projected with the cost table {table}: {reading.Errors[0]}")
-            {
-                IsRefusal = true,
-            };
+        if (reading.IsValid)
+            return reading;
+        // The user wrote none of these overrides, so an error in one has no place that they would know.
+        ScenarioError error = reading.Errors[0];
+        string cause = error.File.StartsWith("--set", StringComparison.Ordinal) ? error.Message : $"{error}";
+        throw new LiveRunException($"--compare: the scenario cannot be projected with this cost table: {cause}") { IsRefusal = true };
     }
 
     private IEnumerable<string> Placement()

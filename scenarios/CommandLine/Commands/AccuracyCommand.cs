@@ -61,7 +61,7 @@ internal static class AccuracyCommand
     private static int RunLive(LedgerRequest request, bool json, string output)
     {
         if (!CostTableFile.TryRead(request.Costs ?? "reference", out CostTableContent? costs, out IReadOnlyList<ScenarioError> errors))
-            return Terminal.Refuse([.. errors.Select(e => $"--costs: {e}"), "Nothing was run."]);
+            return Terminal.Refuse([.. errors.Select(e => $"--costs: {(e.File.Length == 0 ? e.Message : e)}"), "Nothing was run."]);
         string path = Path.Combine(output, FormattableString.Invariant($"ledger-{request.Seed}"));
         var folder = new LedgerFolder(path);
         if (folder.HasRows)

@@ -219,7 +219,7 @@ public sealed partial class CapacityReportTests : IDisposable
         string page = Page(SampleStudies.Options);
 
         Assert.Contains("<dt>Laws passed</dt><dd>not run here</dd>", page, StringComparison.Ordinal);
-        Assert.Contains("none yet: never compared", page, StringComparison.Ordinal);
+        Assert.Contains("none found", page, StringComparison.Ordinal);
         Assert.Contains("<dd>31 laws hold</dd>", Page(SampleStudies.Options, new CapacityReportOptions { Laws = "31 laws hold" }),
             StringComparison.Ordinal);
     }
