@@ -30,7 +30,8 @@ public sealed record ProcessBudget
     private const long HeapBytes = 28_000_000;
     private const long NodeHeapBytes = 2_500_000;
 
-    private const long LogEntryBytes = 450;
+    /// <summary>Heap that an entry of a validator's log takes.</summary>
+    internal const long LogEntryBytes = 450;
 
     /// <summary>Room for a validator's log that goes before the stores. With a shorter log, every brief outage would need a
     /// snapshot.</summary>
@@ -143,7 +144,8 @@ public sealed record ProcessBudget
         int stores = experiment.Storage.Engine == StateEngine.Memory ? 0 : nodes.Count;
         long outside = RuntimeBytes + (nodes.Count * (NodeBytes + (PeerBytes * experiment.Deployment.AllNodes.Count())))
             + (stores == 0 ? 0 : MergeBytes + (stores * StoreBytes));
-        long heapLeast = HeapBytes + containers.Sum(c => NodeHeapBytes + BalanceBytes(experiment, c) + InFlightBytes(experiment, c));
+        long heapLeast = HeapBytes + containers.Sum(
+            c => NodeHeapBytes + BalanceBytes(experiment, c) + InFlightBytes(experiment, c) + ReplayBytes(experiment, c));
         long cache = stores == 0 ? 0 : containers.Sum(c => CachePerNode(experiment, c));
         long buffers = stores == 0 ? 0 : containers.Sum(WriteBuffersPerNode);
         long storeWanted = (long)((cache + buffers) * AllocatorFactor);
@@ -203,7 +205,15 @@ public sealed record ProcessBudget
 
     /// <summary>Balances that a node holds in memory, and the copy of them for a checkpoint or a snapshot.</summary>
     private static long BalanceBytes(ExperimentDefinition experiment, Container container) =>
-        experiment.Storage.IsOnDisk || container.Role == NodeRole.Slim ? 0 : 2 * sizeof(long) * experiment.Workload.Accounts.Count;
+        experiment.Storage.IsOnDisk || container.Role == NodeRole.Slim ? 0
+        : experiment.Storage.WritesWholeCheckpoints
+            ? WholeCheckpoint.MemoryOf(experiment.Workload.Accounts.Count, experiment.Storage.Nonces).Bytes
+            : 2 * sizeof(long) * experiment.Workload.Accounts.Count;
+
+    /// <summary>The entries that a validator keeps because whole checkpoints are far apart.</summary>
+    private static long ReplayBytes(ExperimentDefinition experiment, Container container) =>
+        container.Role == NodeRole.Validator && WholeCheckpoint.Of(experiment, container) is { } whole
+            ? whole.LogEntries * LogEntryBytes : 0;
 
     private static long SparePerNode(Container container) =>
         Math.Max(0, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count;

@@ -82,7 +82,7 @@ public sealed class ProcessFootprint
         {
             Nodes = nodes,
             Connections = nodes * _peers,
-            LogEntries = Math.Min(load.LogEntries, LogOverhang * Budget.RetainedEntries * nodes),
+            LogEntries = Math.Min(load.LogEntries, ((LogOverhang * Budget.RetainedEntries) + (_store.Whole?.LogEntries ?? 0)) * nodes),
             QueuedTransactions = queued,
             BodyGarbage = nodes * Filled(_promotedBytes / BodyGarbageBytes),
             LedgerGarbage = _keepsAccounts ? Filled(nodes * _transactions / LedgerGarbageTransactions) : 0,
@@ -137,6 +137,8 @@ public sealed class ProcessFootprint
         (StorageSettings storage, Accounts accounts) = (_experiment.Storage, _experiment.Workload.Accounts);
         if (!_keepsAccounts)
             return 0;
+        if (_store.Whole is not null)
+            return (double)WholeCheckpoint.MemoryOf(accounts.Count, storage.Nonces).Bytes * nodes;
         if (_store.Touched is not { } touched)
             return (double)sizeof(long) * accounts.Count * nodes;
         double untouched = 1 - (touched.Among(_transactions * _store.ReadsPerTransaction) / accounts.Count);

@@ -15,6 +15,17 @@ public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, Syn
     /// <summary>Whether accounts are looked up in the state store.</summary>
     public bool IsOnDisk => Engine != StateEngine.Memory && State == StateMode.Disk;
 
+    /// <summary>The time from one whole checkpoint to the next; above 0. Null for frequent checkpoints of what has changed. Has an effect
+    /// only if <see cref="WritesWholeCheckpoints"/>.</summary>
+    public Duration? CheckpointInterval { get; init; }
+
+    /// <summary>Whether nodes hold accounts in memory and write all of them at <see cref="CheckpointInterval"/>.</summary>
+    public bool WritesWholeCheckpoints => CheckpointInterval is not null && Engine != StateEngine.Memory && State == StateMode.Memory;
+
+    /// <summary>How the ledger tells that a transfer is sent again. <see cref="NonceRule.Ordered"/> needs
+    /// <see cref="WritesWholeCheckpoints"/>.</summary>
+    public NonceRule Nonces { get; init; }
+
     /// <summary>Size of an account in the state including its key, bytes.</summary>
     public double AccountSize { get; init; } = 125;
 
@@ -32,6 +43,16 @@ public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, Syn
     /// one is split, and LevelDB always has two.</summary>
     public ByteCount FlushSize(Container container) => new(
         (container.WriteBuffer * container.WriteBuffers).Bytes / (Engine == StateEngine.LevelDb ? 2 : Math.Max(2, container.WriteBuffers)));
+}
+
+/// <summary>How the ledger tells that a transfer is sent again.</summary>
+public enum NonceRule
+{
+    /// <summary>Nonces are arbitrary, and the ledger remembers the most recent transfers.</summary>
+    Any,
+
+    /// <summary>The nonces of each payer rise, and the ledger accepts each of them at most once.</summary>
+    Ordered,
 }
 
 /// <summary>The database that holds the state.</summary>

@@ -9,7 +9,8 @@ namespace Aurigraph.Experiment;
 /// (<see cref="TouchedAccounts"/>), and the cache those of cached 4 KB blocks (<see cref="CheApproximation"/>). Filters and indexes share
 /// the cache and take precedence over accounts in up to half of it; what does not fit is read again for every lookup. A miss reads one
 /// block, and one more for each sorted run above it whose filter gives a false positive.</para>
-/// <para>Accounts in memory: nothing is read. A checkpoint writes each changed page of 512 balances once.</para>
+/// <para>Accounts in memory: nothing is read. A checkpoint writes each changed page of 512 balances once. Or it writes all
+/// accounts to a file outside the store (<see cref="Whole"/>); then a transaction writes no state of its own.</para>
 /// <para>Writes: a checkpoint goes to the store's own log, which is synced, and then to files, which are merged
 /// (<see cref="LeveledTree"/>). Each node has its own state. The nodes of a process share its cache and write buffers equally. Log, bodies
 /// and archive of the node are append-only files outside the store.</para>
@@ -44,7 +45,8 @@ public sealed record StoreModel
 
     private const double SecondsPerNanosecond = 1e-9;
 
-    /// <summary>Whether the node applies transactions to a store on disk. If not, all costs of the store are 0.</summary>
+    /// <summary>Whether the node applies transactions to a store on disk. If not, all costs of the store are 0, except those of
+    /// <see cref="Whole"/>.</summary>
     public required bool HasStore { get; init; }
 
     /// <summary>Share of account reads that need no data block from disk, from 0 to 1.</summary>
@@ -110,7 +112,10 @@ public sealed record StoreModel
     /// <summary>Estimates how many different accounts a checkpoint has; null to count every account that its transactions name.</summary>
     public TouchedAccounts? Touched { get; init; }
 
-    /// <summary>Number of pages of balances if accounts are in memory, else 0.</summary>
+    /// <summary>The checkpoints of the node if they are whole, else null.</summary>
+    public WholeCheckpoint? Whole { get; init; }
+
+    /// <summary>Number of pages of balances if accounts are in memory and checkpoints hold changes, else 0.</summary>
     public double Pages { get; init; }
 
     /// <summary>A checkpoint begins early after this many transactions, because their changes fill half of the write buffers.</summary>
@@ -208,7 +213,8 @@ public sealed record StoreModel
         StorageSettings storage = experiment.Storage;
         CostTable costs = experiment.Costs;
         bool executes = container.Role != NodeRole.Slim;
-        bool stores = executes && storage.Engine != StateEngine.Memory;
+        var whole = WholeCheckpoint.Of(experiment, container);
+        bool stores = executes && storage.Engine != StateEngine.Memory && whole is null;
         bool looksUp = executes && storage.IsOnDisk;
         Accounts accounts = experiment.Workload.Accounts;
         double compression = storage.IsCompressed ? costs.StoreCompressionRatio : 1;
@@ -254,8 +260,9 @@ public sealed record StoreModel
             Parallelism = Math.Max(1, Math.Min(experiment.ApplyParallelism, Math.Min(container.WholeCores, container.Threads))),
             Touched = looksUp ? touched : null,
             Pages = pages,
-            CheckpointTransactionsMax =
-                ProcessBudget.StateBufferOf(experiment, container).Bytes / 2.0 / Math.Max(1, costs.StateBytesPerTransaction.Bytes),
+            Whole = whole,
+            CheckpointTransactionsMax = whole is not null ? double.PositiveInfinity
+                : ProcessBudget.StateBufferOf(experiment, container).Bytes / 2.0 / Math.Max(1, costs.StateBytesPerTransaction.Bytes),
         };
     }
 

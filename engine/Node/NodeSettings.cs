@@ -84,6 +84,10 @@ public sealed record NodeSettings
     /// <summary>The usual time between two checkpoints of the state. Many changes make it shorter, a slow disk longer.</summary>
     public Duration CheckpointInterval { get; init; } = Duration.FromMilliseconds(750);
 
+    /// <summary>With whole checkpoints: after how many entries one begins before its time; at least 1. Applying stops while twice as many
+    /// are in no durable checkpoint. Null if checkpoints hold only changes.</summary>
+    public int? WholeCheckpointEntries { get; init; }
+
     /// <summary>The disk generation of this node and the founders of its cluster, as stored on its disk.</summary>
     public DiskGeneration DiskGeneration { get; init; } = DiskGeneration.Preset;
 
@@ -207,6 +211,10 @@ public sealed record OriginSettings
 
     /// <summary>Whether receiving a request costs CPU time of its own.</summary>
     public bool RequestsCost { get; init; }
+
+    /// <summary>Whether transactions reach the log in the order of their arrival, although checks and digests may finish in
+    /// another.</summary>
+    public bool KeepsOrder { get; init; }
 
     /// <summary>Whether a part of admission runs on one core at a time.</summary>
     public bool HasSerialSection { get; init; }

@@ -24,6 +24,9 @@ public sealed record NodeStorageSettings
     /// <summary>Whether writes are synced to disk before they are acknowledged.</summary>
     public SyncMode Sync { get; init; } = SyncMode.Batch;
 
+    /// <summary>Whether the ledger orders nonces. A folder keeps the value of its first start.</summary>
+    public bool OrdersNonces { get; init; }
+
     /// <summary>Settings of the state store. <see cref="Sync"/> decides whether it syncs.</summary>
     public StateStoreSettings State { get; init; } = new();
 
@@ -54,6 +57,7 @@ public sealed record NodeStorageSettings
             Node = node,
             Engine = storage.Engine,
             Sync = storage.Sync,
+            OrdersNonces = storage.Nonces == NonceRule.Ordered,
             State = new StateStoreSettings
             {
                 Cache = new ByteCount(Math.Max(CacheBytesMin, container.StateCache.Bytes / sharing)),

@@ -28,7 +28,7 @@ public static class StorageProvider
     /// <exception cref="StorageException">Durable data is damaged, or a newer version of the program wrote it.</exception>
     public static NodeStorage Open(string path, NodeStorageSettings settings, Action<Exception> failed, TimeProvider time)
     {
-        var folder = DataFolder.Open(path, settings.Cluster, settings.Node, settings.ScenarioDigest, time);
+        var folder = DataFolder.Open(path, settings.Cluster, settings.Node, settings.ScenarioDigest, time, settings.OrdersNonces);
         var opened = new Stack<IDisposable>([folder]);
         try
         {

@@ -47,7 +47,9 @@ public sealed class NodeSettingsBuilder
     }
 
     /// <summary>Returns the settings of the node with this index, from 0, in a container.</summary>
-    public NodeSettings Build(Container container, int index) => new()
+    public NodeSettings Build(Container container, int index) => Build(container, index, WholeCheckpoint.Of(_experiment, container));
+
+    private NodeSettings Build(Container container, int index, WholeCheckpoint? whole) => new()
     {
         Self = container.Nodes[index],
         Validators = _validators,
@@ -59,7 +61,8 @@ public sealed class NodeSettingsBuilder
         Parent = _parents.GetValueOrDefault(container.Nodes[index]),
         Children = [.. _children[container.Nodes[index]]],
         Slowdown = _experiment.Live.Slowdown,
-        CheckpointInterval = StoreModel.CheckpointInterval * _experiment.Live.Slowdown,
+        CheckpointInterval = whole?.Interval ?? StoreModel.CheckpointInterval * _experiment.Live.Slowdown,
+        WholeCheckpointEntries = whole?.Entries,
         ObserverDelay = _experiment.Observers.MaxDelay,
         ObserverWindow = _observerWindow,
         ApplyParallelism = _experiment.ApplyParallelism,
@@ -67,7 +70,7 @@ public sealed class NodeSettingsBuilder
         StateBuffer = ProcessBudget.StateBufferOf(_experiment, container),
         StateBytesPerTransaction = _experiment.Costs.StateBytesPerTransaction,
         StreamWindow = LoadWindows.OfStream(_experiment, container),
-        StateSize = _experiment.Storage.DataSize,
+        StateSize = whole is null ? _experiment.Storage.DataSize : new ByteCount(whole.Bytes),
         Replica = Replica(container, index),
         Origin = Origin(container),
     };
@@ -101,6 +104,7 @@ public sealed class NodeSettingsBuilder
         BatchDelay = _experiment.Batching.MaxDelay,
         BatchesUnderWay = _experiment.Batching.Policy == BatchingPolicy.Waiting ? _experiment.Batching.UnderWay : 0,
         RequestsCost = _experiment.Costs.RequestPerTransactionNs > 0,
+        KeepsOrder = _experiment.Storage.Nonces == NonceRule.Ordered,
         HasSerialSection = _experiment.Costs.SerialNs(_validators.Count) > 0,
         Window = _window,
         CreditDelay = LoadWindows.CreditDelay(_origins.Count) * _experiment.Live.Slowdown,

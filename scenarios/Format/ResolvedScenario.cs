@@ -54,6 +54,8 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         if (root.TryGet(ScenarioKeys.Storage, out KeyValues? storage))
             StorageBuilder.Complete(storage, context);
         Deployment? deployment = DeploymentChecks.Fits(root, context) ? DeploymentBuilder.Build(root) : null;
+        if (storage is not null)
+            StorageBuilder.Check(storage, root.GetOr(ScenarioKeys.Workload, null), deployment, context);
         IReadOnlyList<Threshold> thresholds = ScenarioChecks.Run(root, deployment, context);
         return context.Errors.Count > 0 || deployment is null
             ? null : new ResolvedScenario(root, ExperimentBuilder.Build(root, deployment, thresholds));

@@ -28,6 +28,9 @@ internal sealed class Demand
     /// <summary>Share of the time in which garbage collections stop a process, by container.</summary>
     public double[] Paused { get; }
 
+    /// <summary>Batches per second of the whole network.</summary>
+    public double Batches { get; set; }
+
     /// <summary>Cores that the load driver keeps busy.</summary>
     public double DriverCores { get; set; }
 

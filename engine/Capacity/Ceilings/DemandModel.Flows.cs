@@ -124,6 +124,7 @@ internal sealed partial class DemandModel
     private void Apply(Demand demand, OriginLoad[] origins, double batches)
     {
         double transactions = batches > 0 ? origins.Sum(o => o.Rate) / batches : 0;
+        demand.Batches = batches;
         for (int c = 0; c < _containers.Count; c++)
         {
             Container container = _containers[c];
@@ -135,7 +136,9 @@ internal sealed partial class DemandModel
             double timely = Math.Min(
                 demand.Tps * StoreModel.CheckpointInterval.Seconds * _experiment.Live.Slowdown,
                 container.Role == NodeRole.Slim ? double.PositiveInfinity : _layout.StoreOf(c).CheckpointTransactionsMax);
-            if (_experiment.Storage.Engine != StateEngine.Memory)
+            if (_layout.StoreOf(c).Whole is { } whole)
+                WriteWhole(demand, c, whole);
+            else if (_experiment.Storage.Engine != StateEngine.Memory)
                 Charge(demand, c, Work.Checkpoints,
                     nodes * Math.Min(batches, demand.Tps / timely) * _layout.StoreOf(c).CheckpointNs(_costs.Node, timely), !isValidator);
             if (container.Role == NodeRole.Slim)
@@ -171,6 +174,23 @@ internal sealed partial class DemandModel
             demand.Blocks[machine] += nodes * demand.Tps * store.Blocks;
             demand.BlockSeconds[machine] += nodes * demand.Tps * store.Blocks * _layout.DiskOf(machine).SecondsPerRead(store.BlockBytes);
         }
+    }
+
+    /// <summary>A whole checkpoint begins after its interval or its entries, but not before the last one is written. The nodes of a
+    /// machine write at the same time.</summary>
+    private void WriteWhole(Demand demand, int container, WholeCheckpoint whole)
+    {
+        if (demand.Batches <= 0)
+            return;
+        int machine = _layout.Machine[container];
+        DiskModel disk = _layout.DiskOf(machine);
+        int writers = _containers.Where((c, i) => _layout.Machine[i] == machine && c.Role != NodeRole.Slim).Sum(c => c.Nodes.Count);
+        double cpu = whole.CpuNs(_costs.Node);
+        double writing = (cpu / 1e9) + (whole.Syncs * disk.SyncLatency.Seconds) + (writers * (whole.Bytes / disk.Writes.BytesPerSecond));
+        double due = Math.Clamp(whole.Interval.Seconds * demand.Batches, 1, whole.Entries) / demand.Batches;
+        double rate = _containers[container].Nodes.Count / Math.Max(due, writing);
+        Charge(demand, container, Work.Checkpoints, rate * cpu, _containers[container].Role != NodeRole.Validator);
+        demand.Durable[machine] += rate * whole.Bytes;
     }
 
     /// <summary>Sends the committed stream to business and slim nodes in bundles, and returns their credits. Receivers hash the bodies

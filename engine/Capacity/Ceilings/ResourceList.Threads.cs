@@ -63,10 +63,32 @@ internal sealed partial class ResourceList
         };
     }
 
+    /// <summary>While a validator writes a whole checkpoint, it applies only as many entries as its log has room for.</summary>
+    private ResourceModel WholeCheckpoints()
+    {
+        int slowest = Scarcest(Enumerable.Range(0, _containers.Count).Where(c => _containers[c].Role == NodeRole.Validator),
+            c => (CheckpointTimes(c).Cpu + CheckpointTimes(c).Disk) / _layout.StoreOf(c).Whole!.Entries);
+        int entries = _layout.StoreOf(slowest).Whole!.Entries;
+        (double cpu, double disk) = CheckpointTimes(slowest);
+        return new ResourceModel
+        {
+            Resource = Resources.Checkpoints,
+            Law = "checkpoints",
+            Keys = ["deployment.containers[].memory", "batching.maxTransactions", "machine.coreSpeed", "costs.diskBandwidth"],
+            Use = d => d.Batches * (cpu + disk + (cpu * Stretch(d.Paused[slowest]))) / entries / _running,
+            Where = _ => "every validator",
+            Formula = d => $"{Figures.Scaled(entries)} entries between whole checkpoints x {Figures.Number(d.Tps / d.Batches)} "
+                + $"transactions / ({Figures.Time(cpu)} of CPU time + {Figures.Time(disk)} of disk time){Collecting(d.Paused[slowest])}",
+        };
+    }
+
     private (double Cpu, double Disk) CheckpointTimes(int container)
     {
         StoreModel store = _layout.StoreOf(container);
         DiskModel disk = _layout.DiskOf(_layout.Machine[container]);
+        if (store.Whole is { } whole)
+            return (whole.CpuNs(_experiment.Costs.Node) / 1e9, _experiment.Storage.Sync == SyncMode.None
+                ? 0 : (whole.Syncs * disk.SyncLatency.Seconds) + (whole.Bytes / disk.Writes.BytesPerSecond));
         return (store.CheckpointNs(_experiment.Costs.Node, store.CheckpointTransactionsMax) / 1e9, _experiment.Storage.Sync == SyncMode.None
             ? 0 : disk.SyncLatency.Seconds + (store.ChangedBytes(store.CheckpointTransactionsMax) / disk.Writes.BytesPerSecond));
     }

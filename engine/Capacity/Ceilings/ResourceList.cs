@@ -59,7 +59,7 @@ internal sealed partial class ResourceList
             yield break;
         yield return EventLoop();
         if (_experiment.Storage.Engine != StateEngine.Memory)
-            yield return Checkpoints();
+            yield return _experiment.Storage.WritesWholeCheckpoints ? WholeCheckpoints() : Checkpoints();
     }
 
     private ResourceModel Verification(int[] containers) => new()

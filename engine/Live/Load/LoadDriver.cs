@@ -56,11 +56,16 @@ public sealed class LoadDriver : IAsyncDisposable
             Secret = ClusterSecret.Load(experiment.Live.Secret),
             Security = Security,
         };
+        bool isOrdered = experiment.Storage.Nonces == NonceRule.Ordered;
+        if (isOrdered && driver != 0)
+            log("nonces are ordered: if another driver sends to the same node at the same time, the ledger skips transfers as too old");
+        List<NodeId> lanes = [.. experiment.Deployment.Nodes(experiment.Workload.SubmitTo)];
         for (int i = 0; i < origins.Length; i++)
         {
             var clock = new ArrivalClock(
                 curve, shares[i], experiment.Workload.Arrival, (i + 1.0) / origins.Length, seeds.Derive("arrivals", origins[i].Key));
-            var source = new TransferSource(experiment, Keys, (driver * 1024) + (uint)i + 1);
+            PayerLane? lane = isOrdered ? new PayerLane(lanes.IndexOf(origins[i]), lanes.Count, TimeProvider.System.GetUtcNow()) : null;
+            var source = new TransferSource(experiment, Keys, (driver * 1024) + (uint)i + 1, lane);
             _origins.Add(new OriginDriver(
                 origins[i], LiveNode.EndPointOf(targets[origins[i]]), clock, source, options, journal, Acknowledged, log));
         }

@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Live.Nodes;
 
@@ -11,7 +13,9 @@ namespace Aurigraph.Live.Nodes;
 /// <param name="verifier">Checks signatures; null if transactions are not signed.</param>
 /// <param name="entriesMax">Number of transactions remembered.</param>
 /// <param name="time">Clock for the times in a status.</param>
-internal sealed class HttpSubmissions(Action<TransactionGroup> submit, ITransactionVerifier? verifier, int entriesMax, TimeProvider time)
+/// <param name="nonces">Reports what the ledger finds for nonces; null unless they are ordered and this node executes.</param>
+internal sealed class HttpSubmissions(
+    Action<TransactionGroup> submit, ITransactionVerifier? verifier, int entriesMax, TimeProvider time, NonceReports? nonces = null)
 {
     private const int IdBytes = 16;
 
@@ -54,18 +58,30 @@ internal sealed class HttpSubmissions(Action<TransactionGroup> submit, ITransact
 
     private void Remember(Entry made)
     {
-        if (!_byId.ContainsKey(made.Id))
+        if (!Forget(made.Id))
             _order.Enqueue(made.Id);
         _byId[made.Id] = made;
+        nonces?.Expect(made.Transfer, made.OnNonce);
         while (_order.Count > entriesMax)
-            _byId.Remove(_order.Dequeue());
+            Forget(_order.Dequeue());
+    }
+
+    private bool Forget(string id)
+    {
+        if (!_byId.Remove(id, out Entry? known))
+            return false;
+        nonces?.Forget(known.Transfer, known.OnNonce);
+        return true;
     }
 
     private sealed class Entry(string id, ReadOnlyMemory<byte> bytes, TimeProvider time) : ISubmitter
     {
         private readonly DateTimeOffset _admitted = time.GetUtcNow();
         private volatile string? _rejection;
+        private volatile string? _nonceStatus;
         private long _finalTicks;
+
+        public Transfer Transfer => Transfer.Read(bytes.Span);
 
         public string Id { get; } = id;
 
@@ -77,9 +93,19 @@ internal sealed class HttpSubmissions(Action<TransactionGroup> submit, ITransact
             {
                 long ticks = Interlocked.Read(ref _finalTicks);
                 string status = _rejection is not null ? "REJECTED" : ticks > 0 ? "FINALIZED" : "PENDING";
-                return new TransactionStatus(Id, status, _admitted, ticks > 0 ? new DateTimeOffset(ticks, TimeSpan.Zero) : null, bytes);
+                return new TransactionStatus(Id, status, _admitted, ticks > 0 ? new DateTimeOffset(ticks, TimeSpan.Zero) : null, bytes)
+                {
+                    NonceStatus = _nonceStatus,
+                };
             }
         }
+
+        public void OnNonce(NonceStatus status) => _nonceStatus = status switch
+        {
+            NonceStatus.New => "NEW",
+            NonceStatus.Used => "USED",
+            _ => "TOO_OLD",
+        };
 
         public void OnFinal(int first, int count) => Interlocked.Exchange(ref _finalTicks, time.GetUtcNow().UtcTicks);
 

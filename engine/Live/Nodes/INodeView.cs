@@ -60,6 +60,9 @@ public sealed record NodeIdentity
 
     /// <summary>Number of accounts.</summary>
     public required long Accounts { get; init; }
+
+    /// <summary>Whether the nonces of each payer must rise.</summary>
+    public bool OrdersNonces { get; init; }
 }
 
 /// <summary>Measurements of a node. Counters start with its process. Values that the node does not measure are null.</summary>
@@ -166,4 +169,9 @@ public sealed record SubmissionOutcome(string? Id, string? Rejection);
 /// <param name="FinalizedAt">When the node that admitted it knew it to be final; null until then.</param>
 /// <param name="Bytes">The whole transaction.</param>
 public sealed record TransactionStatus(
-    string Id, string Status, DateTimeOffset AdmittedAt, DateTimeOffset? FinalizedAt, ReadOnlyMemory<byte> Bytes);
+    string Id, string Status, DateTimeOffset AdmittedAt, DateTimeOffset? FinalizedAt, ReadOnlyMemory<byte> Bytes)
+{
+    /// <summary>With ordered nonces, once this node has applied the batch: NEW if the transaction was executed, USED or TOO_OLD if it was
+    /// skipped. Otherwise null.</summary>
+    public string? NonceStatus { get; init; }
+}

@@ -146,7 +146,8 @@ internal sealed class LiveNode : IAsyncDisposable
         _opened.OnClosing(system.Terminate);
         EventLoop loop = NodeActorSystem.LoopOf(system);
         _pause = new LoopPause(loop);
-        INodeProbe probe = new ProbeChain(meter, new SubmitterProbe());
+        NonceReports? nonces = settings is { IsOrigin: true, KeepsAccounts: true, Accounts.HasNonces: true } ? new NonceReports(Id) : null;
+        INodeProbe probe = new ProbeChain(nonces is null ? meter : new ProbeChain(meter, nonces), new SubmitterProbe());
         var gate = new AdmissionGate(
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
             journal is null ? probe : new ProbeChain(journal, probe));
@@ -178,7 +179,7 @@ internal sealed class LiveNode : IAsyncDisposable
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         HttpSubmissions? submissions = settings.IsOrigin
-            ? new HttpSubmissions(Submit, _shared.Verifier, _shared.Budget.RememberedSubmissions, TimeProvider.System)
+            ? new HttpSubmissions(Submit, _shared.Verifier, _shared.Budget.RememberedSubmissions, TimeProvider.System, nonces)
             : null;
         await OpenEndpointsAsync(new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions), addresses, credentials)
             .ConfigureAwait(false);
@@ -202,7 +203,8 @@ internal sealed class LiveNode : IAsyncDisposable
         var stored = NodeStorageSettings.Of(
             experiment.Live.Cluster, Id, fitted, experiment.Storage, AccountsOnDisk(experiment, settings),
             experiment.Workload.Accounts.AtStart);
-        stored = stored with { Disk = _faults?.Disk, State = stored.State with { SharedCache = _shared.Cache } };
+        AccountSettings? whole = settings.WholeCheckpointEntries is null ? null : settings.Accounts;
+        stored = stored with { Disk = _faults?.Disk, State = stored.State with { SharedCache = _shared.Cache, WholeAccounts = whole } };
         NodeStorage storage = _opened.Add(StorageProvider.Open(_options.DataFolder(Id), stored, Break, TimeProvider.System));
         foreach (RecoveryNote note in storage.RecoveryNotes)
             Log(note.ToString());
@@ -264,7 +266,10 @@ internal sealed class LiveNode : IAsyncDisposable
             },
             Origin = settings.Origin with { BatchBytes = ProcessBudget.BatchBytes(experiment) },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
-            Accounts = new AccountSettings(experiment.Workload.Accounts.Count, InitialBalance),
+            Accounts = new AccountSettings(experiment.Workload.Accounts.Count, InitialBalance)
+            {
+                HasNonces = experiment.Storage.Nonces == NonceRule.Ordered,
+            },
             IncarnationFloor = Storage.Folders.NodeIdentity.IncarnationFloor,
         };
     }
@@ -325,6 +330,7 @@ internal sealed class LiveNode : IAsyncDisposable
         TransactionSize = (int)experiment.Workload.TransactionSize.Bytes,
         SignatureSize = (int)experiment.Crypto.SignatureSize.Bytes,
         Accounts = experiment.Workload.Accounts.Count,
+        OrdersNonces = experiment.Storage.Nonces == NonceRule.Ordered,
     };
 
     /// <summary>Converts an address for sockets. A host name is looked up at each connection.</summary>

@@ -1,6 +1,7 @@
 using Aurigraph.Consensus.Log;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Load;
+using Aurigraph.Live.Transactions;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
@@ -102,6 +103,7 @@ internal sealed class LogAudit(ExperimentDefinition experiment, IReadOnlyList<st
         int size = (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
         var seen = new HashSet<ulong>();
         var recent = new RecentTransfers([]);
+        Dictionary<long, NonceWindow>? windows = experiment.Storage.Nonces == NonceRule.Ordered ? [] : null;
         var applied = new Dictionary<NodeId, (long Incarnation, long Sequence)>();
         long repeated = 0;
         foreach (CommittedEntry entry in holder.CommittedLog(committed))
@@ -112,8 +114,8 @@ internal sealed class LogAudit(ExperimentDefinition experiment, IReadOnlyList<st
             for (int at = 0; at + size <= content.Length; at += size)
             {
                 var transfer = Transfer.Read(content[at..]);
-                if (recent.TryAdd(transfer))
-                    repeated += seen.Add(transfer.Nonce) ? 0 : 1;
+                if (windows is null ? recent.TryAdd(transfer) : TryUse(windows, transfer))
+                    repeated += seen.Add(windows is null ? transfer.Nonce : PayerLane.SerialOf(transfer.Nonce)) ? 0 : 1;
             }
             recent.Commit();
         }
@@ -129,6 +131,16 @@ internal sealed class LogAudit(ExperimentDefinition experiment, IReadOnlyList<st
             violations.Add($"acknowledged is committed: {missing} transactions "
                 + "that were acknowledged to the driver are missing from the committed log");
         return missing;
+    }
+
+    /// <summary>Whether the ledger executes a transfer with an ordered nonce.</summary>
+    private static bool TryUse(Dictionary<long, NonceWindow> windows, in Transfer transfer)
+    {
+        NonceWindow window = windows.GetValueOrDefault(transfer.From);
+        if (window.StatusOf(transfer.Nonce) != NonceStatus.New)
+            return false;
+        windows[transfer.From] = window.With(transfer.Nonce);
+        return true;
     }
 
     /// <summary>Whether an entry repeats an earlier batch. Such an entry has no effect.</summary>

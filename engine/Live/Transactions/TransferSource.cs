@@ -15,6 +15,8 @@ public sealed class TransferSource
     private readonly AccountDraw _accounts;
     private readonly SeededGenerator _amounts;
     private readonly ulong _first;
+    private readonly PayerLane? _lane;
+    private readonly long _accountCount;
     private ulong _made;
 
     /// <summary>Prepares the transactions of one driver.</summary>
@@ -22,21 +24,25 @@ public sealed class TransferSource
     /// <param name="keys">Keys to sign with; null for no signatures.</param>
     /// <param name="driver">Number of the driver. It must be unique among all drivers of the scenario and all their runs, because the
     /// nonces depend on it.</param>
-    public TransferSource(ExperimentDefinition experiment, AccountKeys? keys, uint driver)
+    /// <param name="lane">Where nonces are ordered, the payers and nonces to use. Without it, nonces there count from 1, so that they
+    /// make no other transfer too old.</param>
+    public TransferSource(ExperimentDefinition experiment, AccountKeys? keys, uint driver, PayerLane? lane = null)
     {
+        (_lane, _accountCount) = (lane, experiment.Workload.Accounts.Count);
         _payload = (int)experiment.Workload.TransactionSize.Bytes;
         _keys = keys;
         Size = _payload + (keys?.Scheme.SignatureSize ?? 0);
         var seeds = new SeededGenerator(experiment.Seed);
         _accounts = new AccountDraw(experiment.Workload.Accounts, seeds.Derive("accounts", driver));
         _amounts = seeds.Derive("amounts", driver);
-        _first = (ulong)driver << 40;
+        _first = lane?.SerialBase ?? (experiment.Storage.Nonces == NonceRule.Ordered ? 0 : (ulong)driver << 40);
     }
 
     /// <summary>Size of a transaction in bytes.</summary>
     public int Size { get; }
 
-    /// <summary>Nonce of the first transaction. The others follow in sequence.</summary>
+    /// <summary>Nonce of the first transaction, or its serial number in a <see cref="PayerLane"/>. The others follow in
+    /// sequence.</summary>
     public ulong FirstNonce => _first + 1;
 
     /// <summary>Creates the next transactions, one after the other in one array.</summary>
@@ -58,6 +64,8 @@ public sealed class TransferSource
     private void WriteOne(Span<byte> bytes)
     {
         var transfer = new Transfer(_accounts.Next(), _accounts.Next(), 1 + _amounts.NextInt64(MaxAmount), _first + ++_made);
+        if (_lane is { } lane)
+            transfer = transfer with { From = lane.PayerNear(transfer.From, _accountCount), Nonce = PayerLane.NonceOf(transfer.Nonce) };
         transfer.Write(bytes);
         _keys?.Sign(transfer.From, bytes);
     }

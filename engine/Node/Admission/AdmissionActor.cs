@@ -17,6 +17,9 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
     private readonly Queue<TransactionGroup> _waitingForLock = new();
     private bool _isLocked;
 
+    // The groups that are being checked; null if they may overtake each other. The mempool bounds them.
+    private readonly Turns<SignaturesChecked>? _turns = settings.Origin.KeepsOrder ? new() : null;
+
     /// <inheritdoc/>
     protected override void OnReceive(object message)
     {
@@ -26,10 +29,10 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
                 Admit(submission.Group);
                 break;
             case RequestsReceived received:
-                Check(received.Group);
+                Check(received.Group, received.Turn);
                 break;
             case SignaturesChecked done:
-                Forward(done);
+                OnChecked(done);
                 break;
             case LockReleased released:
                 _isLocked = false;
@@ -60,15 +63,16 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         }
         mempool.Take(taken);
         TransactionGroup admitted = group.Take(taken);
+        long turn = _turns?.Begin() ?? 0;
         if (_settings.RequestsCost)
             ports.Compute.Run(
                 new ComputeJob(ComputeKind.ReceiveRequests, taken, bytes, _settings.VerifyParallelism),
-                Self, new RequestsReceived(admitted));
+                Self, new RequestsReceived(admitted, turn));
         else
-            Check(admitted);
+            Check(admitted, turn);
     }
 
-    private void Check(TransactionGroup admitted)
+    private void Check(TransactionGroup admitted, long turn)
     {
         int taken = admitted.Count;
         long bytes = taken * _settings.TransactionBytes;
@@ -80,11 +84,20 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
             ports.Probe.On(new Admitted(settings.Self, taken));
         var job = new ComputeJob(ComputeKind.VerifySignatures, taken, bytes, _settings.VerifyParallelism, check is null ? null : check.Run);
         if (!_settings.Signed)
-            Forward(admitted);
-        else if (check is null && !_settings.HasSerialSection)
+            OnChecked(new SignaturesChecked(admitted, null, turn));
+        else if (check is null && !_settings.HasSerialSection && _turns is null)
             ports.Compute.Run(job, batching, admitted); // Nothing is left to decide here.
         else
-            ports.Compute.Run(job, Self, new SignaturesChecked(admitted, check));
+            ports.Compute.Run(job, Self, new SignaturesChecked(admitted, check, turn));
+    }
+
+    private void OnChecked(SignaturesChecked done)
+    {
+        if (_turns is null)
+            Forward(done);
+        _turns?.Complete(done.Turn, done);
+        while (_turns?.Take() is { } next)
+            Forward(next);
     }
 
     private void Forward(SignaturesChecked done)
@@ -144,11 +157,11 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         ports.Memory.Release(MemoryAccount.Mempool, bytes);
     }
 
-    private sealed record RequestsReceived(TransactionGroup Group);
+    private sealed record RequestsReceived(TransactionGroup Group, long Turn);
 
     private sealed record LockReleased(TransactionGroup Group);
 
-    private sealed record SignaturesChecked(TransactionGroup Group, SignatureCheck? Check);
+    private sealed record SignaturesChecked(TransactionGroup Group, SignatureCheck? Check, long Turn);
 }
 
 /// <summary>Submits client transactions.</summary>

@@ -14,6 +14,10 @@ namespace Aurigraph.Node.Batching;
 internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IActorRef origin) : UntypedActor
 {
     private readonly OriginSettings _settings = settings.Origin;
+
+    // The batches whose digests are being computed; null if they may overtake each other. The mempool bounds them.
+    private readonly Turns<BatchDigested>? _turns = settings.Origin.KeepsOrder ? new() : null;
+
     private List<TransactionGroup> _groups = [];
     private int _count;
     private int _underWay;
@@ -47,15 +51,24 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
                     OnTimer(aged.Due);
                 break;
             case BatchDigested digested:
-                digested.Batch.ClosedAt = ports.Clock.Now;
-                digested.Batch.Number = ++_closed;
-                ports.Probe.On(new BatchClosed(settings.Self, digested.Batch, digested.Cause));
-                origin.Tell(digested.Batch);
+                if (_turns is null)
+                    HandOver(digested);
+                _turns?.Complete(digested.Turn, digested);
+                while (_turns?.Take() is { } next)
+                    HandOver(next);
                 break;
             default:
                 Unhandled(message);
                 break;
         }
+    }
+
+    private void HandOver(BatchDigested digested)
+    {
+        digested.Batch.ClosedAt = ports.Clock.Now;
+        digested.Batch.Number = ++_closed;
+        ports.Probe.On(new BatchClosed(settings.Self, digested.Batch, digested.Cause));
+        origin.Tell(digested.Batch);
     }
 
     private void Add(TransactionGroup group)
@@ -162,10 +175,10 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
         ports.Compute.Run(
             new ComputeJob(
                 ComputeKind.CloseBatch, batch.Count, batch.Bytes, 1, batch.IsMaterialised ? (_, _) => batch.Assemble() : null),
-            Self, new BatchDigested(batch, cause));
+            Self, new BatchDigested(batch, cause, _turns?.Begin() ?? 0));
     }
 
     private sealed record BatchAged(VirtualTime Due);
 
-    private sealed record BatchDigested(OriginBatch Batch, BatchCloseReason Cause);
+    private sealed record BatchDigested(OriginBatch Batch, BatchCloseReason Cause, long Turn);
 }

@@ -35,7 +35,8 @@ internal sealed class ReplicaLog
         NodeSettings settings, NodePorts ports, IOrderingCore core, BatchOrdering ordering, IActorRef self, Action<DurableWrite> stored)
     {
         (_settings, _ports, _core, _ordering, _self, _stored) = (settings, ports, core, ordering, self, stored);
-        _compaction = new LogCompaction(core, settings.Replica.RetainedEntries, settings.Replica.EntriesForLaggards);
+        _compaction = new LogCompaction(
+            core, settings.Replica.RetainedEntries, settings.Replica.EntriesForLaggards, settings.WholeCheckpointEntries ?? 0);
         _memory = new LogMemory(ports.Memory);
         _end = core.LastIndex;
     }

@@ -1,3 +1,5 @@
+using Aurigraph.Node.Ledger;
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Events;
@@ -7,9 +9,15 @@ namespace Aurigraph.Node.Events;
 /// <param name="Index">The entry.</param>
 /// <param name="Content">The executed transactions, one after the other; empty if they are only described.</param>
 /// <param name="Size">The size of one transaction in bytes.</param>
-/// <param name="Repeated">How many were skipped because they had been executed before.</param>
+/// <param name="Repeated">How many were skipped because they had been executed before, or because their nonce is too old.</param>
 public sealed record Executed(NodeId Node, LogIndex Index, ReadOnlyMemory<byte> Content, int Size, int Repeated) : NodeEvent(Node)
 {
+    /// <summary>The batch with all its transactions; null unless nonces are ordered.</summary>
+    public BatchBody? Batch { get; init; }
+
+    /// <summary>The status of the nonce of each transaction in <see cref="Batch"/>; empty unless nonces are ordered.</summary>
+    public ReadOnlyMemory<NonceStatus> Nonces { get; init; }
+
     /// <inheritdoc/>
     public override string Text => Repeated == 0
         ? $"executes entry {Index}" : $"executes entry {Index} and skips {EventText.Transactions(Repeated)} that it has executed before";

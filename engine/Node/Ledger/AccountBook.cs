@@ -5,13 +5,14 @@ namespace Aurigraph.Node.Ledger;
 
 /// <summary>The balances of all accounts in memory, for runs with materialised transactions. Transfers conserve the sum of balances; a
 /// transfer that its payer cannot afford, or that refers to an unknown account, has no effect. Keeps a hash over all balances up to date,
-/// and tracks changes since the last checkpoint by page. Not thread-safe.</summary>
+/// and tracks changes since the last checkpoint by page. Also holds the nonces of payers, if they are ordered. Not
+/// thread-safe, except for <see cref="Freeze"/>.</summary>
 public sealed class AccountBook
 {
     /// <summary>Number of balances in a page.</summary>
     public const int PageSize = 512;
 
-    private readonly long[] _balances;
+    private readonly FreezableWords _words;
     private readonly bool[] _changed;
     private readonly List<int> _changedPages = [];
 
@@ -20,8 +21,8 @@ public sealed class AccountBook
     public AccountBook(AccountSettings settings)
     {
         Settings = settings;
-        _balances = new long[settings.Count];
-        Array.Fill(_balances, settings.InitialBalance);
+        _words = new FreezableWords(new long[settings.Words]);
+        Balances.Fill(settings.InitialBalance);
         _changed = new bool[(settings.Count + PageSize - 1) / PageSize];
     }
 
@@ -40,7 +41,7 @@ public sealed class AccountBook
         get
         {
             Int128 sum = 0;
-            foreach (long balance in _balances)
+            foreach (long balance in Balances)
                 sum += balance;
             return sum;
         }
@@ -49,9 +50,49 @@ public sealed class AccountBook
     /// <summary>Whether the sum of all balances is the initial one.</summary>
     public bool IsConserved => Total == (Int128)Settings.InitialBalance * Settings.Count;
 
+    private Span<long> Balances => _words.Current[..(int)Settings.Count];
+
     /// <summary>Returns the balance of an account.</summary>
     /// <param name="account">The account number, from 0.</param>
-    public long Balance(long account) => _balances[account];
+    public long Balance(long account) => Balances[checked((int)account)];
+
+    /// <summary>Checks the nonce of a transfer that is about to be executed, and marks it as used if it is new. Only with
+    /// <see cref="AccountSettings.HasNonces"/>. The nonce of an unknown payer is always new: such a transfer has no effect.</summary>
+    public NonceStatus UseNonce(in Transfer transfer)
+    {
+        if ((ulong)transfer.From >= (ulong)Settings.Count)
+            return NonceStatus.New;
+        long at = Settings.Count + (2 * transfer.From);
+        var window = new NonceWindow((ulong)_words[at], (ulong)_words[at + 1]);
+        NonceStatus status = window.StatusOf(transfer.Nonce);
+        if (status != NonceStatus.New)
+            return status;
+        window = window.With(transfer.Nonce);
+        (_words[at], _words[at + 1]) = ((long)window.Highest, (long)window.Marks);
+        return status;
+    }
+
+    /// <summary>Takes the memory that <see cref="Freeze"/> needs: as much again, and two bits for each number.</summary>
+    public void ReserveForFreezing() => _words.Reserve();
+
+    /// <summary>Returns all accounts as they are now, without copying them. Another thread may read them while this book changes.</summary>
+    /// <exception cref="InvalidOperationException">The last result has not been read to its end.</exception>
+    public FrozenAccounts Freeze()
+    {
+        _words.Freeze();
+        return new FrozenAccounts(_words, Settings);
+    }
+
+    /// <summary>Replaces balances and nonces with stored ones. Not while the book is frozen.</summary>
+    /// <param name="first">The place of the first number among the <see cref="AccountSettings.Words"/>, from 0.</param>
+    /// <param name="words">The numbers; they must lie within the book.</param>
+    public void Load(long first, ReadOnlySpan<long> words)
+    {
+        Span<long> target = _words.Current.Slice((int)first, words.Length);
+        for (int i = 0; i < words.Length && first + i < Settings.Count; i++)
+            Hash = Hash - Fingerprint(first + i, target[i]) + Fingerprint(first + i, words[i]);
+        words.CopyTo(target);
+    }
 
     /// <summary>Applies concatenated transactions.</summary>
     /// <param name="content">The bytes of the transactions.</param>
@@ -70,12 +111,12 @@ public sealed class AccountBook
     /// <returns>Whether it had an effect.</returns>
     public bool Apply(in Transfer transfer)
     {
-        if (!transfer.IsWithin(Settings) || !transfer.IsCovered(_balances[transfer.From], _balances[transfer.To]))
+        if (!transfer.IsWithin(Settings) || !transfer.IsCovered(_words[transfer.From], _words[transfer.To]))
             return false;
         if (transfer.From == transfer.To || transfer.Amount == 0)
             return true;
-        Set(transfer.From, _balances[transfer.From] - transfer.Amount);
-        Set(transfer.To, _balances[transfer.To] + transfer.Amount);
+        Set(transfer.From, _words[transfer.From] - transfer.Amount);
+        Set(transfer.To, _words[transfer.To] + transfer.Amount);
         return true;
     }
 
@@ -95,7 +136,7 @@ public sealed class AccountBook
 
     /// <summary>Returns the balances of a page.</summary>
     /// <param name="page">The page number, from 0.</param>
-    public ReadOnlySpan<long> Page(int page) => _balances.AsSpan(page * PageSize, Math.Min(PageSize, _balances.Length - (page * PageSize)));
+    public ReadOnlySpan<long> Page(int page) => Balances.Slice(page * PageSize, Math.Min(PageSize, Balances.Length - (page * PageSize)));
 
     /// <summary>Replaces the balances of a page with stored ones.</summary>
     /// <param name="page">The page number, from 0.</param>
@@ -105,20 +146,14 @@ public sealed class AccountBook
     {
         if ((uint)page >= (uint)PageCount || bytes.Length != Page(page).Length * sizeof(long))
             throw new ArgumentException(
-                $"Page {page} with {bytes.Length} bytes does not fit {_balances.Length} accounts in {PageCount} pages.", nameof(page));
-        ReadOnlySpan<long> balances = MemoryMarshal.Cast<byte, long>(bytes);
-        for (int i = 0; i < balances.Length; i++)
-        {
-            long account = ((long)page * PageSize) + i;
-            Hash = Hash - Fingerprint(account, _balances[account]) + Fingerprint(account, balances[i]);
-            _balances[account] = balances[i];
-        }
+                $"Page {page} with {bytes.Length} bytes does not fit {Settings.Count} accounts in {PageCount} pages.", nameof(page));
+        Load((long)page * PageSize, MemoryMarshal.Cast<byte, long>(bytes));
     }
 
     private void Set(long account, long balance)
     {
-        Hash = Hash - Fingerprint(account, _balances[account]) + Fingerprint(account, balance);
-        _balances[account] = balance;
+        Hash = Hash - Fingerprint(account, _words[account]) + Fingerprint(account, balance);
+        _words[account] = balance;
         int page = (int)(account / PageSize);
         if (_changed[page])
             return;

@@ -3,4 +3,12 @@ namespace Aurigraph.Node.Ledger;
 /// <summary>The accounts of a network with materialised transactions.</summary>
 /// <param name="Count">Number of accounts; at least 1.</param>
 /// <param name="InitialBalance">Initial balance of each account; not negative.</param>
-public sealed record AccountSettings(long Count, long InitialBalance);
+public sealed record AccountSettings(long Count, long InitialBalance)
+{
+    /// <summary>Whether each account has a <see cref="NonceWindow"/>. Must be the same on all nodes, from the first entry on.</summary>
+    public bool HasNonces { get; init; }
+
+    /// <summary>How many numbers of eight bytes all accounts have in a snapshot or a whole checkpoint: first all balances, then the
+    /// highest nonce and the marks of each window.</summary>
+    public long Words => HasNonces ? 3 * Count : Count;
+}

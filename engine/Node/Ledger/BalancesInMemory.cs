@@ -5,7 +5,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ledger;
 
-/// <summary>Holds all balances in memory and writes them to checkpoints.</summary>
+/// <summary>Holds all balances in memory and writes them to checkpoints: the pages that changed, or all accounts if the store takes
+/// whole checkpoints.</summary>
 /// <param name="self">The node.</param>
 /// <param name="accounts">The balances.</param>
 /// <param name="store">Receives the checkpoints.</param>
@@ -14,11 +15,14 @@ namespace Aurigraph.Node.Ledger;
 internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IStateStore store, int transactionSize, IActorRef ledger)
     : ILedgerBalances
 {
+    /// <summary>The balances.</summary>
+    public AccountBook Accounts => accounts;
+
     /// <inheritdoc/>
     public ulong Hash => accounts.Hash;
 
     /// <inheritdoc/>
-    public bool CanCaptureWhileApplying => false;
+    public bool CanCaptureWhileApplying => store.Whole is not null;
 
     /// <inheritdoc/>
     public bool Fetch(LogIndex index, BatchBody body) => true;
@@ -34,6 +38,11 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     /// <inheritdoc/>
     public void Checkpoint(LedgerState state, long bytes)
     {
+        if (store.Whole is { } whole)
+        {
+            whole.Checkpoint(state, accounts.Freeze(), ledger, new CheckpointDurable(state));
+            return;
+        }
         if (!accounts.IsConserved)
             throw new InvariantException(self,
                 $"transfers did not conserve money: at entry {state.Applied}, the balances add up to {accounts.Total}");
@@ -45,7 +54,13 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     {
     }
 
-    /// <inheritdoc/>
-    public void Capture(LedgerState state, NodeId taker) =>
-        ledger.Tell(new StateCaptured(state, taker) { Content = LedgerStateCodec.Write(state, accounts) });
+    /// <summary>With whole checkpoints, sends the last one instead of a copy of the current state. The log still has all entries after
+    /// it.</summary>
+    public void Capture(LedgerState state, NodeId taker)
+    {
+        if (store.Whole is { } whole)
+            whole.TakeImage(ledger, image => new StateCaptured(image?.State ?? LedgerState.Empty, taker) { Image = image });
+        else
+            ledger.Tell(new StateCaptured(state, taker) { Content = LedgerStateCodec.Write(state, accounts) });
+    }
 }

@@ -23,8 +23,25 @@ internal sealed class Execution(BatchBody body, int size)
     /// <summary>Number of transactions that are left out.</summary>
     public int Repeated { get; private set; }
 
+    /// <summary>The status of the nonce of each transaction in <see cref="Body"/>; empty unless nonces are ordered.</summary>
+    public ReadOnlyMemory<NonceStatus> Nonces { get; private set; }
+
     /// <summary>Leaves out transactions that were already executed, and remembers the others as executed.</summary>
-    public void SkipRepeated(RecentTransfers recent)
+    public void SkipRepeated(RecentTransfers recent) => Skip(recent, null);
+
+    /// <summary>Leaves out transactions whose nonce is not new for their payer, and marks the nonces of the others as used.</summary>
+    public void SkipUsedNonces(AccountBook accounts)
+    {
+        var statuses = new NonceStatus[Content.Length / Size];
+        var transfers = new TransferReader(Content.Span, Size);
+        for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
+            statuses[i] = accounts.UseNonce(transfer);
+        Nonces = statuses;
+        if (Array.Exists(statuses, s => s != NonceStatus.New))
+            Skip(null, statuses);
+    }
+
+    private void Skip(RecentTransfers? recent, NonceStatus[]? statuses)
     {
         ReadOnlySpan<byte> all = Body.Payload.Content.Span;
         byte[]? kept = null;
@@ -32,7 +49,7 @@ internal sealed class Execution(BatchBody body, int size)
         var transfers = new TransferReader(all, Size);
         for (int at = 0; transfers.TryRead(out Transfer transfer); at += Size)
         {
-            bool isNew = recent.TryAdd(transfer);
+            bool isNew = recent?.TryAdd(transfer) ?? statuses![at / Size] == NonceStatus.New;
             if (!isNew && kept is null)
             {
                 kept = all.ToArray();

@@ -42,8 +42,11 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     // Only without balances: the last entry that was announced to the store.
     private LogIndex _prefetched;
 
-    // Whether a snapshot is replacing the balances on disk. Nothing is applied or captured meanwhile.
+    // Whether a snapshot is replacing the balances from disk. Nothing is applied or captured meanwhile.
     private bool _restoring;
+
+    // A snapshot that waits for an overtaken job, because it is loaded into the accounts that the job changes.
+    private SnapshotDurable? _waitingSnapshot;
 
     // What the probe was told last.
     private bool _stalled;
@@ -59,6 +62,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             return;
         }
         var accounts = new AccountBook(settings.Accounts!);
+        if (ports.State.Whole is not null)
+            accounts.ReserveForFreezing();
         ports.State.ReadAccounts(accounts);
         _balances = InMemory(accounts);
     }
@@ -110,6 +115,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                 // Ignore a batch that a snapshot has overtaken; the snapshot includes it.
                 if (applied.Index == _applying)
                     OnExecuted(applied);
+                else if (_waitingSnapshot is { } waiting)
+                    LoadSnapshot(waiting);
                 return true;
             case CheckpointDurable kept:
                 _checkpoints.OnDurable(kept);
@@ -128,8 +135,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                     Execute(fetched.Index, body);
                 return true;
             case SnapshotDurable kept:
-                if (_restoring)
-                    _balances = new BalancesOnDisk(settings, ports.State.Balances!, owner);
+                if (_restoring && ports.State.Balances is { } stored)
+                    _balances = new BalancesOnDisk(settings, stored, owner);
                 _restoring = false;
                 _reports.Enqueue(new StateRestored(kept.State, kept.Dropped));
                 Work();
@@ -145,11 +152,18 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _applyingBody = null;
         _computing = false;
         if (applied.Execution is { } execution)
-            ports.Probe.On(new Executed(settings.Self, applied.Index, execution.Content, execution.Size, execution.Repeated));
+            ReportExecution(applied.Index, execution);
         Finish(_backlog.Dequeue().Carrying(applied.Body));
         SendState();
         Work();
     }
+
+    private void ReportExecution(LogIndex index, Execution execution) =>
+        ports.Probe.On(new Executed(settings.Self, index, execution.Content, execution.Size, execution.Repeated)
+        {
+            Batch = execution.Nonces.IsEmpty ? null : execution.Body,
+            Nonces = execution.Nonces,
+        });
 
     private void Work()
     {
@@ -186,7 +200,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// after them becomes a job, so other messages get their turn.</summary>
     private void ApplyShortBatches()
     {
-        if (_balances is not BalancesInMemory balances || _applying != LogIndex.Zero)
+        if (_balances is not BalancesInMemory balances || _applying != LogIndex.Zero || _restoring)
             return;
         List<EntryApplied>? group = null;
         (long items, long bytes) = (0, 0);
@@ -198,9 +212,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                 break;
             SetStalled(false);
             var execution = new Execution(body, (int)settings.Origin.TransactionBytes);
-            _book.Prepare(execution);
-            balances.Apply(next.Entry.Index, execution.New);
-            ports.Probe.On(new Executed(settings.Self, next.Entry.Index, execution.Content, execution.Size, execution.Repeated));
+            Prepare(execution);
+            ApplyTo(balances, next.Entry.Index, execution);
+            ReportExecution(next.Entry.Index, execution);
             (group ??= []).Add(Record(_backlog.Dequeue()));
         }
         if (group is null)
@@ -239,7 +253,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             job = job with { Parallelism = 1, Work = Applying(balances, index, execution!) };
         }
         if (execution is not null)
-            _book.Prepare(execution);
+            Prepare(execution);
         ports.Compute.Run(job, owner, new BatchApplied(index, body, execution));
         // Only now, because batches must be announced in the order of the log.
         if (_balances is null && _backlog.Count > 1)
@@ -248,7 +262,22 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 
     // A lambda in the caller would allocate its closure on every call, also where there are no balances.
     private static Action<int, int> Applying(ILedgerBalances balances, LogIndex index, Execution execution) =>
-        (_, _) => balances.Apply(index, execution.New);
+        (_, _) => ApplyTo(balances, index, execution);
+
+    /// <summary>Ordered nonces take the place of the book's memory of recent transfers.</summary>
+    private void Prepare(Execution execution)
+    {
+        if (settings.Accounts is not { HasNonces: true })
+            _book.Prepare(execution);
+    }
+
+    /// <summary>Nonces are part of the accounts, so they change where the balances do: perhaps on another thread.</summary>
+    private static void ApplyTo(ILedgerBalances balances, LogIndex index, Execution execution)
+    {
+        if (balances is BalancesInMemory { Accounts: { Settings.HasNonces: true } accounts })
+            execution.SkipUsedNonces(accounts);
+        balances.Apply(index, execution.New);
+    }
 
     /// <summary>Looks up the balances of the next batches while the current one is applied.</summary>
     private void FetchNext(ILedgerBalances balances)
@@ -285,12 +314,16 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         {
             LedgerState state = _book.State();
             if (_balances is null)
-                _reports.Enqueue(new StateCaptured(state, taker));
+                _reports.Enqueue(new StateCaptured(Sendable(state), taker));
             else
                 _balances.Capture(state, taker);
         }
         _captureRequests.Clear();
     }
+
+    /// <summary>A node with whole checkpoints sends the last one, also if its store only models accounts.</summary>
+    private LedgerState Sendable(LedgerState current) =>
+        settings.WholeCheckpointEntries is null ? current : ports.State.Recover() ?? LedgerState.Empty;
 
     /// <summary>Returns the number and size of the transactions to execute; an operation counts as one transaction. Returns 0 if the entry
     /// changes nothing or this node does not execute transactions.</summary>
@@ -368,6 +401,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// <summary>Replaces the state with a snapshot, and drops waiting entries that the snapshot includes.</summary>
     public void Restore(RestoreState restore)
     {
+        bool wasComputing = _computing;
         _book = LedgerBook.Of(settings, restore.State);
         ports.Probe.On(new SnapshotRestored(settings.Self, restore.State));
         _applying = _prefetched = LogIndex.Zero;
@@ -386,9 +420,23 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             ports.State.Balances!.Restore(restore.State, owner, kept);
             return;
         }
+        if (ports.State.Whole is not null)
+        {
+            (_restoring, _waitingSnapshot) = (true, kept);
+            if (!wasComputing)
+                LoadSnapshot(kept);
+            return;
+        }
         if (restore.Accounts is { } accounts)
             _balances = InMemory(accounts);
         ports.State.Restore(restore.State, restore.Accounts, restore.Bytes, owner, kept);
+    }
+
+    /// <summary>Has the staged accounts loaded into the present book: a second one would not fit the memory of the node.</summary>
+    private void LoadSnapshot(SnapshotDurable kept)
+    {
+        _waitingSnapshot = null;
+        ports.State.Whole!.Restore(kept.State, ((BalancesInMemory)_balances!).Accounts, owner, kept);
     }
 
     private BalancesInMemory InMemory(AccountBook accounts) =>

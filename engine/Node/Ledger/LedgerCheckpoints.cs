@@ -5,28 +5,35 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Ledger;
 
 /// <summary>Counts the changes of the state that are not on disk yet, and writes them in the background: one checkpoint at a time, at most
-/// one per <see cref="NodeSettings.CheckpointInterval"/> unless much has changed.</summary>
+/// one per <see cref="NodeSettings.CheckpointInterval"/> unless much has changed. Whole checkpoints use no write buffers: only
+/// the entries that the log must keep make them early, or stop applying.</summary>
 internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, IActorRef owner)
 {
     /// <summary>A checkpoint is due after this many entries, because the log keeps them in memory until then.</summary>
     private const int EntriesMax = 16_384;
 
     // When the last checkpoint began, and the changes since then.
-    private VirtualTime _beganAt;
+    private VirtualTime _beganAt = settings.WholeCheckpointEntries is null ? default : ports.Clock.Now;
     private int _changedEntries;
     private long _changedBytes;
 
     // Above 0 exactly while a checkpoint is being written. These bytes still occupy the write buffers.
     private long _writingBytes;
+    private int _writingEntries;
 
-    /// <summary>Whether the changes since the last checkpoint began take half of the write buffers.</summary>
-    public bool IsHalfFull => _changedBytes >= settings.StateBuffer.Bytes / 2;
+    /// <summary>Whether the changes since the last checkpoint began take half of the room that changes have until they are
+    /// durable.</summary>
+    public bool IsHalfFull =>
+        settings.WholeCheckpointEntries is { } entries ? _changedEntries >= entries : _changedBytes >= settings.StateBuffer.Bytes / 2;
 
     /// <summary>Whether the next checkpoint should begin.</summary>
-    public bool IsDue => ports.Clock.Now - _beganAt >= settings.CheckpointInterval || IsHalfFull || _changedEntries >= EntriesMax;
+    public bool IsDue => ports.Clock.Now - _beganAt >= settings.CheckpointInterval || IsHalfFull
+        || (settings.WholeCheckpointEntries is null && _changedEntries >= EntriesMax);
 
-    /// <summary>Whether a change must wait for room in the write buffers. Empty buffers take a change of any size.</summary>
-    public bool IsBufferFull(long bytes) => _changedBytes + _writingBytes is > 0 and var used && used + bytes > settings.StateBuffer.Bytes;
+    /// <summary>Whether a change must wait for a checkpoint to make room. Empty buffers take a change of any size.</summary>
+    public bool IsBufferFull(long bytes) => settings.WholeCheckpointEntries is { } entries
+        ? (long)_changedEntries + _writingEntries >= 2L * entries
+        : _changedBytes + _writingBytes is > 0 and var used && used + bytes > settings.StateBuffer.Bytes;
 
     /// <summary>Counts an entry that has changed the state.</summary>
     public void OnChanged(long bytes) => (_changedBytes, _changedEntries) = (_changedBytes + bytes, _changedEntries + 1);
@@ -40,7 +47,7 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
     {
         if (_writingBytes > 0 || _changedBytes == 0)
             return;
-        (_beganAt, _writingBytes) = (ports.Clock.Now, _changedBytes);
+        (_beganAt, _writingBytes, _writingEntries) = (ports.Clock.Now, _changedBytes, _changedEntries);
         DropChanges();
         LedgerState state = book.State();
         if (balances is null)
@@ -52,7 +59,7 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
     /// <summary>Frees the write buffers of the checkpoint that was being written.</summary>
     public void OnDurable(CheckpointDurable kept)
     {
-        _writingBytes = 0;
+        (_writingBytes, _writingEntries) = (0, 0);
         if (kept.Changes is { } changes)
             kept.Balances!.OnCheckpointDurable(changes);
     }

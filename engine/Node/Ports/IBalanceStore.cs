@@ -5,7 +5,7 @@ namespace Aurigraph.Node.Ports;
 
 /// <summary>Account balances on disk, for a state larger than memory. No call blocks on the disk; results arrive as messages.
 /// An account that was never written holds the initial balance.</summary>
-public interface IBalanceStore
+public interface IBalanceStore : IAccountStaging
 {
     /// <summary>Hash over all balances of the last durable state, computed like <see cref="AccountBook.Hash"/>. Changes when a
     /// <see cref="Checkpoint"/> or <see cref="Restore"/> completes.</summary>
@@ -27,13 +27,6 @@ public interface IBalanceStore
     /// <param name="replyTo">Receives the completion.</param>
     /// <param name="completion">The message to send.</param>
     void Checkpoint(LedgerState state, BalanceChanges changes, long bytes, IActorRef replyTo, object completion);
-
-    /// <summary>Stages a part of the balances of an incoming snapshot for <see cref="Restore"/>, apart from the current balances. A crash
-    /// discards staged parts. Sends no completion.</summary>
-    /// <param name="offset">Byte offset within the balances. Parts must be contiguous; offset 0 starts over.</param>
-    /// <param name="balances">Balances of consecutive accounts, eight bytes each, little-endian. A part may begin and end within a
-    /// balance.</param>
-    void Stage(long offset, ReadOnlyMemory<byte> balances);
 
     /// <summary>Atomically replaces everything stored with a state and the staged balances, after all earlier requests. Sends
     /// <paramref name="completion"/> once it is durable.</summary>

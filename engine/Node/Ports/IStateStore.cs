@@ -17,6 +17,12 @@ public interface IStateStore
     /// <summary>Balances on disk. Null if the ledger holds balances in memory, or if the run keeps none.</summary>
     IBalanceStore? Balances => null;
 
+    /// <summary>Whole checkpoints of accounts in memory. Null if checkpoints hold only changes, or if the run keeps no accounts.</summary>
+    IWholeCheckpoints? Whole => null;
+
+    /// <summary>Where the accounts of an incoming snapshot go; null if they stay in memory until it is complete.</summary>
+    IAccountStaging? Staging => (IAccountStaging?)Balances ?? Whole;
+
     /// <summary>Announces a batch that will be applied soon. A store that only models accounts starts to look up the accounts of the batch;
     /// where accounts are real, the ledger does that.</summary>
     /// <param name="entry">The entry of the batch. A batch may be announced more than once.</param>

@@ -6,10 +6,10 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Snapshots;
 
 /// <summary>Assembles a snapshot from its chunks. Chunks must arrive in order; a newer snapshot replaces an unfinished one. The content is
-/// kept in memory, except for balances that are stored on disk: these go to their store chunk by chunk.</summary>
+/// kept in memory, except for accounts that are staged on disk: these go to their store chunk by chunk.</summary>
 /// <param name="accounts">The accounts of this node; null when it keeps none.</param>
-/// <param name="staging">The store for balances on disk; null when they are in memory.</param>
-internal sealed class IncomingSnapshot(AccountSettings? accounts, IBalanceStore? staging)
+/// <param name="staging">Takes the accounts to disk; null to keep them in memory.</param>
+internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStaging? staging)
 {
     private const long MaxBytes = 1L << 30;
 
@@ -68,7 +68,7 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IBalanceStore?
         new(read.State, bytes) { Accounts = read.Accounts };
 
     /// <summary>Bytes of a snapshot that are kept in memory: all of them, or those before the balances.</summary>
-    private long HeldOf(long total) => accounts is not null && staging is not null ? total - (accounts.Count * sizeof(long)) : total;
+    private long HeldOf(long total) => accounts is not null && staging is not null ? total - (accounts.Words * sizeof(long)) : total;
 
     /// <summary>Stores the new bytes of a chunk. Returns false if the chunk does not fit the snapshot.</summary>
     private bool Store(SnapshotChunk chunk)

@@ -30,7 +30,7 @@ internal sealed class StateTransfer
         (_settings, _clock, _probe, _link) = (settings, ports.Clock, ports.Probe, link);
         (_core, _self, _ledger) = (core, context.Self, ledger);
         _courier = new SnapshotCourier<SnapshotSource>(settings.Replica.SnapshotRate, SendPart, core.ReportSnapshot, settings.Slowdown);
-        _incoming = new IncomingSnapshot(settings.Accounts, ports.State.Balances);
+        _incoming = new IncomingSnapshot(settings.Accounts, ports.State.Staging);
         _timer = new ActorTimer(context, () => Continue(_courier.CheckTimeouts));
     }
 

@@ -38,7 +38,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _subscription = new Subscription(settings, ports.Clock, link, _applied);
         _ledger = new LedgerApplier(settings, ports, Self);
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
-        _snapshot = new IncomingSnapshot(settings.KeepsAccounts ? settings.Accounts : null, ports.State.Balances);
+        _snapshot = new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts());
         _partBytes = settings.StreamPartOf(settings.Self).Bytes;
         _checkTimer = new ActorTimer(Context, OnCheck);
     }
@@ -314,4 +314,12 @@ internal sealed class StreamSubscriberActor : UntypedActor
     }
 
     private sealed record Archived(StreamPart Part);
+
+    /// <summary>A slim node keeps no accounts, and has no memory for those of a snapshot.</summary>
+    private sealed class NoAccounts : IAccountStaging
+    {
+        public void Stage(long offset, ReadOnlyMemory<byte> balances)
+        {
+        }
+    }
 }

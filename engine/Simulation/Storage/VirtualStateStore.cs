@@ -95,6 +95,11 @@ internal sealed class VirtualStateStore : IStateStore
             return;
         }
         StoreModel model = _shape.Model;
+        if (model.Whole is { } whole)
+        {
+            new WholeWrite(this, whole.Bytes, new CheckpointCompletion(this, state, 0, replyTo, completion)).Fire(WholeWrite.Written);
+            return;
+        }
         long changed = model.HasStore ? (long)Math.Ceiling(model.ChangedBytes(bytes / _bytesPerTransaction)) : 0;
         var kept = new CheckpointCompletion(this, state, changed, replyTo, completion) { Transactions = bytes / _bytesPerTransaction };
         var staged = new Staged(this, bytes, changed, kept);
@@ -158,6 +163,36 @@ internal sealed class VirtualStateStore : IStateStore
         _flushed += bytes * _shape.Model.FlushedPerByte;
         _flushing?.Add(bytes);
         _compaction.Add(bytes);
+    }
+
+    /// <summary>Writes a whole checkpoint as <see cref="WholeCheckpoint"/> describes. A crash drops its job or its write, which ends
+    /// it.</summary>
+    private sealed class WholeWrite(VirtualStateStore store, long bytes, CheckpointCompletion kept) : IKernelEvent
+    {
+        public const long Written = 0;
+        private const long Prepared = 1;
+
+        /// <summary>The write that switches to the new file.</summary>
+        private const long SwitchBytes = StoreModel.BlockBytes;
+
+        private long _left = bytes;
+
+        public void Fire(long argument)
+        {
+            long piece = Math.Min(_left, WholeCheckpoint.PieceBytes);
+            if (argument == Written && store._threads is { Meter: var meter, Index: var node })
+            {
+                double cost = piece == 0 ? meter.Cost(NodeCost.CheckpointConstant, 1) : meter.Cost(NodeCost.SyncCpu, 1)
+                    + meter.Cost(NodeCost.CheckpointCopyPerByte, piece) + meter.Cost(NodeCost.WritePerByte, piece);
+                store._cores.SubmitJob(node, WorkMeter.Time(cost), 1, this, Prepared);
+                return;
+            }
+            _left -= piece;
+            if (piece > 0)
+                store._disk.Write(store._onDisk, piece, this, Written);
+            else
+                store._disk.Write(store._onDisk, SwitchBytes, kept);
+        }
     }
 
     /// <summary>A checkpoint whose CPU time is paid.</summary>

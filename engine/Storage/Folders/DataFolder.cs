@@ -44,16 +44,17 @@ public sealed class DataFolder : IDisposable
     /// <param name="node">The node.</param>
     /// <param name="scenarioDigest">Digest of the scenario. Stored in a new folder, and never compared.</param>
     /// <param name="time">The machine's clock.</param>
+    /// <param name="ordersNonces">Whether the ledger orders nonces. Stored in a new folder, and compared afterwards.</param>
     /// <exception cref="DataFolderException">The folder belongs to another node, or cannot be used now. Nothing in it was
     /// changed.</exception>
-    public static DataFolder Open(string path, string cluster, NodeId node, string? scenarioDigest, TimeProvider time)
+    public static DataFolder Open(string path, string cluster, NodeId node, string? scenarioDigest, TimeProvider time, bool ordersNonces = false)
     {
         if (cluster.AsSpan().IndexOfAny('\r', '\n') >= 0 || cluster.Trim().Length == 0)
             throw new ArgumentException("The name of a cluster must be a single line and not empty.", nameof(cluster));
         DateTimeOffset now = time.GetUtcNow();
         NodeIdentity? found = Find(path);
         if (found is not null)
-            Require(found, cluster, node, now, path);
+            Require(found, cluster, node, ordersNonces, now, path);
         bool isNew = !Directory.Exists(path);
         Directory.CreateDirectory(path);
         FileStream held = Take(path);
@@ -62,9 +63,9 @@ public sealed class DataFolder : IDisposable
             // Another process may have written an identity between the first check and the lock.
             found = Find(path);
             if (found is not null)
-                Require(found, cluster, node, now, path);
-            var folder = new DataFolder(
-                path, found ?? new NodeIdentity(cluster, node, scenarioDigest, now, NewDiskGeneration(null, now)), held, time);
+                Require(found, cluster, node, ordersNonces, now, path);
+            found ??= new NodeIdentity(cluster, node, scenarioDigest, now, NewDiskGeneration(null, now)) { OrdersNonces = ordersNonces };
+            var folder = new DataFolder(path, found, held, time);
             folder.Touch();
             return folder;
         }
@@ -171,7 +172,7 @@ public sealed class DataFolder : IDisposable
                 "Use an empty folder, or this node's own");
     }
 
-    private static void Require(NodeIdentity found, string cluster, NodeId node, DateTimeOffset now, string path)
+    private static void Require(NodeIdentity found, string cluster, NodeId node, bool ordersNonces, DateTimeOffset now, string path)
     {
         if (found.Cluster != cluster)
             throw new DataFolderException(
@@ -180,6 +181,10 @@ public sealed class DataFolder : IDisposable
         if (found.Node != node)
             throw new DataFolderException(
                 FolderError.OtherNode, path, $"the folder belongs to {found.Node}, but this node is {node}", "Use this node's own folder");
+        if (found.OrdersNonces != ordersNonces)
+            throw new DataFolderException(FolderError.OtherNonces, path,
+                $"the folder began with `storage.nonces: {(found.OrdersNonces ? "ordered" : "any")}`, but the scenario has another rule",
+                "Use the rule that the network began with, or begin a new network with empty folders");
         if (found.LastSeen - now > ClockTolerance)
         {
             throw new DataFolderException(FolderError.ClockSetBack, path,

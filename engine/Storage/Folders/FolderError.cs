@@ -23,4 +23,7 @@ public enum FolderError
 
     /// <summary>There is no node data to read.</summary>
     Missing,
+
+    /// <summary>Its log was applied by another rule for nonces.</summary>
+    OtherNonces,
 }

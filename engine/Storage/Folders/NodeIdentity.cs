@@ -17,12 +17,17 @@ public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioD
     private const char Separator = ' ';
 
     /// <summary>The folder format that this program writes, and the newest that it reads. Format 3 has the files of format 2; its log
-    /// may hold batches of two ledger versions, which a program of format 2 would apply alike.</summary>
-    public const int Format = 3;
+    /// may hold batches of two ledger versions, which a program of format 2 would apply alike. Format 4 may hold whole checkpoints and
+    /// ordered nonces, which a program of format 3 would overlook.</summary>
+    public const int Format = 4;
 
     /// <summary>Separates the incarnations of ledger version 1, which count the starts of a node from 1, from later ones, which count from
     /// the milliseconds since 1970. Part of the format.</summary>
     public const long IncarnationFloor = 1L << 32;
+
+    /// <summary>Whether the log is applied with ordered nonces. It never changes: nodes that replay an entry by different rules would
+    /// diverge.</summary>
+    public bool OrdersNonces { get; init; }
 
     /// <summary>The text of the identity file: a name, a colon and a value on each line.</summary>
     internal string ToText()
@@ -33,6 +38,8 @@ public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioD
             text.Append(CultureInfo.InvariantCulture, $"scenario: {ScenarioDigest}\n");
         text.Append(CultureInfo.InvariantCulture,
             $"last-seen: {LastSeen.UtcDateTime:O}\nlife: {DiskGeneration.Number}\nbegan: {DiskGeneration.StartedAt}\n");
+        if (OrdersNonces)
+            text.Append("nonces: ordered\n");
         if (DiskGeneration.Founders is { } founders)
         {
             IEnumerable<string> names = founders.Select(f => string.Create(CultureInfo.InvariantCulture, $"{f.Node}={f.DiskGeneration}"));
@@ -70,7 +77,10 @@ public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioD
         DiskGeneration? diskGeneration = format == 1 ? DiskGeneration.Preset : ReadDiskGeneration(values);
         return new NodeIdentity(
             cluster, node, values.GetValueOrDefault("scenario"), lastSeen,
-            diskGeneration ?? throw Unreadable(path, "it has no valid 'life', 'began' or 'founders'"));
+            diskGeneration ?? throw Unreadable(path, "it has no valid 'life', 'began' or 'founders'"))
+        {
+            OrdersNonces = values.GetValueOrDefault("nonces") == "ordered",
+        };
     }
 
     private static DiskGeneration? ReadDiskGeneration(Dictionary<string, string> values)

@@ -1,11 +1,12 @@
 using System.Runtime.InteropServices;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Storage.States.Whole;
 
 namespace Aurigraph.Storage.States;
 
 /// <summary>Converts stored balances between two layouts: pages, for a node that holds balances in memory, and one row per account, for a
-/// node that looks them up. The new layout is written beside the old one and replaces it in a single write, so that a crash leaves one of
-/// them intact.</summary>
+/// node that looks them up. A whole checkpoint becomes pages first. The new layout is written beside the old one and replaces it in a single
+/// write, so that a crash leaves one of them intact.</summary>
 internal static class BalanceLayout
 {
     private const int RowsPerCommit = 10_000;
@@ -60,6 +61,35 @@ internal static class BalanceLayout
         DropRows(database, AccountKey.First, AccountKey.End);
     }
 
+    /// <summary>Converts a whole checkpoint to pages, if there is one.</summary>
+    /// <param name="database">The database; nothing else may use it meanwhile.</param>
+    /// <param name="folder">Its folder.</param>
+    /// <exception cref="CorruptStoreException">The checkpoint is damaged.</exception>
+    public static void FromWhole(IKeyValueDatabase database, string folder)
+    {
+        if (WholeMark.In(database, folder) is { } mark)
+        {
+            DropPages(database);
+            var pages = new PageWriter(database, mark.Accounts);
+            using var file = new AccountFile(folder, mark);
+            file.Visit((first, words) =>
+            {
+                for (int i = 0; i < words.Length && first + i < mark.Accounts.Count; i++)
+                {
+                    if (words[i] != mark.Accounts.InitialBalance)
+                        pages.Add(first + i, words[i]);
+                }
+            });
+            pages.Complete();
+            database.Remove(WholeMark.Key);
+            database.Commit(isSynced: true);
+        }
+        WholeCheckpointStore.DeleteFiles(folder, except: null);
+    }
+
+    /// <summary>Removes all pages, once a whole checkpoint has taken their place.</summary>
+    public static void DropPages(IKeyValueDatabase database) => DropRows(database, PageKey.First, PageKey.End);
+
     private static BalanceMark FromPages(IKeyValueDatabase database, string folder, AccountSettings accounts, int rowSize)
     {
         DropRows(database, AccountKey.First, AccountKey.End);
@@ -98,7 +128,8 @@ internal static class BalanceLayout
             database.ClearNow(from, until);
     }
 
-    private static StorageException OfOtherAccounts(string folder, AccountSettings kept, AccountSettings wanted) => new(
+    /// <summary>The error for a store whose accounts are not those of the scenario.</summary>
+    public static StorageException OfOtherAccounts(string folder, AccountSettings kept, AccountSettings wanted) => new(
         folder,
         $"the stored balances belong to {kept.Count} accounts that started with {kept.InitialBalance}, "
         + $"but the scenario has {wanted.Count} that start with {wanted.InitialBalance}",

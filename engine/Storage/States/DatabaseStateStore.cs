@@ -4,12 +4,13 @@ using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.States.Whole;
 using Aurigraph.Storage.Writing;
 
 namespace Aurigraph.Storage.States;
 
-/// <summary>The state of one node in an embedded database: the ledger state under one key, and balances in pages or account by account. A
-/// checkpoint is one atomic write. A separate thread writes, and combines the checkpoints that wait.</summary>
+/// <summary>The state of one node in an embedded database: the ledger state under one key, and balances in pages, account by account, or
+/// in a file. A checkpoint is one atomic write. A separate thread writes, and combines the checkpoints that wait.</summary>
 internal sealed class DatabaseStateStore : IStateStore, IDisposable
 {
     private readonly string _folder;
@@ -18,6 +19,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     private readonly StorageCounters _counters;
     private readonly GroupWriter _writer;
     private readonly DatabaseBalances? _balances;
+    private readonly WholeCheckpointStore? _whole;
 
     /// <summary>Creates the store.</summary>
     /// <param name="folder">Its folder, for errors.</param>
@@ -31,11 +33,14 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     {
         (_folder, _database, _isSynced, _counters) = (folder, database, settings.IsSynced, counters);
         _writer = new GroupWriter("state writer", folder, Commit, failed, counters, settings.Disk);
-        if (settings.AccountsOnDisk is null)
-            return;
         try
         {
-            _balances = new DatabaseBalances(folder, database, settings, _writer, counters, failed);
+            if (settings.WholeAccounts is not null)
+                _whole = new WholeCheckpointStore(folder, database, settings, _writer, counters, failed);
+            else
+                BalanceLayout.FromWhole(database, folder);
+            if (settings.AccountsOnDisk is not null)
+                _balances = new DatabaseBalances(folder, database, settings, _writer, counters, failed);
         }
         catch
         {
@@ -49,6 +54,9 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
 
     /// <inheritdoc/>
     public IBalanceStore? Balances => _balances;
+
+    /// <inheritdoc/>
+    public IWholeCheckpoints? Whole => _whole;
 
     /// <inheritdoc/>
     /// <exception cref="CorruptStoreException">The stored state is damaged.</exception>
@@ -74,6 +82,23 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     /// <exception cref="CorruptStoreException">The stored balances are damaged, or belong to other accounts.</exception>
     public void ReadAccounts(AccountBook accounts)
     {
+        bool isWhole = _whole?.TryRead(accounts) ?? false;
+        if (!isWhole)
+            ReadPages(accounts);
+        if (!accounts.IsConserved)
+            throw new CorruptStoreException(
+                _folder, 0,
+                $"the state store is damaged: its balances add up to {accounts.Total}, which is not what the accounts started with");
+        if (_whole is null)
+            return;
+        // Snapshots are read from the file, so a stored state must have one from the start.
+        if (!isWhole && Recover() is { } state)
+            _whole.Write(state, accounts.Freeze());
+        BalanceLayout.DropPages(_database);
+    }
+
+    private void ReadPages(AccountBook accounts)
+    {
         BalanceLayout.ToPages(_database, _folder, accounts.Settings);
         _database.Visit(PageKey.First, PageKey.End, (key, value) =>
         {
@@ -88,10 +113,6 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
                     _folder, 0, $"the stored balances do not match {accounts.Settings.Count} accounts: {unfit.Message}", unfit);
             }
         });
-        if (!accounts.IsConserved)
-            throw new CorruptStoreException(
-                _folder, 0,
-                $"the state store is damaged: its balances add up to {accounts.Total}, which is not what the accounts started with");
     }
 
     /// <summary>Stages a checkpoint.</summary>
@@ -127,6 +148,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     /// <summary>Completes queued writes and closes the database.</summary>
     public void Dispose()
     {
+        _whole?.Dispose();
         _writer.Dispose();
         _balances?.Dispose();
         _database.Dispose();

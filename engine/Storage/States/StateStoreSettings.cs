@@ -39,6 +39,10 @@ public sealed record StateStoreSettings
     /// <summary>The accounts whose balances are looked up on disk; null if the node holds balances in memory or keeps none.</summary>
     public AccountSettings? AccountsOnDisk { get; init; }
 
+    /// <summary>The accounts that the node holds in memory and writes to whole checkpoints; null if it does not. Excludes
+    /// <see cref="AccountsOnDisk"/>.</summary>
+    public AccountSettings? WholeAccounts { get; init; }
+
     /// <summary>How many accounts, the first by number, have a row from the first start on. The others get one when they are first written.
     /// Not negative.</summary>
     public long RowsAtStart { get; init; }

@@ -11,6 +11,9 @@ internal static class StorageBuilder
     /// <summary>Bytes of a balance, if a node keeps accounts in memory.</summary>
     private const int BalanceSize = 8;
 
+    /// <summary>Balances and nonces lie in one array, which has at most 2^31 numbers.</summary>
+    private const int OrderedAccountsMax = 700_000_000;
+
     /// <summary>Removes <c>accountSize</c> if the size of the state is given, or adds an error if both are.</summary>
     public static void Complete(KeyValues storage, ReadContext context)
     {
@@ -21,6 +24,28 @@ internal static class StorageBuilder
                 "`dataSize` and `accountSize` exclude each other; remove one of them");
         else
             storage.Remove(NodeKeys.AccountSize);
+    }
+
+    /// <summary>Adds an error if whole checkpoints or ordered nonces lack what they need.</summary>
+    public static void Check(KeyValues storage, KeyValues? workload, Deployment? deployment, ReadContext context)
+    {
+        bool isWhole = storage.GetOr(NodeKeys.CheckpointInterval, null) is not null;
+        if (isWhole && storage.GetOr(NodeKeys.Engine, StateEngine.RocksDb) == StateEngine.Memory)
+            Refuse(NodeKeys.CheckpointInterval, "`engine: memory` writes no checkpoints; use another engine, or remove this key");
+        else if (isWhole && storage.GetOr(NodeKeys.State, StateMode.Memory) == StateMode.Disk)
+            Refuse(NodeKeys.CheckpointInterval, "whole checkpoints need all accounts in memory; set `state: memory`, or remove this key");
+        if (storage.GetOr(NodeKeys.Nonces, NonceRule.Any) != NonceRule.Ordered)
+            return;
+        if (!isWhole)
+            Refuse(NodeKeys.Nonces, "ordered nonces are stored in whole checkpoints; set `state: memory` and a `checkpointInterval` "
+                + "such as 30s, or remove this key");
+        else if (AccountsOf(workload) > OrderedAccountsMax)
+            Refuse(NodeKeys.Nonces, "a node holds the nonces of at most 700M accounts; lower `workload.accounts.count`");
+        else if (AccountsOf(workload) is > 0 and var accounts && accounts < deployment?.AllNodes.Count())
+            Refuse(NodeKeys.Nonces, "the load driver gives each node payers of its own; raise `workload.accounts.count` to at least "
+                + "the number of nodes");
+
+        void Refuse(Key key, string why) => context.Errors.Add(storage.At(key), storage.PathOf(key), why);
     }
 
     /// <summary>Builds the settings.</summary>
@@ -34,6 +59,8 @@ internal static class StorageBuilder
             storage.Get(NodeKeys.Sync))
         {
             State = storage.Get(NodeKeys.State),
+            CheckpointInterval = storage.GetOr(NodeKeys.CheckpointInterval, null),
+            Nonces = storage.GetOr(NodeKeys.Nonces, NonceRule.Any),
             AccountSize = size,
             IsCompressed = storage.Get(NodeKeys.Compression) != "none",
             BloomFilterBits = storage.Get(NodeKeys.BloomFilterBits),
@@ -50,8 +77,13 @@ internal static class StorageBuilder
     {
         bool isInMemory = storage is not null && storage.GetOr(NodeKeys.State, StateMode.Disk) == StateMode.Memory
             && storage.GetOr(NodeKeys.Engine, StateEngine.RocksDb) != StateEngine.Memory;
-        if (!isInMemory || workload is null || !workload.TryGet(WorkloadKeys.Accounts, out KeyValues? accounts))
+        if (!isInMemory || AccountsOf(workload) is not { } accounts)
             return cache;
-        return new ByteCount((long)accounts.GetOr(WorkloadKeys.AccountCount, 0) * BalanceSize * nodes);
+        return storage!.GetOr(NodeKeys.CheckpointInterval, null) is null ? new ByteCount(accounts * BalanceSize * nodes)
+            : WholeCheckpoint.MemoryOf(accounts, storage.GetOr(NodeKeys.Nonces, NonceRule.Any)) * nodes;
     }
+
+    private static long? AccountsOf(KeyValues? workload) =>
+        workload is not null && workload.TryGet(WorkloadKeys.Accounts, out KeyValues? accounts)
+            ? accounts.GetOr(WorkloadKeys.AccountCount, 0) : null;
 }

@@ -77,6 +77,16 @@ internal static class NodeKeys
         new ChoiceShape<StateMode>(("disk", StateMode.Disk), ("memory", StateMode.Memory)),
         "Where a node looks up accounts. `disk`: in the state store and its cache, so that the state may be larger than memory. " +
         "`memory`: in memory, as a balance of 8 bytes per account, written to the state store with each checkpoint.") { Default = "disk" };
+    public static readonly Key<Duration?> CheckpointInterval = new("checkpointInterval",
+        Quantities.OptionalTime.Positive().Or("auto", null),
+        "With `state: memory`, the time between whole checkpoints: a node writes all accounts to a file while it goes on applying, and " +
+        "replays the log after a restart. It needs 16.25 bytes of memory per account. `auto`: checkpoints hold what has changed, and " +
+        "are at most 750ms apart.") { DefaultNote = "`auto`" };
+    public static readonly Key<NonceRule> Nonces = new("nonces",
+        new ChoiceShape<NonceRule>(("any", NonceRule.Any), ("ordered", NonceRule.Ordered)),
+        "`any`: nonces are arbitrary, and the ledger skips a repetition of one of the last 8,192 transfers. `ordered`: the nonces of " +
+        "each payer rise, and the ledger accepts each at most once, ever. That needs a `checkpointInterval`, and raises the memory per " +
+        "account to 48.75 bytes. A network cannot change this key later.") { DefaultNote = "`any`" };
     public static readonly Key<ByteCount> Cache = new("cache", Quantities.Size,
         "Cache of the state store, per process.") { Default = "200MB" };
     public static readonly Key<ByteCount> WriteBuffer = new("writeBuffer", Quantities.Size,
@@ -100,8 +110,8 @@ internal static class NodeKeys
     public static readonly Key<SyncMode> Sync = new("sync", new ChoiceShape<SyncMode>(("batch", SyncMode.Batch), ("none", SyncMode.None)),
         "`batch`: writes are durable before they are acknowledged. `none`: they are not. " +
         "Use `none` for comparison only.") { Default = "batch" };
-    public static readonly GroupShape Storage = new("the storage group", Engine, State, Cache, WriteBuffer, WriteBuffers, Compression,
-        BloomFilterBits, AccountSize, DataSize, WriteAmplification, Sync);
+    public static readonly GroupShape Storage = new("the storage group", Engine, State, CheckpointInterval, Nonces, Cache, WriteBuffer,
+        WriteBuffers, Compression, BloomFilterBits, AccountSize, DataSize, WriteAmplification, Sync);
 
     public static readonly Key<SignatureScheme> Scheme = new("scheme", new ChoiceShape<SignatureScheme>([.. CostKeys.Schemes]),
         "Signature scheme of transactions. The signature is always sent with its transaction.") { Default = "ed25519" };

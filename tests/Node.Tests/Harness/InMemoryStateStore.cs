@@ -13,6 +13,9 @@ internal sealed class InMemoryStateStore : IStateStore
     /// <summary>Number of checkpoints written.</summary>
     public int Count { get; private set; }
 
+    /// <summary>If set, collects the completions instead of sending them.</summary>
+    public List<Action>? Held { get; set; }
+
     public bool IsDurable => true;
 
     public LedgerState? Recover() => Last;
@@ -25,7 +28,10 @@ internal sealed class InMemoryStateStore : IStateStore
     {
         Last = state;
         Count++;
-        replyTo.Tell(completion);
+        if (Held is null)
+            replyTo.Tell(completion);
+        else
+            Held.Add(() => replyTo.Tell(completion));
     }
 
     public void Restore(LedgerState state, AccountBook? accounts, long bytes, IActorRef replyTo, object completion) =>

@@ -64,6 +64,37 @@ public sealed class LedgerApplierTests
     }
 
     [Fact]
+    public void Whole_checkpoints_wait_for_their_interval_or_their_entries_and_not_for_write_buffers()
+    {
+        using var node = new NodeBench(Given.Node(Given.V2) with
+        {
+            StateBuffer = new ByteCount(1),
+            CheckpointInterval = Duration.FromMilliseconds(100),
+            WholeCheckpointEntries = 10,
+        });
+        Commit(node, 9);
+        Assert.Equal(0, node.State.Count);
+        Commit(node, 12);
+        Assert.Equal((1, new LogIndex(10)), (node.State.Count, node.State.Last?.Applied));
+        node.Run(101);
+        Commit(node, 13);
+        Assert.Equal((2, new LogIndex(13)), (node.State.Count, node.State.Last?.Applied));
+        Assert.Empty(node.Probe.All<ApplyStalled>());
+    }
+
+    [Fact]
+    public void Applying_stops_while_twice_the_entries_of_a_whole_checkpoint_are_not_durable()
+    {
+        using var node = new NodeBench(Given.Node(Given.V2) with { WholeCheckpointEntries = 10 });
+        node.State.Held = [];
+        Commit(node, 25);
+        Assert.Equal(20, node.Probe.AppliedEntries.Count());
+        node.State.Held[0]();
+        node.Settle();
+        Assert.Equal(25, node.Probe.AppliedEntries.Count());
+    }
+
+    [Fact]
     public void A_batch_that_is_already_in_the_state_is_skipped_and_still_credited()
     {
         using var node = new NodeBench(Given.Node(Given.V2), start: false);

@@ -6,7 +6,7 @@ internal static class RepeatMutants
     public static IReadOnlyList<Mutant> All { get; } =
     [
         Of("a repeated transaction is executed again", "Ledger/Execution.cs",
-            "bool isNew = recent.TryAdd(transfer);", "bool isNew = recent.TryAdd(transfer) || true;"),
+            "recent?.TryAdd(transfer) ??", "(recent?.TryAdd(transfer) | true) ??"),
         Of("a checkpoint omits the executed transactions", "Ledger/LedgerBook.cs", "        Recent = _recent.OldestFirst,\n", ""),
         Of("only the last two transactions are remembered", "Ledger/RecentTransfers.cs",
             "Math.Max(0, _added - Capacity)", "Math.Max(0, _added - 2)"),

@@ -76,7 +76,7 @@ public sealed class DataFolderTests : IDisposable
     public void A_folder_of_a_newer_format_is_refused_and_not_touched()
     {
         Open().Dispose();
-        File.WriteAllText(Identity, File.ReadAllText(Identity).Replace("format: 3", "format: 4", StringComparison.Ordinal));
+        File.WriteAllText(Identity, File.ReadAllText(Identity).Replace("format: 4", "format: 5", StringComparison.Ordinal));
         AssertRefused(FolderError.NewerFormat, () => Open());
     }
 

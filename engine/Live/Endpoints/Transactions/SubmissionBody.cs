@@ -59,7 +59,8 @@ internal static class SubmissionBody
         long to = (long)Number(body, "toAddress", accountMax);
         long amount = (long)Number(body, "amount", long.MaxValue);
         bool isSigned = identity.SignatureSize > 0;
-        ulong nonce = isSigned || body.TryGetProperty("nonce", out _)
+        // A random nonce would make the later ones of the payer too old.
+        ulong nonce = isSigned || identity.OrdersNonces || body.TryGetProperty("nonce", out _)
             ? Number(body, "nonce", ulong.MaxValue)
             : BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
 

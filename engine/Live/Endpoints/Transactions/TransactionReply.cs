@@ -16,7 +16,8 @@ internal static class TransactionReply
     /// <summary>Describes a transaction with its current status.</summary>
     public static JsonObject Of(TransactionStatus status)
     {
-        JsonObject reply = Of(status.Id, status.Status, status.Bytes.Span).WithKnown("createdAt", JsonReply.Text(status.AdmittedAt));
+        JsonObject reply = Of(status.Id, status.Status, status.Bytes.Span).WithKnown("createdAt", JsonReply.Text(status.AdmittedAt))
+            .WithKnown("nonceStatus", status.NonceStatus);
         return status.FinalizedAt is { } final
             ? reply.WithKnown("finalizedAt", JsonReply.Text(final))
                 .WithMeasured("finalityTimeMs", (final - status.AdmittedAt).TotalMilliseconds)

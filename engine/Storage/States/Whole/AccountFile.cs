@@ -1,0 +1,83 @@
+using System.Buffers.Binary;
+using System.Runtime.InteropServices;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Storage.Segments;
+using Aurigraph.Units;
+using Microsoft.Win32.SafeHandles;
+
+namespace Aurigraph.Storage.States.Whole;
+
+/// <summary>Reads the file of a whole checkpoint: the <see cref="AccountSettings.Words"/> in blocks, each followed by a CRC-32C that also
+/// covers the numbers of the file and of the block. It stays readable after it was deleted. Not thread-safe.</summary>
+internal sealed class AccountFile : IDisposable
+{
+    /// <summary>Bytes of accounts in a block; the last one may have fewer.</summary>
+    public const int BlockBytes = FrozenAccounts.PartWords * sizeof(long);
+
+    /// <summary>Bytes of a full block with its checksum.</summary>
+    public const int StoredBlockBytes = BlockBytes + sizeof(uint);
+
+    private readonly WholeMark _mark;
+    private readonly string _path;
+    private readonly SafeFileHandle _file;
+    private readonly byte[] _block = new byte[StoredBlockBytes];
+
+    /// <summary>Opens the file that a mark names.</summary>
+    /// <exception cref="CorruptStoreException">The file is missing.</exception>
+    public AccountFile(string folder, WholeMark mark)
+    {
+        (_mark, _path) = (mark, mark.PathIn(folder));
+        if (!File.Exists(_path))
+            throw new CorruptStoreException(_path, 0, "the state store is damaged: the file with its accounts is missing");
+        _file = File.OpenHandle(_path, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
+    }
+
+    /// <summary>Bytes of accounts in the file.</summary>
+    public long Length => _mark.Accounts.Words * sizeof(long);
+
+    /// <summary>The checksum of a block.</summary>
+    public static uint ChecksumOf(WholeMark mark, long block, ReadOnlySpan<byte> content) =>
+        Crc32C.Append(Crc32C.Append(Crc32C.Of(content), (uint)mark.Number), (uint)block);
+
+    /// <summary>Reads all blocks in order.</summary>
+    /// <param name="visit">Receives the place of a block's first number, and its numbers.</param>
+    /// <exception cref="CorruptStoreException">A block is damaged.</exception>
+    public void Visit(Action<long, ReadOnlySpan<long>> visit)
+    {
+        for (long block = 0; block * BlockBytes < Length; block++)
+            visit(block * FrozenAccounts.PartWords, MemoryMarshal.Cast<byte, long>(Block(block)));
+        Durable.Uncache(_file);
+    }
+
+    /// <summary>Reads bytes of accounts from an offset on; they must lie within <see cref="Length"/>.</summary>
+    /// <exception cref="CorruptStoreException">A block is damaged.</exception>
+    public void Read(long offset, Span<byte> part)
+    {
+        for (int done = 0; done < part.Length;)
+        {
+            ReadOnlySpan<byte> rest = Block((offset + done) / BlockBytes)[(int)((offset + done) % BlockBytes)..];
+            int length = Math.Min(rest.Length, part.Length - done);
+            rest[..length].CopyTo(part[done..]);
+            done += length;
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _file.Dispose();
+
+    private ReadOnlySpan<byte> Block(long block)
+    {
+        int length = (int)Math.Min(BlockBytes, Length - (block * BlockBytes));
+        long at = block * StoredBlockBytes;
+        Span<byte> stored = _block.AsSpan(0, length + sizeof(uint));
+        for (int done = 0, read; done < stored.Length; done += read)
+        {
+            read = RandomAccess.Read(_file, stored[done..], at + done);
+            if (read == 0)
+                throw new CorruptStoreException(_path, at + done, "the state store is damaged: the file with its accounts ends too early");
+        }
+        if (BinaryPrimitives.ReadUInt32LittleEndian(stored[length..]) != ChecksumOf(_mark, block, stored[..length]))
+            throw new CorruptStoreException(_path, at, "the state store is damaged: a block of accounts does not match its checksum");
+        return stored[..length];
+    }
+}

@@ -1,0 +1,72 @@
+using System.Buffers.Binary;
+using System.Diagnostics;
+using Aurigraph.Experiment;
+using Aurigraph.Storage.Segments;
+using Microsoft.Win32.SafeHandles;
+
+namespace Aurigraph.Storage.States.Whole;
+
+/// <summary>Writes a new <see cref="AccountFile"/> piece by piece. Each piece is synced: dirty pages count against a container's memory,
+/// and one long sync would hold up the log. Not thread-safe.</summary>
+internal sealed class AccountFileWriter(string folder, WholeMark mark, StateStoreSettings settings, StorageCounters counters) : IDisposable
+{
+    private const int BlocksPerPiece = WholeCheckpoint.PieceBytes / AccountFile.BlockBytes;
+
+    private readonly string _path = mark.PathIn(folder);
+    private readonly SafeFileHandle _file = File.OpenHandle(mark.PathIn(folder), FileMode.Create, FileAccess.Write);
+    private readonly byte[] _piece = GC.AllocateUninitializedArray<byte>(
+        (int)Math.Min(BlocksPerPiece, (mark.Accounts.Words * sizeof(long) / AccountFile.BlockBytes) + 1) * AccountFile.StoredBlockBytes);
+
+    private int _filled;
+    private long _written;
+
+    /// <summary>The mark that names the file.</summary>
+    public WholeMark Mark => mark;
+
+    /// <summary>Bytes of accounts so far.</summary>
+    public long Length { get; private set; }
+
+    /// <summary>Whether the file has all accounts. It is durable then, with its name.</summary>
+    public bool IsComplete => Length == mark.Accounts.Words * sizeof(long);
+
+    /// <summary>Appends bytes of accounts; not more than are missing.</summary>
+    /// <exception cref="IOException">A write or a sync failed.</exception>
+    public void Append(ReadOnlySpan<byte> bytes)
+    {
+        while (!bytes.IsEmpty)
+        {
+            long block = Length / AccountFile.BlockBytes;
+            int inBlock = (int)(Length % AccountFile.BlockBytes);
+            int taken = Math.Min(bytes.Length, AccountFile.BlockBytes - inBlock);
+            bytes[..taken].CopyTo(_piece.AsSpan(_filled));
+            bytes = bytes[taken..];
+            (_filled, Length, inBlock) = (_filled + taken, Length + taken, inBlock + taken);
+            if (inBlock < AccountFile.BlockBytes && !IsComplete)
+                return;
+            BinaryPrimitives.WriteUInt32LittleEndian(
+                _piece.AsSpan(_filled), AccountFile.ChecksumOf(mark, block, _piece.AsSpan(_filled - inBlock, inBlock)));
+            _filled += sizeof(uint);
+            if (_filled == _piece.Length || IsComplete)
+                WritePiece();
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _file.Dispose();
+
+    private void WritePiece()
+    {
+        settings.Disk?.BeforeWrite();
+        long started = Stopwatch.GetTimestamp();
+        RandomAccess.Write(_file, _piece.AsSpan(0, _filled), _written);
+        counters.Wrote(_filled);
+        (_written, _filled) = (_written + _filled, 0);
+        if (!settings.IsSynced)
+            return;
+        Durable.Sync(_file, _path);
+        counters.Synced(started);
+        Durable.Uncache(_file);
+        if (IsComplete)
+            Durable.SyncFolder(folder);
+    }
+}
