@@ -16,6 +16,7 @@ internal sealed class Demand
         (Durable, Background, Reads) = (new double[machines], new double[machines], new double[machines]);
         (Blocks, BlockSeconds, Bursts) = (new double[machines], new double[machines], new double[machines]);
         (Loops, Allocated, Paused) = (new double[parties], new double[containers], new double[containers]);
+        Logged = new double[containers];
     }
 
     /// <summary>CPU nanoseconds per second on event loops, without wake-ups, by <see cref="Party.Loop"/>. They are also part of the CPU
@@ -27,6 +28,9 @@ internal sealed class Demand
 
     /// <summary>Share of the time in which garbage collections stop a process, by container.</summary>
     public double[] Paused { get; }
+
+    /// <summary>Bytes per second that the validators of a container write to their logs.</summary>
+    public double[] Logged { get; }
 
     /// <summary>Batches per second of the whole network.</summary>
     public double Batches { get; set; }

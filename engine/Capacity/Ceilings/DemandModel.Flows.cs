@@ -92,6 +92,7 @@ internal sealed partial class DemandModel
     private void Log(Demand demand, int container, double bytes)
     {
         demand.Durable[_layout.Machine[container]] += bytes;
+        demand.Logged[container] += bytes;
         Charge(demand, container, Work.Writing, bytes * Cost(NodeCost.WritePerByte));
     }
 

@@ -58,6 +58,7 @@ internal sealed partial class ResourceList
         if (!_experiment.Costs.Node.IsStated)
             yield break;
         yield return EventLoop();
+        yield return LogWriter();
         if (_experiment.Storage.Engine != StateEngine.Memory)
             yield return _experiment.Storage.WritesWholeCheckpoints ? WholeCheckpoints() : Checkpoints();
     }

@@ -47,7 +47,8 @@ public sealed class DataFolder : IDisposable
     /// <param name="ordersNonces">Whether the ledger orders nonces. Stored in a new folder, and compared afterwards.</param>
     /// <exception cref="DataFolderException">The folder belongs to another node, or cannot be used now. Nothing in it was
     /// changed.</exception>
-    public static DataFolder Open(string path, string cluster, NodeId node, string? scenarioDigest, TimeProvider time, bool ordersNonces = false)
+    public static DataFolder Open(
+        string path, string cluster, NodeId node, string? scenarioDigest, TimeProvider time, bool ordersNonces = false)
     {
         if (cluster.AsSpan().IndexOfAny('\r', '\n') >= 0 || cluster.Trim().Length == 0)
             throw new ArgumentException("The name of a cluster must be a single line and not empty.", nameof(cluster));

@@ -5,8 +5,8 @@ using Aurigraph.Storage.States.Whole;
 namespace Aurigraph.Storage.States;
 
 /// <summary>Converts stored balances between two layouts: pages, for a node that holds balances in memory, and one row per account, for a
-/// node that looks them up. A whole checkpoint becomes pages first. The new layout is written beside the old one and replaces it in a single
-/// write, so that a crash leaves one of them intact.</summary>
+/// node that looks them up. A whole checkpoint becomes pages first. The new layout is written beside the old one and replaces it in a
+/// single write, so that a crash leaves one of them intact.</summary>
 internal static class BalanceLayout
 {
     private const int RowsPerCommit = 10_000;

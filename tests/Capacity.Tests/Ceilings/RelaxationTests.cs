@@ -17,7 +17,8 @@ public sealed class RelaxationTests
                 ?? double.PositiveInfinity;
             // Applying also waits for read latency, merging and checkpoints for the disk, and larger windows lengthen the latency of batches.
             double least =
-                c.Resource is Resources.Apply or Resources.Checkpoints or Resources.StoreReads or Resources.StoreMerging or Resources.Mempool or Resources.BodyWindow or Resources.Uncommitted ? 1 : 1.24;
+                c.Resource is Resources.Apply or Resources.Checkpoints or Resources.LogWriter
+                    or Resources.StoreReads or Resources.StoreMerging or Resources.Mempool or Resources.BodyWindow or Resources.Uncommitted ? 1 : 1.24;
             Assert.True(raised >= c.Tps * least, $"{c.Resource}: {c.Tps} -> {raised}");
         });
     }

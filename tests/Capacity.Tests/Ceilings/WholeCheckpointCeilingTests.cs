@@ -26,8 +26,17 @@ public sealed class WholeCheckpointCeilingTests
     [Theory]
     [InlineData("1M")]
     [InlineData("100M")]
-    public void No_ceiling_is_below_a_million_whatever_the_number_of_accounts(string accounts) =>
-        Assert.All(CeilingLadder.Of(Read($"workload.accounts.count={accounts}")), c => Assert.True(c.Tps > 1e6, $"{c.Resource}: {c.Tps}"));
+    public void Checkpoints_do_not_limit_a_million_whatever_the_number_of_accounts(string accounts) => Assert.DoesNotContain(
+        CeilingLadder.Of(Read($"workload.accounts.count={accounts}")),
+        c => c is { Resource: Resources.Checkpoints or Resources.StoreMerging or Resources.DiskBandwidth, Tps: < 4e6 });
+
+    [Fact]
+    public void A_simulation_commits_what_the_thread_of_the_log_can_write()
+    {
+        ExperimentDefinition experiment = Read("costs.writePerByte=200ns", "network.window=400KB", "duration=8s");
+        double ceiling = Given.Ceiling(experiment, Resources.LogWriter).Tps;
+        Assert.InRange(Given.Run(experiment, 1.2 * ceiling).Throughput.CommittedTps / ceiling, 0.9, 1.02);
+    }
 
     [Theory]
     [InlineData("any", 1_625_000_000)]
@@ -44,9 +53,9 @@ public sealed class WholeCheckpointCeilingTests
     public void A_simulation_writes_each_checkpoint_once_and_merges_nothing()
     {
         string[] small = ["workload.accounts.count=1M", "storage.checkpointInterval=1s", "storage.nonces=any"];
-        Measurement.RunResult result = Given.Run(Read(small), 2_000);
-        Measurement.RunResult without = Given.Run(Read([.. small, "storage.checkpointInterval=1h"]), 2_000);
-        Assert.Equal(3 * 8e6, Written(result) - Written(without), 0.1 * 8e6);
+        double with = Given.Run(Read(small), 500).Storage.WrittenBytesPerSecond;
+        double without = Given.Run(Read([.. small, "storage.checkpointInterval=1h"]), 500).Storage.WrittenBytesPerSecond;
+        Assert.Equal(11 * 8e6, with - without, 0.03 * 11 * 8e6);
     }
 
     [Theory]

@@ -88,10 +88,10 @@ public sealed class LedgerApplierTests
         using var node = new NodeBench(Given.Node(Given.V2) with { WholeCheckpointEntries = 10 });
         node.State.Held = [];
         Commit(node, 25);
-        Assert.Equal(20, node.Probe.AppliedEntries.Count());
+        Assert.Equal(20, node.Probe.AppliedEntries.Count);
         node.State.Held[0]();
         node.Settle();
-        Assert.Equal(25, node.Probe.AppliedEntries.Count());
+        Assert.Equal(25, node.Probe.AppliedEntries.Count);
     }
 
     [Fact]
