@@ -24,6 +24,7 @@ public static class IgnoredSettings
         new("runtime.startup", e => e.Startup > Duration.Zero, "a node starts as fast as it can"),
         new("safety.liveness", e => e.MustRecover, "a run that does not recover only warns"),
         new("storage.writeAmplification", e => e.Storage.WriteAmplification is not null, "the state store writes what it needs"),
+        new("workload.client.failover", e => e.Workload.FailsOver && e.Faults.Count > 0, "the load driver stays with each node"),
     ];
 
     private static readonly Setting[] Simulated =

@@ -36,6 +36,9 @@ public static class ScenarioKeyTable
 
         """;
 
+    /// <summary>The paths of all keys, with <c>[]</c> for the items of a list.</summary>
+    public static IReadOnlyList<string> Paths { get; } = [.. KeyPaths.All.Select(p => p.Path).Distinct()];
+
     /// <summary>The text of the document, with a final newline.</summary>
     public static string Markdown()
     {

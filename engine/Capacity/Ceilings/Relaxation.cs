@@ -30,7 +30,8 @@ public static class Relaxation
             Resources.SerialSection => experiment with { Costs = costs
                 with { SerialPerTransactionNs = costs.SerialPerTransactionNs / factor, SerialPerCopyNs = costs.SerialPerCopyNs / factor } },
             Resources.EventLoop => experiment with { Costs = FasterLoop(costs, factor) },
-            Resources.LogWriter => experiment with { Costs = Cheaper(costs, factor, NodeCost.WritePerByte) },
+            Resources.LogWriter or Resources.ArchiveWriter =>
+                Disks(experiment with { Costs = Cheaper(costs, factor, NodeCost.WritePerByte) }, factor),
             Resources.Checkpoints when experiment.Storage.WritesWholeCheckpoints => experiment with { Costs = Cheaper(
                 costs, factor, NodeCost.CheckpointConstant, NodeCost.CheckpointCopyPerByte, NodeCost.WritePerByte, NodeCost.SyncCpu) },
             Resources.Checkpoints => experiment with { Costs =

@@ -42,32 +42,6 @@ internal sealed partial class ResourceList
         }
     }
 
-    /// <summary>The thread pays the CPU time of a group of writes and then waits for the disk. Its groups grow when it is saturated, so
-    /// syncs do not count.</summary>
-    private ResourceModel LogWriter()
-    {
-        int[] validators = [.. Enumerable.Range(0, _containers.Count).Where(c => _layout.Validators[c] > 0)];
-        double cpu = _experiment.Costs.Node.Of(NodeCost.WritePerByte) / 1e9;
-        double Disk(int c) => _experiment.Storage.Sync == SyncMode.None ? 0 : 1 / _layout.DiskOf(_layout.Machine[c]).Writes.BytesPerSecond;
-        double Bytes(Demand d, int c) => d.Logged[c] / _layout.Validators[c];
-        double Busy(Demand d, int c) => Bytes(d, c) * (cpu + Disk(c) + (cpu * Stretch(d.Paused[c]))) / _running;
-        return new ResourceModel
-        {
-            Resource = Resources.LogWriter,
-            Law = "log writer",
-            Keys = ["machine.coreSpeed", "costs.diskBandwidth", "workload.transactionSize", "crypto.scheme"],
-            Use = d => validators.Max(c => Busy(d, c)),
-            Where = _ => "every validator",
-            Formula = d =>
-            {
-                int c = Scarcest(validators, x => Busy(d, x));
-                double bytes = Bytes(d, c) / d.Tps;
-                return $"1 thread / ({Figures.Time(bytes * cpu)} of CPU time + {Figures.Time(bytes * Disk(c))} of disk time) for "
-                    + $"{Figures.Bytes(bytes)} per transaction{Collecting(d.Paused[c])}";
-            },
-        };
-    }
-
     /// <summary>A node prepares a checkpoint on one core and then writes it. Meanwhile it applies only as much as the other half of its
     /// write buffers holds.</summary>
     private ResourceModel Checkpoints()

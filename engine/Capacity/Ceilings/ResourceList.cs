@@ -26,7 +26,7 @@ internal sealed partial class ResourceList
     public static IEnumerable<ResourceModel> Of(Layout layout)
     {
         var list = new ResourceList(layout);
-        return list.Cores().Concat(list.Traffic()).Concat(list.Waiting());
+        return list.Cores().Concat(list.Traffic()).Concat(list.Waiting()).Concat(list.Writers());
     }
 
     private IEnumerable<ResourceModel> Cores()
@@ -58,7 +58,6 @@ internal sealed partial class ResourceList
         if (!_experiment.Costs.Node.IsStated)
             yield break;
         yield return EventLoop();
-        yield return LogWriter();
         if (_experiment.Storage.Engine != StateEngine.Memory)
             yield return _experiment.Storage.WritesWholeCheckpoints ? WholeCheckpoints() : Checkpoints();
     }

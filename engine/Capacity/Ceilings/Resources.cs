@@ -36,6 +36,9 @@ public static class Resources
     /// <summary>The one thread on which a validator writes its log and the bodies.</summary>
     public const string LogWriter = "log-writer";
 
+    /// <summary>The one thread on which a slim node writes its archive.</summary>
+    public const string ArchiveWriter = "archive-writer";
+
     /// <summary>Checkpoints of the state, one at a time per node.</summary>
     public const string Checkpoints = "checkpoints";
 
@@ -111,6 +114,6 @@ public static class Resources
         Memory, VerificationCpu, AdmissionCpu, SerialSection, ValidatorCpu, BusinessCpu, SlimCpu, Quota, HostCpu, EventLoop, Apply,
         LeaderEgress, LeaderIngress, OriginEgress, ValidatorIngress, StreamEgress, StreamIngress, HostEgress, HostIngress,
         LocalLane, RegionLink, DiskBandwidth, StreamDisk, StoreReads, StoreMerging, InFlightCap, Mempool, BodyWindow, Window,
-        AppendWindow, Uncommitted, TcpLoss, Checkpoints, LogWriter,
+        AppendWindow, Uncommitted, TcpLoss, Checkpoints, LogWriter, ArchiveWriter,
     ];
 }

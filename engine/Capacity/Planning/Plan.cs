@@ -3,7 +3,7 @@ using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Planning;
 
-/// <summary>The cheapest way to reach a target, or the reason why it cannot be reached.</summary>
+/// <summary>A design that reaches a target, or the reason why none does.</summary>
 public sealed record Plan
 {
     /// <summary>Whether the target can be reached.</summary>
@@ -11,6 +11,24 @@ public sealed record Plan
 
     /// <summary>The target.</summary>
     public required PlanTarget Target { get; init; }
+
+    /// <summary>What the design is best at; at least one.</summary>
+    public required IReadOnlyList<PlanAim> Aims { get; init; }
+
+    /// <summary>How far its ceilings had to lie above the target.</summary>
+    public required Margin Margin { get; init; }
+
+    /// <summary>What it gives up against the scenario, one clause each.</summary>
+    public required IReadOnlyList<string> GivesUp { get; init; }
+
+    /// <summary>The keys whose values the search chose, whether it changed them or not. They are no longer uncertain.</summary>
+    public IReadOnlyList<string> Decided { get; init; } = [];
+
+    /// <summary>Its lowest ceiling under any loss that it must survive; null if it need not survive any.</summary>
+    public Ceiling? AfterLoss { get; init; }
+
+    /// <summary>Its simulations; null if none ran.</summary>
+    public DesignTrial? Trial { get; init; }
 
     /// <summary>Ceilings of the present scenario.</summary>
     public required IReadOnlyList<Ceiling> Now { get; init; }
@@ -50,6 +68,30 @@ public sealed record Plan
 
     /// <summary>The figures of the planned design at the target that are far outside the validated range; null if none is.</summary>
     public string? OutsideValidated { get; init; }
+
+    /// <summary>The 90 % interval of the highest throughput over draws of all uncertain inputs, with the error of the model. Null if no
+    /// input is uncertain or the draws were not computed.</summary>
+    public (double Low, double High)? DrawnTps { get; init; }
+
+    /// <summary>Its lowest ceiling; null if nothing limits the rate.</summary>
+    public Ceiling? Limit => Planned.Count > 0 ? Planned[0] : null;
+
+    /// <summary>Its options in the space of the search; null for the scenario.</summary>
+    internal int[]? Choice { get; init; }
+}
+
+/// <summary>What makes one design better than another.</summary>
+public enum PlanAim
+{
+    /// <summary>The hardware of the scenario stays, and few keys change. A tenth of the price more counts as one key, and what is given up
+    /// as several.</summary>
+    SmallestChange,
+
+    /// <summary>The lowest price.</summary>
+    Cheapest,
+
+    /// <summary>The highest throughput within a budget.</summary>
+    MostHeadroom,
 }
 
 /// <summary>The result of planning.</summary>

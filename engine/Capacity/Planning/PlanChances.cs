@@ -1,5 +1,7 @@
+using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Experiment;
+using MathNet.Numerics.Statistics;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -39,6 +41,24 @@ public sealed record PlanChances(int Draws, int Reached, UncertainInput? Decides
                 (reaches(experiment) ? reached : missed).Add(point);
         }
         return new PlanChances(reached.Count + missed.Count, reached.Count, Deciding(scenario.Inputs, reached, missed));
+    }
+
+    /// <summary>The 5th and 95th percentile of the lowest ceiling over 64 draws; null when no input is uncertain or nothing limits the
+    /// rate.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="error">The error of the model, which is drawn too; null if it is unknown.</param>
+    /// <param name="seed">Seed of the draws.</param>
+    public static (double Low, double High)? Spread(IScenarioDraws scenario, ErrorFactors? error, ulong seed)
+    {
+        var sequence = new SobolSequence(seed);
+        double[] rates =
+        [
+            .. from draw in Enumerable.Range(0, scenario.Inputs.Count == 0 ? 0 : 2 * DrawCount)
+               let drawn = scenario.At([.. scenario.Inputs.Select((_, i) => (double?)sequence.At(draw, i))]).Experiment
+               where drawn is not null
+               select LowestCeiling.Of(drawn).Tps * (error?.OfDraw(draw) ?? 1),
+        ];
+        return rates.Length > 0 && rates.All(double.IsFinite) ? (rates.Quantile(0.05), rates.Quantile(0.95)) : null;
     }
 
     private static UncertainInput? Deciding(IReadOnlyList<UncertainInput> inputs, List<double[]> reached, List<double[]> missed)

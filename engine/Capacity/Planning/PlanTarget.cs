@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -9,6 +10,15 @@ namespace Aurigraph.Capacity.Planning;
 /// checks all conditions.</param>
 public sealed record PlanTarget(double Tps, IReadOnlyList<Threshold> Conditions)
 {
+    /// <summary>What a run at the target must show: nothing lost, the rate, and the conditions.</summary>
+    /// <param name="window">Length of the window. Random arrivals may fall three standard deviations short in it.</param>
+    public IReadOnlyList<Threshold> Thresholds(Duration window)
+    {
+        double least = Math.Max(0, Math.Floor((Tps * LoadShares.CarriedByPlan) - (3 * Math.Sqrt(Tps / window.Seconds))));
+        var carried = new Threshold(FormattableString.Invariant($"committedTps >= {least:0}"), "committedTps", ">=", least);
+        return [.. Conditions.Prepend(carried).Prepend(new Threshold("lost == 0", "lost", "==", 0)).DistinctBy(t => t.Expression)];
+    }
+
     /// <summary>Upper limits of finality: quantile, limit in seconds, and the condition as text. The mean counts as the median.</summary>
     internal IEnumerable<(double Share, double Seconds, string Expression)> FinalityLimits =>
         from condition in Conditions

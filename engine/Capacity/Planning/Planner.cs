@@ -1,94 +1,137 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
-using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
-/// <summary>Finds the cheapest change of an experiment that reaches a target, from closed forms alone.
-/// <para>Free settings are tried in all combinations: dissemination, the place of signature checks, the batching delay, the append delay
-/// and the number of admitting containers. For each combination, <see cref="Repair"/> buys the missing hardware. The cheapest result wins;
-/// equal prices are decided by the number of changes.</para>
-/// <para>Lanes for applying transactions are software, so they are never bought but reported as a condition. Validators are never removed,
-/// because they provide the fault tolerance.</para></summary>
-public static class Planner
+/// <summary>Finds designs that reach a target, from closed forms alone: <see cref="DesignSearch"/> chooses placement and settings, and
+/// <see cref="Repair"/> buys the hardware for each choice.</summary>
+public sealed class Planner
 {
-    private static readonly int[] AgesMs = [50, 20, 10, 5, 2, 1];
-    private static readonly int[] Multiples = [2, 3, 4, 6, 8];
+    private static readonly string[] Hardware =
+        ["costs", "network.nic", "deployment.hosts", "deployment.containers[].cores", "deployment.containers[].memory"];
 
-    /// <summary>Finds the plan.</summary>
+    private readonly DesignSpace _space;
+
+    /// <summary>Creates a planner.</summary>
     /// <param name="experiment">The present experiment.</param>
     /// <param name="containerGroups">Number of containers that each entry of the scenario's <c>deployment.containers</c> creates, in their
     /// order.</param>
     /// <param name="target">The target.</param>
-    /// <param name="headroom">How far every ceiling must lie above the target rate, as a share of it; not negative.</param>
+    /// <param name="rules">The rules; null for <see cref="PlanRules.Default"/>.</param>
     /// <exception cref="ArgumentException">The groups do not match the containers of the experiment.</exception>
-    /// <exception cref="ArgumentOutOfRangeException">The rate is not positive or the headroom is negative.</exception>
-    public static Plan Find(ExperimentDefinition experiment, IReadOnlyList<int> containerGroups, PlanTarget target, double headroom = 0)
-    {
-        Check(experiment, containerGroups, target, headroom);
-        if (IsMet(experiment, target, headroom))
-            return Make(PlanOutcome.AlreadyMet, experiment, experiment, containerGroups, target);
-        PlanSearch search = Search(experiment, containerGroups, target, headroom, anyWillDo: false);
-        return search.Best is { } found
-            ? Make(PlanOutcome.Reached, experiment, found, containerGroups, target)
-            : Make(PlanOutcome.Forbidden, experiment, experiment, containerGroups, target)
-                with { Obstacle = Condition(experiment, containerGroups, target, headroom, search.Obstacle) };
-    }
-
-    /// <summary>Whether the target is already met or can be reached at any price. Faster than <see cref="Find"/>, because it does not
-    /// search for the cheapest plan.</summary>
-    /// <param name="experiment">The present experiment.</param>
-    /// <param name="containerGroups">Number of containers that each entry of the scenario's <c>deployment.containers</c> creates, in their
-    /// order.</param>
-    /// <param name="target">The target.</param>
-    /// <param name="headroom">How far every ceiling must lie above the target rate, as a share of it; not negative.</param>
-    /// <exception cref="ArgumentException">The groups do not match the containers of the experiment.</exception>
-    /// <exception cref="ArgumentOutOfRangeException">The rate is not positive or the headroom is negative.</exception>
-    public static bool CanReach(ExperimentDefinition experiment, IReadOnlyList<int> containerGroups, PlanTarget target, double headroom = 0)
-    {
-        Check(experiment, containerGroups, target, headroom);
-        return IsMet(experiment, target, headroom)
-            || Search(experiment, containerGroups, target, headroom, anyWillDo: true).Best is not null;
-    }
-
-    private static void Check(ExperimentDefinition experiment, IReadOnlyList<int> containerGroups, PlanTarget target, double headroom)
+    /// <exception cref="ArgumentOutOfRangeException">The rate is not positive.</exception>
+    public Planner(ExperimentDefinition experiment, IReadOnlyList<int> containerGroups, PlanTarget target, PlanRules? rules = null)
     {
         if (!(target.Tps > 0 && double.IsFinite(target.Tps)))
             throw new ArgumentOutOfRangeException(nameof(target), target.Tps, "The target rate must be positive.");
-        ArgumentOutOfRangeException.ThrowIfNegative(headroom);
         int containers = experiment.Deployment.Containers.Count;
         if (containerGroups.Sum() != containers)
             throw new ArgumentException($"The groups contain {containerGroups.Sum()} containers, but the experiment has {containers}.",
                 nameof(containerGroups));
+        (Target, _space) = (target, new DesignSpace(new Design(experiment, containerGroups), target, rules ?? PlanRules.Default));
     }
 
-    private static PlanSearch Search(
-        ExperimentDefinition experiment, IReadOnlyList<int> groups, PlanTarget target, double headroom, bool anyWillDo)
-    {
-        var search = new PlanSearch(experiment, groups, target, new Repair(PriceTable.Reference, target.Tps * (1 + headroom)), anyWillDo);
-        search.Try(Candidates(experiment, target));
-        if (search.MayNeedMoreOrigins)
-        {
-            foreach (ExperimentDefinition grown in Multiples.Select(m => MoreOrigins(experiment, groups, m))
-                .OfType<ExperimentDefinition>())
-                search.Try(Candidates(grown, target));
-        }
-        return search;
-    }
+    /// <summary>The target.</summary>
+    public PlanTarget Target { get; }
 
-    private static double Price(ExperimentDefinition experiment) => PriceTable.Reference.Of(experiment);
+    /// <summary>The rules.</summary>
+    public PlanRules Rules => _space.Rules;
 
-    /// <summary>Whether the present experiment meets the target.</summary>
+    /// <summary>Whether an experiment meets a target as it is.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="target">The target.</param>
+    /// <param name="headroom">How far every ceiling must lie above the target rate, as a share of it; not negative.</param>
     public static bool IsMet(ExperimentDefinition experiment, PlanTarget target, double headroom) => MemoryFit.Check(experiment) is null
-        && CeilingLadder.Overloads(experiment, target.Tps * (1 + headroom)).Count == 0 && TooSlow(experiment, target) is null;
+        && CeilingLadder.Overloads(experiment, target.Tps * (1 + headroom)).Count == 0 && TooSlow(experiment, target, 0) is null;
+
+    /// <summary>Rounds a rate down to two significant digits.</summary>
+    public static double Rounded(double tps)
+    {
+        double step = tps > 0 ? Math.Pow(10, Math.Floor(Math.Log10(tps)) - 1) : 1;
+        return SteadyLoad.Rounded(Math.Floor((tps / step) + 1e-9) * step);
+    }
+
+    /// <summary>Finds the best design for an aim, or the limit that is left when everything is bought.</summary>
+    /// <param name="aim">The smallest change or the cheapest design.</param>
+    /// <param name="margin">How far ceilings must lie above the target; null for not at all.</param>
+    public Plan Find(PlanAim aim = PlanAim.SmallestChange, Margin? margin = null)
+    {
+        margin ??= new Margin(0);
+        double headroom = margin.Headroom;
+        // The scenario gets its chance in a simulation before anything is bought for headroom.
+        if (aim == PlanAim.SmallestChange && headroom <= Margin.Usual.Headroom && margin.Tight.Count == 0
+            && Meets(_space.Now.Experiment, Target, 0))
+            return Make(_space.Now, aim, margin);
+        Candidate? best = new DesignSearch(_space, Target, aim, margin).Run();
+        if (best is { Reaches: true })
+            return Make(best.Design, aim, margin) with { Choice = best.Choice };
+        return Make(_space.Now, aim, margin) with { Outcome = PlanOutcome.Forbidden, Obstacle = Obstacle(best, headroom) };
+    }
+
+    /// <summary>Finds the cheapest design for another rate that is like a known one. Null if none reaches the rate.</summary>
+    /// <param name="plan">A design of this planner.</param>
+    /// <param name="tps">The rate that all ceilings must exceed by the margin of that design; positive.</param>
+    public Plan? Near(Plan plan, double tps) =>
+        new DesignSearch(_space, Target with { Tps = tps }, PlanAim.Cheapest, plan.Margin).Run(plan.Choice) is { Reaches: true } best
+            ? Make(best.Design, PlanAim.MostHeadroom, plan.Margin) with { Choice = best.Choice } : null;
+
+    /// <summary>Whether any design reaches the target, at any price. Faster than <see cref="Find"/>.</summary>
+    /// <param name="headroom">How far every ceiling must lie above the target rate, as a share of it; not negative.</param>
+    public bool CanReach(double headroom = 0) => Meets(_space.Now.Experiment, Target, headroom)
+        || new DesignSearch(_space, Target, PlanAim.SmallestChange, new Margin(headroom)) { AnyWillDo = true }.Run() is { Reaches: true };
+
+    /// <summary>Whether an experiment tolerates enough, and meets a target under all losses that it must survive.</summary>
+    /// <param name="design">The scenario, a design, or a draw of either.</param>
+    /// <param name="target">The target.</param>
+    /// <param name="headroom">How far every ceiling must lie above the target rate, as a share of it; not negative.</param>
+    public bool Meets(ExperimentDefinition design, PlanTarget target, double headroom) =>
+        (Rules.Survive is null || _space.Intolerance(design) is null) && _space.Conditions(design).All(e => IsMet(e, target, headroom));
+
+    /// <summary>The highest rate below the target that a design reaches, to about a tenth; null if none reaches a thousandth of the
+    /// target.</summary>
+    /// <param name="obstacle">What rules the target out.</param>
+    public double? HighestRate(PlanObstacle obstacle)
+    {
+        bool Reaches(double tps) =>
+            new DesignSearch(_space, Target with { Tps = tps }, PlanAim.SmallestChange, Margin.Usual) { AnyWillDo = true }.Run()
+                is { Reaches: true };
+        double guess = Rounded(Math.Min(obstacle.Limit, Target.Tps) / (1 + Margin.Usual.Headroom));
+        (double low, double high) = guess > 0 && Reaches(guess) ? (guess, Math.Min(Target.Tps, 1.5 * guess))
+            : (Rounded(Target.Tps / 1000), guess > 0 ? guess : Target.Tps);
+        if (low != guess && (low >= high || !Reaches(low)))
+            return null;
+        while (high / low > 1.12 && Rounded(Math.Sqrt(low * high)) is var middle && middle > low)
+            (low, high) = Reaches(middle) ? (middle, high) : (low, middle);
+        return low;
+    }
+
+    /// <summary>Why no value of the other keys can reach the target, with the fixed key that is at fault; null if there is no such
+    /// plain reason.</summary>
+    public (string Key, string Cause)? Contradiction()
+    {
+        ExperimentDefinition now = _space.Now.Experiment;
+        string? Fixing(string path) => Rules.Fixed.FirstOrDefault(key => PlanRules.Covers(key, path));
+        foreach ((double share, double seconds, string expression) in Target.FinalityLimits)
+        {
+            double wait = share * LatencyFloor.Of(now, Target.Tps).Batching;
+            if (Fixing("batching.maxDelay") is { } key && wait > seconds)
+                return (key, $"transactions wait {Figures.Time(wait)} for their batch, which contradicts `{expression}`");
+        }
+        bool Tolerates(PlanRules rules) => new DesignSpace(_space.Now, Target, rules).HasTolerantDesign();
+        return Rules.Survive is { } unit && !Tolerates(Rules) && Tolerates(Rules with { Fixed = [] })
+            ? (Rules.Fixed.FirstOrDefault(key => Tolerates(Rules with { Fixed = [.. Rules.Fixed.Except([key])] })) ?? Rules.Fixed[0],
+                $"{_space.Intolerance(now)}, which contradicts --survive {Tolerance.Word(unit)}")
+            : null;
+    }
 
     /// <summary>The finality limit that is below the lower bound of finality; null when there is none.</summary>
-    internal static PlanObstacle? TooSlow(ExperimentDefinition experiment, PlanTarget target)
+    private static PlanObstacle? TooSlow(ExperimentDefinition experiment, PlanTarget target, double headroom)
     {
         var floor = LatencyFloor.Of(experiment, target.Tps);
         foreach ((double share, double seconds, string expression) in target.FinalityLimits)
         {
-            if (floor.Finality(share) > seconds)
+            if (floor.Finality(share) * (1 + headroom) > seconds)
                 return new PlanObstacle("finality", "finality", 0,
                     $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing");
         }
@@ -102,95 +145,62 @@ public static class Planner
             + $"latency + {Figures.Time(Math.Max(0, services))} of service time";
     }
 
-    private static IEnumerable<ExperimentDefinition> Candidates(ExperimentDefinition experiment, PlanTarget target)
+    /// <summary>The lowest ceiling of the design that came closest.</summary>
+    private PlanObstacle Obstacle(Candidate? closest, double headroom)
     {
-        bool limited = target.FinalityLimits.Any();
-        Duration now = experiment.Batching.MaxDelay;
-        IEnumerable<Duration> ages = AgesMs.Select(ms => Duration.FromMilliseconds(ms)).Where(a => a < now || (limited && a > now))
-            .Prepend(now);
-        DisseminationMode mode = experiment.Consensus.Dissemination;
-        DisseminationMode other = mode == DisseminationMode.Parallel ? DisseminationMode.Leader : DisseminationMode.Parallel;
-        return from dissemination in new[] { mode, other }
-               from verify in new[] { experiment.Crypto.Verify, VerifyAt.Ingress }.Distinct()
-               from delay in new[] { experiment.Consensus.AppendDelay, Duration.Zero }.Distinct()
-               from age in ages
-               select experiment with
-               {
-                   Consensus = experiment.Consensus with { Dissemination = dissemination, AppendDelay = delay },
-                   Crypto = experiment.Crypto with { Verify = verify },
-                   Batching = experiment.Batching with { MaxDelay = age },
-               };
+        if (closest is null)
+            return new PlanObstacle("quorum", "tolerance", 0, $"{_space.Intolerance(_space.Now.Experiment)}, and no design changes that");
+        ExperimentDefinition design = closest.Design.Experiment;
+        Ceiling? lowest = Lowest(design);
+        if ((lowest is null || lowest.Tps >= Target.Tps * (1 + headroom)) && TooSlow(design, Target, headroom) is { } slow)
+            return slow;
+        var obstacle = new PlanObstacle(lowest!.Law, lowest.Resource, lowest.Tps, $"{lowest.Formula} = {Figures.Rate(lowest.Tps)}");
+        return obstacle.Resource == Resources.Apply ? obstacle with { Condition = Lanes(obstacle.Limit, headroom) } : obstacle;
     }
 
-    /// <summary>Multiplies the number of admitting containers. Returns null when validators admit transactions or a host would have to hold
-    /// more containers. New nodes are numbered after the existing ones of their role.</summary>
-    private static ExperimentDefinition? MoreOrigins(ExperimentDefinition experiment, IReadOnlyList<int> groups, int multiple)
+    /// <summary>Lanes for applying transactions are software, so they are never bought but reported as a condition.</summary>
+    private string? Lanes(double limit, double headroom)
     {
-        if (experiment.Workload.SubmitTo == NodeRole.Validator
-            || experiment.Deployment.Containers.Any(c => c.Role == experiment.Workload.SubmitTo && c.Host is not null))
+        ExperimentDefinition now = _space.Now.Experiment;
+        int lanes = (int)Math.Min(1e6, Math.Ceiling((Target.Tps * (1 + headroom) / Math.Max(1, limit) * now.ApplyParallelism) - 1e-5));
+        if (lanes <= now.ApplyParallelism || lanes > Rules.Prices.CoresMax || now.ApplyParallelism > 1)
             return null;
-        List<Container> containers = [];
-        Dictionary<NodeRole, (int Containers, int Nodes)> made = [];
-        int first = 0;
-        foreach (int count in groups)
+        Plan rest = new Planner(now with { ApplyParallelism = lanes }, _space.Now.Counts, Target, Rules).Find(margin: new(headroom));
+        string lane = $"node.applyParallelism: {now.ApplyParallelism} -> {lanes}, which is a change of the software and cannot be bought";
+        return rest.Outcome switch
         {
-            Container model = experiment.Deployment.Containers[first];
-            int wanted = model.Role == experiment.Workload.SubmitTo ? count * multiple : count;
-            for (int i = 0; i < wanted; i++)
-            {
-                (int before, int nodes) = made.GetValueOrDefault(model.Role);
-                made[model.Role] = (before + 1, nodes + model.Nodes.Count);
-                containers.Add(model with
-                {
-                    Id = $"{model.Role.ToString().ToLowerInvariant()}-container-{before + 1}",
-                    Nodes = [.. Enumerable.Range(nodes + 1, model.Nodes.Count).Select(k => new NodeId(model.Role, k))],
-                });
-            }
-            first += count;
-        }
-        return containers.Sum(c => c.Nodes.Count) > 2_000 ? null
-            : experiment with { Deployment = experiment.Deployment with { Containers = containers } };
-    }
-
-    /// <summary>If applying transactions is the obstacle, determines how many lanes would be needed and what else would have to be bought
-    /// with them.</summary>
-    private static PlanObstacle Condition(
-        ExperimentDefinition experiment, IReadOnlyList<int> groups, PlanTarget target, double headroom, PlanObstacle obstacle)
-    {
-        if (obstacle.Resource != Resources.Apply)
-            return obstacle;
-        int lanes = (int)Math.Ceiling((target.Tps * (1 + headroom) / Math.Max(1, obstacle.Limit) * experiment.ApplyParallelism) - 1e-5);
-        if (lanes <= experiment.ApplyParallelism || lanes > 1024)
-            return obstacle;
-        Plan rest = Find(experiment with { ApplyParallelism = lanes }, groups, target, headroom);
-        string lane =
-            $"node.applyParallelism: {experiment.ApplyParallelism} -> {lanes}, which is a change of the software and cannot be bought";
-        return obstacle with
-        {
-            Condition = rest.Outcome switch
-            {
-                PlanOutcome.AlreadyMet => $"{lane}; nothing else",
-                PlanOutcome.Reached => $"{lane}; and {string.Join(", ", rest.Changes)}, {Figures.Number(rest.PricePlanned)} EUR per month",
-                _ => $"{lane}; even then ruled out by {rest.Obstacle!.Law}: {rest.Obstacle.Formula}",
-            },
+            PlanOutcome.AlreadyMet => $"{lane}; nothing else",
+            PlanOutcome.Reached => $"{lane}; and {string.Join(", ", rest.Changes)}, {Figures.Number(rest.PricePlanned)} EUR per month",
+            _ => $"{lane}; even then ruled out by {rest.Obstacle!.Law}: {rest.Obstacle.Formula}",
         };
     }
 
-    private static Plan Make(
-        PlanOutcome outcome, ExperimentDefinition before, ExperimentDefinition after, IReadOnlyList<int> groups, PlanTarget target)
+    /// <summary>The smallest change keeps the machines, whatever they turn out to be.</summary>
+    private static bool IsHardware(string path) => Hardware.Any(key => PlanRules.Covers(key, path));
+
+    private Ceiling? Lowest(ExperimentDefinition design) => _space.Conditions(design).SelectMany(CeilingLadder.Of).MinBy(c => c.Tps);
+
+    private Plan Make(Design design, PlanAim aim, Margin margin)
     {
-        IReadOnlyList<Ceiling> now = CeilingLadder.Of(before);
+        (ExperimentDefinition now, ExperimentDefinition planned) = (_space.Now.Experiment, design.Experiment);
+        IReadOnlyList<PlanChange> changes = DesignKey.Changes(_space.Now, design);
         return new Plan
         {
-            Outcome = outcome,
-            Target = target,
-            Now = now,
-            Planned = ReferenceEquals(before, after) ? now : CeilingLadder.Of(after),
-            Experiment = after,
-            Changes = PlanDifference.Between(before, after, groups),
-            PriceNow = Price(before),
-            PricePlanned = Price(after),
-            Floor = LatencyFloor.Of(after, target.Tps),
+            Outcome = changes.Count == 0 ? PlanOutcome.AlreadyMet : PlanOutcome.Reached,
+            Aims = [aim],
+            Target = Target,
+            Margin = margin,
+            Now = CeilingLadder.Of(now),
+            Planned = CeilingLadder.Of(planned),
+            AfterLoss = Rules.Survive is not null && _space.Intolerance(planned) is null ? Lowest(planned) : null,
+            Experiment = planned,
+            Changes = changes,
+            Decided = [.. DesignKey.AllOf(design).Select(k => k.Path)
+                .Where(path => changes.Count > 0 && !Rules.Fixes(path) && (aim != PlanAim.SmallestChange || !IsHardware(path)))],
+            GivesUp = [.. GivenUp.Between(now, planned).OrderByDescending(g => g.Weight).Select(g => g.Text)],
+            PriceNow = Rules.Prices.Of(now),
+            PricePlanned = Rules.Prices.Of(planned),
+            Floor = LatencyFloor.Of(planned, Target.Tps),
         };
     }
 }

@@ -3,12 +3,18 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
-/// <summary>Prices of hardware in euros per month. All of them are guesses: rounded figures in the range of 2025 list prices of European
-/// dedicated servers and clouds. Only price differences affect a plan. Use your own prices before you spend money.</summary>
+/// <summary>The hardware that can be bought, with prices in euros per month. The defaults are guesses: rounded figures in the range of
+/// 2025 list prices of European dedicated servers and clouds.</summary>
 public sealed record PriceTable
 {
-    /// <summary>The prices that plans use.</summary>
+    /// <summary>The guessed prices.</summary>
     public static PriceTable Reference { get; } = new();
+
+    /// <summary>Where the prices come from, for readers.</summary>
+    public string Source { get; init; } = "guessed prices";
+
+    /// <summary>Most cores of one machine. Guess.</summary>
+    public int CoresMax { get; init; } = 128;
 
     /// <summary>One core or hardware thread. Guess.</summary>
     public double Core { get; init; } = 8;

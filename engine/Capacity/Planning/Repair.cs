@@ -4,229 +4,215 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
-/// <summary>Buys the resources that an experiment lacks for a rate, one after another and no more than needed. Settings of protocol and
-/// placement stay as they are.</summary>
-internal sealed class Repair(PriceTable prices, double tps)
+/// <summary>Buys what a design lacks for a rate, one resource after another and no more than needed. Placement and the settings of the
+/// protocol stay as they are, and so do fixed keys.</summary>
+/// <param name="space">The rules.</param>
+/// <param name="tps">The rate, transactions per second.</param>
+/// <param name="tight">Resources that need <see cref="Margin.TightFactor"/> times the rate.</param>
+/// <param name="trustsMemory">Whether the memory of the scenario counts as enough for containers that hold no more than before.</param>
+internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string> tight, bool trustsMemory)
 {
-    private const int RoundsMax = 64;
-    private const int CoresMax = 1024;
+    private const int RoundsMax = 48;
 
-    /// <summary>When memory is bought, this share of it holds what is taken before the first transaction; the rest is for load, as in the
-    /// catalog.</summary>
-    private const double FixedMemoryShare = 0.75;
+    /// <summary>A purchase that leaves a resource overloaded must lower its use to this share.</summary>
+    private const double Progress = 0.98;
 
-    /// <summary>Returns the experiment with the additional resources, or the obstacle that cannot be bought.</summary>
-    public (ExperimentDefinition? Experiment, PlanObstacle? Obstacle) Of(ExperimentDefinition experiment)
+    private const long BufferBytesMax = 4_096_000_000;
+
+    /// <summary>Cores are bought last, because larger caches and buffers save CPU time.</summary>
+    private static readonly string[] OfCores =
+    [
+        Resources.VerificationCpu, Resources.AdmissionCpu, Resources.ValidatorCpu, Resources.BusinessCpu, Resources.SlimCpu,
+        Resources.Quota, Resources.HostCpu,
+    ];
+
+    private readonly Sizing _sizing = new(space, tps, tight);
+
+    private PriceTable Prices => space.Rules.Prices;
+
+    /// <summary>Buys all that helps.</summary>
+    /// <param name="design">The design.</param>
+    /// <param name="priceMax">If it is finite, only a design that carries the rate at this price or less is of interest.</param>
+    /// <returns>The design with the share of each resource that it still needs, all above 1; null if it is of no interest.</returns>
+    public (Design Design, IReadOnlyDictionary<string, double> Lacks)? Of(Design design, double priceMax)
     {
-        for (int round = 0; round < RoundsMax; round++)
+        design = Fitted(WithRoomForQueues(design));
+        Dictionary<string, double> lacks = Lacks(design);
+        HashSet<string> stuck = [];
+        for (int round = 0; round < RoundsMax && Prices.Of(design.Experiment) <= priceMax; round++)
         {
-            if (MemoryFit.Check(experiment) is { } misfit)
-            {
-                experiment = FitMemory(experiment);
-                if (MemoryFit.Check(experiment) is not null)
-                    return (null, new PlanObstacle(misfit.Law, misfit.Resource, 0, misfit.Formula));
-            }
-            IReadOnlyList<(ResourceModel Rung, double Use)> overloads = CeilingLadder.Overloads(experiment, tps);
-            if (overloads.Count == 0)
-                return (experiment, null);
-            (ResourceModel rung, double use) = overloads[0];
-            if (Buy(experiment, rung.Resource, use) is not { } better || better == experiment)
-                return (null, Obstacle(experiment, rung.Resource));
-            experiment = better;
-        }
-        return (null, Obstacle(experiment, CeilingLadder.Overloads(experiment, tps)[0].Rung.Resource));
-    }
-
-    private static PlanObstacle Obstacle(ExperimentDefinition experiment, string resource)
-    {
-        Ceiling ceiling = CeilingLadder.Of(experiment).First(c => c.Resource == resource);
-        return new PlanObstacle(ceiling.Law, ceiling.Resource, ceiling.Tps, $"{ceiling.Formula} = {Figures.Rate(ceiling.Tps)}");
-    }
-
-    /// <summary>Returns the experiment with more of a resource; null when it cannot be bought.</summary>
-    private ExperimentDefinition? Buy(ExperimentDefinition experiment, string resource, double use) => resource switch
-    {
-        Resources.VerificationCpu or Resources.AdmissionCpu or Resources.ValidatorCpu or Resources.BusinessCpu or Resources.SlimCpu
-            or Resources.Quota => Cores(experiment),
-        Resources.HostCpu => HostCores(experiment),
-        Resources.LeaderEgress or Resources.LeaderIngress or Resources.OriginEgress or Resources.ValidatorIngress or Resources.StreamEgress
-            or Resources.StreamIngress => Nic(experiment, use),
-        Resources.HostEgress or Resources.HostIngress => HostNic(experiment, use),
-        Resources.DiskBandwidth or Resources.StreamDisk => Disk(experiment),
-        Resources.Apply or Resources.StoreReads => Cache(experiment),
-        Resources.InFlightCap =>
-            experiment with { Mempool = experiment.Mempool with { MaxInFlight = Upwards(experiment.Mempool.MaxInFlight, use) } },
-        Resources.Mempool => Mempool(experiment, use),
-        Resources.BodyWindow => BodyWindows(experiment, use),
-        Resources.Window or Resources.AppendWindow =>
-            experiment with { Network = experiment.Network with { Window = Upwards(experiment.Network.Window, use) } },
-        Resources.Uncommitted => experiment
-            with { Consensus = experiment.Consensus with { MaxUncommittedBytes = Upwards(experiment.Consensus.MaxUncommittedBytes, use) } },
-        _ => null,
-    };
-
-    /// <summary>Every container of a role gets the number of cores that the busiest one needs.</summary>
-    private ExperimentDefinition? Cores(ExperimentDefinition experiment)
-    {
-        Dictionary<(NodeRole, int), double> needed = [];
-        foreach (int leader in Layout.LeaderKinds(experiment))
-        {
-            var layout = new Layout(experiment, leader);
-            Demand demand = new DemandModel(layout).At(tps);
-            for (int c = 0; c < layout.Containers.Count; c++)
-            {
-                (NodeRole, int) kind = KindOf(layout.Containers[c]);
-                needed[kind] = Math.Max(needed.GetValueOrDefault(kind), demand.Cores(c, withFollowing: true) / Running(experiment));
-            }
-        }
-        ExperimentDefinition better = Containers(experiment, c => c with { Cores = Enough(c.Cores, needed[KindOf(c)]) });
-        if (better.Deployment.Containers.Any(c => c.Cores > CoresMax))
-            return null;
-        return better.Deployment.Containers.Select(c => c.Cores).SequenceEqual(experiment.Deployment.Containers.Select(c => c.Cores))
-            ? null : better;
-    }
-
-    private static double Running(ExperimentDefinition experiment) =>
-        experiment.Pauses is { } pauses ? pauses.Every.Mean.Seconds / (pauses.Every.Mean + pauses.Length.Mean).Seconds : 1;
-
-    private static (NodeRole, int) KindOf(Container container) => (container.Role, container.Nodes.Count);
-
-    private static double Enough(double cores, double needed) => needed <= cores ? cores : Math.Max(cores, WholeCores(needed));
-
-    private static int WholeCores(double cores) => (int)Math.Ceiling(cores * (1 - 1e-9));
-
-    private ExperimentDefinition? HostCores(ExperimentDefinition experiment)
-    {
-        List<Host> hosts = [.. experiment.Deployment.Hosts];
-        foreach (int leader in Layout.LeaderKinds(experiment))
-        {
-            var layout = new Layout(experiment, leader);
-            Demand demand = new DemandModel(layout).At(tps);
-            for (int h = 0; h < hosts.Count; h++)
-            {
-                double work = layout.CoresOnHost(demand, h) / Running(experiment);
-                double reserved = experiment.Deployment.Infrastructure.Where(i => i.Host == hosts[h].Id).Sum(i => i.Cores);
-                hosts[h] = hosts[h] with { Cores = Math.Max(hosts[h].Cores, WholeCores((work / hosts[h].SmtYield) + reserved)) };
-            }
-        }
-        bool same = hosts.Select(h => h.Cores).SequenceEqual(experiment.Deployment.Hosts.Select(h => h.Cores));
-        return same || hosts.Any(h => h.Cores > CoresMax) ? null
-            : experiment with { Deployment = experiment.Deployment with { Hosts = hosts } };
-    }
-
-    private ExperimentDefinition? Nic(ExperimentDefinition experiment, double use) =>
-        NextNic(experiment.Network.Nic, use) is { } nic ? experiment with { Network = experiment.Network with { Nic = nic } } : null;
-
-    private ExperimentDefinition? HostNic(ExperimentDefinition experiment, double use)
-    {
-        List<Host> hosts = [];
-        foreach (Host host in experiment.Deployment.Hosts)
-        {
-            if (NextNic(host.Nic ?? experiment.Network.Nic, use) is not { } nic)
+            string? resource = lacks.Where(l => !stuck.Contains(l.Key)).OrderBy(l => OfCores.Contains(l.Key))
+                .ThenByDescending(l => l.Value).Select(l => l.Key).FirstOrDefault();
+            if (resource is null)
+                break;
+            if (Best(design, resource, lacks[resource]) is { } bought)
+                (design, lacks) = bought;
+            else if (double.IsFinite(priceMax) && !OfCores.Any(lacks.ContainsKey))
                 return null;
-            hosts.Add(host with { Nic = nic });
+            else
+                stuck.Add(resource);
         }
-        return experiment with { Deployment = experiment.Deployment with { Hosts = hosts } };
+        return double.IsFinite(priceMax) && (lacks.Count > 0 || Prices.Of(design.Experiment) > priceMax) ? null : (design, lacks);
     }
 
-    private Bandwidth? NextNic(Bandwidth now, double use)
+    /// <summary>The overloaded resources under the worst condition, with the share of each that the rate needs.</summary>
+    public Dictionary<string, double> Lacks(Design design)
     {
-        IEnumerable<Bandwidth> enough = prices.Nics.Select(n => n.Bandwidth)
-            .Where(n => n.BytesPerSecond * (1 + 1e-9) >= now.BytesPerSecond * use);
-        return enough.Any() ? enough.First() : null;
+        Dictionary<string, double> lacks = new(StringComparer.Ordinal);
+        if (MemoryFit.Check(design.Experiment) is not null)
+            return new(StringComparer.Ordinal) { [Resources.Memory] = 1e6 };
+        foreach ((ResourceModel rung, double use) in space.Conditions(design.Experiment).SelectMany(Overloads))
+            lacks[rung.Resource] = Math.Max(Math.Min(use, 1e6), lacks.GetValueOrDefault(rung.Resource));
+        return lacks;
     }
 
-    /// <summary>The cheapest combination of a larger disk class and a larger cache, which saves reads, that leaves no disk
-    /// overloaded.</summary>
-    private ExperimentDefinition? Disk(ExperimentDefinition experiment)
+    private IEnumerable<(ResourceModel Rung, double Use)> Overloads(ExperimentDefinition design) => CeilingLadder.Overloads(design, tps)
+        .Concat(tight.Count == 0 ? []
+            : CeilingLadder.Overloads(design, tps * Margin.TightFactor).Where(o => tight.Contains(o.Rung.Resource)));
+
+    /// <summary>Ceilings of windows and mempools have no queues. At high rates, this node's threads and collections delay work for tens of
+    /// milliseconds, and a node that then falls behind the committed stream must be served from disk.</summary>
+    private Design WithRoomForQueues(Design design)
     {
-        ExperimentDefinition? cheapest = null;
-        for (ExperimentDefinition? cached = experiment; cached is not null; cached = Cache(cached))
+        ExperimentDefinition e = design.Experiment;
+        if (!e.Costs.Node.IsStated)
+            return design;
+        double bytes = tps * OriginLoad.BytesPerTransaction(e);
+        int origins = e.Workload.ToLeader ? 1 : space.Conditions(e).Min(c => c.Deployment.Nodes(e.Workload.SubmitTo).Count());
+        ByteCount AtLeast(ByteCount size, double wanted) => size.Bytes >= wanted / 2 ? size : Upwards(new ByteCount((long)wanted), 1);
+        return design.With(_ => e with
         {
-            IEnumerable<ExperimentDefinition> larger =
-                prices.Disks.Where(d => d.Bandwidth.BytesPerSecond >= experiment.Costs.DiskBandwidth.BytesPerSecond)
-                .Select(d => WithDisk(cached, d.Bandwidth, d.Sync)).Prepend(cached);
-            ExperimentDefinition? enough = larger.FirstOrDefault(e =>
-                CeilingLadder.Overloads(e, tps).All(o => o.Rung.Resource is not (Resources.DiskBandwidth or Resources.StreamDisk)));
-            if (enough is not null && (cheapest is null || prices.Of(enough) < prices.Of(cheapest)))
-                cheapest = enough;
+            Network = e.Network with { Window = AtLeast(e.Network.Window, bytes * Sizing.WindowSeconds) },
+            Mempool = e.Mempool with { MaxBytes = AtLeast(e.Mempool.MaxBytes, 4 * Sizing.WindowSeconds * bytes / origins) },
+        });
+    }
+
+    private Design Fitted(Design design) => space.Hold(_sizing.WithMemory(space.Hold(design), trustsMemory));
+
+    /// <summary>The cheapest purchase that removes an overload, or else the one that lowers it most for its price.</summary>
+    private (Design, Dictionary<string, double>)? Best(Design design, string resource, double use)
+    {
+        double price = Prices.Of(design.Experiment), bestGain = 0;
+        (Design, Dictionary<string, double>)? best = null;
+        foreach ((Design offer, double dearer) in Offers(design, resource, use).Select(Fitted)
+            .Select(o => (o, Prices.Of(o.Experiment) - price)).OrderBy(o => Math.Round(o.Item2, 6)))
+        {
+            Dictionary<string, double> lacks = Lacks(offer);
+            if (lacks.ContainsKey(Resources.Memory))
+                continue;
+            if (!lacks.TryGetValue(resource, out double left))
+                return (offer, lacks);
+            double gain = left <= Progress * use ? Math.Log(use / left) / (Math.Max(0, dearer) + (0.01 * price) + 1e-9) : 0;
+            if (gain > bestGain)
+                (best, bestGain) = ((offer, lacks), gain);
         }
-        return cheapest;
+        return best;
     }
 
-    private static ExperimentDefinition WithDisk(ExperimentDefinition experiment, Bandwidth bandwidth, Duration sync) => experiment with
+    private IEnumerable<Design> Offers(Design design, string resource, double use) => resource switch
     {
-        Costs = experiment.Costs with { DiskBandwidth = bandwidth, DiskSyncLatency = Duration.Min(sync, experiment.Costs.DiskSyncLatency) },
-        Deployment = experiment.Deployment with
+        _ when OfCores.Contains(resource) => [_sizing.WithCores(design)],
+        _ when Margin.IsNic(resource) => Nics(design),
+        Resources.DiskBandwidth or Resources.StreamDisk => [.. Caches(design), .. Buffers(design), .. Disks(design)],
+        Resources.Checkpoints or Resources.StoreMerging or Resources.EventLoop => [.. Buffers(design), .. Disks(design)],
+        Resources.LogWriter or Resources.ArchiveWriter => Disks(design),
+        Resources.Apply or Resources.StoreReads => Caches(design),
+        Resources.InFlightCap =>
+            [design.With(e => e with { Mempool = e.Mempool with { MaxInFlight = Upwards(e.Mempool.MaxInFlight, use) } })],
+        Resources.Mempool => [Mempool(design, use)],
+        Resources.BodyWindow => [BodyWindow(design, use)],
+        Resources.Window or Resources.AppendWindow =>
+            [design.With(e => e with { Network = e.Network with { Window = Upwards(e.Network.Window, use) } })],
+        Resources.Uncommitted => [design.With(e => e with
         {
-            Hosts = [.. experiment.Deployment.Hosts.Select(h => h.Disk is null ? h
-                : h with { Disk = new HostDisk(bandwidth, h.Disk.SyncLatency is { } s ? Duration.Min(sync, s) : null) })],
-        },
+            Consensus = e.Consensus with { MaxUncommittedBytes = Upwards(e.Consensus.MaxUncommittedBytes, use) },
+        })],
+        _ => [],
     };
 
-    /// <summary>Doubles the cache and adds the memory for it; null when no read misses the cache.</summary>
-    private static ExperimentDefinition? Cache(ExperimentDefinition experiment)
-    {
-        if (StoreModel.Of(experiment, experiment.Deployment.Containers.First(c => c.Role == NodeRole.Validator))
-            is not { HitRatio: < 1, DiskReadsPerTransaction: > 0 })
-            return null;
-        return Containers(experiment, c => c.Role == NodeRole.Slim ? c
-            : WithCache(c, new ByteCount(Math.Max(64_000_000, c.StateCache.Bytes * 2))));
-    }
+    private IEnumerable<Design> Nics(Design design) => Prices.Nics.Select(nic => design
+        .WithHosts((h, _) => h.Nic is { } own ? h with { Nic = Faster(own, nic.Bandwidth) } : h)
+        .With(e => e with { Network = e.Network with { Nic = Faster(e.Network.Nic, nic.Bandwidth) } }));
 
-    private static Container WithCache(Container container, ByteCount cache) =>
-        container with { StateCache = cache, Memory = container.Memory + ((cache - container.StateCache) * container.Processes) };
-
-    private static ExperimentDefinition Mempool(ExperimentDefinition experiment, double use)
-    {
-        ByteCount more = Upwards(experiment.Mempool.MaxBytes, use);
-        ByteCount added = more - experiment.Mempool.MaxBytes;
-        ExperimentDefinition roomier = Containers(experiment, c => c.Role == experiment.Workload.SubmitTo
-            ? c with { Memory = Whole(c.Memory + (added * c.Nodes.Count)) } : c);
-        return roomier with { Mempool =
-            experiment.Mempool with { MaxBytes = more, MaxTransactions = Upwards(experiment.Mempool.MaxTransactions, use) } };
-    }
-
-    /// <summary>Enlarges the window and adds the memory that the bodies of all origins can then take on every validator.</summary>
-    private static ExperimentDefinition BodyWindows(ExperimentDefinition experiment, double use)
-    {
-        ByteCount window = Upwards(LoadWindows.OfBodies(experiment), use);
-        int origins = experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count();
-        return Containers(experiment, c => c.Role == NodeRole.Validator
-            && (c.Memory - c.FixedMemory) < window * (2L * origins * c.Nodes.Count)
-            ? c with { Memory = Whole(c.FixedMemory + (window * (2L * origins * c.Nodes.Count))) } : c)
-                with { Batching = experiment.Batching with { Window = window } };
-    }
-
-    private static ExperimentDefinition FitMemory(ExperimentDefinition experiment)
-    {
-        ExperimentDefinition fitted = Containers(experiment, c => c.FixedMemory > c.Memory
-            ? c with { Memory = Whole(new ByteCount((long)(c.FixedMemory.Bytes / FixedMemoryShare))) } : c);
-        List<Host> hosts = [];
-        for (int h = 0; h < experiment.Deployment.Hosts.Count; h++)
+    private IEnumerable<Design> Disks(Design design) => Prices.Disks.Select(disk => design
+        .WithHosts((h, _) => h.Disk is not { } own ? h : h with
         {
-            Host host = experiment.Deployment.Hosts[h];
-            long missing = HostCapacity.MissingMemory(fitted.Deployment, h);
-            hosts.Add(missing == 0 ? host
-                : host with { Memory = Whole(new ByteCount((long)((host.Memory.Bytes + missing) / FixedMemoryShare))) });
+            Disk = own with
+            {
+                Bandwidth = own.Bandwidth is { } speed ? Faster(speed, disk.Bandwidth) : null,
+                SyncLatency = own.SyncLatency is { } sync ? Duration.Min(sync, disk.Sync) : null,
+            },
+        })
+        .With(e => e.Costs.DiskBandwidth.BytesPerSecond >= disk.Bandwidth.BytesPerSecond ? e : e with
+        {
+            Costs = e.Costs with { DiskBandwidth = disk.Bandwidth, DiskSyncLatency = Duration.Min(disk.Sync, e.Costs.DiskSyncLatency) },
+        }));
+
+    private static Bandwidth Faster(Bandwidth one, Bandwidth other) => one.BytesPerSecond >= other.BytesPerSecond ? one : other;
+
+    /// <summary>Ever larger caches, until no read misses.</summary>
+    private static IEnumerable<Design> Caches(Design design)
+    {
+        for (int step = 0; step < 16 && design.Entries.Any(c => Misses(design, c)); step++)
+        {
+            Design before = design;
+            yield return design = design.WithContainers(c => !Misses(before, c) ? c
+                : c with { StateCache = new ByteCount(Math.Max(64_000_000, c.StateCache.Bytes * 2)) });
         }
-        return fitted with { Deployment = fitted.Deployment with { Hosts = hosts } };
     }
 
-    /// <summary>Rounds up to whole megabytes.</summary>
-    private static ByteCount Whole(ByteCount size) => new((size.Bytes + 999_999) / 1_000_000 * 1_000_000);
+    private static bool Misses(Design design, Container container) =>
+        container.Role != NodeRole.Slim && StoreModel.Of(design.Experiment, container).DiskReadsPerTransaction > 0;
+
+    /// <summary>Ever larger checkpoints, in which more changes hit the same accounts. Write buffers and memory both limit them.</summary>
+    private static IEnumerable<Design> Buffers(Design design)
+    {
+        for (int step = 0; step < 6 && design.Experiment.Storage.Engine != StateEngine.Memory; step++)
+        {
+            ExperimentDefinition before = design.Experiment;
+            yield return design = design.WithContainers(c => c.Role == NodeRole.Slim || c.WriteBuffer.Bytes >= BufferBytesMax ? c
+                : IsLimitedByMemory(before, c) ? c with { Memory = Sizing.Memory(2.0 * c.Memory.Bytes) }
+                : c with { WriteBuffer = c.WriteBuffer * 2L });
+        }
+
+        static bool IsLimitedByMemory(ExperimentDefinition e, Container c) => e.Storage.WritesWholeCheckpoints
+            || ProcessBudget.StateBufferOf(e, c).Bytes * c.Nodes.Count < 0.99 * (c.WriteBuffer * c.WriteBuffers).Bytes * c.Processes;
+    }
+
+    private static Design Mempool(Design design, double use)
+    {
+        MempoolSettings mempool = design.Experiment.Mempool;
+        long size = OriginLoad.BytesPerTransaction(design.Experiment);
+        int wanted = Upwards((int)Math.Clamp(mempool.MaxBytes.Bytes / size, 1, mempool.MaxTransactions), use);
+        MempoolSettings larger = mempool with
+        {
+            MaxTransactions = Math.Max(mempool.MaxTransactions, wanted),
+            MaxBytes = new ByteCount(Math.Max(mempool.MaxBytes.Bytes, (long)TwoDigits((double)wanted * size))),
+        };
+        return Roomier(design, design.Experiment.Workload.SubmitTo, 2 * larger.MaxBytes.Bytes).With(e => e with { Mempool = larger });
+    }
+
+    private static Design BodyWindow(Design design, double use)
+    {
+        ByteCount window = Upwards(LoadWindows.OfBodies(design.Experiment), use);
+        int origins = design.Experiment.Deployment.Nodes(design.Experiment.Workload.SubmitTo).Count();
+        return Roomier(design, NodeRole.Validator, 2 * origins * window.Bytes)
+            .With(e => e with { Batching = e.Batching with { Window = window } });
+    }
+
+    /// <summary>Leaves each node of a role so many bytes for its load.</summary>
+    private static Design Roomier(Design design, NodeRole role, long bytes) => design.WithContainers(c =>
+        c.Role == role && (c.Memory - c.FixedMemory).Bytes < bytes * c.Nodes.Count
+            ? c with { Memory = Sizing.Memory(c.FixedMemory.Bytes + ((double)bytes * c.Nodes.Count)) } : c);
 
     /// <summary>Multiplies a value and rounds it up to two significant digits.</summary>
-    private static ByteCount Upwards(ByteCount value, double use) => new((long)TwoDigits(value.Bytes * use));
+    private static ByteCount Upwards(ByteCount value, double use) => new((long)Math.Min(1e12, TwoDigits(value.Bytes * use * 1.03)));
 
-    private static int Upwards(int value, double use) => (int)Math.Min(int.MaxValue, TwoDigits(value * use));
+    private static int Upwards(int value, double use) => (int)Math.Min(2e9, TwoDigits(value * use * 1.03));
 
     private static double TwoDigits(double value)
     {
         double step = Math.Pow(10, Math.Max(0, Math.Floor(Math.Log10(value)) - 1));
         return Math.Ceiling((value / step) - 1e-9) * step;
     }
-
-    private static ExperimentDefinition Containers(ExperimentDefinition experiment, Func<Container, Container> change) =>
-        experiment with { Deployment = experiment.Deployment with { Containers = [.. experiment.Deployment.Containers.Select(change)] } };
 }

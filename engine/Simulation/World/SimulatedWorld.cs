@@ -178,8 +178,8 @@ internal sealed class SimulatedWorld : IDisposable
     private void StartLoad(SeededGenerator seeds)
     {
         SimulatedNode[] origins = [.. Nodes.Where(n => n.Id.Role == Experiment.Workload.SubmitTo)];
-        var load = new TransactionLoad(
-            Kernel, Experiment, [.. origins.Select(o => o.Id)], Experiment.Workload.ToLeader ? SubmitToLeader : Submit, seeds);
+        var load = new TransactionLoad(Kernel, Experiment, [.. origins.Select(o => o.Id)],
+            Experiment.Workload.ToLeader ? SubmitToLeader : Experiment.Workload.FailsOver ? new Failover(origins).Submit : Submit, seeds);
         Load = load;
         Recorder.Clients = load.WaitsForAnswers ? load : null;
         if (Experiment.Workload.Operations is { } operations)

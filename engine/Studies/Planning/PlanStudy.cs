@@ -1,5 +1,4 @@
 using Aurigraph.Capacity.Accuracy;
-using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
@@ -8,57 +7,60 @@ using Aurigraph.Scenarios;
 
 namespace Aurigraph.Studies.Planning;
 
-/// <summary>Finds plans for a scenario and their uncertainty: the guesses that the gain depends on, or how many draws of the inputs reach
-/// the target.</summary>
+/// <summary>Gives the designs for a scenario their uncertainty: the error of the model, the guesses that the gain depends on, and how many
+/// draws of the inputs reach the target.</summary>
 /// <param name="scenario">The scenario.</param>
 /// <param name="target">The target to reach.</param>
-public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target)
+/// <param name="rules">The rules; null for the default.</param>
+public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRules? rules = null)
 {
     /// <summary>The known errors of the model; null if none apply.</summary>
     public ErrorLedger? Ledger { get; init; } = ErrorLedger.For(scenario.Experiment);
 
-    private ExperimentDefinition Experiment => scenario.Experiment;
-
-    private IReadOnlyList<int> Groups => scenario.Reading.ContainerGroups;
+    /// <summary>Finds the designs.</summary>
+    public Planner Planner { get; } = new(scenario.Experiment, scenario.Reading.ContainerGroups, target, rules);
 
     private IScenarioDraws Draws => scenario.Reading.Draws!;
 
-    /// <summary>Finds the cheapest plan.</summary>
+    private ErrorFactors? Error => Ledger?.FactorsOf(LedgerMetric.Throughput);
+
+    /// <summary>Finds the smallest change, with its uncertainty.</summary>
     /// <param name="headroom">Required distance of all ceilings above the target, relative to it.</param>
-    public Plan Find(double headroom = 0)
+    public Plan Find(double headroom = 0) => Describe(Planner.Find(PlanAim.SmallestChange, new Margin(headroom)));
+
+    /// <summary>Adds the uncertainty to a plan.</summary>
+    /// <param name="plan">A plan of <see cref="Planner"/>.</param>
+    /// <param name="withGuesses">Whether to list the guesses that the gain depends on.</param>
+    public Plan Describe(Plan plan, bool withGuesses = true)
     {
-        Plan plan = Planner.Find(Experiment, Groups, target, headroom);
-        ErrorFactors? error = Ledger?.FactorsOf(LedgerMetric.Throughput);
-        Ceiling? lowest = plan.Planned.FirstOrDefault(c => c.BoundsCommits && double.IsFinite(c.Tps));
-        plan = plan with
-        {
-            HighestTps = error is null || lowest is null || plan.Outcome == PlanOutcome.Forbidden ? null
-                : (lowest.Tps * error.Low, lowest.Tps * error.High),
-            OutsideValidated = Ledger?.Outside(plan.Experiment, target.Tps),
-        };
+        plan = plan with { OutsideValidated = Ledger?.Outside(plan.Experiment, plan.Target.Tps) };
         // A draw in which the nodes are faster than the model by a factor needs only that much less of the model.
         int draw = 0;
-        PlanTarget OfNextDraw() => error is null ? target : target with { Tps = target.Tps / error.OfDraw(draw++) };
-        return plan.Outcome switch
+        PlanTarget OfNextDraw() => Error is { } error ? plan.Target with { Tps = plan.Target.Tps / error.OfDraw(draw++) } : plan.Target;
+        ulong seed = scenario.Experiment.Seed;
+        if (plan.Outcome == PlanOutcome.Forbidden)
         {
-            PlanOutcome.Reached => plan with { RestsOn = PlanGuesses.Of(Draws, With(plan.Changes)) },
-            PlanOutcome.AlreadyMet =>
-                plan with { Chances = PlanChances.Of(Draws, e => Planner.IsMet(e, OfNextDraw(), headroom), Experiment.Seed) },
-            _ => plan with
-            {
-                Chances = PlanChances.Of(Draws, e => HasThoseContainers(e) && Planner.CanReach(e, Groups, OfNextDraw(), headroom),
-                    Experiment.Seed),
-            },
+            PlanChances? chances = PlanChances.Of(Draws, e => HasThoseContainers(e)
+                && new Planner(e, scenario.Reading.ContainerGroups, OfNextDraw(), rules).CanReach(plan.Margin.Headroom), seed);
+            // A search that the deadline ended proves nothing.
+            return Planner.Rules.Deadline.IsCancellationRequested ? plan : plan with { Chances = chances };
+        }
+        IScenarioDraws planned = plan.Changes.Count == 0 ? Draws : Read(plan).Draws!;
+        return plan with
+        {
+            HighestTps = Error is { } factors && plan.Limit is { Tps: var highest } ? (highest * factors.Low, highest * factors.High) : null,
+            DrawnTps = PlanChances.Spread(planned, Error, seed),
+            Chances = PlanChances.Of(planned, e => Planner.Meets(e, OfNextDraw(), 0), seed),
+            RestsOn = withGuesses && plan.Changes.Count > 0 ? PlanGuesses.Of(Draws, planned) : [],
         };
     }
+
+    /// <summary>Reads a design as a scenario.</summary>
+    /// <exception cref="InvalidOperationException">It is not a valid scenario.</exception>
+    internal ScenarioReading Read(Plan plan) => DesignFile.Read(scenario, plan) is var reading && reading.IsValid ? reading
+        : throw new InvalidOperationException($"The changes of a plan give an invalid scenario: {reading.Errors[0]}");
 
     // Plans change entries of `deployment.containers`, so draws with other containers cannot be compared.
     private bool HasThoseContainers(ExperimentDefinition drawn) =>
-        drawn.Deployment.Containers.Count == Experiment.Deployment.Containers.Count;
-
-    private IScenarioDraws With(IReadOnlyList<PlanChange> changes)
-    {
-        ScenarioReading planned = ScenarioReader.Read(scenario.File, [.. scenario.Overrides, .. changes.Select(c => c.Setting)]);
-        return planned.Draws ?? throw new InvalidOperationException($"The changes of a plan give an invalid scenario: {planned.Errors[0]}");
-    }
+        drawn.Deployment.Containers.Count == scenario.Experiment.Deployment.Containers.Count;
 }

@@ -3,16 +3,19 @@ using Aurigraph.Capacity.Planning;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Reports.Planning;
+using Aurigraph.Runs;
+using Aurigraph.Studies.Capacity;
 using Aurigraph.Studies.Planning;
 
 namespace Aurigraph.CommandLine.Commands;
 
-/// <summary><c>plan FILE</c>: finds the cheapest change that reaches a target, or the law that forbids it.</summary>
+/// <summary><c>plan FILE</c>: finds designs that reach a target, or the limit that is left when everything is bought.</summary>
 internal static class PlanCommand
 {
     private const string Description = """
-        Finds the cheapest change that reaches a target, or says why none can.
-        Considers cores, memory, NICs, disks, admitting containers and free settings.
+        Finds designs that reach a target: the smallest change, the cheapest, and the one with most headroom.
+        Searches hardware, placement and settings, and confirms each design by simulation.
 
         Exit codes: 0 already met or reachable, 2 wrong file or target, 3 forbidden by a law or not confirmed by simulation.
         """;
@@ -21,59 +24,52 @@ internal static class PlanCommand
     public static Command Create()
     {
         Argument<string> file = CommonArguments.File();
-        var target = new Option<string>("--target")
-        {
-            Description = "A rate and conditions that must hold at it, for example \"1M/s, finality.p95 < 200ms\".",
-            HelpName = "TARGET",
-            Required = true,
-        };
-        target.Validators.Add(given =>
-        {
-            if (given.Tokens.Count != 1)
-                return;
-            TargetReading.Read(given.Tokens[0].Value, out IReadOnlyList<string> faults);
-            foreach (string error in faults)
-                given.AddError($"--target: {error}.");
-        });
         Option<string[]> set = CommonArguments.Set();
         Option<ulong?> seed = CommonArguments.Seed();
-        var json = new Option<bool>("--json") { Description = "Prints only the plan, as JSON, to standard output." };
-        var verify = new Option<bool>("--verify") { Description = "Simulates the plan at the target rate. This is the default." };
-        var closedForm = new Option<bool>("--no-verify") { Description = "Only calculates the plan, without a simulation." };
-        var command = new Command("plan", Description) { file, target, set, seed, json, verify, closedForm };
-        command.Validators.Add(parsed =>
-        {
-            if (parsed.GetValue(verify) && parsed.GetValue(closedForm))
-                parsed.AddError("--verify and --no-verify exclude each other.");
-        });
-        command.SetAction(parsed => Run(parsed.GetValue(file)!, parsed.GetValue(target)!,
-            CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed)),
-            parsed.GetValue(json), !parsed.GetValue(closedForm)));
+        var command = new Command("plan", Description) { file, set, seed };
+        var arguments = new PlanArguments(command);
+        var jobs = new JobOptions(command);
+        command.SetAction(parsed =>
+            ScenarioLoading.LoadAtFullSpeed(parsed.GetValue(file)!, CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed)))
+                is { } scenario && arguments.Read(parsed, scenario) is { } request
+                ? Run(scenario, request, jobs.Read(parsed, request.Folder ?? "results")) : ExitCode.Usage);
         return command;
     }
 
-    private static int Run(string file, string text, IReadOnlyList<string> overrides, bool json, bool simulates)
+    private static int Run(LoadedScenario scenario, PlanRequest request, JobPlace place)
     {
-        if (ScenarioLoading.LoadAtFullSpeed(file, overrides) is not { } scenario
-            || TargetReading.Read(text, out _) is not { } target)
-            return ExitCode.Usage;
         using var interrupt = new Interrupt();
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(interrupt.Token);
+        deadline.CancelAfter(TimeSpan.FromSeconds(request.TimeLimit.Seconds));
+        PlanRules rules = request.Rules with { Deadline = deadline.Token };
+        PlanFolder? folder = request.Folder is null ? null : new PlanFolder(request.Folder, scenario);
         try
         {
-            var plans = new PlanStudy(scenario, target);
-            Plan plan = plans.Find();
-            IReadOnlyList<VerifiedPlan>? tried = simulates
-                ? new PlanVerification(plans, target, new ProgressDisplay(), interrupt.Token).Run(plan) : null;
-            if (json)
-                Console.Out.Write(PlanDocument.Text(scenario.Experiment.Name, text, plan, tried));
+            folder?.Prepare();
+            PlanAnswer answer = place.Run(runner => new PlanRun(scenario, request.Target, rules, request.Simulates ? runner : null)
+                .FindAsync(place.Display).GetAwaiter().GetResult());
+            if (interrupt.Token.IsCancellationRequested)
+            {
+                Console.Error.WriteLine("aurigraph-sim: cancelled; an incomplete plan is not printed.");
+                return ExitCode.Cancelled;
+            }
+            if (request.Json)
+                Console.Out.Write(PlanDocument.Text(answer, request.Text));
             else
-                Terminal.Print(PlanText.Lines(scenario.Experiment.Name, text, plan, tried));
-            return plan.Outcome == PlanOutcome.Forbidden || tried is [.., { IsConfirmed: false }] ? ExitCode.Failed : ExitCode.Done;
+                Terminal.Print(PlanText.Lines(answer, request.Text));
+            if (folder?.Write(answer, request.Text) is { } written && !request.Json)
+                Terminal.Print(["", $"written: {string.Join(", ", written)}"]);
+            return answer.IsReached ? ExitCode.Done : ExitCode.Failed;
         }
-        catch (OperationCanceledException)
+        catch (UnsafeProbeException problem)
         {
-            Console.Error.WriteLine("aurigraph-sim: cancelled; an incomplete plan is not printed.");
-            return ExitCode.Cancelled;
+            Terminal.Warn($"aurigraph-sim: the simulation of a design violated safety: {problem.Message}. Write the designs with " +
+                "--no-verify --out DIR, and run them.");
+            return ExitCode.Violation;
+        }
+        catch (Exception problem) when (folder is not null && problem is IOException or UnauthorizedAccessException)
+        {
+            return Terminal.Refuse($"aurigraph-sim: --out {request.Folder}: {problem.Message.TrimEnd('.')}; name another folder.");
         }
     }
 }

@@ -73,8 +73,8 @@ public sealed class PlannerTests
     {
         ExperimentDefinition experiment =
             Given.Experiment(Free + "network: { nic: 10Gbps, default: { latency: 45ms } }\ncrypto: { scheme: none }\ncosts: free");
-        Plan plan = Planner.Find(experiment, [3, 2],
-            new PlanTarget(1000, [new Threshold("finality.p95 < 150ms", "finality.p95", "<", 150)]));
+        Plan plan = new Planner(experiment, [3, 2],
+            new PlanTarget(1000, [new Threshold("finality.p95 < 150ms", "finality.p95", "<", 150)])).Find();
         Assert.Equal(PlanOutcome.Forbidden, plan.Outcome);
         Assert.Equal("finality", plan.Obstacle!.Law);
         Assert.Contains("4 x 45 ms one-way latency", plan.Obstacle.Formula, StringComparison.Ordinal);
@@ -85,7 +85,8 @@ public sealed class PlannerTests
     {
         ExperimentDefinition experiment = Given.Experiment(Free +
             "network: { nic: 10Gbps, default: { latency: 1ms } }\ncrypto: { scheme: none }\ncosts: free\nbatching: { maxDelay: 50ms }");
-        Plan plan = Planner.Find(experiment, [3, 2], new PlanTarget(1000, [new Threshold("finality.p95 < 20ms", "finality.p95", "<", 20)]));
+        Plan plan = new Planner(experiment, [3, 2],
+            new PlanTarget(1000, [new Threshold("finality.p95 < 20ms", "finality.p95", "<", 20)])).Find();
         Assert.Equal("batching.maxDelay: 50ms -> 10ms", Assert.Single(plan.Changes).ToString());
     }
 
@@ -107,16 +108,21 @@ public sealed class PlannerTests
     }
 
     [Fact]
-    public void Every_ceiling_of_a_plan_reaches_the_target()
+    public void The_highest_rate_is_just_below_the_limit_that_cannot_be_bought()
     {
-        // No hardware shortens the pauses of garbage collection.
-        Plan plan = Planner.Find(
-            Given.Catalog("option-b", "costs.applyPerTransaction=1us", "costs.collection=0ns", "storage.engine=memory"), [4, 4, 3, 3],
-            new PlanTarget(400_000, []));
-        Assert.Equal(PlanOutcome.Reached, plan.Outcome);
-        Assert.All(plan.Planned, c => Assert.True(c.Tps >= 400_000 * (1 - 1e-6), $"{c.Resource} {c.Tps} {c.Formula}"));
-        Assert.True(plan.PricePlanned >= plan.PriceNow);
+        var planner = new Planner(Given.Experiment(Free +
+            "network: ideal\ncrypto: { scheme: none }\ncosts: { base: free, applyPerTransaction: 4us }"), [3, 2], new PlanTarget(1e6, []));
+        Assert.InRange(planner.HighestRate(planner.Find().Obstacle!)!.Value, 215_000, 250_000 / (1 + Margin.Usual.Headroom));
     }
 
-    private static Plan PlanFor(string scenario, double tps) => Planner.Find(Given.Experiment(scenario), [3, 2], new PlanTarget(tps, []));
+    [Fact]
+    public void A_larger_cache_that_fits_costs_nothing()
+    {
+        Plan plan = PlanFor(Free + "storage: { cache: 64MB }\ncosts: { diskBandwidth: 125MB/s, diskReadIops: 3K/s }", 5_000);
+        Assert.All(plan.Changes, c => Assert.EndsWith(".storage.cache", c.Path, StringComparison.Ordinal));
+        Assert.Equal((PlanOutcome.Reached, plan.PriceNow), (plan.Outcome, plan.PricePlanned));
+    }
+
+    private static Plan PlanFor(string scenario, double tps) =>
+        new Planner(Given.Experiment(scenario), [3, 2], new PlanTarget(tps, [])).Find();
 }

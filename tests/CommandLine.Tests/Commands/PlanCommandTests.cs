@@ -4,8 +4,7 @@ using Aurigraph.Runs.Tests;
 
 namespace Aurigraph.CommandLine.Tests.Commands;
 
-/// <summary>Runs the command <c>plan</c> with arithmetic only: two admission cores, and a guess for the cost of a signature
-/// check.</summary>
+/// <summary>Runs the command <c>plan</c>: two admission cores, and a guess for the cost of a signature check.</summary>
 public sealed class PlanCommandTests : IDisposable
 {
     private const string Guessed = """
@@ -29,7 +28,7 @@ public sealed class PlanCommandTests : IDisposable
     [Fact]
     public async Task A_proposal_names_its_guess_and_the_gain_at_both_ends_of_the_range()
     {
-        CommandOutcome outcome = (await _folder.RunAsync("plan", "guessed.yaml", "--target", "40K/s", "--no-verify")).Exits(0);
+        CommandOutcome outcome = (await _folder.RunAsync("plan", "guessed.yaml", "--target", "38K/s", "--no-verify")).Exits(0);
 
         Assert.Contains("  deployment.containers[1].cores: 2 -> 4", outcome.OutputLines);
         Assert.Contains("  costs.verifySignature 100us (guess: nobody measured it)", outcome.OutputLines);
@@ -51,6 +50,35 @@ public sealed class PlanCommandTests : IDisposable
         Assert.InRange((int)some["draws"]!["reached"]!, 1, 31);
         Assert.Equal("costs.applyPerTransaction", (string?)some["draws"]!["measureFirst"]);
         Assert.Equal(("forbidden", 0), ((string?)none["outcome"], (int)none["draws"]!["reached"]!));
+    }
+
+    [Fact]
+    public async Task A_written_design_carries_the_target_with_another_seed_after_the_loss_of_a_container()
+    {
+        JsonObject plan = JsonNode.Parse((await _folder.RunAsync("plan", "guessed.yaml", "--set", "costs.verifySignature=4ms", "--target",
+            "900/s, finality.p95 < 100ms", "--survive", "container", "--out", "designs", "--json")).Exits(0).Output)!.AsObject();
+
+        Assert.Equal(["smallest-change", "cheapest", "most-headroom"],
+            plan["designs"]!.AsArray().SelectMany(d => d!["aims"]!.AsArray()).Select(aim => (string?)aim));
+        Assert.All(plan["designs"]!.AsArray(), d => Assert.InRange((double)d!["losses"]![0]!["gapMs"]!, 100, 1_000));
+        Assert.Contains("Price against throughput", File.ReadAllText(_folder["designs/plan.html"]), StringComparison.Ordinal);
+        (await _folder.RunAsync("run", "designs/cheapest.yaml", "--seed", "9", "--set", "faults=[{at: 2s, crash: business-container-1}]",
+            "--set", "warmup=6s", "--no-history")).Exits(0);
+    }
+
+    [Theory]
+    [InlineData("--fix", "storage.stat", "did you mean `storage.state`?")]
+    [InlineData("--fix", "deployment.containers[2].cores", "the list has 2 items")]
+    [InlineData("--fix", "storage.state=memory", "write --set storage.state=memory --fix storage.state")]
+    [InlineData("--fix", "deployment", "business-1 is the only node that admits transactions, which contradicts --survive")]
+    [InlineData("--prices", "none.csv", "name a CSV file")]
+    [InlineData("--horizon", "0h", "--horizon 48h")]
+    public async Task Bad_input_names_its_remedy_and_nothing_is_written(string option, string value, string error)
+    {
+        CommandOutcome outcome = (await _folder.RunAsync(
+            "plan", "guessed.yaml", "--target", "1K/s", "--survive", "node", "--out", "designs", option, value)).Exits(2);
+        Assert.Contains(error, outcome.Error, StringComparison.Ordinal);
+        Assert.Equal(["guessed.yaml"], _folder.Entries);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Tests.Accuracy;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
@@ -36,7 +37,8 @@ public sealed class PlanErrorTests
         Assert.Equal(PlanOutcome.AlreadyMet, plan.Outcome);
         Assert.Null(exact.HighestTps);
         Assert.True(plan.Chances!.Reached < exact.Chances!.Reached);
-        Assert.Contains(PlanText.Lines("validators", "a rate", plan, null),
+        Assert.Contains(
+            PlanText.Lines(new PlanAnswer { Scenario = Scenario.Experiment, Rules = PlanRules.Default, First = plan, Designs = [plan] }, ""),
             line => line.Contains("the low end misses the target", StringComparison.Ordinal));
     }
 

@@ -3,18 +3,26 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Units;
 
-namespace Aurigraph.Studies.Planning;
+namespace Aurigraph.Reports.Planning;
 
 /// <summary>Writes the JSON document of <c>plan --json</c>: rates per second, times in milliseconds, prices in euros per month.</summary>
 public static class PlanDocument
 {
-    /// <summary>The document as text, with a final newline.</summary>
-    public static string Text(string scenario, string target, Plan plan, IReadOnlyList<VerifiedPlan>? tried)
+    /// <summary>Name and version of the format.</summary>
+    public const string Schema = "aurigraph.sim/plan/1";
+
+    /// <summary>The document as text, with a final newline. The fields at the top are about the first design.</summary>
+    /// <param name="answer">What the search found.</param>
+    /// <param name="target">Target as the user wrote it.</param>
+    public static string Text(PlanAnswer answer, string target)
     {
+        Plan plan = answer.First;
+        IEnumerable<Plan> tried = answer.Failed.Where(p => p.Aims[0] == plan.Aims[0])
+            .Concat(plan.Trial is { IsConfirmed: true } ? [plan] : []);
         JsonObject document = new()
         {
-            ["schema"] = "aurigraph.sim/plan/1",
-            ["scenario"] = scenario,
+            ["schema"] = Schema,
+            ["scenario"] = answer.Scenario.Name,
             ["target"] = new JsonObject
             {
                 ["text"] = target,
@@ -28,9 +36,15 @@ public static class PlanDocument
                 { Chances: { IsForbidden: false } } => "not-as-stated",
                 _ => "forbidden",
             },
-            ["draws"] = plan.Chances is { } chances
-                ? new JsonObject { ["tried"] = chances.Draws, ["reached"] = chances.Reached, ["measureFirst"] = chances.Decides?.Path }
-                : null,
+            ["survive"] = answer.Rules.Survive is { } unit ? Tolerance.Word(unit) : null,
+            ["fixed"] = Texts(answer.Rules.Fixed),
+            ["outOfTime"] = answer.IsOutOfTime,
+            ["designs"] = new JsonArray([.. answer.Designs.Select(Design)]),
+            ["nearest"] = answer.Nearest is { } nearest ? Design(nearest) : null,
+            ["hints"] = Texts(answer.Hints),
+            ["frontier"] =
+                new JsonArray([.. answer.Frontier.Select(p => new JsonObject { ["tps"] = p.Limit?.Tps, ["price"] = p.PricePlanned })]),
+            ["draws"] = Draws(plan),
             ["changes"] = Changes(plan),
             ["restsOn"] = new JsonArray([.. plan.RestsOn.Select(Guess)]),
             ["price"] = Price(plan),
@@ -43,10 +57,42 @@ public static class PlanDocument
             ["forbidden"] = plan.Obstacle is { } o
                 ? new JsonObject { ["law"] = o.Law, ["resource"] = o.Resource, ["tps"] = o.Limit, ["formula"] = o.Formula,
                     ["condition"] = o.Condition } : null,
-            ["simulation"] = tried is null ? null : new JsonArray([.. tried.Select(Run)]),
+            ["simulation"] = answer.IsSimulated ? new JsonArray([.. tried.Select(p => Run(p, p.Trial!))]) : null,
         };
         return JsonText.Of(document);
     }
+
+    /// <summary>One design.</summary>
+    internal static JsonObject Design(Plan plan) => new()
+    {
+        ["aims"] = Texts(plan.Aims.Select(DesignWords.Key)),
+        ["tps"] = plan.Target.Tps,
+        ["price"] = plan.PricePlanned,
+        ["nodes"] = plan.Experiment.Deployment.AllNodes.Count(),
+        ["highestTps"] = plan.Limit?.Tps,
+        ["highestTpsLow"] = plan.HighestTps?.Low,
+        ["highestTpsHigh"] = plan.HighestTps?.High,
+        ["drawnTpsLow"] = plan.DrawnTps?.Low,
+        ["drawnTpsHigh"] = plan.DrawnTps?.High,
+        ["afterLossTps"] = plan.AfterLoss?.Tps,
+        ["bottleneck"] = plan.Limit?.Resource,
+        ["givesUp"] = Texts(plan.GivesUp),
+        ["changes"] = Changes(plan),
+        ["draws"] = Draws(plan),
+        ["confirmed"] = plan.Trial?.IsConfirmed,
+        ["committedTps"] = plan.Trial?.Result.Throughput.CommittedTps,
+        ["finalityP95"] = plan.Trial?.Result.Finality.P95,
+        ["losses"] = new JsonArray([.. (plan.Trial?.Losses ?? []).Select(l => new JsonObject
+        {
+            ["lost"] = l.Lost, ["gapMs"] = l.GapMs, ["recoveryMs"] = l.Recovery.Milliseconds, ["committedTps"] = l.CommittedTps,
+            ["unanswered"] = l.Unanswered,
+        })]),
+    };
+
+    private static JsonArray Texts(IEnumerable<string> texts) => [.. texts.Select(t => JsonValue.Create(t))];
+
+    private static JsonObject? Draws(Plan plan) => plan.Chances is { } chances
+        ? new JsonObject { ["tried"] = chances.Draws, ["reached"] = chances.Reached, ["measureFirst"] = chances.Decides?.Path } : null;
 
     private static JsonArray Changes(Plan plan) =>
         [.. plan.Changes.Select(c => new JsonObject { ["path"] = c.Path, ["from"] = c.From, ["to"] = c.To, ["set"] = c.Setting })];
@@ -68,13 +114,13 @@ public static class PlanDocument
         ["keys"] = new JsonArray([.. c.Keys.Select(k => JsonValue.Create(k))]),
     };
 
-    private static JsonObject Run(VerifiedPlan one) => new()
+    private static JsonObject Run(Plan plan, DesignTrial one) => new()
     {
         ["confirmed"] = one.IsConfirmed,
-        ["headroom"] = one.Headroom,
-        ["changes"] = Changes(one.Plan),
-        ["restsOn"] = new JsonArray([.. one.Plan.RestsOn.Select(Guess)]),
-        ["price"] = Price(one.Plan),
+        ["headroom"] = plan.Margin.Headroom,
+        ["changes"] = Changes(plan),
+        ["restsOn"] = new JsonArray([.. plan.RestsOn.Select(Guess)]),
+        ["price"] = Price(plan),
         ["committedTps"] = one.Result.Throughput.CommittedTps,
         ["finality"] = new JsonObject
         {
@@ -89,6 +135,7 @@ public static class PlanDocument
             ["utilisation"] = one.Result.Bottleneck.Utilisation,
         },
         ["missed"] = new JsonArray([.. one.Result.Thresholds.Where(t => !t.Passed).Select(t => JsonValue.Create(t.Expression))]),
+        ["failure"] = one.Failure,
         ["traceHash"] = one.Result.TraceHash,
     };
 }

@@ -1,0 +1,84 @@
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>An experiment with the entries of <c>deployment.containers</c> that its containers come from. A change applies to whole
+/// entries, so that scenario keys can state it.</summary>
+/// <param name="Experiment">The experiment.</param>
+/// <param name="Counts">The number of containers of each entry, in order; each at least 1.</param>
+internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int> Counts)
+{
+    /// <summary>The first container of each entry.</summary>
+    public IEnumerable<Container> Entries => Enumerable.Range(0, Counts.Count).Select(Entry);
+
+    public IReadOnlyList<Host> Hosts => Experiment.Deployment.Hosts;
+
+    /// <summary>The first container of an entry.</summary>
+    public Container Entry(int index) => Experiment.Deployment.Containers[Counts.Take(index).Sum()];
+
+    public Design With(Func<ExperimentDefinition, ExperimentDefinition> change) => this with { Experiment = change(Experiment) };
+
+    /// <summary>Changes all containers. The change must treat those of an entry alike, and keep their nodes.</summary>
+    public Design WithContainers(Func<Container, Container> change) =>
+        With(e => e with { Deployment = e.Deployment with { Containers = [.. e.Deployment.Containers.Select(change)] } });
+
+    /// <summary>Changes the containers of one entry. The change must keep their nodes.</summary>
+    public Design WithEntry(int index, Func<Container, Container> change)
+    {
+        (int first, int at) = (Counts.Take(index).Sum(), -1);
+        return WithContainers(c => ++at >= first && at < first + Counts[index] ? change(c) : c);
+    }
+
+    public Design WithHosts(Func<Host, int, Host> change) =>
+        With(e => e with { Deployment = e.Deployment with { Hosts = [.. e.Deployment.Hosts.Select(change)] } });
+
+    /// <summary>Gives each entry a number of containers and of nodes in each, and numbers them as a scenario file would.</summary>
+    public Design Shaped(Func<int, (int Count, int Nodes)> shapeOf)
+    {
+        List<Container> containers = [];
+        List<int> counts = [];
+        Dictionary<NodeRole, (int Containers, int Nodes)> made = [];
+        bool isProcessPerNode = Entries.Any(c => c.Processes > 1);
+        foreach ((int index, Container model) in Entries.Index())
+        {
+            (int count, int nodes) = shapeOf(index);
+            counts.Add(count);
+            for (int i = 0; i < count; i++)
+            {
+                (int before, int numbered) = made.GetValueOrDefault(model.Role);
+                made[model.Role] = (before + 1, numbered + nodes);
+                containers.Add(Holding(model, nodes, isProcessPerNode ? nodes : 1) with
+                {
+                    Id = $"{model.Role.ToString().ToLowerInvariant()}-container-{before + 1}",
+                    Nodes = [.. Enumerable.Range(numbered + 1, nodes).Select(k => new NodeId(model.Role, k))],
+                });
+            }
+        }
+        return new Design(Experiment with { Deployment = Experiment.Deployment with { Containers = containers } }, counts).WithBalances();
+    }
+
+    /// <summary>Sets where accounts are held, and how often they are written whole. Accounts that move to the disk get a small
+    /// cache.</summary>
+    public Design WithState(StateMode state, Duration? checkpoints) =>
+        (state, checkpoints) == (Experiment.Storage.State, Experiment.Storage.CheckpointInterval) ? this
+        : With(e => e with { Storage = e.Storage with { State = state, CheckpointInterval = checkpoints } })
+            .WithContainers(c => Experiment.Storage.IsOnDisk ? c : c with { StateCache = new ByteCount(64_000_000) }).WithBalances();
+
+    /// <summary>With accounts in memory, the balances of its nodes take the place of a container's cache.</summary>
+    private Design WithBalances()
+    {
+        (StorageSettings storage, long accounts) = (Experiment.Storage, Experiment.Workload.Accounts.Count);
+        long ofNode = storage.WritesWholeCheckpoints ? WholeCheckpoint.MemoryOf(accounts, storage.Nonces).Bytes : sizeof(long) * accounts;
+        return storage.IsOnDisk || storage.Engine == StateEngine.Memory ? this : WithContainers(
+            c => c with { StateCache = new ByteCount(c.Role == NodeRole.Slim ? 0 : ofNode * c.Nodes.Count / c.Processes) });
+    }
+
+    /// <summary>A runtime base that the scenario does not state follows the nodes of a process.</summary>
+    private static Container Holding(Container model, int nodes, int processes) => model with
+    {
+        Processes = processes,
+        RuntimeBase = model.RuntimeBase == ProcessBudget.Reserve(model.Role, model.Nodes.Count / model.Processes)
+            ? ProcessBudget.Reserve(model.Role, nodes / processes) : model.RuntimeBase,
+    };
+}

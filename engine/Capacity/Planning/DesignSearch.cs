@@ -1,0 +1,105 @@
+using System.Collections.Concurrent;
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Experiment;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>Finds the best design of a space by closed forms. From each start, it takes the best option of one axis after the other,
+/// until none is better. A design that misses the target is better the less it misses it, which leads the search to those that reach it.
+/// The result does not depend on the number of cores, unless the deadline ends the search.</summary>
+/// <param name="space">The designs.</param>
+/// <param name="target">The target.</param>
+/// <param name="aim">What makes one design better than another.</param>
+/// <param name="margin">How far ceilings must lie above the target.</param>
+internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim aim, Margin margin)
+{
+    /// <summary>The lower bound of finality has no queues. With headroom, it must leave that share of the limit for them.</summary>
+    private readonly double _stretch = 1 + Math.Min(1, margin.Headroom);
+
+    private readonly double _priceNow = space.Rules.Prices.Of(space.Now.Experiment);
+    private readonly ConcurrentDictionary<string, Candidate?> _tried = new(StringComparer.Ordinal);
+
+    /// <summary>Whether the search ends at the first design that reaches the target.</summary>
+    public bool AnyWillDo { get; init; }
+
+    /// <summary>Returns the best design; null if none tolerates enough.</summary>
+    /// <param name="near">A choice to start from; null to start from the scenario and from a lean design.</param>
+    public Candidate? Run(int[]? near = null)
+    {
+        Candidate? best = null;
+        foreach (int[] start in near is null ? [new int[space.Sizes.Count], space.Lean] : new[] { near })
+        {
+            best = Better(best, Descend(start));
+            if (IsOver(best))
+                break;
+        }
+        return best;
+    }
+
+    private static Candidate? Better(Candidate? one, Candidate? other) =>
+        one is null || (other is not null && other.Rank.CompareTo(one.Rank) < 0) ? other : one;
+
+    private bool IsOver(Candidate? best) =>
+        best is { Reaches: true } && (AnyWillDo || space.Rules.Deadline.IsCancellationRequested);
+
+    private Candidate? Descend(int[] start)
+    {
+        Candidate? best = Try(start, double.PositiveInfinity);
+        IReadOnlyList<int> sizes = space.Sizes;
+        // Ends after a whole round without a better design.
+        for (int axis = 0, unchanged = 0; unchanged < sizes.Count && !IsOver(best); axis = (axis + 1) % sizes.Count)
+        {
+            if (space.Rules.Deadline.IsCancellationRequested)
+                break;
+            (int[] from, int along, double priceMax) = (best?.Choice ?? start, axis, PriceMax(best));
+            Candidate? next = Enumerable.Range(0, sizes[axis]).Where(option => option != from[along]).AsParallel().AsOrdered()
+                .Select(option => Try([.. from[..along], option, .. from[(along + 1)..]], priceMax)).ToList().Aggregate(best, Better);
+            (unchanged, best) = (ReferenceEquals(next, best) ? unchanged + 1 : 1, next);
+        }
+        return best;
+    }
+
+    /// <summary>No design that costs more can be better.</summary>
+    private double PriceMax(Candidate? best) => best is not { Reaches: true } ? double.PositiveInfinity
+        : 1e-6 + (aim == PlanAim.SmallestChange ? Math.Max(best.Price, _priceNow * (1 + (best.Rank.First / 10))) : best.Price);
+
+    private Candidate? Try(int[] choice, double priceMax)
+    {
+        string key = string.Join(',', choice);
+        if (_tried.TryGetValue(key, out Candidate? known))
+            return known;
+        Candidate? judged = Judge(choice, priceMax);
+        // What was too dear beside one design may not be beside another.
+        return judged is null && double.IsFinite(priceMax) ? null : _tried[key] = judged;
+    }
+
+    private Candidate? Judge(int[] choice, double priceMax)
+    {
+        bool keepsHardware = aim == PlanAim.SmallestChange;
+        var repair = new Repair(space, target.Tps * (1 + margin.Headroom), margin.Tight,
+            trustsMemory: keepsHardware && margin.Headroom <= Margin.Usual.Headroom);
+        if (space.At(choice) is not { } chosen
+            || repair.Of(keepsHardware ? chosen : Sizing.Stripped(chosen, space.Rules.Prices), priceMax) is not var (design, lacks))
+            return null;
+        ExperimentDefinition experiment = design.Experiment;
+        var floor = LatencyFloor.Of(experiment, target.Tps);
+        double miss = lacks.Values.Concat(target.FinalityLimits.Select(l => _stretch * floor.Finality(l.Share) / Math.Max(1e-9, l.Seconds)))
+            .Where(use => use > 1).Sum(Math.Log);
+        double price = Math.Round(space.Rules.Prices.Of(experiment), 6);
+        double keys = DesignKey.Changes(space.Now, design).DistinctBy(c => PlanRules.WithoutIndexes(c.Path)).Count()
+            + GivenUp.Between(space.Now.Experiment, experiment).Sum(g => g.Weight);
+        double dearer = _priceNow > 0 ? 10 * Math.Max(0, price - _priceNow) / _priceNow : 0;
+        return new Candidate(choice, design, price, (Math.Round(miss, 3) + (miss > 0 ? 1e-3 : 0),
+            keepsHardware ? keys + dearer : price, keepsHardware ? price : keys));
+    }
+}
+
+/// <summary>A design with all that could be bought for the target.</summary>
+/// <param name="Choice">Its options.</param>
+/// <param name="Design">The design.</param>
+/// <param name="Price">Euros per month.</param>
+/// <param name="Rank">Lower is better: by how much it misses the target, then the aim, then what decides a tie.</param>
+internal sealed record Candidate(int[] Choice, Design Design, double Price, (double Miss, double First, double Second) Rank)
+{
+    public bool Reaches => Rank.Miss == 0;
+}

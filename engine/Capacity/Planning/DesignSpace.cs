@@ -1,0 +1,165 @@
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>The designs that a search may try. Each axis is a list of options whose first changes nothing, and a design takes one
+/// option of each. Hardware, windows and buffers are no axes: <see cref="Repair"/> sizes them.</summary>
+internal sealed class DesignSpace
+{
+    private static readonly int[] DelaysMs = [50, 20, 10, 5, 2, 1];
+    private static readonly int[] AdmittingCounts = [4, 1, 2, 3, 5, 6, 7, 8, 10, 12, 16, 24, 32, 48, 64];
+
+    private readonly DesignKey[] _fixed;
+    private readonly Func<Design, Design>[][] _axes;
+
+    /// <summary>Creates the space around a scenario. Its faults are left out, because they name nodes that a design may lack.</summary>
+    public DesignSpace(Design now, PlanTarget target, PlanRules rules)
+    {
+        (Now, Rules) = (now.With(e => e with { Faults = [] }), rules);
+        _fixed = [.. DesignKey.AllOf(Now).Where(k => rules.Fixes(k.Path))];
+        Func<Design, Design>[][] shapes =
+        [
+            Axis(States()), Axis(ValidatorShapes()), Axis(Counts(NodeRole.Business)), Axis(Densities(NodeRole.Business)),
+            Axis(Counts(NodeRole.Slim)), Axis(Densities(NodeRole.Slim)),
+        ];
+        _axes = [.. shapes, .. Settings(target).Select(Axis)];
+        Lean = [.. _axes.Select((options, axis) => axis < shapes.Length && options.Length > 1 ? 1 : 0)];
+    }
+
+    /// <summary>The scenario.</summary>
+    public Design Now { get; }
+
+    public PlanRules Rules { get; }
+
+    /// <summary>The number of options of each axis.</summary>
+    public IReadOnlyList<int> Sizes => [.. _axes.Select(a => a.Length)];
+
+    /// <summary>A choice far from the scenario, with few nodes and the other place for accounts, to start a search from.</summary>
+    public int[] Lean { get; }
+
+    private ExperimentDefinition Scenario => Now.Experiment;
+
+    /// <summary>The design of a choice; null if it tolerates too little.</summary>
+    /// <param name="choice">The index of an option for each axis.</param>
+    public Design? At(int[] choice)
+    {
+        Design design = _axes.Index().Aggregate(Now, (changed, axis) => axis.Item[choice[axis.Index]](changed));
+        if (Rules.Survive is not null && !Scenario.Workload.ToLeader)
+            design = design.With(e => e with { Workload = e.Workload with { FailsOver = true } });
+        design = Hold(design);
+        return Intolerance(design.Experiment) is null ? design : null;
+    }
+
+    /// <summary>Whether the scenario, or a design with few nodes, tolerates enough.</summary>
+    public bool HasTolerantDesign() => At(new int[_axes.Length]) is not null || At(Lean) is not null;
+
+    /// <summary>Gives the fixed keys the values of the scenario.</summary>
+    public Design Hold(Design design) =>
+        _fixed.Aggregate(design, (held, key) => key.Text(held) == key.Text(Now) ? held : key.Copy(Now, held));
+
+    /// <summary>Why a design tolerates too little, as a clause; null if it tolerates enough.</summary>
+    public string? Intolerance(ExperimentDefinition design)
+    {
+        if (Rules.Survive is not { } unit)
+            return Enum.GetValues<LossUnit>().All(u => IsAsTolerant(design, u)) ? null : "it tolerates fewer losses than the scenario";
+        if (Tolerance.SinglePoint(design, unit) is { } point)
+            return point;
+        if (design.Workload is { ToLeader: false, FailsOver: false })
+            return "clients stay with a node that is down, without `workload.client.failover`";
+        return Enum.GetValues<NodeRole>().Any(r => Tolerance.Holding(design, unit, r) < Math.Min(2, Tolerance.Holding(Scenario, unit, r)))
+            ? $"one {Tolerance.Word(unit)} holds all nodes of a role" : null;
+    }
+
+    /// <summary>The design as it must carry the target: whole, and after each kind of loss that it must survive.</summary>
+    public IEnumerable<ExperimentDefinition> Conditions(ExperimentDefinition design) => Rules.Survive is not { } unit ? [design]
+        : Tolerance.Kinds(design, unit).Select(u => Tolerance.Without(design, u)).Prepend(design);
+
+    /// <summary>No role needs to outlast the quorum, but one that had a spare unit keeps one.</summary>
+    private bool IsAsTolerant(ExperimentDefinition design, LossUnit unit)
+    {
+        int losses = Tolerance.OfQuorum(Scenario, unit);
+        return Tolerance.OfQuorum(design, unit) >= losses && Enum.GetValues<NodeRole>().Where(r => r != NodeRole.Validator).All(role =>
+            Tolerance.Holding(design, unit, role)
+                >= Math.Min(Tolerance.Holding(Scenario, unit, role), role == Scenario.Workload.SubmitTo ? Math.Max(2, losses + 1) : 2));
+    }
+
+    /// <summary>An option that changes nothing, such as one of fixed keys, is left out.</summary>
+    private Func<Design, Design>[] Axis(IEnumerable<Func<Design, Design>> options) =>
+        [.. options.Prepend(d => d).DistinctBy(option => string.Join(' ', DesignKey.Changes(Now, Hold(option(Now)))))];
+
+    private IEnumerable<Func<Design, Design>> States()
+    {
+        if (Scenario.Storage is { Engine: StateEngine.Memory } or { Nonces: NonceRule.Ordered })
+            yield break;
+        // A short interval keeps the replay after a restart short, but many accounts take long to write.
+        Duration interval = Scenario.Storage.CheckpointInterval ?? Duration.FromSeconds(Scenario.Workload.Accounts.Count > 1e7 ? 30 : 5);
+        yield return d => d.WithState(StateMode.Memory, interval);
+        yield return d => d.WithState(StateMode.Memory, null);
+        yield return d => d.WithState(StateMode.Disk, null);
+        // A cache that holds every account also saves CPU time, which buying for one resource after the other does not see.
+        yield return d => d.WithState(StateMode.Disk, null).WithContainers(c => c.Role == NodeRole.Slim ? c : c with
+        {
+            StateCache = Sizing.Memory(Math.Max(c.StateCache.Bytes, 1.3 * Scenario.Storage.DataSize.Bytes * c.Nodes.Count / c.Processes)),
+        });
+    }
+
+    /// <summary>For each number of validators in a container: the fewest containers that tolerate enough, and more of them, which share
+    /// the committed stream.</summary>
+    private IEnumerable<Func<Design, Design>> ValidatorShapes()
+    {
+        const NodeRole Role = NodeRole.Validator;
+        int all = Scenario.Deployment.Nodes(Role).Count(), containers = ContainersOf(Role);
+        int densest = Now.Entries.Where(c => c.Role == Role).Max(c => c.Nodes.Count);
+        int[] more = Scenario.Workload.SubmitTo == Role ? [0, 1, 2, 4, 8] : [0, 1, 2];
+        foreach (int nodes in new[] { 1, 2, 3, densest }.Distinct())
+        {
+            int fewest = Enumerable.Range(1, all + 4).FirstOrDefault(n => HasQuorums(Hold(Shape(Now, Role, n, nodes)).Experiment));
+            foreach (int count in fewest == 0 ? [] : more.Select(m => fewest + m).Append(containers).Where(n => n >= fewest))
+                yield return d => Shape(d, Role, count, nodes);
+        }
+    }
+
+    private bool HasQuorums(ExperimentDefinition design) => Rules.Survive is { } unit ? Tolerance.OfQuorum(design, unit) > 0
+        : Enum.GetValues<LossUnit>().All(u => Tolerance.OfQuorum(design, u) >= Tolerance.OfQuorum(Scenario, u));
+
+    private IEnumerable<Func<Design, Design>> Counts(NodeRole role)
+    {
+        int least = Rules.Survive is null ? Tolerance.OfQuorum(Scenario, LossUnit.Node) + 1 : 2;
+        IEnumerable<int> counts = ContainersOf(role) == 0 ? []
+            : role == Scenario.Workload.SubmitTo ? [Math.Max(4, least), .. AdmittingCounts, least, 2 * ContainersOf(role)] : [2, 1];
+        return counts.Select<int, Func<Design, Design>>(count => d => Shape(d, role, count, null));
+    }
+
+    private IEnumerable<Func<Design, Design>> Densities(NodeRole role) => Enumerable.Range(1, role == Scenario.Workload.SubmitTo ? 3 : 2)
+        .Select<int, Func<Design, Design>>(nodes => d => Shape(d, role, null, nodes));
+
+    private IEnumerable<IEnumerable<Func<Design, Design>>> Settings(PlanTarget target)
+    {
+        static Func<Design, Design> Set(Func<ExperimentDefinition, ExperimentDefinition> change) => d => d.With(change);
+        yield return [d => d.WithContainers(c => c is { Role: NodeRole.Slim, Follow: StreamContent.Full }
+            ? c with { Follow = StreamContent.Headers } : c)];
+        yield return Enum.GetValues<DisseminationMode>()
+            .Select(mode => Set(e => e with { Consensus = e.Consensus with { Dissemination = mode } }));
+        yield return [Set(e => e with { Crypto = e.Crypto with { Verify = VerifyAt.Ingress } })];
+        yield return [Set(e => e with { Consensus = e.Consensus with { AppendDelay = Duration.Zero } })];
+        yield return [Set(e => e with { Batching = e.Batching with { MaxTransactions = Math.Max(e.Batching.MaxTransactions, 100_000) } })];
+        // Without a limit on finality, nothing would say when a batch has waited too long.
+        yield return DelaysMs.Select(ms => Duration.FromMilliseconds(ms))
+            .Where(delay => delay < Scenario.Batching.MaxDelay || target.FinalityLimits.Any())
+            .Select(delay => Set(e => e with { Batching = e.Batching with { MaxDelay = delay } }));
+    }
+
+    private int ContainersOf(NodeRole role) => Scenario.Deployment.Containers.Count(c => c.Role == role);
+
+    /// <summary>Spreads a number of containers evenly over the entries of a role. Each entry keeps one, and so its host and its region.
+    /// Null keeps what the design has.</summary>
+    private static Design Shape(Design design, NodeRole role, int? count, int? nodes)
+    {
+        int[] entries = [.. design.Entries.Index().Where(e => e.Item.Role == role).Select(e => e.Index)];
+        return design.Shaped(i => Array.IndexOf(entries, i) is >= 0 and int place
+            ? (count is { } all ? Math.Max(1, (all + entries.Length - 1 - place) / entries.Length) : design.Counts[i],
+                nodes ?? design.Entry(i).Nodes.Count)
+            : (design.Counts[i], design.Entry(i).Nodes.Count));
+    }
+}

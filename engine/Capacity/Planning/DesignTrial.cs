@@ -1,0 +1,115 @@
+using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>The simulations of a design at its target.</summary>
+/// <param name="Experiment">The steady load without faults.</param>
+/// <param name="Result">Its run.</param>
+/// <param name="Losses">One run for each kind of loss that the design must survive; empty if the first run failed.</param>
+/// <param name="Failure">Why the design does not reach the target; null if it does.</param>
+public sealed record DesignTrial(ExperimentDefinition Experiment, RunResult Result, IReadOnlyList<LossTrial> Losses, string? Failure)
+{
+    /// <summary>Time under load before a window.</summary>
+    public static readonly Duration Warmup = Duration.FromSeconds(2);
+
+    private static readonly Duration Window = Duration.FromSeconds(5);
+
+    /// <summary>A backlog that grows by less than this share of the load need not have settled.</summary>
+    private const double Slack = 0.002;
+
+    /// <summary>Whether the design reaches the target.</summary>
+    public bool IsConfirmed => Failure is null;
+
+    /// <summary>The first run that failed; the run without faults if none did.</summary>
+    public RunResult Decisive => Losses.FirstOrDefault(l => l.Failure is not null)?.Result ?? Result;
+
+    /// <summary>The loss that stopped commits longest; null if none was tried.</summary>
+    public LossTrial? WorstLoss => Losses.MaxBy(l => l.GapMs);
+
+    /// <summary>Simulates a design.</summary>
+    /// <param name="runner">Runs the simulations.</param>
+    /// <param name="design">The design.</param>
+    /// <param name="target">The target.</param>
+    /// <param name="survive">What it must survive; null for nothing.</param>
+    /// <param name="cancellation">Cancels the runs.</param>
+    /// <exception cref="OperationCanceledException">The runs were cancelled.</exception>
+    public static async Task<DesignTrial> RunAsync(
+        IProbeRunner runner, ExperimentDefinition design, PlanTarget target, LossUnit? survive, CancellationToken cancellation)
+    {
+        var steady = new SteadyRunner(runner, stopsEarly: true);
+        Task<SteadyRun> Run(Duration warmup, Duration window) =>
+            steady.RunAsync(design, target.Tps, design.Seed, warmup, window, target.Thresholds(window), cancellation);
+        // A run that is shorter than the interval of whole checkpoints would write none.
+        var first = Duration.FromSeconds(Math.Clamp(Math.Ceiling(design.Storage.CheckpointInterval?.Seconds ?? 0), Window.Seconds, 60));
+        SteadyRun run = await Run(Warmup, first).ConfigureAwait(false);
+        if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled })
+            run = await Run(Warmup * 2L, first + (Window * 2L)).ConfigureAwait(false);
+        string? failure = FailureOf(run.Experiment, run.Result);
+        if (failure is not null || survive is not { } unit)
+            return new DesignTrial(run.Experiment, run.Result, [], failure);
+        LossTrial[] losses = await Task.WhenAll(Victims(run, unit).Select(v => LoseAsync(runner, run, target, v, cancellation)))
+            .ConfigureAwait(false);
+        return new DesignTrial(run.Experiment, run.Result, losses,
+            losses.Where(l => l.Failure is not null).Select(l => $"after the loss of {l.Lost}, {l.Failure}").FirstOrDefault());
+    }
+
+    private static string? FailureOf(ExperimentDefinition experiment, RunResult result) =>
+        result.Containers.FirstOrDefault(c => c.MemoryKills > 0) is { } killed ? $"{killed.Id} ran out of memory"
+        : SteadyState.Judge(experiment, result, Slack) is { Outcome: not SteadyOutcome.Sustained } verdict ? verdict.Reason : null;
+
+    /// <summary>The unit of the leader, and one of each kind among the others that vote or admit.</summary>
+    private static IEnumerable<string> Victims(SteadyRun run, LossUnit unit)
+    {
+        NodeId leader = run.Result.Leaders.Last(l => l.StartMs <= (run.Quiet + Warmup).Milliseconds || l == run.Result.Leaders[0]).Leader;
+        IGrouping<string, NodeId> leading = Tolerance.Units(run.Experiment, unit).First(u => u.Contains(leader));
+        return Tolerance.Kinds(Tolerance.Without(run.Experiment, leading), unit).Select(u => u.Key).Prepend(leading.Key);
+    }
+
+    /// <summary>The unit stays down. A design with little headroom needs long to work off its backlog, so it gets a second, longer
+    /// chance.</summary>
+    private static async Task<LossTrial> LoseAsync(
+        IProbeRunner runner, SteadyRun whole, PlanTarget target, string victim, CancellationToken cancellation)
+    {
+        var recovery = Duration.FromSeconds(Math.Ceiling(4 + (6 * whole.Experiment.Consensus.ElectionTimeoutMax.Seconds)));
+        LossTrial trial = await LoseAsync(runner, whole, target, victim, recovery, cancellation).ConfigureAwait(false);
+        return trial.Failure is null || trial.CommittedTps < LoadShares.CarriedByPlan * target.Tps ? trial
+            : await LoseAsync(runner, whole, target, victim, recovery * 3L, cancellation).ConfigureAwait(false);
+    }
+
+    private static async Task<LossTrial> LoseAsync(
+        IProbeRunner runner, SteadyRun whole, PlanTarget target, string victim, Duration recovery, CancellationToken cancellation)
+    {
+        ExperimentDefinition design = whole.Experiment;
+        Duration at = whole.Quiet + Warmup;
+        ExperimentDefinition experiment = SteadyLoad.At(design, target.Tps, design.Seed, whole.Quiet, Warmup, recovery + Window) with
+        {
+            Warmup = at + recovery,
+            Duration = Window,
+            Faults = [new CrashFault(at, victim, null, null, null)],
+            Thresholds = target.Thresholds(Window),
+        };
+        RunResult result = await runner.RunAsync(experiment, cancellation).ConfigureAwait(false);
+        double gap = result.Standstills.Where(s => s.EndMs > at.Milliseconds).Select(s => s.EndMs - s.StartMs).DefaultIfEmpty().Max();
+        return new LossTrial(victim, gap, recovery, result, FailureOf(experiment, result));
+    }
+}
+
+/// <summary>A run in which a part of a design was lost for good.</summary>
+/// <param name="Lost">Name of the node, container or host.</param>
+/// <param name="GapMs">The longest time in which work waited and nothing was committed, milliseconds; 0 if commits did not stop.</param>
+/// <param name="Recovery">The time from the loss to the window that was judged.</param>
+/// <param name="Result">The run.</param>
+/// <param name="Failure">Why the target was not reached after the recovery; null if it was.</param>
+public sealed record LossTrial(string Lost, double GapMs, Duration Recovery, RunResult Result, string? Failure)
+{
+    /// <summary>Transactions per second after the recovery.</summary>
+    public double CommittedTps => Result.Throughput.CommittedTps;
+
+    /// <summary>Transactions that were refused or never acknowledged, which clients must send again.</summary>
+    public long Unanswered => Result.Throughput.Rejected + Result.Throughput.Abandoned;
+}

@@ -1,0 +1,45 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Experiment;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>What a search for designs found.</summary>
+public sealed record PlanAnswer
+{
+    /// <summary>The scenario as it is.</summary>
+    public required ExperimentDefinition Scenario { get; init; }
+
+    /// <summary>The rules of the search.</summary>
+    public required PlanRules Rules { get; init; }
+
+    /// <summary>The first of <see cref="Designs"/> if the target is reached. Otherwise the last design that was tried, or the reason why
+    /// there is none.</summary>
+    public required Plan First { get; init; }
+
+    /// <summary>Up to three different designs that reach the target, confirmed by simulation unless none ran.</summary>
+    public IReadOnlyList<Plan> Designs { get; init; } = [];
+
+    /// <summary>The designs that a simulation did not confirm, by aim and then in the order in which they were tried.</summary>
+    public IReadOnlyList<Plan> Failed { get; init; } = [];
+
+    /// <summary>The cheapest design for the highest rate that can be reached, if the target cannot; otherwise null.</summary>
+    public Plan? Nearest { get; init; }
+
+    /// <summary>The cheapest designs for other rates, by rising rate; not simulated.</summary>
+    public IReadOnlyList<Plan> Frontier { get; init; } = [];
+
+    /// <summary>What dropping a rule would gain, one sentence each.</summary>
+    public IReadOnlyList<string> Hints { get; init; } = [];
+
+    /// <summary>Whether simulations were asked for.</summary>
+    public bool IsSimulated { get; init; }
+
+    /// <summary>Whether the deadline ended the search.</summary>
+    public bool IsOutOfTime { get; init; }
+
+    /// <summary>Whether a design reaches the target, and a simulation confirms it if any was asked for.</summary>
+    public bool IsReached => Designs.Any(d => !IsSimulated || d.Trial is not null);
+
+    /// <summary>The lowest ceiling of the scenario; null if nothing limits it.</summary>
+    public Ceiling? LimitNow => First.Now.Count > 0 ? First.Now[0] : null;
+}

@@ -1,0 +1,52 @@
+using System.Text.RegularExpressions;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>What a search for designs must respect, beside its target.</summary>
+public sealed partial record PlanRules
+{
+    /// <summary>Nothing is fixed, prices are guessed, and a design is as tolerant as the scenario.</summary>
+    public static PlanRules Default { get; } = new();
+
+    /// <summary>A design carries the target after the loss of any one of these. Null if it must tolerate as many losses as the scenario,
+    /// whatever load it then carries.</summary>
+    public LossUnit? Survive { get; init; }
+
+    /// <summary>Scenario keys that keep their values, with all keys below them. <c>[*]</c> stands for every item of a list.</summary>
+    public IReadOnlyList<string> Fixed { get; init; } = [];
+
+    /// <summary>The prices.</summary>
+    public PriceTable Prices { get; init; } = PriceTable.Reference;
+
+    /// <summary>When it is cancelled, a search ends with the best design so far.</summary>
+    public CancellationToken Deadline { get; init; }
+
+    /// <summary>Whether a key keeps its value.</summary>
+    /// <param name="path">A key with the indexes of its items, such as <c>deployment.containers[0].cores</c>.</param>
+    public bool Fixes(string path) => Fixed.Any(key => Covers(key, path));
+
+    /// <summary>Whether a fixed key includes another. A key of <c>storage</c> includes that of each container, and the NIC and the disk
+    /// of all machines include those of each host.</summary>
+    /// <param name="key">The fixed key.</param>
+    /// <param name="path">A key with the indexes of its items.</param>
+    public static bool Covers(string key, string path)
+    {
+        string general = Index().Replace(path, "[*]");
+        string shared = general switch
+        {
+            "deployment.hosts[*].nic" => "network.nic",
+            "deployment.hosts[*].disk.bandwidth" => "costs.diskBandwidth",
+            "deployment.hosts[*].disk.syncLatency" => "costs.diskSyncLatency",
+            _ => general.Replace("deployment.containers[*].storage.", "storage.", StringComparison.Ordinal),
+        };
+        string wanted = key.Replace("[]", "[*]", StringComparison.Ordinal);
+        return new[] { path, general, shared }.Any(p => p.StartsWith(wanted, StringComparison.Ordinal)
+            && (p.Length == wanted.Length || p[wanted.Length] is '.' or '['));
+    }
+
+    /// <summary>A key without the indexes of its items: <c>deployment.containers[].cores</c>.</summary>
+    public static string WithoutIndexes(string key) => Index().Replace(key, "[]");
+
+    [GeneratedRegex(@"\[(\d+|\*)\]")]
+    private static partial Regex Index();
+}

@@ -1,0 +1,82 @@
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>What fails as a whole.</summary>
+public enum LossUnit
+{
+    /// <summary>A node.</summary>
+    Node,
+
+    /// <summary>A container with its nodes.</summary>
+    Container,
+
+    /// <summary>A host with its containers. A container without a host counts as one.</summary>
+    Host,
+
+    /// <summary>A region with its containers. Containers without a region count as one region.</summary>
+    Region,
+}
+
+/// <summary>Which losses a deployment tolerates, from its placement alone.</summary>
+public static class Tolerance
+{
+    /// <summary>How many units may fail, whichever they are, while the other validators are a quorum.</summary>
+    public static int OfQuorum(ExperimentDefinition experiment, LossUnit unit)
+    {
+        HashSet<NodeId> voters = [.. experiment.FirstVoters];
+        int spare = voters.Count - experiment.Consensus.Quorum.Size(voters.Count);
+        return Units(experiment, unit).Select(u => u.Count(voters.Contains)).Where(n => n > 0).OrderDescending()
+            .TakeWhile(n => (spare -= n) >= 0).Count();
+    }
+
+    /// <summary>How many units hold nodes of a role.</summary>
+    public static int Holding(ExperimentDefinition experiment, LossUnit unit, NodeRole role) =>
+        Units(experiment, unit).Count(u => u.Any(n => n.Role == role));
+
+    /// <summary>Why commits stop with the loss of one unit, as a clause; null if they go on whichever is lost.</summary>
+    public static string? SinglePoint(ExperimentDefinition experiment, LossUnit unit)
+    {
+        IGrouping<string, NodeId>[] units = [.. Units(experiment, unit)];
+        if (units.Where(u => u.Any(n => n.Role == experiment.Workload.SubmitTo)).ToList() is [var only])
+            return $"{only.Key} is the only {Word(unit)} that admits transactions";
+        HashSet<NodeId> voters = [.. experiment.FirstVoters];
+        return OfQuorum(experiment, unit) > 0 ? null
+            : $"the validators have no quorum without {units.MaxBy(u => u.Count(voters.Contains))!.Key}";
+    }
+
+    /// <summary>The name of a unit in sentences and options.</summary>
+    public static string Word(LossUnit unit) => unit.ToString().ToLowerInvariant();
+
+    /// <summary>The nodes of each unit, under the name that faults use for it.</summary>
+    internal static IEnumerable<IGrouping<string, NodeId>> Units(ExperimentDefinition experiment, LossUnit unit) =>
+        from container in experiment.Deployment.Containers
+        from node in container.Nodes
+        group node by unit switch
+        {
+            LossUnit.Node => node.ToString(),
+            LossUnit.Container => container.Id,
+            LossUnit.Host => container.HostOnNetwork ?? container.Id,
+            _ => container.Region ?? "",
+        };
+
+    /// <summary>One unit of each kind that votes or admits transactions. The others hold the same and are in the same place, so their
+    /// loss has the same effect.</summary>
+    internal static IEnumerable<IGrouping<string, NodeId>> Kinds(ExperimentDefinition experiment, LossUnit unit) =>
+        Units(experiment, unit).Where(u => u.Any(n => n.Role == NodeRole.Validator || n.Role == experiment.Workload.SubmitTo)).DistinctBy(
+            u => experiment.Deployment.ContainerOf(u.First()) is var c
+                ? (c.Role, c.Nodes.Count, c.Cores, c.Memory, c.HostOnNetwork, c.Region) : default);
+
+    /// <summary>The experiment without some nodes, for closed forms. The nodes must not be a single point of failure.</summary>
+    internal static ExperimentDefinition Without(ExperimentDefinition experiment, IEnumerable<NodeId> nodes)
+    {
+        HashSet<NodeId> lost = [.. nodes];
+        IEnumerable<Container> left =
+            from container in experiment.Deployment.Containers
+            let running = container.Nodes.Where(n => !lost.Contains(n)).ToList()
+            where running.Count > 0
+            select container with { Nodes = running, Processes = Math.Min(container.Processes, running.Count) };
+        return experiment with { Deployment = experiment.Deployment with { Containers = [.. left] } };
+    }
+}

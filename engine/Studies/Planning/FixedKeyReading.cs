@@ -1,0 +1,44 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Runs;
+using Aurigraph.Scenarios;
+using Aurigraph.Units;
+
+namespace Aurigraph.Studies.Planning;
+
+/// <summary>Checks the keys that a plan must not change. Pure.</summary>
+public static partial class FixedKeyReading
+{
+    /// <summary>One message with a remedy for each key that the scenario cannot have.</summary>
+    /// <param name="keys">Keys from the command line.</param>
+    /// <param name="scenario">The scenario.</param>
+    public static IEnumerable<string> Errors(IEnumerable<string> keys, LoadedScenario scenario) =>
+        from key in keys
+        let cause = Cause(key, scenario)
+        where cause is not null
+        select $"--fix {key}: {cause}";
+
+    private static string? Cause(string key, LoadedScenario scenario)
+    {
+        if (key.Split('=') is [var name, _, ..])
+            return $"a key without a value was expected; write --set {key} --fix {name}";
+        string general = PlanRules.WithoutIndexes(key);
+        if (!ScenarioKeyTable.Paths.Contains(general.EndsWith("[]", StringComparison.Ordinal) ? general[..^2] : general))
+        {
+            string? meant = ScenarioKeyTable.Paths.FirstOrDefault(p => p.Replace("[]", "", StringComparison.Ordinal) == general)
+                ?? NearestName.Of(general, ScenarioKeyTable.Paths)
+                ?? ScenarioKeyTable.Paths.Where(p => p.EndsWith($".{general}", StringComparison.Ordinal)).MinBy(p => p.Length);
+            return "scenarios have no such key; " + (meant is null ? "docs/reference/scenario-keys.md lists them"
+                : $"did you mean `{meant.Replace("[]", "[*]", StringComparison.Ordinal)}`?");
+        }
+        if (Item().Match(key) is not { Success: true } item)
+            return null;
+        int count = item.Groups[1].Value == "hosts" ? scenario.Experiment.Deployment.Hosts.Count : scenario.Reading.ContainerGroups.Count;
+        return int.TryParse(item.Groups[2].Value, CultureInfo.InvariantCulture, out int index) && index < count ? null
+            : $"the list has {Counted.Of(count, "item")}, counted from 0; write `[*]` for all of them";
+    }
+
+    [GeneratedRegex(@"^deployment\.(hosts|containers)\[(\d+)\]")]
+    private static partial Regex Item();
+}

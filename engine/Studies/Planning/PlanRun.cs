@@ -1,0 +1,198 @@
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
+using Aurigraph.Reports.Planning;
+using Aurigraph.Runs;
+using Aurigraph.Runs.Jobs;
+using Aurigraph.Runs.Progress;
+using Aurigraph.Studies.Capacity;
+using Aurigraph.Units;
+
+namespace Aurigraph.Studies.Planning;
+
+/// <summary>Searches designs for a target: closed forms propose, and simulations confirm. Closed forms have no queues, so a design that
+/// fails is planned again with a larger <see cref="Margin"/>.</summary>
+public sealed class PlanRun
+{
+    /// <summary>The design with most headroom may cost this much of the cheapest, or as much as the scenario or the smallest
+    /// change.</summary>
+    private const double BudgetShare = 1.25;
+
+    private const int AttemptsMax = 5;
+
+    private static readonly double[] Multiples = [0.25, 0.5, 1.25, 1.5, 2, 3, 5, 10];
+
+    private readonly LoadedScenario _scenario;
+    private readonly PlanStudy _study;
+    private readonly IProbeRunner? _runner;
+    private readonly List<Plan> _failed = [];
+
+    /// <summary>Prepares a search.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="target">The target.</param>
+    /// <param name="rules">The rules.</param>
+    /// <param name="jobs">Runs the simulations; null for closed forms alone.</param>
+    public PlanRun(LoadedScenario scenario, PlanTarget target, PlanRules rules, IJobRunner? jobs)
+        : this(scenario, target, rules, jobs is null ? null : new SimulatedProbes(jobs, null))
+    {
+    }
+
+    internal PlanRun(LoadedScenario scenario, PlanTarget target, PlanRules rules, IProbeRunner? runner) =>
+        (_scenario, _study, _runner) = (scenario, new PlanStudy(scenario, target, rules), runner);
+
+    private Planner Planner => _study.Planner;
+
+    private PlanRules Rules => Planner.Rules;
+
+    /// <summary>Finds up to three designs. When the deadline of the rules passes, returns those that it has.</summary>
+    /// <param name="display">Shows the progress; null for nowhere.</param>
+    /// <exception cref="UnsafeProbeException">A simulation violated a safety property.</exception>
+    public async Task<PlanAnswer> FindAsync(IProgressDisplay? display)
+    {
+        using IProgressTask? progress = display?.Begin("plan");
+        progress?.Show(0, "the smallest change and the cheapest design");
+        Plan[] found = await Task.WhenAll(new[] { PlanAim.SmallestChange, PlanAim.Cheapest }
+            .Select(aim => Task.Run(() => ConfirmAsync(margin => Planner.Find(aim, margin))))).ConfigureAwait(false);
+        List<Plan> designs = [.. found.Where(Stands)];
+        if (designs.Count == 0)
+        {
+            progress?.Show(0.4, "the highest rate that a design reaches");
+            return await WithoutDesignAsync(found.FirstOrDefault(p => p.Trial is not null) ?? found[0]).ConfigureAwait(false);
+        }
+        progress?.Show(0.6, "the design with most headroom");
+        Plan cheapest = designs.MinBy(d => d.PricePlanned)!;
+        List<Plan> frontier = Frontier(cheapest);
+        double budget = Math.Max(BudgetShare * cheapest.PricePlanned, designs.Max(d => Math.Max(d.PriceNow, d.PricePlanned)));
+        if (frontier.Where(p => p.PricePlanned <= budget && Highest(p) >= 1.15 * designs.Max(Highest)).MaxBy(Highest) is { } roomy)
+            designs.Add(await ConfirmAsync(_ => roomy).ConfigureAwait(false));
+        progress?.Show(0.9, "uncertain inputs");
+        designs = [.. Distinct(designs.Where(Stands).ToList()).Select((d, i) => _study.Describe(d, withGuesses: i == 0))];
+        return Answer(designs[0]) with { Designs = designs, Frontier = frontier, Hints = [.. LessTolerant(cheapest)] };
+    }
+
+    /// <summary>Finds only the cheapest design, or else that for the highest rate that can be reached.</summary>
+    /// <exception cref="UnsafeProbeException">A simulation violated a safety property.</exception>
+    internal async Task<PlanAnswer> FindCheapestAsync()
+    {
+        Plan plan = await Task.Run(() => ConfirmAsync(margin => Planner.Find(PlanAim.Cheapest, margin))).ConfigureAwait(false);
+        if (!Stands(plan))
+            return Answer(plan) with { Nearest = await NearestAsync(plan).ConfigureAwait(false) };
+        plan = _study.Describe(plan, withGuesses: false);
+        return Answer(plan) with { Designs = [plan] };
+    }
+
+    private static bool Stands(Plan plan) => plan.Outcome != PlanOutcome.Forbidden && plan.Trial is not { IsConfirmed: false };
+
+    private static double Highest(Plan plan) => (plan.AfterLoss ?? plan.Limit)?.Tps ?? double.PositiveInfinity;
+
+    /// <summary>Each aim goes to the design that is best at it, whichever search found that. A design without an aim is dropped.</summary>
+    private static IEnumerable<Plan> Distinct(List<Plan> designs)
+    {
+        (PlanAim Aim, Plan Best)[] winners =
+        [
+            .. designs.Where(d => d.Aims.Contains(PlanAim.SmallestChange)).Select(d => (PlanAim.SmallestChange, d)),
+            (PlanAim.Cheapest, designs.MinBy(d => Math.Round(d.PricePlanned, 2))!), (PlanAim.MostHeadroom, designs.MaxBy(Highest)!),
+        ];
+        return winners.GroupBy(w => string.Join(' ', w.Best.Changes)).Select(g => g.First().Best with { Aims = [.. g.Select(w => w.Aim)] });
+    }
+
+    private PlanAnswer Answer(Plan first) => new()
+    {
+        Scenario = _scenario.Experiment,
+        Rules = Rules,
+        First = first,
+        Failed = [.. _failed.OrderBy(p => p.Aims[0])],
+        IsSimulated = _runner is not null,
+        IsOutOfTime = Rules.Deadline.IsCancellationRequested,
+    };
+
+    /// <summary>Returns the first design that is confirmed, or else the last that was tried. A design without a trial was not
+    /// simulated.</summary>
+    private async Task<Plan> ConfirmAsync(Func<Margin, Plan> find)
+    {
+        Plan? last = null;
+        Margin? margin = Margin.Usual;
+        for (int attempt = 0; margin is not null && attempt < AttemptsMax; margin = margin.After(last!.Experiment, last.Trial!.Decisive))
+        {
+            Plan plan = find(margin);
+            if (plan.Outcome == PlanOutcome.Forbidden || _runner is null)
+                return last ?? plan;
+            if (last is not null && plan.Changes.SequenceEqual(last.Changes))
+                continue;
+            attempt++;
+            try
+            {
+                last = plan with
+                {
+                    Trial = await DesignTrial.RunAsync(_runner, _study.Read(plan).Experiment!, plan.Target, Rules.Survive, Rules.Deadline)
+                        .ConfigureAwait(false),
+                };
+            }
+            catch (OperationCanceledException) when (Rules.Deadline.IsCancellationRequested)
+            {
+                return plan;
+            }
+            if (last.Trial!.IsConfirmed)
+                break;
+            lock (_failed)
+                _failed.Add(last);
+        }
+        return last!;
+    }
+
+    /// <summary>Each rate starts from the design for the one before. The first that cannot be reached ends the list.</summary>
+    private List<Plan> Frontier(Plan cheapest)
+    {
+        List<Plan> frontier = [];
+        foreach (double multiple in Multiples.TakeWhile(_ => !Rules.Deadline.IsCancellationRequested))
+        {
+            Plan near = multiple > 1.25 && frontier.Count > 0 ? frontier[^1] : cheapest;
+            if (Planner.Near(near, multiple * Planner.Target.Tps) is not { } plan)
+                break;
+            frontier.Add(plan);
+        }
+        return frontier;
+    }
+
+    private async Task<PlanAnswer> WithoutDesignAsync(Plan last)
+    {
+        Plan? nearest = await NearestAsync(last).ConfigureAwait(false);
+        return last.Outcome == PlanOutcome.Forbidden
+            ? Answer(_study.Describe(last)) with { Nearest = nearest, Hints = [.. Unfixed().Concat(LessTolerant(null))] }
+            : Answer(last) with { Nearest = nearest };
+    }
+
+    private async Task<Plan?> NearestAsync(Plan last)
+    {
+        double? highest = last.Obstacle is { } obstacle ? Planner.HighestRate(obstacle) : 0.8 * Planner.Target.Tps;
+        for (int attempt = 0; highest >= 1 && attempt < 3 && !Rules.Deadline.IsCancellationRequested; attempt++, highest *= 0.7)
+        {
+            var lower = new PlanRun(_scenario, Planner.Target with { Tps = Planner.Rounded(highest.Value) }, Rules, _runner);
+            Plan plan = await lower.ConfirmAsync(margin => lower.Planner.Find(PlanAim.Cheapest, margin)).ConfigureAwait(false);
+            if (Stands(plan))
+                return lower._study.Describe(plan, withGuesses: false);
+        }
+        return null;
+    }
+
+    private IEnumerable<string> Unfixed() =>
+        from key in Rules.Fixed
+        let free = Cheapest(Rules with { Fixed = [.. Rules.Fixed.Except([key])] })
+        where free is not null
+        select $"without --fix {key}, a design reaches the target for {DesignWords.Price(free.PricePlanned)} (calculated)";
+
+    /// <summary>A scenario with many validators makes every design as tolerant, which the user may not need.</summary>
+    private IEnumerable<string> LessTolerant(Plan? cheapest)
+    {
+        int losses = Tolerance.OfQuorum(_scenario.Experiment, LossUnit.Node);
+        if (Rules.Survive is null && losses > 1 && Cheapest(Rules with { Survive = LossUnit.Container }) is { } free
+            && free.PricePlanned < 0.9 * (cheapest?.PricePlanned ?? double.PositiveInfinity))
+        {
+            yield return $"designs tolerate the loss of {Counted.Of(losses, "validator")}, as the scenario does; with --survive container, "
+                + $"one reaches the target for {DesignWords.Price(free.PricePlanned)} (calculated)";
+        }
+    }
+
+    private Plan? Cheapest(PlanRules rules) => rules.Deadline.IsCancellationRequested ? null
+        : new Planner(_scenario.Experiment, _scenario.Reading.ContainerGroups, Planner.Target, rules)
+            .Find(PlanAim.Cheapest, Margin.Usual) is { Outcome: not PlanOutcome.Forbidden } plan ? plan : null;
+}

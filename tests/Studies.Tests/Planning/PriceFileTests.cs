@@ -1,0 +1,43 @@
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Runs.Tests;
+using Aurigraph.Studies.Planning;
+
+namespace Aurigraph.Studies.Tests.Planning;
+
+public sealed class PriceFileTests
+{
+    private const string Whole = "item,size,price,currency\ncore,,5,EUR\nmemory,1GB,1.5,EUR\nnic,10Gbps,20,EUR\ndisk,2GB/s,30,EUR\n";
+
+    [Theory]
+    [InlineData(Whole)]
+    [InlineData("\uFEFFsep=;\r\n# our offer\r\nItem;Size;Price;Currency\r\nCore;;5;eur\r\n\r\nmemory;1GB;1,5;€\r\nnic;10Gbps;20;EUR\r\n"
+        + "disk;2GB/s;30;EUR\r\n;;;\r\n")]
+    [InlineData(Whole + "nic,1Gbps,25,EUR\n")]
+    public void A_file_replaces_all_guesses(string text)
+    {
+        PriceTable prices = Read(text, out IReadOnlyList<string> errors)!;
+        Assert.Empty(errors);
+        Assert.Equal((5, 1.5, 20, 30), (prices.Core, prices.Gigabyte, Assert.Single(prices.Nics).Price, Assert.Single(prices.Disks).Price));
+    }
+
+    [Theory]
+    [InlineData("core,,5,EUR", "core,,5,USD", "prices.csv:2: currency: `USD` is not supported; convert")]
+    [InlineData("core,,5,EUR", "core,,,EUR", "prices.csv:2: price: it is missing")]
+    [InlineData("core,,5,EUR", "core,,1.500,EUR", "prices.csv:2: price: `1.500` may have a thousands separator")]
+    [InlineData("core,,5,EUR", "core,,5,5,EUR", "prices.csv:2: the row has more cells")]
+    [InlineData("core,,5,EUR\n", "", "no row gives the price of `core`; add one")]
+    [InlineData("10Gbps", "fast", "prices.csv:4: size:")]
+    [InlineData("core,,5,EUR", "core,,5,EUR\ncore,,6,EUR", "prices.csv:3: line 2 prices the same")]
+    [InlineData(",currency", "", "the header has no column `currency`")]
+    public void A_gap_or_another_currency_is_refused_with_its_place(string right, string wrong, string error)
+    {
+        Assert.Null(Read(Whole.Replace(right, wrong, StringComparison.Ordinal), out IReadOnlyList<string> errors));
+        Assert.Contains(error, Assert.Single(errors), StringComparison.Ordinal);
+    }
+
+    private static PriceTable? Read(string text, out IReadOnlyList<string> errors)
+    {
+        using var folder = ScenarioFolder.With("prices.csv", text);
+        return PriceFile.Read(folder["prices.csv"], out errors);
+    }
+}
