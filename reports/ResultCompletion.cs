@@ -1,5 +1,7 @@
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Thresholds;
 
 namespace Aurigraph.Reports;
@@ -8,7 +10,8 @@ namespace Aurigraph.Reports;
 /// Simulated and live runs both use it before their result is written.</summary>
 public static class ResultCompletion
 {
-    /// <summary>Returns the result with its election rate over the observed window and its evaluated thresholds.</summary>
+    /// <summary>Returns the result with its election rate over the observed window, its evaluated thresholds, and the warnings
+    /// that follow from its figures. Completing a result again changes nothing.</summary>
     public static RunResult Complete(RunResult result, ExperimentDefinition experiment)
     {
         ArgumentNullException.ThrowIfNull(result);
@@ -19,7 +22,7 @@ public static class ResultCompletion
             Slowdown = experiment.Live.Slowdown,
             Consensus = result.Consensus with { ElectionsPerHour = rate },
         };
-        return rated with { Thresholds = ThresholdEvaluator.Evaluate(rated, experiment) };
+        return rated with { Thresholds = ThresholdEvaluator.Evaluate(rated, experiment), Warnings = Warnings(rated, experiment) };
     }
 
     /// <summary>The part of the measurement window that the run covered, in seconds; shorter than the window if the run was
@@ -37,5 +40,18 @@ public static class ResultCompletion
     {
         ArgumentNullException.ThrowIfNull(result);
         return result.Wall.VirtualSeconds ?? result.Timeline.Sum(r => r.Seconds);
+    }
+
+    private static IReadOnlyList<Warning> Warnings(RunResult result, ExperimentDefinition experiment)
+    {
+        // Only the run shows that the load got a container killed, which gives a restart its effect.
+        Deployment deployment = experiment.Deployment;
+        HashSet<string> killed = [.. result.Containers.Where(c => c.MemoryKills > 0).Select(c => c.Id)];
+        HashSet<(string Code, string Text)> disproved = [.. experiment.Faults.OfType<RestartFault>()
+            .Where(f => deployment.NodesOf(f.Target).Any(n => killed.Contains(deployment.ContainerOf(n).Id)))
+            .SelectMany(f => f.Warnings(experiment))];
+        // They come first, because they change how all figures are to be read.
+        Warning[] found = [.. new[] { ShortWarmup.Of(result, experiment)?.Warning, NodesBehind.Of(result)?.Warning }.OfType<Warning>()];
+        return [.. found, .. result.Warnings.Where(w => !found.Contains(w) && !disproved.Contains((w.Code, w.Text)))];
     }
 }

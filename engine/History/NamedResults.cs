@@ -25,15 +25,25 @@ public sealed class NamedResults(HistoryLocation? location, int? seeds, IProgres
     /// <summary>Whether a name was found in the history.</summary>
     public bool UsedHistory { get; private set; }
 
+    /// <summary>Whether a name is that of a file or folder, or an ID or tag in the history.</summary>
+    /// <exception cref="HistoryException">The history cannot be used.</exception>
+    public bool Has(string name)
+    {
+        if (!IsForHistory(name))
+            return Path.Exists(name);
+        using var history = ResultHistory.Open(location!, creates: false);
+        return history.Find(name) is not null;
+    }
+
     /// <summary>Reads a result.</summary>
     /// <param name="name">A file or folder; if there is none, an ID or tag in the history.</param>
     /// <exception cref="ResultFileException">The result cannot be read, or there is neither such a file nor a history.</exception>
     /// <exception cref="HistoryException">The history cannot be used, or has no such result.</exception>
     public ResultFile Read(string name)
     {
-        if (location is null || Path.Exists(name) || Path.GetFileName(name) != name || (location.File is { } file && !Path.Exists(file)))
+        if (!IsForHistory(name))
             return ResultFile.Read(name);
-        using var history = ResultHistory.Open(location, creates: false);
+        using var history = ResultHistory.Open(location!, creates: false);
         RecordedResult recorded = history.Get(name);
         UsedHistory = true;
         ResultFile Document(RecordedResult of) => ResultFile.Of($"result {of.Id} in {location}", name, history.DocumentOf(of.Id));
@@ -56,6 +66,9 @@ public sealed class NamedResults(HistoryLocation? location, int? seeds, IProgres
         }
         return result.WithRepeats(repeats);
     }
+
+    private bool IsForHistory(string name) => location is not null
+        && !Path.Exists(name) && Path.GetFileName(name) == name && (location.File is null || Path.Exists(location.File));
 
     private IEnumerable<ResultFile> Simulate(string name, string scenario, IEnumerable<ulong> missing)
     {

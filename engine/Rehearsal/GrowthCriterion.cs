@@ -1,4 +1,5 @@
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Judgement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Rehearsal;
@@ -26,9 +27,10 @@ public static class GrowthCriterion
             return broken;
         if (now.Throughput.CommittedTps < CommittedShareMin * first.Throughput.CommittedTps)
             return $"{NumberFormat.Short(now.Throughput.CommittedTps)} TPS committed, " +
-                $"compared with {NumberFormat.Short(first.Throughput.CommittedTps)} at the start";
+                $"compared with {NumberFormat.Short(first.Throughput.CommittedTps)} at the start{Cause(now)}";
         return first.Finality.P95 is { } before && now.Finality.P95 > FinalityFactorMax * before
             ? $"finality p95 {NumberFormat.Milliseconds(now.Finality.P95)}, compared with {NumberFormat.Milliseconds(before)} at the start"
+                + Cause(now)
             : "";
     }
 
@@ -42,6 +44,9 @@ public static class GrowthCriterion
             return $"{Counted.With(now.Throughput.Lost, "transaction", "was", "were")} lost";
         if (now.MemoryShortages.Count > 0)
             return $"{now.MemoryShortages[0].Container} needs more memory than it has";
-        return now.Finality.P95 is null ? "nothing became final" : "";
+        return now.Finality.P95 is null ? $"nothing became final{Cause(now)}" : "";
     }
+
+    /// <summary>Why a run did not carry its load, in parentheses after a space; empty if it did.</summary>
+    internal static string Cause(RunResult result) => Shortfall.Of(result) is { } shortfall ? $" ({shortfall.Cause})" : "";
 }

@@ -115,7 +115,7 @@ public static class Phases
                 $"{NumberFormat.Count(t.Rejected)} were rejected and {NumberFormat.Count(t.InFlight + t.Abandoned)} did not become final");
     }
 
-    /// <summary>Runs the scenario at its peak load and checks its thresholds.</summary>
+    /// <summary>Runs the scenario at its peak load and checks that it is committed and that the thresholds hold.</summary>
     public static StepFindings Benchmark(RehearsalRuns runs)
     {
         RunResult result = runs.Benchmark.Result;
@@ -129,6 +129,8 @@ public static class Phases
             $"{NumberFormat.Short(result.Throughput.OfferedTps)} TPS committed, p95 {NumberFormat.Milliseconds(result.Finality.P95)}; " +
             thresholds)
             .Asks(result.Throughput.Final > 0, "nothing became final")
+            .Asks(result.Throughput.CommittedTps >= TestCategories.CommittedShareMin * result.Throughput.OfferedTps,
+                $"the load was not carried{GrowthCriterion.Cause(result)}")
             .Asks(failed.Count == 0, string.Join(", ", failed.Select(f => $"{f.Expression} does not hold")));
     }
 

@@ -8,7 +8,7 @@ namespace Aurigraph.Rehearsal;
 public static class TestCategories
 {
     // Acceptance criteria of the planned network. They do not depend on the thresholds of a scenario.
-    private const double CommittedShareMin = 0.9;
+    internal const double CommittedShareMin = 0.9;
     private const double FinalityP95Max = 200;
     private const double FinalityP99Max = 300;
     private const double CpuMax = 0.85;

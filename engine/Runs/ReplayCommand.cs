@@ -40,6 +40,10 @@ public static class ReplayCommand
                 : $"Seed {result.Seed}; repeat the same load: {For(scenario.File, result.Seed, scenario.Overrides, live)}",
         ];
 
+    /// <summary>Returns a scenario and its overrides as arguments of any command, with shell quoting.</summary>
+    public static string Arguments(string file, IReadOnlyList<string> overrides) =>
+        Word(file) + string.Concat(overrides.Select(o => $" --set {Word(o)}"));
+
     private static string Scenario(string file, ulong seed, IReadOnlyList<string> overrides)
     {
         IEnumerable<string> set = overrides.Where(o => !o.StartsWith("seed=", StringComparison.Ordinal)).Select(o => $" --set {Word(o)}");

@@ -25,19 +25,23 @@ public static class SweepExecution
         ArgumentNullException.ThrowIfNull(plan);
         using IProgressTask? progress = display?.Begin(plan.Name);
         List<SweptRun> done = [];
+        int rows = 0;
         Lock gate = new();
+        // The unchanged scenario has the number 0. It comes first, so that a cancelled sweep can compare its rows.
+        (int Number, PlannedRun Run)[] all = [.. plan.Unchanged.Select(r => (0, r)), .. plan.Runs.Select((r, i) => (i + 1, r))];
         try
         {
             // Drawn values may round to the same scenario.
-            await JobGroup.AllAsync(plan.Runs.Index().GroupBy(r => new SweepJob(r.Item.Scenario)), async (alike, stop) =>
+            await JobGroup.AllAsync(all.GroupBy(r => new SweepJob(r.Run.Scenario)), async (alike, stop) =>
             {
-                JsonObject summary = await SummaryAsync(runner, alike.Key, plan, alike.First().Item, stop).ConfigureAwait(false);
+                JsonObject summary = await SummaryAsync(runner, alike.Key, plan, alike.Last().Run, stop).ConfigureAwait(false);
                 string job = JobIdentity.Of(alike.Key);
                 lock (gate)
                 {
-                    done.AddRange(alike.Select(r => new SweptRun(r.Index + 1, r.Item, job, summary)));
-                    progress?.Show((double)done.Count / plan.Runs.Count, $"{done.Count} of {Counted.Of(plan.Runs.Count, "run")}",
-                        [new("runs", $"{done.Count}"), new("of", $"{plan.Runs.Count}")]);
+                    done.AddRange(alike.Select(r => new SweptRun(r.Number, r.Run, job, summary)));
+                    rows += alike.Count(r => r.Number > 0);
+                    progress?.Show((double)done.Count / all.Length, $"{rows} of {Counted.Of(plan.Runs.Count, "run")}",
+                        [new("runs", $"{rows}"), new("of", $"{plan.Runs.Count}")]);
                 }
                 return summary;
             }, cancellation).ConfigureAwait(false);
@@ -46,7 +50,10 @@ public static class SweepExecution
         {
             // The completed runs are reported, and the others follow when the sweep is run again.
         }
-        return new SweepResult(plan, ProgramBuild.Current, [.. done.OrderBy(r => r.Number)]);
+        return new SweepResult(plan, ProgramBuild.Current, [.. done.Where(r => r.Number > 0).OrderBy(r => r.Number)])
+        {
+            Unchanged = [.. done.Where(r => r.Number == 0).OrderBy(r => r.Run.Seed)],
+        };
     }
 
     private static async Task<JsonObject> SummaryAsync(

@@ -30,12 +30,12 @@ public static class NumberFormat
         return Signed(value, text);
     }
 
-    /// <summary>An interval of such numbers: 45–75K, 900–1.2K, 0.98–1.05M. A common unit is written once. If both ends would look alike,
-    /// they get another digit; if they still do, only one number is shown.</summary>
+    /// <summary>An interval of such numbers: 45K–75K, 900–1.2K. Each end has its own unit. If both ends would look alike, they get
+    /// another digit; if they still do, only one number is shown.</summary>
     public static string Interval(double low, double high)
     {
         (string from, string to) = Ends(low, high);
-        return from == to ? from : char.IsAsciiLetterUpper(from[^1]) && from[^1] == to[^1] ? $"{from[..^1]}–{to}" : $"{from}–{to}";
+        return from == to ? from : $"{from}–{to}";
     }
 
     /// <summary>An interval for a sentence: "45K to 75K".</summary>

@@ -65,11 +65,8 @@ public static class RunIntervals
     private static string Name(ModelInterval interval) => LedgerMetric.All.Single(m => m.Key == interval.Figure).Words
         + (interval.Figure == LedgerMetric.Cpu.Key || interval.Figure == LedgerMetric.Memory.Key ? " of all containers" : "");
 
-    private static string Range(ModelInterval interval)
-    {
-        string low = Figure(interval, interval.Low), high = Figure(interval, interval.High), unit = high[high.LastIndexOf(' ')..];
-        return low == high ? low : $"{(low.EndsWith(unit, StringComparison.Ordinal) ? low[..^unit.Length] : low)} to {high}";
-    }
+    private static string Range(ModelInterval interval) =>
+        NumberFormat.Range(Figure(interval, interval.Low), Figure(interval, interval.High));
 
     private static string Figure(ModelInterval interval, double value) =>
         interval.Figure == LedgerMetric.Cpu.Key ? FormattableString.Invariant($"{value:0.00} cores")

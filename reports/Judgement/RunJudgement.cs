@@ -24,11 +24,13 @@ internal static class RunJudgement
         { Finality.Count: 0, Throughput.CommittedTps: <= 0 } => RunFinding.NothingCommitted,
         _ when Saturated(result) => RunFinding.Saturated,
         { Finality.Count: 0 } => RunFinding.NothingFinal,
+        _ when NodesBehind.Of(result) is not null => RunFinding.NodesBehind,
         _ => RunFinding.Committed,
     };
 
-    /// <summary>Whether a complete run carried its load without a violation and met all thresholds.</summary>
-    public static bool Holds(RunResult result) => ThresholdEvaluator.ExitCode(result) == 0 && IsCarried(result) && !result.Partial;
+    /// <summary>Whether a complete run carried its load on all nodes without a violation, and met all thresholds.</summary>
+    public static bool Holds(RunResult result) =>
+        ThresholdEvaluator.ExitCode(result) == 0 && IsCarried(result) && !result.Partial && NodesBehind.Of(result) is null;
 
     /// <summary>Whether clearly less was committed than offered, and not only because the window ended.</summary>
     public static bool Saturated(RunResult result) => CommittedLess(result.Throughput) && !KeptUp(result);
@@ -58,6 +60,10 @@ internal static class RunJudgement
     /// <summary>Whether the verdict is that the load was not carried. A scale model does not judge the plan.</summary>
     public static bool FailsPlan(RunResult result) =>
         !IsCarried(result) && !IsBroken(result) && !result.Partial && result.Slowdown == 1;
+
+    /// <summary>Whether a load was not carried mainly because the first leader came after the warm-up.</summary>
+    public static bool WaitedForLeader(RunResult result, ExperimentDefinition experiment) =>
+        !IsCarried(result) && !IsBroken(result) && ShortWarmup.Of(result, experiment)?.Explains(result.Throughput) == true;
 
     /// <summary>Whether more was committed in the window than was offered in it.</summary>
     public static bool HasEarlier(Throughput t) => t.OfferedTps > 0 && t.CommittedTps > t.OfferedTps / Findings.CarriedShare;
@@ -92,6 +98,9 @@ internal enum RunFinding
 
     /// <summary>Only transactions from before the window were committed.</summary>
     NothingFinal,
+
+    /// <summary>The validators committed the load, but business or slim nodes do not keep up with them.</summary>
+    NodesBehind,
 
     /// <summary>Transactions were committed as fast as they were offered.</summary>
     Committed,

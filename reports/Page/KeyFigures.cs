@@ -10,16 +10,24 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Page;
 
-/// <summary>Renders the seven figures below the verdict, each with its threshold if the scenario has one.</summary>
+/// <summary>Renders the key figures of a run, each with its threshold if the scenario has one.</summary>
 internal static class KeyFigures
 {
     private sealed record Tile(string Name, string Figure, string Unit, string Beneath, params string[] Paths);
 
-    public static string Html(RunResult result, ExperimentDefinition experiment)
+    /// <summary>Throughput, finality and memory, with which the page starts.</summary>
+    public static string First(RunResult result, ExperimentDefinition experiment) =>
+        Html(result, experiment, "key first", MainTiles(result));
+
+    /// <summary>The figures below the verdict.</summary>
+    public static string Others(RunResult result, ExperimentDefinition experiment) =>
+        Html(result, experiment, "key", OtherTiles(result, experiment));
+
+    private static string Html(RunResult result, ExperimentDefinition experiment, string style, IEnumerable<Tile> tiles)
     {
         JsonObject summary = SummaryDocument.Build(result);
-        StringBuilder html = new("<dl class=\"key\">\n");
-        foreach (Tile tile in Tiles(result, experiment))
+        StringBuilder html = new($"<dl class=\"{style}\">\n");
+        foreach (Tile tile in tiles)
         {
             html.Append(
                 Invariant($"<div><dt>{tile.Name}</dt><dd><b>{Page.Html.Escape(tile.Figure)}</b> {Page.Html.Prose(tile.Unit)}</dd>"));
@@ -45,7 +53,7 @@ internal static class KeyFigures
         return html.Append("</dl>\n").ToString();
     }
 
-    private static IEnumerable<Tile> Tiles(RunResult result, ExperimentDefinition experiment)
+    private static IEnumerable<Tile> MainTiles(RunResult result)
     {
         Throughput t = result.Throughput;
         Distribution finality = result.Finality;
@@ -53,6 +61,15 @@ internal static class KeyFigures
             "throughput.committedTps");
         yield return Quantile("Finality p95", finality.P95, finality.IsAtLeast(95),
             finality.P50 is null ? "none of those due in the window became final" : $"p50 {Bound.Of(finality, "p50")}", "finality.p95");
+        NodeFigures? largest = result.Nodes.MaxBy(n => n.MemoryPeak);
+        string[] peak = largest is null ? [NumberFormat.Nothing, ""] : NumberFormat.Bytes(largest.MemoryPeak).Split(' ');
+        yield return new("Memory per node", peak[0], peak[1], largest is null ? "no node measured"
+            : $"peak of {largest.Id}; mean {NumberFormat.Bytes(result.Nodes.Average(n => (double)n.MemoryPeak))}", "node.memoryPeak.max");
+    }
+
+    private static IEnumerable<Tile> OtherTiles(RunResult result, ExperimentDefinition experiment)
+    {
+        (Throughput t, Distribution finality) = (result.Throughput, result.Finality);
         yield return Quantile("Finality p99", finality.P99, finality.IsAtLeast(99),
             finality.Max is null ? "none of those due in the window became final" : $"longest {Bound.Of(finality, "max")}", "finality.p99");
         yield return new("Rejected", NumberFormat.Short(t.Rejected), $"of {NumberFormat.Short(t.Submitted)}",
@@ -69,7 +86,7 @@ internal static class KeyFigures
         yield return new("Memory, tightest container", full.Replace(" %", "", StringComparison.Ordinal), tightest is null ? "" : "% full",
             tightest is null
                 ? "no container measured" : $"{NumberFormat.BytesOf(tightest.MemoryPeak, tightest.MemoryLimit)}, {tightest.Id}",
-            "node.memoryPeak.max", "container.memoryPeak.max");
+            "container.memoryPeak.max");
     }
 
     private static Tile Quantile(string name, double? value, bool isAtLeast, string beneath, string path)

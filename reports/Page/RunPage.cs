@@ -8,8 +8,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Page;
 
-/// <summary>Renders report.html: a single file without network requests, which a policy in its head forbids. Order: verdict, figures,
-/// charts, tables, environment.</summary>
+/// <summary>Renders report.html: a single file without network requests, which a policy in its head forbids. Order: throughput, finality
+/// and memory, verdict, other figures, charts, tables, environment.</summary>
 internal static class RunPage
 {
     /// <summary>The page as text. Equal input gives equal text.</summary>
@@ -19,13 +19,14 @@ internal static class RunPage
         StringBuilder html = new();
         PageFrame.Open(html, $"Run {result.Scenario}, seed {result.Seed}", ["page.css", "uPlot.min.css", "time-charts.css"], Script);
         Header(html, result, options);
-        html.Append("<main>\n<h1 class=\"verdict\">").Append(Page.Html.Headline(verdict.Sentence)).Append("</h1>\n<p class=\"beneath\">")
+        html.Append("<main>\n").Append(KeyFigures.First(result, experiment));
+        html.Append("<h1 class=\"verdict\">").Append(Page.Html.Headline(verdict.Sentence)).Append("</h1>\n<p class=\"beneath\">")
             .Append(Page.Html.Prose($"{verdict.Beneath} {FirstFull.Sentence(result, experiment)}".Trim())).Append("</p>\n");
         html.Append(RunIntervals.OutsideHtml(result));
         if (result.Slowdown != 1)
             html.Append("<p class=\"scale\"><b>This is a scale model.</b> ").Append(Page.Html.Prose(ScaleModelText.Meaning(result)))
                 .Append("</p>\n");
-        html.Append(KeyFigures.Html(result, experiment)).Append(ProjectionTable.Brief(result))
+        html.Append(KeyFigures.Others(result, experiment)).Append(ProjectionTable.Brief(result))
             .Append(PageLists.Violations(result)).Append(PageLists.Events(result));
         Dictionary<string, TimeChart> charts = new(StringComparer.Ordinal)
         {

@@ -14,6 +14,7 @@ internal static class VerdictIcon
             """<circle cx="5" cy="5" r="4" fill="none" stroke="currentColor"/><path d="M5 1a4 4 0 0 1 0 8Z" fill="currentColor"/>""",
         "no" or "not met" or "fails" or "failed" => """<path d="M1.5 1.5l7 7M8.5 1.5l-7 7" stroke="currentColor" stroke-width="2"/>""",
         "met" or "holds" or "passed" => """<path d="M1 5.5l3 3 5-7" stroke="currentColor" stroke-width="2" fill="none"/>""",
+        "not reached" => """<circle cx="5" cy="5" r="4" fill="none" stroke="currentColor" stroke-width="1.4"/>""",
         "not reachable" =>
             """<circle cx="5" cy="5" r="4" fill="none" stroke="currentColor" stroke-width="1.4"/><path d="M2.2 7.8l5.6-5.6" """
                 + """stroke="currentColor" stroke-width="1.4"/>""",

@@ -25,8 +25,14 @@ public sealed record NetworkGrowth(string From, string To, double OfferedTps, IR
     public string Sentence => Steps.Count == 0 ? "No size was run."
         : !IsRolledBack ? $"Grew from {Steps[0].Voters} to {Steps[^1].Voters} voters "
             + $"in {Counted.Of(Steps.Count - 1, "step")}; every size was kept."
+        : LastAccepted is { } grown && grown.Voters == Steps[^1].Voters
+            ? $"{Joined(grown.Voters - Steps[0].Voters)}, but the settings of {To} broke the network: {Steps[^1].Reason}. Rolled back to "
+                + $"{grown.Name} with the settings of {From}."
         : LastAccepted is { } kept ? $"Rolled back from {Steps[^1].Name} to {kept.Name}: {Steps[^1].Reason}.{RollbackText}"
         : $"Even the first size, {Steps[0].Name}, failed: {Steps[0].Reason}.";
+
+    private static string Joined(int voters) =>
+        voters == 1 ? "The new voter joined" : $"All {NumberFormat.WordInside(voters)} new voters joined";
 
     private string RollbackText => Rollback switch
     {

@@ -2,7 +2,7 @@ using Aurigraph.Reports.Text;
 
 namespace Aurigraph.Reports.Rehearsal;
 
-/// <summary>Formats a rehearsal for a terminal: one line per step, at most 24 lines.</summary>
+/// <summary>Formats a rehearsal for a terminal: one line per step, at most 24 lines. What failed is never cut off.</summary>
 public static class RehearsalText
 {
     private const int WidthMax = 170;
@@ -22,15 +22,16 @@ public static class RehearsalText
         yield return rehearsal.Sentence;
         IEnumerable<string[]> rows = rehearsal.Steps.Select(step =>
             new[] { step.Kind == StepKind.Phase ? "phase" : "test", step.Name, Word(step.Verdict), step.Text });
-        foreach (string line in TextTable.Lines("llll", rows, indent: 2))
-            yield return Cut(line);
+        foreach ((string line, RehearsalStep step) in TextTable.Lines("llll", rows, indent: 2).Zip(rehearsal.Steps))
+            yield return step.Verdict == StepVerdict.Failed ? line : Cut(line);
         if (rehearsal.Growth is { } growth)
-            yield return Cut($"  growth {growth.From} to {growth.To}: {growth.Sentence}");
-        if (rehearsal.Growth is not null)
-            yield return $"         One run per size{(rehearsal.Mode == "live" ? ", with all nodes in one process" : "")}; " +
+        {
+            yield return $"  growth One run per size{(rehearsal.Mode == "live" ? ", with all nodes in one process" : "")}; " +
                 "the new voter joins under load.";
+            yield return PrintableText.Of($"  growth {growth.From} to {growth.To}: {growth.Sentence}");
+        }
         foreach (string violation in rehearsal.Violations.Take(ViolationsMax))
-            yield return Cut($"  SAFETY VIOLATION: {violation}");
+            yield return PrintableText.Of($"  SAFETY VIOLATION: {violation}");
     }
 
     private static string Word(StepVerdict verdict) =>

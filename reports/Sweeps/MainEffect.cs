@@ -2,7 +2,8 @@ using Aurigraph.Experiment.Sweeps;
 
 namespace Aurigraph.Reports.Sweeps;
 
-/// <summary>What one key does to one figure: the mean of the figure at each level of the key, over all other keys and seeds.</summary>
+/// <summary>What one key does to one figure: the mean of the figure at each level of the key, over all other keys and seeds. If only
+/// some rows set the key, the level "unchanged" is the unchanged scenario, and never a row that changes something else.</summary>
 /// <param name="Key">The key.</param>
 /// <param name="Figure">The metric.</param>
 /// <param name="Levels">The levels that have a measured run: numbers in rising order, words in the order of the runs.</param>
@@ -26,13 +27,17 @@ internal sealed record MainEffect(SweptKey Key, string Figure, IReadOnlyList<Eff
         if (runs.Length == 0)
             return [];
         if (result.Plan.Keys.Count == 0)
-            return [Of(new SweptKey("seed", ""), r => new SweptValue($"{r.Seed}", r.Seed), isDrawn: false)];
-        return [.. result.Plan.Keys.Select((key, i) => Of(key, r => r.Values[i] ?? new SweptValue("unchanged", null), result.Plan.IsDrawn))
-            .OrderByDescending(e => e.Size)];
+            return [Of(new SweptKey("seed", ""), runs, r => new SweptValue($"{r.Seed}", r.Seed), isDrawn: false)];
+        return [.. result.Plan.Keys
+            .Select((key, i) => Of(key, RunsOf(i), r => r.Values[i] ?? new SweptValue("unchanged", null), result.Plan.IsDrawn))
+            .Where(e => e.Levels.Count > 0).OrderByDescending(e => e.Size)];
 
-        MainEffect Of(SweptKey key, Func<PlannedRun, SweptValue> valueOf, bool isDrawn)
+        IEnumerable<SweptRun> RunsOf(int key) => result.Plan.Runs.All(r => r.Values[key] is not null) ? runs
+            : result.Unchanged.Where(r => r.Figure(figure) is not null).Concat(runs.Where(r => r.Run.Values[key] is not null));
+
+        MainEffect Of(SweptKey key, IEnumerable<SweptRun> rows, Func<PlannedRun, SweptValue> valueOf, bool isDrawn)
         {
-            EffectPoint[][] values = [.. runs.Select(r => new EffectPoint(valueOf(r.Run), r.Figure(figure)!.Value, r.IsAtLeast(figure)))
+            EffectPoint[][] values = [.. rows.Select(r => new EffectPoint(valueOf(r.Run), r.Figure(figure)!.Value, r.IsAtLeast(figure)))
                 .GroupBy(p => p.Value).OrderBy(g => g.Key.Number).Select(g => g.ToArray())];
             // A drawn value occurs in one combination only, so its mean would carry the effects of all other keys.
             int bins = isDrawn ? Math.Clamp(values.Length / 2, 2, Bins) : LevelsMax;

@@ -34,6 +34,9 @@ public static class SweepDocument
                 ["front"] = List(ParetoFront.Of(result).Best, p => JsonValue.Create(p.Run.Combination)),
             },
             ["runs"] = List(result.Runs, r => Of(r, plan)),
+            ["unchanged"] = List(result.Unchanged, r => Of(r, plan)),
+            ["rows"] = List(RowEffect.Of(result), r => Of(r, plan)),
+            ["warnings"] = List(SweepText.Warnings(result), w => JsonValue.Create(w)),
         });
     }
 
@@ -46,6 +49,19 @@ public static class SweepDocument
             l => new JsonObject { ["value"] = l.Name, ["runs"] = l.Points.Count, ["mean"] = l.Mean, ["isAtLeast"] = l.IsAtLeast }),
     };
 
+    private static JsonObject Of(RowEffect row, SweepPlan plan) => new()
+    {
+        ["combination"] = row.Pairs[0].Changed.Run.Combination,
+        ["sameTrace"] = row.HasSameTrace,
+        ["changes"] = List(plan.Figures, figure => new JsonObject
+        {
+            ["figure"] = figure,
+            ["unchanged"] = row.Before(figure),
+            ["difference"] = row.Difference(figure)?.Mean,
+            ["noise"] = row.Difference(figure)?.Noise,
+        }),
+    };
+
     private static JsonObject Of(SweptRun run, SweepPlan plan) => new()
     {
         ["run"] = run.Number,
@@ -55,6 +71,7 @@ public static class SweepDocument
         ["job"] = run.Job,
         ["figures"] = new JsonObject(plan.Metrics.Select(f => KeyValuePair.Create(f, (JsonNode?)run.Figure(f)))),
         ["lowerBounds"] = List(plan.Metrics.Where(run.IsAtLeast), f => JsonValue.Create(f)),
+        ["shortfall"] = run.Shortfall?.Word,
         ["failedThresholds"] = run.FailedThresholds,
         ["violations"] = List(run.Violations, v => JsonValue.Create(v)),
     };

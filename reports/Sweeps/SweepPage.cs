@@ -24,11 +24,14 @@ internal static class SweepPage
             .Append(Html.Prose(SweepText.Verdict(result))).Append("</h1>\n");
         if (plan.Description.Length > 0)
             html.Append("<p class=\"beneath\">").Append(Html.Prose(plan.Description)).Append("</p>\n");
+        foreach (string warning in SweepText.Warnings(result))
+            html.Append("<p class=\"scale\">").Append(Html.Prose(warning)).Append("</p>\n");
+        AppendTable(html, Rows(result));
         List<MainEffect> all = [];
         foreach (string figure in plan.Figures)
         {
             IReadOnlyList<MainEffect> effects = MainEffect.Of(result, figure);
-            AppendMultiples(html, figure, effects, result.Runs.Count);
+            AppendMultiples(html, figure, effects, result.Runs.Count(r => r.Figure(figure) is null));
             all.AddRange(effects);
         }
         AppendTable(html, Effects(result, all));
@@ -51,12 +54,12 @@ internal static class SweepPage
         Note = $"The first {RowsMax} of {table.Rows.Count} rows; sweep.json has all. {table.Note}",
     });
 
-    private static void AppendMultiples(StringBuilder html, string figure, IReadOnlyList<MainEffect> effects, int runs)
+    private static void AppendMultiples(StringBuilder html, string figure, IReadOnlyList<MainEffect> effects, int unmeasured)
     {
-        EffectPoint[] points = [.. effects.Take(1).SelectMany(e => e.Levels).SelectMany(l => l.Points)];
+        EffectPoint[] points = [.. effects.SelectMany(e => e.Levels).SelectMany(l => l.Points)];
         string drawn = points.Length == 0 ? "" : "Grey: a run; blue: the mean"
             + (points.Any(p => p.IsAtLeast) ? "; rings: lower bounds, because transactions were still pending" : "")
-            + (points.Length < runs ? $"; {Counted.Of(runs - points.Length, "run")} did not measure it" : "");
+            + (unmeasured > 0 ? $"; {Counted.Of(unmeasured, "run")} did not measure it" : "");
         html.Append("<section>\n").Append(Html.Heading(SweepText.Finding(figure, effects), drawn)).Append("<div class=\"multiples\">\n");
         // A key has the same place under every figure.
         foreach (MainEffect effect in effects.OrderBy(e => e.Key.Path, StringComparer.Ordinal))
@@ -84,6 +87,11 @@ internal static class SweepPage
         }
         html.Append("</figure>\n");
     }
+
+    private static ReportTable Rows(SweepResult result) => new("rows", "Each row against the unchanged scenario",
+        result.Unchanged.Count > 1 ? "Mean change over the seeds, ± its 95 % interval" : "With one seed, the noise is unknown",
+        [new("Row", ColumnKind.Head), .. result.Plan.Figures.Select(f => new TableColumn(f, ColumnKind.Strong)), new("Remark")],
+        [.. RowEffect.Table(result)]);
 
     private static ReportTable Effects(SweepResult result, List<MainEffect> effects) => new("effects", "Main effects",
         "Means over all other keys and seeds; the effect is the highest mean minus the lowest",
@@ -129,7 +137,7 @@ internal static class SweepPage
 
     private static ReportTable Failures(SweepResult result) => new("failures", "Runs that failed", "Safety violations first",
         [new("Run", ColumnKind.Head), new("Values", ColumnKind.Code), new("Seed", ColumnKind.Number), new("Failed")],
-        [.. result.Runs.Where(r => r.Violations.Count + r.FailedThresholds > 0).OrderBy(r => r.Violations.Count == 0).Select(r => new[]
+        [.. result.Unsafe.Union(result.Runs.Where(r => r.FailedThresholds > 0)).Select(r => new[]
         {
             $"{r.Number}", Values(result.Plan, r.Run), $"{r.Run.Seed}", string.Join("; ", r.Violations.Take(1).Concat(r.Unmet)),
         })]);

@@ -22,7 +22,9 @@ public static class ConsoleSummary
     /// <param name="experiment">The experiment.</param>
     /// <param name="reportPath">Path of the page for the reader.</param>
     /// <param name="peakMemory">Peak memory of the process that ran it, in bytes; null omits it.</param>
-    public static IReadOnlyList<string> Lines(RunResult result, ExperimentDefinition experiment, string reportPath, long? peakMemory = null)
+    /// <param name="scenario">The scenario and its overrides, quoted for a shell; null omits the next command.</param>
+    public static IReadOnlyList<string> Lines(
+        RunResult result, ExperimentDefinition experiment, string reportPath, long? peakMemory = null, string? scenario = null)
     {
         ArgumentNullException.ThrowIfNull(result);
         var verdict = Verdict.Of(result, experiment);
@@ -57,11 +59,15 @@ public static class ConsoleSummary
         lines.AddRange(Compared(result));
         if (ProjectionBrief.LargestDifference(result) is { } difference)
             lines.Add($"  stages      {difference}{ProjectionBrief.Pilot(result)}");
-        List<string> last = [Speed(result, peakMemory), $"  report      {reportPath}"];
+        string projected = result.ProjectionBasis is null ? "" : "; projected.yaml beside it is the scenario that was simulated";
+        List<string> last = [Speed(result, peakMemory), $"  report      {reportPath}{projected}"];
         if (result.LastEvents.Count > 0)
             last.Add($"  events      {Path.Combine(Path.GetDirectoryName(reportPath) ?? "", EventPage.FileName)}");
+        if (scenario is not null && PlannedLoad.NextCommand(result, experiment, scenario) is { } next)
+            last.Add(Plain($"  next        {next}"));
         int room = LinesMax - last.Count;
-        lines.AddRange(Thresholds(result, Math.Clamp(room - lines.Count - Math.Min(1, result.Warnings.Count), 1, ThresholdsMax)));
+        lines.AddRange(Thresholds(result, PlannedLoad.MissingThreshold(result, experiment),
+            Math.Clamp(room - lines.Count - Math.Min(1, result.Warnings.Count), 1, ThresholdsMax)));
         lines.AddRange(Warnings(result, Math.Clamp(room - lines.Count, 1, WarningsMax)));
         return [.. lines, .. last];
     }
@@ -89,12 +95,18 @@ public static class ConsoleSummary
             : $"  finality    no transaction due in the window became final{before}";
     }
 
-    private static IEnumerable<string> Thresholds(RunResult result, int linesMax)
+    private static IEnumerable<string> Thresholds(RunResult result, string? missing, int linesMax)
     {
         var failed = result.Thresholds.Where(o => !o.Passed).ToList();
         int held = result.Thresholds.Count - failed.Count;
+        string gap = (!RunJudgement.IsCarried(result) ? ", but the load was not carried" : missing is null ? "" : ", but nodes lag")
+            + (missing is null ? "" : $"; to fail such a run, add `{missing}`");
         if (result.Thresholds.Count == 0)
+        {
+            if (missing is not null)
+                yield return $"  thresholds  none is set{gap}";
             yield break;
+        }
         if (result.Partial && result.Thresholds.All(t => t.Undecided))
         {
             yield return $"  thresholds  {NumberFormat.Plural(result.Thresholds.Count, "threshold")} "
@@ -104,7 +116,7 @@ public static class ConsoleSummary
         yield return failed.Count == 0
             ? $"  thresholds  {char.ToLowerInvariant(Verdict.AllPassed(held, "The one threshold")[0])}"
                 + $"{Verdict.AllPassed(held, "The one threshold")[1..]}"
-                + $"{(RunJudgement.IsCarried(result) ? "" : ", but the load was not carried")}"
+                + gap
             : $"  thresholds  {NumberFormat.Count(held)} of {NumberFormat.Plural(result.Thresholds.Count, "threshold")} "
                 + $"{(held == 1 ? "holds" : "hold")}"
                 + (failed.Count < linesMax ? "" : linesMax == 1 ? "; see the report" : $"; {failed.Count} do not, the first are");

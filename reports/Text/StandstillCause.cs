@@ -7,6 +7,9 @@ namespace Aurigraph.Reports.Text;
 /// <summary>Explains standstills by what happened at their start, not by what was busy.</summary>
 internal static class StandstillCause
 {
+    // Summaries of earlier releases have these texts, too, and Shortfall recognizes them.
+    public const string NoQuorum = "no leader had a quorum", StoreStalled = "a state store stalled", Unknown = "unknown cause";
+
     /// <summary>Returns the cause as a clause without a full stop, for example "leader validator-3 cut off, and no leader had a
     /// quorum".</summary>
     public static string Of(RunResult result, StandstillSpan span)
@@ -18,16 +21,16 @@ internal static class StandstillCause
             int more = result.Faults.Count(f => f.StartMs == fault.StartMs && f.EndMs > f.StartMs) - 1;
             string what = more == 0 ? fault.Text
                 : $"{fault.Text} with {NumberFormat.WordInside(more)} more {(more == 1 ? "fault" : "faults")} at the same time";
-            return leaderless ? $"{what}, and no leader had a quorum" : what;
+            return leaderless ? $"{what}, and {NoQuorum}" : what;
         }
         if (leaderless)
-            return "no leader had a quorum";
+            return NoQuorum;
         if (result.Containers.FirstOrDefault(c => c.MemoryKills > 0) is { } killed)
             return $"{killed.Id} was killed for exceeding its memory limit";
         if (result.Storage.StallMs > length / 2)
-            return "a state store stalled";
+            return StoreStalled;
         return result.Containers.FirstOrDefault(c => c.ThrottledMs > length / 2) is { } throttled
-            ? $"{throttled.Id} had used up its CPU quota" : "unknown cause";
+            ? $"{throttled.Id} had used up its CPU quota" : Unknown;
     }
 
     /// <summary>The standstills that overlap the measurement window. Those that ended during the warm-up do not count.</summary>

@@ -23,15 +23,20 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         // A run that was stopped leaves the plan undecided, like its thresholds.
         string sentence = RunJudgement.IsUnmeasured(result, experiment)
             ? "The run was interrupted before anything could be measured."
-            : Cut(result) + (RunJudgement.FailsPlan(result) ? "The plan fails. " : "") + ScaleModelText.Lead(result.Slowdown)
-                + Main(result, system, experiment) + Standstill(result, experiment);
-        string[] details = [Cause(result), Thresholds(result), Undecided(result), Omitted(result), Next(result)];
+            : Cut(result) + Plan(result, experiment) + ScaleModelText.Lead(result.Slowdown) + Main(result, system, experiment)
+                + Standstill(result, experiment);
+        string[] details =
+            [Cause(result), Thresholds(result), Unchecked(result, experiment), Undecided(result), Omitted(result), Next(result)];
         string beneath = string.Join(' ', details.Where(s => s.Length > 0));
         return new Verdict(sentence, beneath, RunJudgement.Holds(result));
     }
 
     private static string Cut(RunResult result) =>
         result.Partial ? $"The run was cut short after {NumberFormat.Seconds(ResultCompletion.RunSeconds(result))}. " : "";
+
+    private static string Plan(RunResult result, ExperimentDefinition experiment) =>
+        RunJudgement.WaitedForLeader(result, experiment) ? ShortWarmup.Of(result, experiment)!.Sentence + " "
+        : RunJudgement.FailsPlan(result) ? "The plan fails. " : "";
 
     private static string Main(RunResult result, string system, ExperimentDefinition experiment)
     {
@@ -44,13 +49,17 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
                 + $"{NumberFormat.Short(t.CommittedTps)} of {NumberFormat.Short(t.OfferedTps)} TPS offered were committed.",
             RunFinding.NoLoad => $"{system} was offered no load, so nothing was measured.",
             RunFinding.NothingCommitted => $"{system} committed none of the {NumberFormat.Short(t.OfferedTps)} TPS offered"
+                + PlannedLoad.BesideMean(result, experiment)
                 + (StandstillCause.InWindow(result, experiment).Count > 0 ? ": " + LossCause.Of(result, experiment) : NoLeader(result))
                 + ".",
             RunFinding.Saturated =>
-                $"{system} was offered {NumberFormat.Short(t.OfferedTps)} TPS and committed {NumberFormat.Short(t.CommittedTps)}, "
+                $"{system} was offered {NumberFormat.Short(t.OfferedTps)} TPS{PlannedLoad.BesideMean(result, experiment)} and "
+                + $"committed {NumberFormat.Short(t.CommittedTps)}, "
                 + $"{NumberFormat.Percent(t.CommittedTps / t.OfferedTps)} of it: {LossCause.Of(result, experiment)}.{NotFinal(result)}",
             RunFinding.NothingFinal => $"{system} committed {NumberFormat.Short(t.CommittedTps)} TPS, all of them submitted before the "
                 + "window; no transaction due in the window became final.",
+            RunFinding.NodesBehind => $"{system} committed {NumberFormat.Short(t.CommittedTps)} TPS, 95 % of it final within "
+                + $"{Bound.Of(result.Finality, "p95")}, but {NodesBehind.Of(result)!.Clause}.{NotFinal(result)}",
             _ => Carried(result, system),
         };
     }
@@ -116,6 +125,9 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             return "";
         if (RunJudgement.Saturated(result) && LossCause.IsStandstill(result, experiment))
             return "";
+        if (StandstillCause.InWindow(result, experiment) is [var only] && ShortWarmup.Of(result, experiment) is { } early
+            && only.StartMs < early.ElectedMs)
+            return RunJudgement.WaitedForLeader(result, experiment) ? "" : " " + early.Sentence;
         string stood = NumberFormat.Elapsed(result.Consensus.StandstillMs);
         string cause = StandstillCause.OfLongest(result, experiment) is { } why ? $" ({why})" : "";
         int intervals = StandstillCause.InWindow(result, experiment).Count;
@@ -154,6 +166,10 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             : $"{NumberFormat.Word(held)} of {NumberFormat.WordInside(all)} thresholds {(held == 1 ? "holds" : "hold")}";
         return $"{head}; {why}{rest}{exit}.";
     }
+
+    private static string Unchecked(RunResult result, ExperimentDefinition experiment) =>
+        result.Thresholds.All(t => t.Passed) && PlannedLoad.MissingThreshold(result, experiment) is { } threshold
+            ? $"To fail such a run, add the threshold {threshold}." : "";
 
     private static string Undecided(RunResult result) => result.Operations is { FailsRun: true }
         ? "Whether the clients' operations were linearizable is undecided, which counts as failed (exit code 3)."

@@ -5,7 +5,8 @@ using Aurigraph.Scenarios.Yaml;
 
 namespace Aurigraph.Scenarios;
 
-/// <summary>Applies an override <c>path=value</c> to a tree, as if the file contained it.</summary>
+/// <summary>Applies an override <c>path=value</c> to a tree, as if the file contained it. The item <c>[*]</c> in a path stands for all
+/// items of a list.</summary>
 internal sealed class ScenarioOverride
 {
     private readonly string _text;
@@ -37,7 +38,7 @@ internal sealed class ScenarioOverride
     public static SourceNode Apply(SourceNode root, MappingEntry change, ReadContext context)
     {
         ScenarioOverride applied = new(change.Key.Text, change.Key, context);
-        return applied.TakesPath(change.Key.Text) ? applied.Set(root, 0, change.Value) ?? root : root;
+        return applied.TakesPath(change.Key.Text) ? applied.SetAndNote(root, change.Value) : root;
     }
 
     private SourceNode Apply(SourceNode root)
@@ -52,7 +53,14 @@ internal sealed class ScenarioOverride
             return root;
         string written = _text[(equals + 1)..];
         SourceNode? value = written.Trim().Length == 0 ? Scalar("") : YamlTree.Load(written, _written.File, _context.Errors);
-        return value is null ? root : Set(root, 0, value) ?? root;
+        return value is null ? root : SetAndNote(root, value);
+    }
+
+    private SourceNode SetAndNote(SourceNode root, SourceNode value)
+    {
+        string path = string.Join('.', _segments.Select(RenamedKeys.Current)).Replace(".[", "[", StringComparison.Ordinal);
+        _context.Overrides.Add((path, value));
+        return Set(root, 0, value) ?? root;
     }
 
     private bool TakesPath(string path)
@@ -96,6 +104,8 @@ internal sealed class ScenarioOverride
     {
         string segment = _segments[depth];
         string path = string.Join('.', _segments[..depth]);
+        if (segment == "[*]")
+            return SetAllItems(node, path, depth, value);
         if (!segment.EndsWith(']') || !int.TryParse(segment[1..^1], NumberStyles.None, CultureInfo.InvariantCulture, out int index))
         {
             Refuse(path, $"`{segment}` is not an item; count items from 0, such as `[0]`");
@@ -116,6 +126,17 @@ internal sealed class ScenarioOverride
             items[index] = inner;
         SourceNode at = node ?? _written;
         return new SequenceNode(at.File, at.Line, at.Column, items);
+    }
+
+    private SequenceNode? SetAllItems(SourceNode? node, string path, int depth, SourceNode value)
+    {
+        if (node is not SequenceNode { Items.Count: > 0 } list)
+        {
+            Refuse(path, "`[*]` stands for all items of a list, but there are none here; check the path, or use `[0]` to add an item");
+            return null;
+        }
+        List<SourceNode> items = [.. list.Items.Select(item => Set(item, depth + 1, value)).TakeWhile(i => i is not null).Select(i => i!)];
+        return items.Count == list.Items.Count ? list with { Items = items } : null;
     }
 
     /// <summary>Returns a node as a group of keys. If the node refers to a part by name, the part is loaded; any other value is

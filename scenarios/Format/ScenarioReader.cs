@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Scenarios.Advice;
 using Aurigraph.Scenarios.Building;
 using Aurigraph.Scenarios.Capsules;
 using Aurigraph.Scenarios.Keys;
@@ -15,7 +16,7 @@ public static class ScenarioReader
     /// <summary>Reads a file, or a scenario from the catalog if there is no such file.</summary>
     /// <param name="path">A path, or a name from the catalog such as <c>option-b</c>.</param>
     /// <param name="overrides">Overrides of the form <c>path=value</c>, applied in order. List items count from 0
-    /// (<c>workload.stages[0].rate=50K/s</c>). Keys of parts that are given by name can be set, too
+    /// (<c>workload.stages[0].rate=50K/s</c>), and <c>[*]</c> stands for all. Keys of parts that are given by name can be set, too
     /// (<c>deployment.process=node</c>).</param>
     /// <param name="catalog">Where names are looked up; null: the built-in catalog.</param>
     public static ScenarioReading Read(string path, IReadOnlyList<string>? overrides = null, Catalog? catalog = null) =>
@@ -93,7 +94,8 @@ public static class ScenarioReader
         {
             Experiment = experiment,
             Errors = [],
-            Warnings = [.. ScenarioWarnings.Of(resolved.FullSpeed, root), .. context.Warnings.Warnings],
+            Warnings = [.. OverrideAdvice.Of(context.Overrides, resolved.FullSpeed, root), .. ScenarioWarnings.Of(resolved.FullSpeed, root),
+                .. context.Warnings.Warnings],
             ContainerGroups = DeploymentBuilder.GroupSizes(root),
             LeavesPortsOpen = !root.TryGet(ScenarioKeys.Live, out KeyValues? live) || !LiveKeys.OfConnections.Any(live.IsWritten),
             ResolvedYaml = Written(root),

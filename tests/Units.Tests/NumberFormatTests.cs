@@ -21,9 +21,10 @@ public class NumberFormatTests
     public void Rates_have_two_or_three_significant_digits(double value, string text) => Assert.Equal(text, NumberFormat.Short(value));
 
     [Theory]
-    [InlineData(45_000, 75_000, "45–75K", "45K to 75K")]
+    [InlineData(45_000, 75_000, "45K–75K", "45K to 75K")]
     [InlineData(900, 1_200, "900–1.2K", "900 to 1.2K")]
-    [InlineData(26_700, 27_300, "26.7–27.3K", "26.7K to 27.3K")]
+    [InlineData(26_700, 27_300, "26.7K–27.3K", "26.7K to 27.3K")]
+    [InlineData(1_190, 37_000, "1.19K–37K", "1.19K to 37K")]
     [InlineData(27_000, 27_000, "27K", "27K")]
     [InlineData(27_001, 27_002, "27.0K", "27.0K")]
     public void An_interval_never_has_two_equal_ends(double low, double high, string text, string sentence) =>

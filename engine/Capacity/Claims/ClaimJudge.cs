@@ -17,7 +17,7 @@ public static class ClaimJudge
         ClaimSet claims, IReadOnlyDictionary<string, ProjectedScenario> study, bool withUnjudged = false)
     {
         ArgumentNullException.ThrowIfNull(claims);
-        return [.. claims.Claims.Where(c => withUnjudged || c.Kind != ClaimKind.Record).SelectMany(c => Judge(c, study))
+        return [.. claims.Claims.Where(c => withUnjudged || c.Kind != ClaimKind.Record).SelectMany(c => Judge(c, study, claims.Claims))
             .Where(v => withUnjudged || v.IsInStudy)];
     }
 
@@ -25,7 +25,11 @@ public static class ClaimJudge
     /// judged" when there is none.</summary>
     /// <param name="claim">The claim.</param>
     /// <param name="study">The scenarios of the study by name.</param>
-    public static IReadOnlyList<ClaimVerdict> Judge(Claim claim, IReadOnlyDictionary<string, ProjectedScenario> study)
+    public static IReadOnlyList<ClaimVerdict> Judge(Claim claim, IReadOnlyDictionary<string, ProjectedScenario> study) =>
+        Judge(claim, study, []);
+
+    private static IReadOnlyList<ClaimVerdict> Judge(
+        Claim claim, IReadOnlyDictionary<string, ProjectedScenario> study, IReadOnlyList<Claim> set)
     {
         ArgumentNullException.ThrowIfNull(claim);
         ArgumentNullException.ThrowIfNull(study);
@@ -34,12 +38,18 @@ public static class ClaimJudge
             return [Verdict(claim, claim.About, about.Length > 0, Judgement.Not(claim.Note ?? "kept for the record"))];
         if (about.Length == 0)
             return [Verdict(claim, claim.About, false, Judgement.Not($"the study has no scenario `{claim.About}`"))];
-        return [.. about.Select(s => Verdict(claim, s.Name, true, Of(claim, s, study)))];
+        return [.. about.Select(s => Verdict(claim, s.Name, true,
+            LoadCondition.Apply(claim, RateOf(claim, s, set), s, at => Of(claim, at, study))))];
     }
 
     /// <summary>Whether the claim states the total throughput of a particular scenario.</summary>
     public static bool IsOwnThroughput(Claim claim) => claim.Kind == ClaimKind.Throughput && claim.About != Claim.AnyScenario
         && claim.Metric?.Name == "throughput";
+
+    /// <summary>The load at which a claim applies, per second: its own, or else the first throughput that its set claims for the scenario.
+    /// Null if there is neither, and for claims about any network that state none.</summary>
+    private static double? RateOf(Claim claim, ProjectedScenario scenario, IReadOnlyList<Claim> set) => claim.Rate?.PerSecond
+        ?? (claim.About == Claim.AnyScenario ? null : set.FirstOrDefault(c => IsOwnThroughput(c) && IsAbout(c, scenario))?.Claimed);
 
     private static bool IsAbout(Claim claim, ProjectedScenario scenario) =>
         claim.About == Claim.AnyScenario || claim.Scenarios.Contains(scenario.Name)

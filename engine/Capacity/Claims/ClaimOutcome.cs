@@ -17,4 +17,7 @@ public enum ClaimOutcome
 
     /// <summary>The study does not decide it.</summary>
     NotJudged,
+
+    /// <summary>The projection has the claimed figure, but only below the load at which it is claimed.</summary>
+    NotReached,
 }

@@ -35,10 +35,17 @@ public sealed record RestartFault(Duration At, string Target, Duration? Every, D
     /// <inheritdoc/>
     public override IEnumerable<(string Code, string Text)> Warnings(ExperimentDefinition experiment)
     {
-        IReadOnlyList<NodeId> nodes = experiment.Deployment.NodesOf(Target);
-        bool crashed = experiment.Faults.OfType<CrashFault>().Any(c =>
-            c.At <= At && (c.Target == "leader" || experiment.Deployment.NodesOf(c.Target).Intersect(nodes).Any()));
-        if (!crashed)
+        Deployment deployment = experiment.Deployment;
+        IReadOnlyList<NodeId> nodes = deployment.NodesOf(Target);
+        bool Stops(Fault fault) => fault switch
+        {
+            CrashFault crash => crash.Target == "leader" || deployment.NodesOf(crash.Target).Intersect(nodes).Any(),
+            // A container is killed with all its nodes.
+            MemoryFault memory => deployment.OnMemoryLimit == MemoryLimitAction.Kill && (memory.Target == "leader"
+                || deployment.NodesOf(memory.Target).SelectMany(n => deployment.ContainerOf(n).Nodes).Intersect(nodes).Any()),
+            _ => false,
+        };
+        if (!experiment.Faults.Any(f => f.At <= At && Stops(f)))
             yield return ("faults.restart-of-running",
                 $"`{Target}` restarts at {At}, but no fault stops it before then: the restart has no effect.");
     }

@@ -30,6 +30,13 @@ public sealed record SweepPlan
     /// <summary>All runs: the combinations in order, and for each of them the seeds in order.</summary>
     public required IReadOnlyList<PlannedRun> Runs { get; init; }
 
+    /// <summary>The scenario without changes, for each seed, as combination 0. The rows are compared with it. Empty if the sweep is not a
+    /// list and does not contain it, or if the scenario is valid only with the values of the sweep.</summary>
+    public IReadOnlyList<PlannedRun> Unchanged { get; init; } = [];
+
+    /// <summary>A sentence for each key that changes nothing in any run, because other keys replace it.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
     /// <summary>Estimated bytes of the largest run; see <see cref="SimulationMemory.Peak"/>.</summary>
     public double PeakMemory { get; init; }
 

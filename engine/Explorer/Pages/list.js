@@ -23,7 +23,7 @@ function verdict(result) {
     return "fails";
   if (result.partial)
     return "stopped early";
-  return result.finalShare < 0.95 ? "overloaded" : "holds";
+  return result.shortfall ?? "holds";
 }
 
 function row(result) {
@@ -41,9 +41,10 @@ function row(result) {
     ? element("a", result.scenario, { href: `/files/${result.report.split("/").map(encodeURIComponent).join("/")}` }) : result.scenario;
   const detail = result.id === result.scenario ? [] : [element("div", result.id, { class: "muted" })];
   const labels = tagsOf(result).flatMap(tag => [" ", element("span", tag, { class: "tag" })]);
+  const cause = result.cause && !result.partial ? [element("div", result.cause, { class: "muted cause wide" })] : [];
   return element("tr", [
     element("td", box), element("th", [name, ...labels, ...detail]),
-    element("td", verdict(result), { class: verdict(result) === "holds" ? "muted" : "fail" }),
+    element("td", [verdict(result), ...cause], { class: verdict(result) === "holds" ? "muted" : "fail" }),
     element("td", short(result.offeredTps), { class: "num wide" }), element("td", short(result.committedTps), { class: "num" }),
     element("td", `${result.isFinalityAtLeast ? "≥ " : ""}${milliseconds(result.finalityP95)}`, { class: "num" }),
     element("td", result.mode ?? result.kind, { class: "wide" }), element("td", result.version, { class: "more" }),

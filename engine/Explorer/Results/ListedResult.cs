@@ -33,6 +33,12 @@ internal sealed record ListedResult(string Id, string Kind, string Scenario, Dat
     /// <summary>The share of the submitted transactions that became final, from 0 to 1.</summary>
     public double? FinalShare { get; init; }
 
+    /// <summary>The kind of reason why a run did not carry its load, such as <c>no quorum</c>; null if it did.</summary>
+    public string? Shortfall { get; init; }
+
+    /// <summary>That reason as a clause; null if there is none.</summary>
+    public string? Cause { get; init; }
+
     /// <summary>Acknowledged transactions that were lost.</summary>
     public long? Lost { get; init; }
 

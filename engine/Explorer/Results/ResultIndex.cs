@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using System.Text.Json.Nodes;
+using Aurigraph.Reports.Judgement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Explorer.Results;
@@ -91,7 +93,7 @@ internal sealed class ResultIndex(string folder)
                 return Of(document.RootElement, path, new DateTimeOffset(written));
             }
             catch (Exception wrong) when (wrong is JsonException or IOException or UnauthorizedAccessException
-                or InvalidOperationException or KeyNotFoundException or FormatException)
+                or InvalidOperationException or KeyNotFoundException or FormatException or ArgumentException)
             {
                 return null;
             }
@@ -113,6 +115,7 @@ internal sealed class ResultIndex(string folder)
             return new ListedResult(id, "capacity", names, written, version, reportPath);
         }
         JsonElement throughput = root.GetProperty("throughput"), finality = root.GetProperty("finality");
+        var shortfall = Shortfall.Of(JsonObject.Create(root)!);
         return new ListedResult(id, "run", Text(root, "scenario") ?? "", written, version, reportPath)
         {
             Mode = Text(root, "mode"),
@@ -123,6 +126,8 @@ internal sealed class ResultIndex(string folder)
             FinalityP95 = Number(finality, "p95"),
             IsFinalityAtLeast = Items(finality, "isAtLeast").Any(p => p.GetString() == "p95"),
             FinalShare = Number(throughput, "submitted") is > 0 and { } submitted ? Number(throughput, "final") / submitted : null,
+            Shortfall = shortfall?.Word,
+            Cause = shortfall?.Cause,
             Lost = (long?)Number(throughput, "lost"),
             Violations = root.TryGetProperty("safety", out JsonElement safety) ? Items(safety, "violations").Count() : 0,
             FailedThresholds = Items(root, "thresholds").Count(IsFailed),

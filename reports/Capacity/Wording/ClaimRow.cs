@@ -33,6 +33,7 @@ internal sealed record ClaimRow(string Id, string Text, string Source, string Sc
     {
         ClaimOutcome.Met => "met",
         ClaimOutcome.NotMet => "not met",
+        ClaimOutcome.NotReached => "not reached",
         ClaimOutcome.NotReachable => "not reachable",
         ClaimOutcome.ContradictsItself => "contradicts itself",
         _ => "not judged",

@@ -1,15 +1,19 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using Aurigraph.CommandLine.Arguments;
+using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.History;
 using Aurigraph.Reports.Checks;
 using Aurigraph.Reports.Comparison;
+using Aurigraph.Reports.Comparison.Changes;
 using Aurigraph.Reports.Output;
+using Aurigraph.Scenarios;
+using Aurigraph.Studies.Changes;
 
 namespace Aurigraph.CommandLine.Commands;
 
-/// <summary><c>compare A B</c>: compares two results, as text and as a page.</summary>
+/// <summary><c>compare A B</c>: compares two results or two scenarios, as text and as a page.</summary>
 internal static class CompareCommand
 {
     private const int NameMax = 60;
@@ -17,8 +21,9 @@ internal static class CompareCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        Argument<string> a = Result("A", "The first result: its folder, the JSON file in it, or its ID or tag in the history.");
-        Argument<string> b = Result("B", "The second result. Changes are relative to the first.");
+        Argument<string> a = Result("A", "The first result: its folder, the JSON file in it, or its ID or tag in the history. Or the " +
+            "first scenario: a YAML file, or a name in the catalog.");
+        Argument<string> b = Result("B", "The second result or scenario. Changes are relative to the first.");
         var failOn = new Option<string[]>("--fail-on")
         {
             Description = "Fails with exit code 3 on this change, for example \"throughput.committedTps drops 5%\" or \"finality.p95 " +
@@ -36,31 +41,51 @@ internal static class CompareCommand
         var seeds = new Option<int?>("--seeds")
         {
             Description = "Estimates the noise of runs from the history with this many seeds, and simulates those that are missing " +
-                "[default: 3 for short runs, else 1].",
+                "[default: 3 for short runs, else 1]. Scenarios run with this many seeds [default: 3].",
             HelpName = "N",
         };
-        var command = new Command("compare", "Compares two results and reports what changed.") { a, b, failOn, seeds, output, json, junit };
+        Option<string[]> set = CommonArguments.Set();
+        set.Description = "Overrides a key in both scenarios, for example --set duration=3s. Can be repeated.";
+        var force = new Option<bool>("--force") { Description = "For scenarios: ignores the estimate of the memory of their runs." };
+        var command = new Command("compare", "Compares two results, or simulates two scenarios and shows what each change gave.")
+        {
+            a, b, failOn, seeds, set, output, json, junit, force,
+        };
         var history = new HistoryOptions();
         history.AddTo(command);
-        command.SetAction(parsed => parsed.GetValue(seeds) is < 1 or > NamedResults.SeedsMax
-            ? Terminal.Refuse($"aurigraph-sim: --seeds: a whole number from 1 to {NamedResults.SeedsMax} was expected.")
-            : Run(new NamedResults(history.Location(parsed), parsed.GetValue(seeds), new ProgressDisplay()), parsed.GetValue(a)!,
-                parsed.GetValue(b)!, parsed.GetValue(failOn) ?? [], parsed.GetValue(output), parsed.GetValue(json),
-                parsed.GetValue(junit)));
+        var jobs = new JobOptions(command);
+        command.SetAction(parsed =>
+        {
+            if (parsed.GetValue(seeds) is < 1 or > NamedResults.SeedsMax)
+                return Terminal.Refuse($"aurigraph-sim: --seeds: a whole number from 1 to {NamedResults.SeedsMax} was expected.");
+            var request = new Request(parsed.GetValue(a)!, parsed.GetValue(b)!, parsed.GetValue(failOn) ?? [], parsed.GetValue(set) ?? [],
+                parsed.GetValue(seeds), parsed.GetValue(output), parsed.GetValue(json), parsed.GetValue(junit), parsed.GetValue(force));
+            return Run(request, new NamedResults(history.Location(parsed), request.Seeds, new ProgressDisplay()),
+                jobs.Read(parsed, "results"));
+        });
         return command;
     }
 
-    private static int Run(NamedResults results, string a, string b, string[] expressions, string? output, bool json, string? junit)
+    private sealed record Request(
+        string A, string B, string[] FailOn, string[] Overrides, int? Seeds, string? Output, bool Json, string? JUnit, bool Force);
+
+    private static int Run(Request request, NamedResults results, JobPlace place)
     {
-        ResultComparison comparison;
-        IReadOnlyList<ChangeOutcome> outcomes;
         try
         {
-            List<ChangeRule> rules = [.. expressions.Select(ChangeRule.Parse)];
-            comparison = ResultComparison.Of(results.Read(a), results.Read(b));
-            if (rules.Count == 0 && results.UsedHistory)
-                rules.AddRange(ChangeRule.Standard(comparison.A.Kind));
-            outcomes = [.. rules.SelectMany(r => r.Judge(comparison))];
+            List<ChangeRule> rules = [.. request.FailOn.Select(ChangeRule.Parse)];
+            string[] names = [request.A, request.B];
+            // A result comes before a catalog scenario of the same name, such as the tag `baseline`.
+            if (names.FirstOrDefault(n => IsScenarioFile(n) || (IsInCatalog(n) && !results.Has(n))) is not { } scenario)
+            {
+                return request.Overrides.Length == 0 ? CompareResults(request, results, rules) : Terminal.Refuse(
+                    $"aurigraph-sim: --set: it changes scenarios, but {request.A} and {request.B} are taken for results. Remove it, or " +
+                    "name two scenario files.");
+            }
+            return names.FirstOrDefault(n => !IsScenarioFile(n) && !IsInCatalog(n) && results.Has(n)) is { } result
+                ? Terminal.Refuse($"aurigraph-sim: {scenario} is a scenario and {result} is a result. Name two scenarios or two results; " +
+                    "the folder of a run has its scenario.yaml.")
+                : CompareScenarios(request, place, rules);
         }
         catch (ResultFileException fault)
         {
@@ -68,23 +93,75 @@ internal static class CompareCommand
         }
         catch (FormatException fault)
         {
-            return Terminal.Refuse($"aurigraph-sim: {(expressions.Length > 0 ? "--fail-on " : "")}{fault.Message}");
+            return Terminal.Refuse($"aurigraph-sim: {(request.FailOn.Length > 0 ? "--fail-on " : "")}{fault.Message}");
         }
+    }
 
-        string page = Path.Combine(output
-            ?? Path.Combine("results", $"compare-{FileName(comparison.A.Name)}-{FileName(comparison.B.Name)}"), "compare.html");
-        if (json)
+    private static int CompareResults(Request request, NamedResults results, List<ChangeRule> rules)
+    {
+        var comparison = ResultComparison.Of(results.Read(request.A), results.Read(request.B));
+        if (rules.Count == 0 && results.UsedHistory)
+            rules.AddRange(ChangeRule.Standard(comparison.A.Kind));
+        IReadOnlyList<ChangeOutcome> outcomes = [.. rules.SelectMany(r => r.Judge(comparison))];
+        string page = PagePath(request, comparison.A.Name, comparison.B.Name);
+        if (request.Json)
             Console.Out.Write(ComparisonDocument.Text(comparison, outcomes));
         else
             Terminal.Print([.. ComparisonText.Lines(comparison, outcomes), $"  page  {page}"]);
-        JUnitFile.EnsureWritable(junit);
-        JUnitFile.Write(junit, "compare",
-            [.. outcomes.Select(o => new CheckedCondition(comparison.B.Name, $"not: {o.Rule.Expression}", !o.Applies, o.Text))],
-            TimeSpan.Zero);
+        JUnitFile.EnsureWritable(request.JUnit);
+        return Write(request, comparison.B.Name, outcomes, page, ComparisonPage.Render(comparison, outcomes));
+    }
+
+    private static int CompareScenarios(Request request, JobPlace place, List<ChangeRule> rules)
+    {
+        if (ScenarioLoading.LoadAtFullSpeed(request.A, request.Overrides) is not { } a
+            || ScenarioLoading.LoadAtFullSpeed(request.B, request.Overrides) is not { } b)
+            return ExitCode.Usage;
+        Terminal.Warn(new[] { a, b }.SelectMany(s => s.Reading.Warnings.Where(w => w.Code == ScenarioWarning.NoEffect)
+            .Select(w => $"aurigraph-sim: {s.File}: {w.Text}")));
+        var study = new ChangeStudy(a, b, request.Seeds ?? ChangeStudy.DefaultSeeds);
+        if (place.WithinMemory(study.PeakMemory, request.Force) is not { } fitting)
+            return ExitCode.Usage;
+        string page = PagePath(request, a.Experiment.Name, b.Experiment.Name);
+        JUnitFile.EnsureWritable(request.JUnit);
         Directory.CreateDirectory(Path.GetDirectoryName(page)!);
-        AtomicFile.Replace(page, ComparisonPage.Render(comparison, outcomes));
+        using var interrupt = new Interrupt();
+        ChangeAttribution attribution;
+        ResultComparison ends;
+        try
+        {
+            (attribution, ends) = fitting.Run(runner => study.RunAsync(runner, place.Display, interrupt.Token).GetAwaiter().GetResult());
+        }
+        catch (OperationCanceledException)
+        {
+            Terminal.Warn("aurigraph-sim: cancelled; no comparison was written. With --cache DIR, finished runs are kept.");
+            return ExitCode.Cancelled;
+        }
+        IReadOnlyList<ChangeOutcome> outcomes = [.. rules.SelectMany(r => r.Judge(ends))];
+        if (request.Json)
+            Console.Out.Write(AttributionDocument.Text(attribution, outcomes));
+        else
+            Terminal.Print([.. AttributionText.Lines(attribution, outcomes), $"  page  {page}"]);
+        Terminal.Warn(attribution.Violations.Select(v => $"SAFETY VIOLATION: {v}"));
+        int code = Write(request, request.B, outcomes, page, AttributionPage.Render(attribution, outcomes));
+        return attribution.Violations.Count > 0 ? ExitCode.Violation : code;
+    }
+
+    private static int Write(Request request, string name, IReadOnlyList<ChangeOutcome> outcomes, string page, string html)
+    {
+        JUnitFile.Write(request.JUnit, "compare",
+            [.. outcomes.Select(o => new CheckedCondition(name, $"not: {o.Rule.Expression}", !o.Applies, o.Text))], TimeSpan.Zero);
+        Directory.CreateDirectory(Path.GetDirectoryName(page)!);
+        AtomicFile.Replace(page, html);
         return outcomes.Any(o => o.Applies) ? ExitCode.Failed : ExitCode.Done;
     }
+
+    private static bool IsScenarioFile(string name) => File.Exists(name) && Path.GetExtension(name).ToUpperInvariant() is ".YAML" or ".YML";
+
+    private static bool IsInCatalog(string name) => Catalog.BuiltIn.Scenarios().Any(s => s.Name == name);
+
+    private static string PagePath(Request request, string a, string b) =>
+        Path.Combine(request.Output ?? Path.Combine("results", $"compare-{FileName(a)}-{FileName(b)}"), "compare.html");
 
     // Names come from folders and may contain characters that are not valid here.
     private static string FileName(string name)

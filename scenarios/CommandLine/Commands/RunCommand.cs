@@ -109,8 +109,8 @@ internal static class RunCommand
             Console.Out.Write(SummaryDocument.Text(result));
             return;
         }
-        IReadOnlyList<string> lines =
-            ConsoleSummary.Lines(result, scenario.Experiment, Path.Combine(folder, "report.html"), ThisProcess.PeakMemory);
+        IReadOnlyList<string> lines = ConsoleSummary.Lines(result, scenario.Experiment, Path.Combine(folder, "report.html"),
+            ThisProcess.PeakMemory, ReplayCommand.Arguments(request.File, request.Overrides));
         if (request.Stream)
             Terminal.Warn(lines);
         else

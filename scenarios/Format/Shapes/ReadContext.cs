@@ -1,5 +1,6 @@
 using Aurigraph.Scenarios.Advice;
 using Aurigraph.Scenarios.Uncertainty;
+using Aurigraph.Scenarios.Yaml;
 
 namespace Aurigraph.Scenarios.Shapes;
 
@@ -13,4 +14,7 @@ internal sealed record ReadContext(ScenarioErrors Errors, PartFiles Parts)
 
     /// <summary>Receives the warnings about the text itself.</summary>
     public WarningList Warnings { get; init; } = new();
+
+    /// <summary>Receives the path and the value of each override that a user wrote, in the order in which they are applied.</summary>
+    public List<(string Path, SourceNode Value)> Overrides { get; } = [];
 }

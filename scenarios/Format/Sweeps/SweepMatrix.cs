@@ -119,7 +119,8 @@ internal sealed class SweepMatrix(string scenario, ReadContext context)
             context.Errors.Add(reading.Errors);
             return null;
         }
-        if (read!.Inputs.Inputs.FirstOrDefault(i => i.Input.Path == PathOf(entry)) is { } input)
+        if (read!.Inputs.Inputs.FirstOrDefault(i => i.Input.Path == PathOf(entry).Replace("[*]", "[0]", StringComparison.Ordinal))
+            is { } input)
             return at => new ScalarNode(entry.Value.File, entry.Value.Line, entry.Value.Column, input.TextAt(at), true);
         context.Errors.Add(entry.Value, KeyValues.Join(Vary, entry.Key.Text), "this key takes no range; list its values");
         return null;

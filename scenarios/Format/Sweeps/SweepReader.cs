@@ -20,6 +20,9 @@ public sealed class SweepReader
     private readonly ScenarioErrors _errors = new();
     private readonly ReadContext _context;
 
+    /// <summary>The warnings about keys that change nothing, once for each run.</summary>
+    private readonly List<string> _idle = [];
+
     private SweepReader() => _context = new ReadContext(_errors, new PartFiles(Catalog.BuiltIn));
 
     /// <summary>Reads a file.</summary>
@@ -74,16 +77,20 @@ public sealed class SweepReader
                 [.. combinations.Select(c => c.FirstOrDefault(e => SweepMatrix.PathOf(e) == p)?.Value)]))];
         List<PlannedRun> runs = [];
         (string name, double memory) = ("", 0);
+        IReadOnlyList<ulong?> seeds = root.TryGet(SweepKeys.Seeds, out IReadOnlyList<ulong>? listed) ? [.. listed.Cast<ulong?>()] : [null];
         Dictionary<string, int> firsts = new(StringComparer.Ordinal);
         for (int i = 0; i < combinations.Count && _errors.Count < ScenarioErrors.Limit; i++)
         {
             IReadOnlyList<SweptValue?> values = [.. keys.Select(k => k.Values[i])];
             // The first seed shows the errors of a combination.
-            foreach (ulong? seed in root.TryGet(SweepKeys.Seeds, out IReadOnlyList<ulong>? seeds) ? seeds.Select(s => (ulong?)s) : [null])
+            foreach (ulong? seed in seeds)
             {
-                if (Resolve(scenario, combinations[i], seed) is not { } reading)
+                ScenarioReading reading = Resolve(scenario, combinations[i], seed);
+                _errors.Add(reading.Errors);
+                if (!reading.IsValid)
                     break;
-                (name, memory) = (reading.Experiment!.Name, Math.Max(memory, SimulationMemory.Peak(reading.Experiment)));
+                _idle.AddRange(reading.Warnings.Where(w => w.Code == ScenarioWarning.NoEffect).Select(w => w.Text));
+                (name, memory) = (reading.Experiment.Name, Math.Max(memory, SimulationMemory.Peak(reading.Experiment)));
                 runs.Add(new PlannedRun(i + 1, values, reading.Experiment.Seed, reading.ResolvedYaml));
             }
             if (runs.Count > 0 && runs[^1].Combination == i + 1 && !root.Has(SweepKeys.Samples)
@@ -91,6 +98,9 @@ public sealed class SweepReader
                 _errors.Add(root.At(SweepKeys.Vary), SweepKeys.Vary.Name,
                     $"the combinations {firsts[runs[^1].Scenario]} and {i + 1} ({Text(values)}) give the same scenario; remove one");
         }
+        bool isList = root.GetOr(SweepKeys.Vary, null) is SequenceNode;
+        ScenarioReading[] unchanged =
+            keys.Length == 0 ? [] : Unchanged(scenario, seeds, text => isList || runs.Any(r => r.Scenario == text));
         return new SweepPlan
         {
             Name = root.Get(SweepKeys.Name),
@@ -102,22 +112,29 @@ public sealed class SweepReader
             Figures = [.. root.Get(SweepKeys.Figures).Select(f => PathOf(f.Value))],
             Pareto = [.. root.Get(SweepKeys.Pareto).Select(f => GoalOf(f.Value))],
             Runs = runs,
-            PeakMemory = memory,
+            Unchanged = [.. unchanged.Select(u => new PlannedRun(0, new SweptValue?[keys.Length], u.Experiment!.Seed, u.ResolvedYaml))],
+            Warnings = [.. _idle.CountBy(text => text).Where(w => isList || w.Value == runs.Count).Select(w => w.Key)],
+            PeakMemory = unchanged.Take(1).Select(u => SimulationMemory.Peak(u.Experiment!)).Append(memory).Max(),
         };
     }
 
-    private ScenarioReading? Resolve(string scenario, IReadOnlyList<MappingEntry> changes, ulong? seed)
+    /// <summary>The scenario without changes, for each seed; none if it is invalid or not wanted.</summary>
+    private static ScenarioReading[] Unchanged(string scenario, IReadOnlyList<ulong?> seeds, Func<string, bool> isWanted)
     {
-        ScenarioReading reading = ScenarioReader.Read(scenario, (tree, context) =>
+        if (!isWanted(Resolve(scenario, [], seeds[0]).ResolvedYaml))
+            return [];
+        ScenarioReading[] readings = [.. seeds.Select(seed => Resolve(scenario, [], seed))];
+        return readings.All(r => r.IsValid) ? readings : [];
+    }
+
+    private static ScenarioReading Resolve(string scenario, IReadOnlyList<MappingEntry> changes, ulong? seed) =>
+        ScenarioReader.Read(scenario, (tree, context) =>
         {
             // A part such as `network` comes before keys within it, which change the part.
             foreach (MappingEntry change in changes.OrderBy(c => c.Key.Text.Count(l => l is '.' or '[')))
                 tree = ScenarioOverride.Apply(tree, change, context);
             return seed is null ? tree : ScenarioOverride.Apply(tree, FormattableString.Invariant($"seed={seed}"), context);
         }, Catalog.BuiltIn);
-        _errors.Add(reading.Errors);
-        return reading.IsValid ? reading : null;
-    }
 
     /// <summary>Finds the scenario; null if there is none.</summary>
     private string? ScenarioOf(KeyValues root)

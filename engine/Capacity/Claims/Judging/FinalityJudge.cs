@@ -12,8 +12,6 @@ internal static class FinalityJudge
                 : "no transaction became final in the run at 70 % of the knee");
         double offered = scenario.At70!.Throughput.OfferedTps;
         string why = $"{NumberFormat.Milliseconds(figure.Value)} at {NumberFormat.Short(offered)} TPS, 70 % of the knee";
-        if (claim.Rate is { } rate && rate.PerSecond > offered)
-            why += $"; claimed at {NumberFormat.Short(rate.PerSecond)}" + (scenario.KneeMid < rate.PerSecond ? ", above the knee" : "");
         return Judgement.By(claim, figure, why);
     }
 }

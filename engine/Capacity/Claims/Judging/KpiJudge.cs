@@ -22,10 +22,12 @@ internal static class KpiJudge
             && claim.Comparison.Holds(low, claim.Claimed!.Value) != claim.Comparison.Holds(high, claim.Claimed.Value))
         {
             return new Judgement(ClaimOutcome.NotJudged,
-                ($"a window of {NumberFormat.Number(scenario.Experiment.Duration.Seconds)} s is too short to decide: "
-                    + $"{NumberFormat.Number(Math.Round(low))} to {NumberFormat.Number(Math.Round(high))} {metric.Noun}").TrimEnd(),
+                $"a window of {NumberFormat.Number(scenario.Experiment.Duration.Seconds)} s is too short to decide: "
+                    + NumberFormat.Range(Whole(low, metric), Whole(high, metric)),
                 figure.Value, low, high);
         }
         return Judgement.By(claim, figure, at);
     }
+
+    private static string Whole(double value, ClaimMetric metric) => $"{NumberFormat.Number(Math.Round(value))} {metric.Noun}".TrimEnd();
 }

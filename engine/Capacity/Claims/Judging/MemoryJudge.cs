@@ -12,10 +12,14 @@ internal static class MemoryJudge
     /// <summary>Tolerance in bytes: claims are in whole megabytes, some rounded down.</summary>
     private const double Rounding = 1e6;
 
+    /// <summary>Whether a claim is about the memory that a node uses.</summary>
+    public static bool IsOfNode(Claim claim) =>
+        claim.Kind == ClaimKind.Memory && claim.Metric!.Name.StartsWith(NodeShare, StringComparison.Ordinal);
+
     public static Judgement Judge(Claim claim, ProjectedScenario scenario)
     {
         ClaimMetric metric = claim.Metric!;
-        if (!metric.Name.StartsWith(NodeShare, StringComparison.Ordinal))
+        if (!IsOfNode(claim))
             return metric.Basis == ClaimMetricBasis.Settings ? CountJudge.Judge(claim, scenario) : KpiJudge.Judge(claim, scenario);
         if (metric.Of(scenario) is not { } share)
             return Judgement.Not($"the deployment has no figure for {metric.Meaning}");

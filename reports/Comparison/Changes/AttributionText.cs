@@ -1,0 +1,101 @@
+using Aurigraph.Reports.Judgement;
+using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Thresholds;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Comparison.Changes;
+
+/// <summary>What each change gave, in words and as a table for the terminal.</summary>
+public static class AttributionText
+{
+    private const int ValuesMax = 56;
+
+    /// <summary>An effect below this share of its figure makes no headline.</summary>
+    private const double Negligible = 0.01;
+
+    /// <summary>Returns the lines, without line feeds. Text from files may contain control characters, which the caller must
+    /// remove.</summary>
+    public static IReadOnlyList<string> Lines(ChangeAttribution attribution, IReadOnlyList<ChangeOutcome> outcomes)
+    {
+        ArgumentNullException.ThrowIfNull(attribution);
+        ArgumentNullException.ThrowIfNull(outcomes);
+        IEnumerable<string[]> rows = Rows(attribution).Select(row => (string[])[row[0], .. row[2..], Shortened(row[1])]);
+        return
+        [
+            Headline(attribution),
+            .. TextTable.Lines("lrrrl", [["change", .. AttributedFigure.All.Select(f => f.Name), "values"], .. rows], indent: 2),
+            .. Notes(attribution).Select(note => $"  {note}"),
+            .. outcomes.Select(o => $"  {(o.Applies ? "FAIL" : "ok  ")}  {o.Rule.Expression}: {o.Text}"),
+        ];
+    }
+
+    internal static string Headline(ChangeAttribution of)
+    {
+        string unsafely = of.Violations is [var first, ..] ? $"Safety was violated by {first.TrimEnd('.')}. " : "";
+        if (of.Changes.Count == 0)
+            return $"{unsafely}{of.NameA} and {of.NameB} differ in no key that a run uses.{Overload(of)}";
+        IEnumerable<string> totals = AttributedFigure.All.Where(f => f.Between(of.A, of.B) is not null).Select(f =>
+            $"{f.Name} {NumberFormat.Range(MetricText.Format(f.Metric, f.Mean(of.A)), MetricText.Format(f.Metric, f.Mean(of.B)))}");
+        int idle = of.Changes.Count(c => c.HasNoEffect);
+        string none = idle == 0 ? "" : of.Changes.Count == 1 ? " The one change has no effect."
+            : $" {NumberFormat.Word(idle)} of {NumberFormat.WordInside(of.Changes.Count)} changes "
+                + $"{(idle == 1 ? "has" : "have")} no effect.";
+        return $"{unsafely}From {of.NameA} to {of.NameB}: {string.Join(", ", totals)}.{Overload(of)}{Largest(of)}{none}";
+    }
+
+    /// <summary>The rows of the table: name, values, and a cell for each figure.</summary>
+    internal static IEnumerable<string[]> Rows(ChangeAttribution of)
+    {
+        static string[] Row(string name, string values, Func<AttributedFigure, string?> cell) =>
+            [name, values, .. AttributedFigure.All.Select(f => cell(f) ?? NumberFormat.Nothing)];
+        yield return Row(of.NameA, "", f => MetricText.Format(f.Metric, f.Mean(of.A)));
+        foreach (TriedChange change in of.Ranked)
+        {
+            yield return Row(change.Name, $"{change.From} → {change.To}", f => change.HasNoEffect ? "no effect"
+                : f.Between(change.Before, change.After)?.Text(f.Metric));
+        }
+        if (of.Changes.Count > 1)
+            yield return Row("interaction", "", f => of.Interaction(f)?.Text(f.Metric));
+        yield return Row(of.NameB, "", f => MetricText.Format(f.Metric, f.Mean(of.B)));
+    }
+
+    /// <summary>Sentences on how to read the table.</summary>
+    internal static IEnumerable<string> Notes(ChangeAttribution of)
+    {
+        if (of.Changes.Count > 1)
+            yield return $"Each row is {of.NameA} with one change. Interaction is what the changes give only together.";
+        foreach (TriedChange change in of.Changes.Where(c => c.Needs.Count > 0))
+            yield return $"{change.Name} cannot run alone, so it is tried after {string.Join(" and ", change.Needs)}.";
+        yield return of.Seeds.Count == 1 ? "The noise is unknown with one seed; add --seeds 3."
+            : $"± is the 95 % interval over {of.Seeds.Count} seeds; an effect within it may be chance.";
+        if (of.Changes.Any(c => c.HasNoEffect))
+            yield return "No effect: the same trace and figures with every seed.";
+        if (of.Tried.Any(t => t.Runs.Any(r => r.P95 is null)))
+            yield return $"{NumberFormat.Nothing}: too much was not final at the end. To compare finality, --set a lower load.";
+    }
+
+    private static string Overload(ChangeAttribution of) => string.Concat(of.Tried
+        .Select(t => (t.Name, Word: t.Runs.Select(r => r.Shortfall?.Word).FirstOrDefault(w => w is not null)))
+        .Where(t => t.Word is not null).GroupBy(t => t.Word!, t => t.Name).Select(same =>
+        {
+            int count = same.Count(), all = of.Tried.Count;
+            string which = count == all ? "All runs" : count == 1 ? $"The runs of {same.First()}" : $"Runs of {count} of {all} scenarios";
+            return same.Key == Shortfall.Overloaded
+                ? $" {which} are overloaded: their throughput is what they can commit, and their finality is the length of a queue."
+                : $" {which} have a problem: {same.Key}.";
+        }));
+
+    private static string Largest(ChangeAttribution of)
+    {
+        if (of.Changes.Count < 2)
+            return "";
+        AttributedFigure? figure = AttributedFigure.All.FirstOrDefault(f => of.Changes.Any(c => of.Weight(c, f) >= Negligible));
+        if (figure is null)
+            return " No single change has a clear effect of 1 % or more.";
+        TriedChange largest = of.Changes.MaxBy(c => of.Weight(c, figure))!;
+        return $" The largest effect on {figure.Name} is that of {largest.Name}: "
+            + $"{figure.Between(largest.Before, largest.After)!.Signed(figure.Metric)}.";
+    }
+
+    private static string Shortened(string values) => values.Length <= ValuesMax ? values : values[..(ValuesMax - 1)] + "…";
+}
