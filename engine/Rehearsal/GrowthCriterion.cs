@@ -30,7 +30,7 @@ public static class GrowthCriterion
                 $"compared with {NumberFormat.Short(first.Throughput.CommittedTps)} at the start{Cause(now)}";
         return first.Finality.P95 is { } before && now.Finality.P95 > FinalityFactorMax * before
             ? $"finality p95 {NumberFormat.Milliseconds(now.Finality.P95)}, compared with {NumberFormat.Milliseconds(before)} at the start"
-                + Cause(now)
+                + (Cause(now) is { Length: > 0 } cause ? cause : Busiest(now.Bottleneck))
             : "";
     }
 
@@ -47,6 +47,10 @@ public static class GrowthCriterion
         return now.Finality.P95 is null ? $"nothing became final{Cause(now)}" : "";
     }
 
-    /// <summary>Why a run did not carry its load, in parentheses after a space; empty if it did.</summary>
-    internal static string Cause(RunResult result) => Shortfall.Of(result) is { } shortfall ? $" ({shortfall.Cause})" : "";
+    /// <summary>Why validators did not commit the load of a run, in parentheses after a space; empty if they did.</summary>
+    internal static string Cause(RunResult result) =>
+        Shortfall.Of(result) is { Word: not Shortfall.NodesLag } shortfall ? $" ({shortfall.Cause})" : "";
+
+    private static string Busiest(Bottleneck busiest) => busiest.Resource is "none" or "" ? ""
+        : $" (busiest: {busiest.Resource} of {busiest.Where}, {NumberFormat.Percent(busiest.Utilisation)})";
 }

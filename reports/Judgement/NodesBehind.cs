@@ -19,6 +19,9 @@ internal sealed record NodesBehind(IReadOnlyList<NodeFigures> Nodes, int Among)
 
     private const int Hops = 3;
 
+    /// <summary>A node whose validator falls silent waits 1.5 s before it asks another, and the second may be down, too.</summary>
+    private const double SwitchMs = 3_000;
+
     /// <summary>For example "business nodes do not keep up: 3 of 16 lag behind the leader, business-1 by 1,408 ms (p95)".</summary>
     public string Clause
     {
@@ -45,7 +48,8 @@ internal sealed record NodesBehind(IReadOnlyList<NodeFigures> Nodes, int Among)
         // A node that applies less than the carried share of the load is behind by the rest of the run's time.
         double limit = validators[validators.Length / 2] + Math.Max((1 - LoadShares.Carried) * ResultCompletion.RunSeconds(result) * 1e3,
             Math.Max(SteadyLagMsMax * result.Slowdown, Hops * (result.Intervals.ProposeToCommit.P50 ?? 0)));
-        // A fault explains a lag as long as itself, if the node has caught up since.
+        // A fault explains the search for another validator, and a lag as long as itself if the node has caught up since.
+        limit += result.Faults.Count > 0 ? SwitchMs * result.Slowdown : 0;
         double excused = result.Faults.Select(f => f.EndMs - f.StartMs).DefaultIfEmpty(0).Max();
         NodeFigures[] behind = [.. result.Nodes
             .Where(n => n.Up && n.Id.Role != NodeRole.Validator && n.LagMs.P95 > limit + (n.LagMs.NotApplied > 0 ? 0 : excused))

@@ -20,6 +20,9 @@ public sealed record Shortfall(string Word, string Cause)
     /// <summary>The word for a warm-up that ended before the first election.</summary>
     public const string WarmupTooShort = "warm-up too short";
 
+    /// <summary>The word for a committed load that business or slim nodes do not keep up with.</summary>
+    public const string NodesLag = "nodes lag";
+
     /// <summary>Finds the shortfall of a completed run; null if there is none.</summary>
     public static Shortfall? Of(RunResult result) => Of(SummaryDocument.Build(result));
 
@@ -35,9 +38,9 @@ public sealed record Shortfall(string Word, string Cause)
             return new("out of memory", $"{killed["id"]} was killed for exceeding its memory limit");
         Shortfall? Warned(string code, string word) =>
             Items(summary["warnings"]).FirstOrDefault(w => (string?)w["code"] == code) is { } found
-                ? new(word, ((string?)found["text"] ?? "").Split(". ")[0]) : null;
+                ? new(word, FirstClause((string?)found["text"] ?? "")) : null;
         Shortfall? early = Warned(ShortWarmup.Code, WarmupTooShort);
-        return Uncarried(summary, early) ?? Warned(NodesBehind.Code, "nodes lag") ?? early;
+        return Uncarried(summary, early) ?? Warned(NodesBehind.Code, NodesLag) ?? early;
     }
 
     private static Shortfall? Uncarried(JsonObject summary, Shortfall? early)
@@ -82,6 +85,8 @@ public sealed record Shortfall(string Word, string Cause)
             _ => early ?? new("not carried", "no resource is near its limit"),
         };
     }
+
+    private static string FirstClause(string text) => text.Length == 0 ? "" : char.ToLowerInvariant(text[0]) + text[1..].Split(". ")[0];
 
     private static IEnumerable<JsonNode> Items(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonNode>();
 

@@ -71,6 +71,8 @@ public static class SweepText
         if (effects is not [var largest, ..])
             return $"No run measured {figure}";
         string low = Mean(figure, largest.Lowest), high = Mean(figure, largest.Highest);
+        if (largest.Lowest.IsAtLeast && largest.Highest.IsAtLeast)
+            return $"{figure} is only a lower bound in these runs, so its effects are unknown";
         return low == high || largest.Size < Negligible * largest.Highest.Mean ? $"{figure} averages about {high} at every value"
             : $"{figure} changes {(effects.Count > 1 ? "most " : "")}with {largest.Key.Path}: "
                 + $"from {low} at {largest.Lowest.Name} to {high} at {largest.Highest.Name}";

@@ -156,6 +156,23 @@ public sealed class RehearserTests
             StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_benchmark_that_commits_a_fraction_of_its_load_fails_and_says_what_was_full()
+    {
+        RehearsalResult result = Rehearse(o => o with
+        {
+            Result = o.Result with
+            {
+                Throughput = o.Result.Throughput with { CommittedTps = o.Result.Throughput.OfferedTps / 10, Rejected = 1 },
+                Bottleneck = new Bottleneck("disk", "validator-container-1", 1),
+            },
+        });
+
+        Assert.Contains("benchmark", Failed(result));
+        Assert.Contains("the disk of validator-container-1 is 100 % busy", result.Steps.Single(s => s.Name == "benchmark").Text,
+            StringComparison.Ordinal);
+    }
+
     private static List<string> Failed(RehearsalResult result) =>
         [.. result.Steps.Where(s => s.Verdict == StepVerdict.Failed).Select(s => s.Name)];
 

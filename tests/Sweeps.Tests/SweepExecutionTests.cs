@@ -29,6 +29,34 @@ public sealed class SweepExecutionTests : IDisposable
     }
 
     [Fact]
+    public async Task Each_row_of_a_list_is_compared_with_the_unchanged_scenario_and_not_with_other_rows()
+    {
+        SweepResult result = await RunAsync("vary: [ { batching.maxTransactions: 50K }, { batching.maxDelay: 30ms } ]", new LocalRunner(2));
+
+        IReadOnlyList<RowEffect> rows = RowEffect.Of(result);
+        Assert.Equal([true, false], rows.Select(r => r.HasSameTrace));
+        Assert.InRange(rows[1].Difference("finality.p50")!.Mean, 5, 20);
+        Assert.Equal(0, MainEffect.Of(result, "finality.p50").Single(e => e.Key.Path == "batching.maxTransactions").Size);
+        Assert.Equal((2, false), (result.Runs.Count, result.IsPartial));
+    }
+
+    [Fact]
+    public async Task The_summary_says_which_runs_were_overloaded_or_began_without_a_leader_and_which_keys_change_nothing()
+    {
+        SweepResult result = await RunAsync("""
+            vary:
+              - { warmup: 500ms, "deployment.containers[1].cores": 0.02 }
+              - { consensus.electionTimeout: 500ms }
+              - { warmup: 500ms, "deployment.containers[*].node.threads": 4, node.threads: 8 }
+            """, new LocalRunner(2));
+
+        IReadOnlyList<string> lines = SweepText.Lines(result, "");
+        Assert.Contains("One was overloaded", lines[0], StringComparison.Ordinal);
+        Assert.Contains("Setting `node.threads` changes nothing", lines[1], StringComparison.Ordinal);
+        Assert.Matches("In run 2, .*`warmup`", lines[2]);
+    }
+
+    [Fact]
     public async Task A_cancelled_sweep_reports_its_runs_and_later_goes_on_to_the_same_result()
     {
         using var stop = new CancellationTokenSource();

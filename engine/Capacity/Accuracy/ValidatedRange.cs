@@ -15,16 +15,16 @@ public sealed record ValidatedRange(DesignSize Least, DesignSize Most)
         new DesignSize(sizes.Min(s => s.Nodes), sizes.Min(s => s.Tps), sizes.Min(s => s.BatchTransactions)),
         new DesignSize(sizes.Max(s => s.Nodes), sizes.Max(s => s.Tps), sizes.Max(s => s.BatchTransactions)));
 
-    /// <summary>Names what is far outside, such as "51 nodes (validated: 2 to 12)"; null if nothing is.</summary>
+    /// <summary>Names what is far outside, such as "51 nodes (validated: 2 nodes to 12 nodes)"; null if nothing is.</summary>
     public string? Outside(DesignSize size)
     {
-        IEnumerable<string> Check(Func<DesignSize, double> figure, string unit, Func<double, string> format) =>
+        IEnumerable<string> Check(Func<DesignSize, double> figure, Func<double, string> format) =>
             figure(size) > figure(Most) * Far || figure(size) < figure(Least) / Far
-                ? [$"{format(figure(size))} {unit} (validated: {NumberFormat.Range(format(figure(Least)), format(figure(Most)))})"] : [];
+                ? [$"{format(figure(size))} (validated: {NumberFormat.Range(format(figure(Least)), format(figure(Most)))})"] : [];
         string[] far =
         [
-            .. Check(s => s.Nodes, size.Nodes == 1 ? "node" : "nodes", NumberFormat.Count), .. Check(s => s.Tps, "TPS", NumberFormat.Short),
-            .. Check(s => s.BatchTransactions, "per batch", NumberFormat.Count),
+            .. Check(s => s.Nodes, nodes => Counted.Of((long)nodes, "node")), .. Check(s => s.Tps, tps => $"{NumberFormat.Short(tps)} TPS"),
+            .. Check(s => s.BatchTransactions, count => $"{NumberFormat.Count(count)} per batch"),
         ];
         return far.Length == 0 ? null : string.Join(", ", far);
     }

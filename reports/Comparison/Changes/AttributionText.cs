@@ -64,6 +64,8 @@ public static class AttributionText
     {
         if (of.Changes.Count > 1)
             yield return $"Each row is {of.NameA} with one change. Interaction is what the changes give only together.";
+        if (of.Changes.Any(c => c.Keys.Contains("deployment.containers")))
+            yield return "deployment.containers is the shape: containers × nodes in each. A slash separates the roles.";
         foreach (TriedChange change in of.Changes.Where(c => c.Needs.Count > 0))
             yield return $"{change.Name} cannot run alone, so it is tried after {string.Join(" and ", change.Needs)}.";
         yield return of.Seeds.Count == 1 ? "The noise is unknown with one seed; add --seeds 3."

@@ -74,7 +74,8 @@ public sealed class ErrorFactorsTests
         var range = new ValidatedRange(new DesignSize(2, 50, 1), new DesignSize(12, 20_000, 500));
 
         Assert.Null(range.Outside(new DesignSize(24, 40_000, 1_000)));
-        Assert.Equal("51 nodes (validated: 2 to 12), 10 TPS (validated: 50 to 20K), 1,001 per batch (validated: 1 to 500)",
+        Assert.Equal("51 nodes (validated: 2 nodes to 12 nodes), 10 TPS (validated: 50 TPS to 20K TPS), "
+            + "1,001 per batch (validated: 1 per batch to 500 per batch)",
             range.Outside(new DesignSize(51, 10, 1_001)));
     }
 }

@@ -75,7 +75,7 @@ public sealed class ClaimJudgeTests
     [Theory]
     [InlineData("option-b-tps", "option-b", ClaimOutcome.NotMet, "1.0M TPS", "60K TPS")]
     [InlineData("option-b-tps-gain", "option-b", ClaimOutcome.NotMet, "+29 %", "−39 %")]
-    [InlineData("option-b-p95", "option-b", ClaimOutcome.Met, "200 ms", "67 ms")]
+    [InlineData("option-b-p95", "option-b", ClaimOutcome.NotReached, "200 ms", "67 ms")]
     [InlineData("option-b-in-flight", "option-b", ClaimOutcome.NotReachable, "1.0M TPS", "≤ 417K TPS")]
     [InlineData("option-b-batch", "option-b", ClaimOutcome.NotReachable, "100K", "≤ 10K")]
     [InlineData("option-b-node-memory", "option-b", ClaimOutcome.ContradictsItself, "19 MB", "76.8 MB")]

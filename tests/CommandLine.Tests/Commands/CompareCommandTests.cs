@@ -95,4 +95,52 @@ public sealed class CompareCommandTests : IDisposable
         Assert.Contains("name another path, or free space and permissions there.", outcome.Error, StringComparison.Ordinal);
         Assert.StartsWith("From before to before", outcome.Output, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task The_difference_of_two_scenarios_is_attributed_to_the_key_that_causes_it()
+    {
+        Scenarios();
+        CommandOutcome outcome = await _folder.RunAsync("compare", "a.yaml", "b.yaml", "--set", "warmup=500ms", "--json", "--fail-on",
+            "finality.p95 rises 5ms");
+
+        JsonNode document = JsonNode.Parse(outcome.Exits(3).Output)!;
+        static double P95(JsonNode? of) => (double)of!["finalityP95"]!["mean"]!;
+        JsonArray changes = document["changes"]!.AsArray();
+        Assert.Equal([("batching.maxDelay", false), ("batching.maxTransactions", true)],
+            changes.Select(c => ((string)c!["keys"]![0]!, (bool)c["noEffect"]!)));
+        Assert.InRange(P95(changes[0]!["effect"]), 15, 25);
+        Assert.InRange((double)changes[0]!["effect"]!["finalityP95"]!["noise"]!, 1e-6, 5);
+        Assert.Equal(P95(document["difference"]), P95(changes[0]!["effect"]) + P95(document["interaction"]), 9);
+    }
+
+    [Fact]
+    public async Task Overloaded_scenarios_are_named_so_in_the_headline_of_text_and_page()
+    {
+        Scenarios();
+        CommandOutcome outcome = (await _folder.RunAsync("compare", "a.yaml", "b.yaml", "--seeds", "1", "--set", "warmup=500ms", "--set",
+            "deployment.containers[1].cores=0.02", "--out", "page")).Exits(0);
+
+        Assert.Contains("All runs are overloaded", outcome.OutputLines[0], StringComparison.Ordinal);
+        Assert.Contains("All runs are overloaded", File.ReadAllText(_folder["page/compare.html"]), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("is a scenario and before is a result", "before", "a.yaml")]
+    [InlineData("did you mean `option-b`", "a.yaml", "option-bb")]
+    [InlineData("--set: it changes scenarios", "before", "baseline", "--set", "seed=1")]
+    public async Task Results_and_scenarios_are_not_mixed_and_a_result_comes_before_the_catalog(string message, params string[] arguments)
+    {
+        Scenarios();
+        Result("before", 1);
+        Result("baseline", 1);
+
+        Assert.Contains(message, (await _folder.RunAsync(["compare", .. arguments])).Exits(2).Error, StringComparison.Ordinal);
+    }
+
+    private void Scenarios()
+    {
+        File.WriteAllText(_folder["a.yaml"], ScenarioFolder.Small);
+        File.WriteAllText(_folder["b.yaml"],
+            ScenarioFolder.Small.Replace("maxDelay: 10ms", "{ maxDelay: 30ms, maxTransactions: 50K }", StringComparison.Ordinal));
+    }
 }

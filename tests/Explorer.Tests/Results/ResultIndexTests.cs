@@ -30,6 +30,22 @@ public sealed class ResultIndexTests(ExplorerFixture explorer) : IClassFixture<E
     }
 
     [Fact]
+    public void A_lost_quorum_is_listed_with_its_cause_and_not_as_an_overload()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["summary.json"], """
+            { "throughput": { "offeredTps": 3000, "committedTps": 1850, "submitted": 15000, "final": 10500 },
+              "finality": { "count": 7500, "notFinal": 4500 }, "consensus": { "standstillMs": 1600 },
+              "bottleneck": { "resource": "disk", "where": "validator-container-3", "utilisation": 0.53 },
+              "standstills": [ { "startMs": 3500, "endMs": 7000, "cause": "validator-2 crashed, and no leader had a quorum" } ] }
+            """);
+
+        ListedResult listed = Assert.Single(new ResultIndex(folder[""]).List());
+
+        Assert.Equal(("no quorum", "validator-2 crashed, and no leader had a quorum"), (listed.Shortfall, listed.Cause));
+    }
+
+    [Fact]
     public void A_link_to_a_summary_elsewhere_is_not_followed()
     {
         using var folder = new TemporaryFolder();

@@ -30,7 +30,7 @@ public sealed class ModelErrorTests
 
         Assert.Equal(new ModelInterval("p50", p50, p50 * Factors.Low, p50 * Factors.High), result.ModelIntervals[0]);
         Assert.Single(lines, l => l.StartsWith("  90 % range  p50 ", StringComparison.Ordinal));
-        Assert.Single(lines, l => l.Contains("nodes (validated: 2 to 5)", StringComparison.Ordinal));
+        Assert.Single(lines, l => l.Contains("nodes (validated: 2 nodes to 5 nodes)", StringComparison.Ordinal));
         Assert.Equal(["p50", "p95", "cpu", "memory"],
             SummaryDocument.Build(result)["modelIntervals"]!.AsArray().Select(i => (string)i!["figure"]!));
         Assert.Contains("id=\"model-intervals\"", page, StringComparison.Ordinal);
@@ -79,6 +79,6 @@ public sealed class ModelErrorTests
 
         Assert.Contains(TrustFacts.Of(StudyView.Of(study, CapacityReportOptions.Default)),
             f => f.Name == "Error without a pilot" && f.Text.Contains("highest throughput 25 %", StringComparison.Ordinal));
-        Assert.Single(CapacityText.Lines(study, "report.html"), l => l.Contains("(validated: 2 to 5)", StringComparison.Ordinal));
+        Assert.Single(CapacityText.Lines(study, "report.html"), l => l.Contains("(validated: 2 nodes to 5 nodes)", StringComparison.Ordinal));
     }
 }

@@ -16,7 +16,7 @@ public partial class RunPageTests
     public void A_stopped_run_counts_elections_over_the_time_that_it_measured()
     {
         RunResult stopped = SampleResult.Result with { Partial = true };
-        string figures = KeyFigures.Html(stopped, SampleResult.Experiment with { Duration = SampleResult.Experiment.Duration * 1_000L });
+        string figures = KeyFigures.Others(stopped, SampleResult.Experiment with { Duration = SampleResult.Experiment.Duration * 1_000L });
         Assert.Matches(@"Elections</dt><dd><b>\d+</b> in\s[0-9.]+\ss<", figures);
     }
 
@@ -102,9 +102,10 @@ public partial class RunPageTests
     }
 
     [Fact]
-    public void Sections_are_in_the_order_verdict_figures_charts_tables_method()
+    public void Sections_are_in_the_order_main_figures_verdict_figures_charts_tables_method()
     {
-        string[] order = ["class=\"verdict\"", "class=\"key\"", "id=\"transactions\"", "id=\"resources\"", "Finality by percentile",
+        string[] order = ["<dt>Committed", "<dt>Finality p95", "<dt>Memory per node",
+            "class=\"verdict\"", "class=\"key\"", "id=\"transactions\"", "id=\"resources\"", "Finality by percentile",
             "Mean time of a transaction by phase", "One interval without a leader",
             "class=\"containers\"", "Fullest container of each role", "id=\"thresholds\"", "Scenario, as resolved", "Three warnings",
                 ">Environment<", "What this model leaves out"];

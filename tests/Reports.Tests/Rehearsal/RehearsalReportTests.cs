@@ -68,6 +68,19 @@ public sealed class RehearsalReportTests
     }
 
     [Fact]
+    public void Growth_that_breaks_only_with_the_new_settings_says_so_last_and_uncut()
+    {
+        string reason = $"1.04K TPS committed ({new string('x', 200)})";
+        GrowthStep kept = new("20 voters", 20, 51, 4_000, 50, 0, "");
+        var growth = new NetworkGrowth("b", "c", 4_000,
+            [kept, kept with { Name = "30 voters", Voters = 30 }, kept with { Voters = 30, Reason = reason }], "");
+
+        Assert.EndsWith($"All ten new voters joined, but the settings of c broke the network: {reason}. Rolled back to 30 voters with the "
+            + "settings of b.", RehearsalText.Lines(Sample with { Growth = growth, Runs = [] }, "report").SkipLast(1).Last(),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Live_runs_have_no_virtual_time_column_and_no_promise_of_equal_traces()
     {
         string page = RehearsalReport.Page(Sample with { Mode = "live", Runs = [Sample.Runs[0] with { Seconds = null }] });

@@ -273,7 +273,8 @@ public class VerdictTests
             Consensus = Quiet.Consensus with { LeaderlessMs = 30_000 },
         };
 
-        Assert.Equal("The plan fails. Option B committed none of the 183K TPS offered: no quorum followed a leader for 30 s of the window.",
+        Assert.Equal("The plan fails. Option B committed none of the 183K TPS offered on average (planned: 200K at p95 below 200 ms): "
+            + "no quorum followed a leader for 30 s of the window.",
             Verdict.Of(result, Plain).Sentence);
     }
 

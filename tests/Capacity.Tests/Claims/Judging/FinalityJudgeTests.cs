@@ -7,7 +7,7 @@ namespace Aurigraph.Capacity.Tests.Claims.Judging;
 public sealed class FinalityJudgeTests
 {
     [Theory]
-    [InlineData(67, ClaimOutcome.Met)]
+    [InlineData(67, ClaimOutcome.NotReached)]
     [InlineData(66.9, ClaimOutcome.NotMet)]
     public void The_percentile_of_the_run_decides(double claimed, ClaimOutcome outcome) =>
         Assert.Equal(outcome, Judge(claimed, Study.Projected("option-b", 60e3)).Verdict);
