@@ -13,6 +13,9 @@ public static class GrowthCriterion
     /// <summary>Largest finality p95, relative to that of the first size.</summary>
     public const double FinalityFactorMax = 1.5;
 
+    /// <summary>From this utilisation on, waiting for a resource can explain a slower finality.</summary>
+    private const double QueueingUtilisation = 0.5;
+
     /// <summary>The rule as text.</summary>
     public static string Rule { get; } = $"A size is rolled back if it commits less than {NumberFormat.Percent(CommittedShareMin)} of " +
         $"the first size's rate, if its finality p95 is more than {FinalityFactorMax:0.0#} times that of the first, " +
@@ -51,6 +54,6 @@ public static class GrowthCriterion
     internal static string Cause(RunResult result) =>
         Shortfall.Of(result) is { Word: not Shortfall.NodesLag } shortfall ? $" ({shortfall.Cause})" : "";
 
-    private static string Busiest(Bottleneck busiest) => busiest.Resource is "none" or "" ? ""
+    private static string Busiest(Bottleneck busiest) => busiest.Utilisation < QueueingUtilisation ? ""
         : $" (busiest: {busiest.Resource} of {busiest.Where}, {NumberFormat.Percent(busiest.Utilisation)})";
 }

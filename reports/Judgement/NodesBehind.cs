@@ -11,7 +11,7 @@ namespace Aurigraph.Reports.Judgement;
 internal sealed record NodesBehind(IReadOnlyList<NodeFigures> Nodes, int Among)
 {
     /// <summary>Code of the warning.</summary>
-    public const string Code = "run.nodes-behind";
+    public const string WarningCode = "run.nodes-behind";
 
     /// <summary>A guess: distance and relays add less lag than this, or than <see cref="Hops"/> times the validators' time to
     /// commit.</summary>
@@ -35,7 +35,7 @@ internal sealed record NodesBehind(IReadOnlyList<NodeFigures> Nodes, int Among)
     }
 
     /// <summary>The warning for the result.</summary>
-    public Warning Warning => new(Code, $"{char.ToUpperInvariant(Clause[0])}{Clause[1..]}. They answer from an old state. "
+    public Warning Warning => new(WarningCode, $"{char.ToUpperInvariant(Clause[0])}{Clause[1..]}. They answer from an old state. "
         + $"See the cores, NIC and disk of {Nodes[0].Container}, or lower the load.");
 
     /// <summary>Finds them; null if all keep up.</summary>

@@ -10,7 +10,7 @@ namespace Aurigraph.Reports.Judgement;
 internal sealed record ShortWarmup(double? ElectedMs, ExperimentDefinition Experiment)
 {
     /// <summary>Code of the warning.</summary>
-    public const string Code = "run.short-warmup";
+    public const string WarningCode = "run.short-warmup";
 
     /// <summary>A first election that takes more timeouts than this is a problem of the network, not of the warm-up.</summary>
     private const int TimeoutsMax = 3;
@@ -32,8 +32,8 @@ internal sealed record ShortWarmup(double? ElectedMs, ExperimentDefinition Exper
         get
         {
             double seconds = Math.Ceiling(Math.Max((ElectedMs ?? 0) / 1e3, Experiment.Consensus.ElectionTimeoutMax.Seconds) * 1.2);
-            return new Warning(Code, "The warm-up ended before the first election, so throughput and finality include the wait for a "
-                + $"leader. Set `warmup` to {Duration.FromSeconds(seconds)} or more.");
+            return new Warning(WarningCode, "The warm-up ended before the first election, so throughput and finality include the wait "
+                + $"for a leader. Set `warmup` to {Duration.FromSeconds(seconds)} or more.");
         }
     }
 

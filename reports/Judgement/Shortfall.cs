@@ -39,8 +39,8 @@ public sealed record Shortfall(string Word, string Cause)
         Shortfall? Warned(string code, string word) =>
             Items(summary["warnings"]).FirstOrDefault(w => (string?)w["code"] == code) is { } found
                 ? new(word, FirstClause((string?)found["text"] ?? "")) : null;
-        Shortfall? early = Warned(ShortWarmup.Code, WarmupTooShort);
-        return Uncarried(summary, early) ?? Warned(NodesBehind.Code, NodesLag) ?? early;
+        Shortfall? early = Warned(ShortWarmup.WarningCode, WarmupTooShort);
+        return Uncarried(summary, early) ?? Warned(NodesBehind.WarningCode, NodesLag) ?? early;
     }
 
     private static Shortfall? Uncarried(JsonObject summary, Shortfall? early)

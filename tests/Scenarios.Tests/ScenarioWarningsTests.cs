@@ -74,10 +74,13 @@ public sealed class ScenarioWarningsTests
     [InlineData("batching.maxTransactions=1K")]
     [InlineData("batching={}")]
     [InlineData("batching={ maxDelay: 100ms, maxTransactions: 150 }")]
-    [InlineData("batching={ maxDelay: 100ms, maxTransactions: 1K, policy: waiting }")]
     [InlineData("faults=[ { at: 1s, crash: leader }, { at: 2s, restart: validator-1 } ]")]
     [InlineData("faults=[ { at: 1s, crash: validator-1, restartAfter: 1s }, { at: 2s, crash: validator-2 } ]")]
     public void A_similar_but_sound_setting_causes_no_warning(params string[] changes) => Assert.Empty(Warnings(Quiet, changes));
+
+    [Fact]
+    public void A_long_delay_that_the_policy_ignores_is_reported_only_as_ignored() => Assert.Equal(ScenarioWarning.NoEffect,
+        Assert.Single(Warnings(Quiet, "batching={ maxDelay: 100ms, maxTransactions: 1K, policy: waiting }")).Code);
 
     [Theory]
     [InlineData("observers={ dissemination: tree, fanOut: 4 }")]

@@ -7,10 +7,10 @@ namespace Aurigraph.Capacity.Tests.Claims.Judging;
 public sealed class FinalityJudgeTests
 {
     [Theory]
-    [InlineData(67, ClaimOutcome.NotReached)]
+    [InlineData(67, ClaimOutcome.Met)]
     [InlineData(66.9, ClaimOutcome.NotMet)]
     public void The_percentile_of_the_run_decides(double claimed, ClaimOutcome outcome) =>
-        Assert.Equal(outcome, Judge(claimed, Study.Projected("option-b", 60e3)).Verdict);
+        Assert.Equal(outcome, Judge(claimed, Study.Projected("option-b", 2e6)).Verdict);
 
     [Fact]
     public void The_verdict_states_the_rate_and_that_a_higher_one_was_claimed() =>
