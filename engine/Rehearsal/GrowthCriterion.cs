@@ -1,4 +1,5 @@
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Judgement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Rehearsal;
@@ -11,6 +12,9 @@ public static class GrowthCriterion
 
     /// <summary>Largest finality p95, relative to that of the first size.</summary>
     public const double FinalityFactorMax = 1.5;
+
+    /// <summary>From this utilisation on, waiting for a resource can explain a slower finality.</summary>
+    private const double QueueingUtilisation = 0.5;
 
     /// <summary>The rule as text.</summary>
     public static string Rule { get; } = $"A size is rolled back if it commits less than {NumberFormat.Percent(CommittedShareMin)} of " +
@@ -26,9 +30,10 @@ public static class GrowthCriterion
             return broken;
         if (now.Throughput.CommittedTps < CommittedShareMin * first.Throughput.CommittedTps)
             return $"{NumberFormat.Short(now.Throughput.CommittedTps)} TPS committed, " +
-                $"compared with {NumberFormat.Short(first.Throughput.CommittedTps)} at the start";
+                $"compared with {NumberFormat.Short(first.Throughput.CommittedTps)} at the start{Cause(now)}";
         return first.Finality.P95 is { } before && now.Finality.P95 > FinalityFactorMax * before
             ? $"finality p95 {NumberFormat.Milliseconds(now.Finality.P95)}, compared with {NumberFormat.Milliseconds(before)} at the start"
+                + (Cause(now) is { Length: > 0 } cause ? cause : Busiest(now.Bottleneck))
             : "";
     }
 
@@ -42,6 +47,13 @@ public static class GrowthCriterion
             return $"{Counted.With(now.Throughput.Lost, "transaction", "was", "were")} lost";
         if (now.MemoryShortages.Count > 0)
             return $"{now.MemoryShortages[0].Container} needs more memory than it has";
-        return now.Finality.P95 is null ? "nothing became final" : "";
+        return now.Finality.P95 is null ? $"nothing became final{Cause(now)}" : "";
     }
+
+    /// <summary>Why validators did not commit the load of a run, in parentheses after a space; empty if they did.</summary>
+    internal static string Cause(RunResult result) =>
+        Shortfall.Of(result) is { Word: not Shortfall.NodesLag } shortfall ? $" ({shortfall.Cause})" : "";
+
+    private static string Busiest(Bottleneck busiest) => busiest.Utilisation < QueueingUtilisation ? ""
+        : $" (busiest: {busiest.Resource} of {busiest.Where}, {NumberFormat.Percent(busiest.Utilisation)})";
 }
