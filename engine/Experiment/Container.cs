@@ -41,6 +41,9 @@ public sealed record Container
     /// <summary>Memory limit.</summary>
     public required ByteCount Memory { get; init; }
 
+    /// <summary>Size of its disk, or of its part of the host's disk; null if not stated: it then never fills.</summary>
+    public ByteCount? DiskSize { get; init; }
+
     /// <summary>Its region; null if the scenario names none.</summary>
     public string? Region { get; init; }
 

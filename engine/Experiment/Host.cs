@@ -28,7 +28,11 @@ public sealed record Host
 /// <summary>The disk of a host.</summary>
 /// <param name="Bandwidth">Bandwidth of reads and writes together; null for that of the cost table.</param>
 /// <param name="SyncLatency">Latency of a durable write; null for that of the cost table.</param>
-public sealed record HostDisk(Bandwidth? Bandwidth, Duration? SyncLatency);
+public sealed record HostDisk(Bandwidth? Bandwidth, Duration? SyncLatency)
+{
+    /// <summary>Room for the data of all nodes on the host; null if not stated: it then never fills.</summary>
+    public ByteCount? Size { get; init; }
+}
 
 /// <summary>Resources of a host that are reserved for something other than the network's nodes.</summary>
 /// <param name="Name">What it is.</param>

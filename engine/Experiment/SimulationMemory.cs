@@ -19,6 +19,9 @@ public static class SimulationMemory
     private const double PerEntry = 100;
     private const double PerWaitingTransaction = 40;
 
+    /// <summary>Recorders and checkers keep the latest entries only.</summary>
+    private const double RecordedEntriesMax = 1 << 17;
+
     /// <summary>Bytes that a deployment takes without load.</summary>
     /// <param name="containers">The number of containers.</param>
     /// <param name="nodes">The number of all nodes.</param>
@@ -39,12 +42,14 @@ public static class SimulationMemory
         double transactions = load is { Closed: { } closed } && load.Retry?.Timeout is null
             ? closed.Clients : experiment.ExpectedTransactions();
         double entries = experiment.ExpectedBatches();
+        // Without a state on disk, validators never compact their logs.
+        double retained = experiment.Storage.Engine == StateEngine.Memory ? entries : experiment.Consensus.RetainedEntries;
         double mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / load.TransactionSize.Bytes);
         return Idle(deployment.Containers.Count, nodes, validators)
             + (nodes * PerLoadedNode)
             + (origins * ((validators * PerOriginAndValidator) + (nodes * PerOriginAndNode)))
-            + (entries * PerEntry)
-            + (Math.Min(entries, experiment.Consensus.RetainedEntries) * validators * PerEntryAndValidator)
+            + (Math.Min(entries, Math.Max(retained, RecordedEntriesMax)) * PerEntry)
+            + (Math.Min(entries, retained) * validators * PerEntryAndValidator)
             + (Math.Min(transactions, origins * mempool) * PerWaitingTransaction);
     }
 }

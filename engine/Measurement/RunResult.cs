@@ -112,7 +112,7 @@ public sealed record RunResult
     /// <summary>Thresholds of the scenario, with the measured values.</summary>
     public required IReadOnlyList<ThresholdOutcome> Thresholds { get; init; }
 
-    /// <summary>One row per second of the run.</summary>
+    /// <summary>One row per second of the run; after an hour, rows cover several seconds.</summary>
     public required IReadOnlyList<TimelineRow> Timeline { get; init; }
 
     /// <summary>What each container used and did over time, in deployment order; empty if it was not recorded.</summary>
@@ -135,6 +135,9 @@ public sealed record RunResult
 
     /// <summary>Data that shows whether the run reached a steady state; null if not recorded.</summary>
     public SteadinessSeries? Steadiness { get; init; }
+
+    /// <summary>The disks that were full, the earliest first; empty if none was.</summary>
+    public IReadOnlyList<FullDisk> FullDisks { get; init; } = [];
 
     /// <summary>Containers that cannot run because their fixed memory exceeds their limit; empty if all fit.</summary>
     public required IReadOnlyList<MemoryShortage> MemoryShortages { get; init; }

@@ -6,10 +6,13 @@ public sealed record SteadinessSeries
     /// <summary>Length of a slice, seconds. Slices cover the time from the start of the run to the end of the load.</summary>
     public const double SliceSeconds = 0.1;
 
-    /// <summary>Transactions admitted and not yet final at the end of each slice.</summary>
+    /// <summary>Time from one sample of these series to the next, seconds: one slice, or several if the run is long.</summary>
+    public double StepSeconds { get; init; } = SliceSeconds;
+
+    /// <summary>Transactions admitted and not yet final at the end of each step.</summary>
     public required IReadOnlyList<long> InFlight { get; init; }
 
-    /// <summary>Mean finality of the transactions due in each slice, milliseconds; null if none became final.</summary>
+    /// <summary>Mean finality of the transactions due in each step, milliseconds; null if none became final.</summary>
     public required IReadOnlyList<double?> MeanFinality { get; init; }
 
     /// <summary>95th percentile of finality of the transactions due in the first half of the measurement window, milliseconds; null without
@@ -22,6 +25,12 @@ public sealed record SteadinessSeries
     /// <summary>Longest time in the measurement window in which nothing became final, milliseconds.</summary>
     public required double LongestGap { get; init; }
 
-    /// <summary>Resources that fill up if more comes in than goes out, at the end of each slice. Empty if none were recorded.</summary>
+    /// <summary>Resources that fill up if more comes in than goes out, at the end of each step. Empty if none were recorded.</summary>
     public IReadOnlyList<FillSeries> Fills { get; init; } = [];
+
+    /// <summary>How far the nodes of each role that follow the log are behind it. Empty if that was not recorded.</summary>
+    public IReadOnlyList<LagSeries> Lags { get; init; } = [];
+
+    /// <summary>The number of samples before an instant of the run.</summary>
+    public int SamplesBefore(Units.Duration time) => (int)Math.Round(time.Seconds / StepSeconds);
 }

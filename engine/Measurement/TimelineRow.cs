@@ -1,7 +1,7 @@
 namespace Aurigraph.Measurement;
 
-/// <summary>One second of the run. Finality is that of transactions due in this second; it is a lower bound if it is among those that never
-/// became final.</summary>
+/// <summary>One second of the run, or several of a long run. Finality is that of transactions due in this second, or in the worst of these;
+/// it is a lower bound if it is among those that never became final.</summary>
 public sealed record TimelineRow(
     double Second, double OfferedTps, double AdmittedTps, double CommittedTps, double RejectedTps,
     double? FinalityP50, double? FinalityP95, double? FinalityP99, long InFlight)

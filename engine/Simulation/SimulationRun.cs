@@ -116,8 +116,11 @@ public static class SimulationRun
             next = VirtualTime.Min(next + slice, world.Window.End);
             if (!Advance(world, next, cancellation))
                 return false;
-            world.Recorder.Transactions.Steadiness.OnSlice(world.Recorder.Transactions.InFlight);
-            world.Fills.OnSlice();
+            if (world.Recorder.Transactions.Steadiness.OnSlice(world.Recorder.Transactions.InFlight))
+            {
+                world.Fills.Sample();
+                world.Lags.Sample();
+            }
             progress?.Invoke(Progress(world));
         }
         return true;

@@ -13,6 +13,8 @@ public static class IgnoredSettings
 
     private static readonly Setting[] Live =
     [
+        new("deployment.containers[].disk", e => e.Deployment.Containers.Any(c => c.DiskSize is not null),
+            "nodes may fill the whole disk of this machine"),
         new("deployment.hosts", e => e.Deployment.Hosts.Count > 1 || e.Deployment.Hosts.Any(h => h.Disk is not null),
             "all containers share the cores and the disk of this machine"),
         new("deployment.infrastructure", e => e.Deployment.Infrastructure.Count > 0, "nothing takes cores or memory in its place"),

@@ -8,7 +8,7 @@ using Aurigraph.Reports.Thresholds;
 
 namespace Aurigraph.Reports.Checks;
 
-/// <summary>The conditions of a capacity study: the verdict on each scenario, and what the user requires of its figures.</summary>
+/// <summary>The conditions of a capacity study: the verdict on each scenario, and the horizon and figures that the user requires.</summary>
 public static class StudyConditions
 {
     /// <summary>Returns the conditions of each scenario, the verdict first.</summary>
@@ -25,6 +25,8 @@ public static class StudyConditions
             .. StudyView.Of(study, CapacityReportOptions.Default).Scenarios.SelectMany(s => (CheckedCondition[])
             [
                 new(s.Capacity.Name, "verdict", s.Decision.Verdict != GoVerdict.No, Sentence(s)),
+                .. study.RequiresHorizon && s.Capacity.Horizon is { } horizon
+                    ? [new(s.Capacity.Name, "horizon", horizon.Holds, $"It {horizon.Sentence}.")] : Array.Empty<CheckedCondition>(),
                 .. requirements.Select(r => Judge(s.Capacity.Name, documents[s.Capacity.Name], r)),
             ]),
         ];

@@ -24,7 +24,7 @@ public static class CsvTables
     private static readonly string[] FinalityColumns = ["percentile", "milliseconds", "isAtLeast"];
     private static readonly string[] ElectionColumns = ["startMs", "endMs", "durationMs", "term", "newLeader"];
 
-    /// <summary>One row per second of the run. Rates are means over the number of seconds in the column <c>seconds</c>. Percentiles include
+    /// <summary>The rows of the timeline. Rates are means over the number of seconds in the column <c>seconds</c>. Percentiles include
     /// transactions that never became final; they are lower bounds if they fall among those.</summary>
     public static string Timeline(RunResult result) => Write(TimelineColumns, result.Timeline, row =>
         [row.Second, row.OfferedTps, row.AdmittedTps, row.CommittedTps, row.RejectedTps,

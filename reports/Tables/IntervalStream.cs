@@ -24,7 +24,7 @@ public sealed class IntervalStream(Action<JsonObject> output)
     public void End(RunResult result)
     {
         ArgumentNullException.ThrowIfNull(result);
-        foreach (TimelineRow row in result.Timeline.Skip(_rows))
+        foreach (TimelineRow row in result.Timeline.SkipWhile(r => r.Second < _rows))
             Write(row);
     }
 

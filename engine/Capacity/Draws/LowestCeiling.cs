@@ -4,7 +4,7 @@ using MathNet.Numerics.RootFinding;
 
 namespace Aurigraph.Capacity.Draws;
 
-/// <summary>Finds the lowest ceiling of an experiment and its resource. The result equals that of <see cref="CeilingLadder.Lowest"/>, but
+/// <summary>Finds the lowest ceiling of an experiment and its resource. The result equals the first of <see cref="CeilingLadder.Of"/>, but
 /// one search covers all resources instead of one each, because draws need it thousands of times.</summary>
 internal static class LowestCeiling
 {
@@ -36,7 +36,7 @@ internal static class LowestCeiling
     private static (double Tps, string Resource)? Below(double highest, Layout layout)
     {
         var model = new DemandModel(layout);
-        ResourceModel[] rungs = [.. ResourceList.Of(layout).Where(r => r.BoundsCommits)];
+        ResourceModel[] rungs = [.. ResourceList.Of(layout)];
         Dictionary<double, (double Use, string Resource)> tried = [];
         (double low, double high) = (Math.Log(TpsMin), Math.Log(highest));
         if (high <= low || At(high).Use < 1)

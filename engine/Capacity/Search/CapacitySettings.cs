@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Search;
 
@@ -12,6 +13,9 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
 
     /// <summary>Whether to compute further curves besides finality against load.</summary>
     public bool WithCurves { get; init; }
+
+    /// <summary>How long a load must hold; null to look <see cref="Horizons.Horizon.Default"/> ahead and only warn.</summary>
+    public Duration? Horizon { get; init; }
 
     /// <summary>The seed used for bisection: the scenario's own.</summary>
     public ulong FirstSeed(ExperimentDefinition scenario) => scenario.Seed;

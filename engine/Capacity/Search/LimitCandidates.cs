@@ -3,8 +3,8 @@ using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Search;
 
-/// <summary>Selects the resources that may be the bottleneck: those with the lowest ceilings that limit commits, one for each thing that
-/// can be enlarged.</summary>
+/// <summary>Selects the resources that may be the bottleneck: those with the lowest ceilings, one for each thing that can be enlarged.
+/// Ceilings of nodes that only follow the log count too, because every node must keep up.</summary>
 internal static class LimitCandidates
 {
     /// <summary>Resources whose ceiling is within this factor of the lowest one may limit together with it. Ceilings and simulation agree
@@ -31,7 +31,7 @@ internal static class LimitCandidates
     /// always lower. All NICs grow together, so the lowest of their ceilings represents them. The cores of a container can have several
     /// ceilings; a quota takes precedence over a role.</summary>
     private static IEnumerable<Ceiling> Distinct(IReadOnlyList<Ceiling> ceilings) => ceilings
-        .Where(c => c.BoundsCommits && double.IsFinite(c.Tps) && c.Tps > 0 && c.Resource != Resources.VerificationCpu)
+        .Where(c => double.IsFinite(c.Tps) && c.Tps > 0 && c.Resource != Resources.VerificationCpu)
         .OrderBy(c => c.Resource == Resources.Quota ? c.Tps * (1 - EqualTolerance) : c.Tps)
         .DistinctBy(Knob, StringComparer.Ordinal);
 

@@ -27,6 +27,9 @@ public sealed class LoadProbe(IProbeRunner runner, IReadOnlyList<Threshold> serv
     /// <summary>The slack of <see cref="SteadyState.Judge"/>, as a share of the load; 0 if runs must settle.</summary>
     public double Slack { get; init; }
 
+    /// <summary>Receives each rate that is sustained, with the run that showed it; null if nobody needs them.</summary>
+    internal Action<double, SteadyRun>? Sustained { get; init; }
+
     /// <summary>Tests one rate.</summary>
     /// <param name="scenario">The scenario with the costs to use.</param>
     /// <param name="rate">Offered transactions per second, positive.</param>
@@ -47,7 +50,11 @@ public sealed class LoadProbe(IProbeRunner runner, IReadOnlyList<Threshold> serv
             // A window that is not even twice as long would cost a whole run and tell little more.
             bool over = window * 2L > longest && (verdict.WarmupSeconds is null || ++atLongest > LongestWindowRepeats);
             if ((verdict.Outcome != SteadyOutcome.Unsettled && !verdict.IsDoubtful) || over)
+            {
+                if (verdict.Outcome == SteadyOutcome.Sustained)
+                    Sustained?.Invoke(rate, run);
                 return Answer(rate, seed, window, run.Result, verdict);
+            }
             if (verdict.WarmupSeconds is { } start)
                 warmup = Duration.Max(warmup, Duration.Min(longest, Duration.FromSeconds(Math.Ceiling(start)) - run.Quiet));
             window = Duration.Min(longest, window * WideningFactor);

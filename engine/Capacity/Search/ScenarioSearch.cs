@@ -2,6 +2,7 @@ using System.Globalization;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Curves;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -42,6 +43,9 @@ public sealed class ScenarioSearch
     private readonly DrawStudy? _draws;
     private Task<Probe>? _idle;
 
+    /// <summary>The last run that the first search found sustained; each is at a higher rate than the one before.</summary>
+    private SteadyRun? _highest;
+
     /// <summary>The factor from the first knee to the lowest load that is known to fail for more than not settling.</summary>
     private double _unsettledSpan = double.PositiveInfinity;
 
@@ -57,7 +61,7 @@ public sealed class ScenarioSearch
         _draws = draws is { Draws.Inputs.Count: > 0 } ? draws : null;
         (_runner, _settings, _scenario, _log) = (runner, settings, scenario, log);
         _probe = new LoadProbe(runner, settings.Conditions);
-        _search = new KneeSearch(_probe, log);
+        _search = new KneeSearch(new LoadProbe(runner, settings.Conditions) { Sustained = (_, run) => _highest = run }, log);
     }
 
     /// <summary>Tests the lowest load, at which the system is almost idle. It runs only once, even if called repeatedly.</summary>
@@ -92,10 +96,13 @@ public sealed class ScenarioSearch
         KneeBracket bracket = await BracketAsync(bound, lowest, cancellation).ConfigureAwait(false);
         if (bracket.Sustained is not { } knee)
             return Without(CapacityOutcome.NotSteady, ceilings, Text($"no load above {lowest:0} transactions per second was sustained"));
-        return bracket.Refused is not { } refused
-            ? Without(CapacityOutcome.Unbounded, ceilings,
-                Text($"the service level still holds at {knee:0} transactions per second, the highest rate tried"))
-            : await AroundAsync(knee, refused, bound, ceilings, leading, cancellation).ConfigureAwait(false);
+        Task<HorizonVerdict> horizon = HorizonProbe.JudgeAsync(_runner, _settings, _scenario, _highest!, cancellation);
+        Task<ScenarioCapacity> found = bracket.Refused is not { } refused
+            ? Task.FromResult(Without(CapacityOutcome.Unbounded, ceilings,
+                Text($"the service level still holds at {knee:0} transactions per second, the highest rate tried")))
+            : AroundAsync(knee, refused, bound, ceilings, leading, cancellation);
+        await Task.WhenAll(found, horizon).ConfigureAwait(false);
+        return await found.ConfigureAwait(false) with { Horizon = await horizon.ConfigureAwait(false) };
     }
 
     /// <summary>Brackets the knee with the first seed; the first part of <see cref="FindAsync"/>.</summary>
@@ -331,7 +338,9 @@ public sealed class ScenarioSearch
         new SteadyRunner(_runner).RunAsync(_scenario, rate, _settings.FirstSeed(_scenario), _scenario.Warmup, _scenario.Duration,
             _settings.Conditions, cancellation);
 
-    private static double LowestForm(ExperimentDefinition scenario) => CeilingLadder.Lowest(scenario)?.Tps ?? double.PositiveInfinity;
+    /// <summary>Ceilings of nodes that only follow the log count too: every node must keep up.</summary>
+    private static double LowestForm(ExperimentDefinition scenario) =>
+        CeilingLadder.Of(scenario) is [var lowest, ..] ? lowest.Tps : double.PositiveInfinity;
 
     private static double Ratio(ExperimentDefinition changed, double bound)
     {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.SteadyStates;
 
@@ -14,7 +15,9 @@ namespace Aurigraph.Capacity.SteadyStates;
 /// <para>3. Every condition of the service level holds.</para>
 /// <para>4. The warm-up phase ends before the window.</para>
 /// <para>5. The 95th percentiles of finality in both halves of the window differ by at most 10 %, or by at most a twentieth of the lowest
-/// finality limit.</para></summary>
+/// finality limit.</para>
+/// <para>6. Every node keeps up: none needed a snapshot or found its disk full, and none loses more than 2 ms per second with 95 %
+/// confidence. A loss below 50 ms per second, or a larger one that may be chance, is checked again in a longer window.</para></summary>
 public static class SteadyState
 {
     /// <summary>If a smaller share of the transactions becomes final, no longer window is tried.</summary>
@@ -24,6 +27,9 @@ public static class SteadyState
     private const double FinalShareSufficient = 0.9998;
     private const double GrowthMin = 0.001;
     private const double GrowthCertain = 0.005;
+    private const double LagGrowthMin = 0.002;
+    private const double LagGrowthSuspect = 0.01;
+    private const double LagGrowthCertain = 0.05;
     private const double HalvesTolerance = 0.1;
     private const double HistogramError = 0.2;
     private const double ShareOfLimit = 0.05;
@@ -38,6 +44,8 @@ public static class SteadyState
         if (result.Partial)
             return new SteadyVerdict(SteadyOutcome.Overloaded, "so many transactions were refused or late that the run was stopped");
         SteadinessSeries series = result.Steadiness ?? throw new ArgumentException("The result has no steadiness series.", nameof(result));
+        if (result.FullDisks is [var full, ..])
+            return Ended(full.Seconds, $"the disk of {full.Owner} is full");
         double offered = result.Throughput.OfferedTps;
         double due = offered * experiment.Duration.Seconds;
         if (due < 1)
@@ -46,8 +54,8 @@ public static class SteadyState
         string share = Text($"{final * 100:0.0#} % of the submitted transactions became final");
         if (final < FinalShareInsufficient)
             return new SteadyVerdict(SteadyOutcome.Overloaded, share);
-        int from = (int)Math.Round(experiment.Warmup.Seconds / SteadinessSeries.SliceSeconds);
-        var trend = BacklogTrend.Of([.. series.InFlight.Skip(from).Select(n => (double)n)], SteadinessSeries.SliceSeconds);
+        int from = series.SamplesBefore(experiment.Warmup);
+        var trend = BacklogTrend.Of([.. series.InFlight.Skip(from).Select(n => (double)n)], series.StepSeconds);
         bool grows = trend.Low > 0 && trend.Slope > GrowthMin * offered;
         string growth = Text($"the backlog grows by {trend.Slope:0} transactions per second");
         if (grows && trend.Slope > GrowthCertain * offered)
@@ -57,13 +65,19 @@ public static class SteadyState
                 + (missed.Actual is { } actual ? Text($"{actual:0.###}{UnitOf(experiment, missed)}") : "nothing was measured"));
         if (final < FinalShareMin)
             return new SteadyVerdict(SteadyOutcome.Overloaded, share) { IsDoubtful = true };
-        if (FillTrend.First(series.Fills, from) is { } fills)
+        if (series.Lags.FirstOrDefault(l => l.Restored is not null) is { } restored)
+            return Ended(restored.RestoredAtSeconds, $"{restored.Restored} falls out of the retained log");
+        IReadOnlyList<LagTrend> lags = LagTrend.Of(experiment, result);
+        if (lags.Where(l => l.IsSignificant && l.Share > Math.Max(LagGrowthMin, slack)).MaxBy(l => l.Share) is { } lag)
+            return Lagging(lag);
+        if (FillTrend.First(series.Fills, from, series.StepSeconds) is { } fills)
             return Filling(fills);
         SteadyVerdict verdict = grows ? new SteadyVerdict(SteadyOutcome.Unsettled, growth) : Settled(series, from, Tolerance(experiment));
         if (slack > 0 && trend.Slope < slack * offered)
             verdict = new SteadyVerdict(SteadyOutcome.Sustained, "");
-        return verdict.Outcome == SteadyOutcome.Sustained
-            ? verdict with { IsDoubtful = final < FinalShareSufficient || FillTrend.MayBeGrowing(series.Fills, from) } : verdict;
+        bool isDoubtful = final < FinalShareSufficient || FillTrend.MayBeGrowing(series.Fills, from)
+            || lags.Any(l => l.Share > Math.Max(LagGrowthSuspect, slack));
+        return verdict.Outcome == SteadyOutcome.Sustained ? verdict with { IsDoubtful = isDoubtful } : verdict;
     }
 
     /// <summary>The unit of the figure that a threshold limits, with a space in front; empty when it has none.</summary>
@@ -77,6 +91,16 @@ public static class SteadyState
                 MetricUnit.Rate => " per second",
                 _ => "",
             } : "";
+
+    private static SteadyVerdict Ended(double seconds, string cause) =>
+        new(SteadyOutcome.Filling, $"holds for {NumberFormat.Span(seconds)}: {cause}") { HoldsForSeconds = seconds };
+
+    private static SteadyVerdict Lagging(LagTrend lag) =>
+        new(SteadyOutcome.Filling, $"{lag.Node} does not keep up: it loses {NumberFormat.Milliseconds(lag.Share * 1e3)} per second")
+        {
+            IsDoubtful = !lag.IsClear || lag.Share < LagGrowthCertain,
+            HoldsForSeconds = double.IsFinite(lag.SecondsToFallOut) ? lag.SecondsToFallOut : null,
+        };
 
     private static SteadyVerdict Filling(FillTrend fills) => new(SteadyOutcome.Filling,
         Text($"holds for {fills.SecondsToFull:0} s: {fills.Series.Quantity} on {fills.Series.Where} grows by ")
@@ -97,7 +121,7 @@ public static class SteadyState
             return new SteadyVerdict(SteadyOutcome.Unsettled, "the warm-up lasts longer than half of the window");
         if (cut > 0)
         {
-            double start = (from + cut) * SteadinessSeries.SliceSeconds;
+            double start = (from + cut) * series.StepSeconds;
             return new SteadyVerdict(SteadyOutcome.Unsettled, Text($"the warm-up lasts {start:0.0} s")) { WarmupSeconds = start };
         }
         if (series.FirstHalfP95 is not { } first || series.SecondHalfP95 is not { } second)
@@ -120,7 +144,7 @@ public enum SteadyOutcome
     /// <summary>Transactions were refused, or arrived faster than they became final.</summary>
     Overloaded,
 
-    /// <summary>The load can only last until something that fills slowly is full.</summary>
+    /// <summary>The load can only last until something that fills slowly is full, or a node falls behind without end.</summary>
     Filling,
 
     /// <summary>The system keeps up with the load but misses the service level.</summary>
@@ -138,7 +162,8 @@ public sealed record SteadyVerdict(SteadyOutcome Outcome, string Reason)
     /// <summary>Whether a longer window may change the outcome.</summary>
     public bool IsDoubtful { get; init; }
 
-    /// <summary>For <see cref="SteadyOutcome.Filling"/>: how long the load can last, in seconds. Otherwise null.</summary>
+    /// <summary>For <see cref="SteadyOutcome.Filling"/>: how long the load can last, in seconds. Null otherwise, and if a node lags
+    /// behind a log that is never compacted.</summary>
     public double? HoldsForSeconds { get; init; }
 
     /// <summary>For <see cref="SteadyOutcome.Unsettled"/>: how long the warm-up lasts, in seconds; null when that is not the

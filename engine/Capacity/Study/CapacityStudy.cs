@@ -47,6 +47,9 @@ public sealed record CapacityStudy
     /// <summary>For each scenario, the share of draws in which it sustains the most; empty when there is only one scenario.</summary>
     public IReadOnlyList<DesignShare> BestDesigns { get; init; } = [];
 
+    /// <summary>Whether the user stated the horizon. A scenario that does not hold for it then fails.</summary>
+    public bool RequiresHorizon { get; init; }
+
     /// <summary>Whether the study was stopped before it was complete.</summary>
     public required bool Partial { get; init; }
 }

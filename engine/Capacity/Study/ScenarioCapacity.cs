@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -47,6 +48,9 @@ public sealed record ScenarioCapacity
     /// <summary>Whether retries keep the network overloaded after an outage at the planned rate; null if clients wait for ever or no rate
     /// is planned.</summary>
     public RetryOverload? RetryOverload { get; init; }
+
+    /// <summary>How long the planned load holds if it is sustained, and otherwise the highest load that is; null if none is.</summary>
+    public HorizonVerdict? Horizon { get; init; }
 
     /// <summary>The cheapest change that helps, in one sentence; null when none was searched for.</summary>
     public required string? CheapestChange { get; init; }

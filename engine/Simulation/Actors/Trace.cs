@@ -14,6 +14,9 @@ public sealed class Trace
     /// <summary>The default number of deliveries per block.</summary>
     public const int DefaultBlockSize = 65_536;
 
+    /// <summary>Most blocks that are kept beside the last one. Its hash covers those in between.</summary>
+    public const int BlocksMax = 65_536;
+
     // Stands for the content of messages between the actors of a node. Names of types are not hashed, so that renaming them leaves traces
     // as they are.
     private const ulong InternalMessage = 1;
@@ -23,6 +26,7 @@ public sealed class Trace
     private readonly List<TraceBlock> _closed = [];
     private readonly List<string> _captured = [];
     private ulong _hash = StableHash.Empty;
+    private long _blocks;
     private int _inBlock;
     private VirtualTime _lastTime;
     private string _lastPath = "";
@@ -42,10 +46,10 @@ public sealed class Trace
     public string Hash => _hash.ToString("x16");
 
     /// <summary>The number of deliveries so far.</summary>
-    public long Deliveries => ((long)_closed.Count * _blockSize) + _inBlock;
+    public long Deliveries => (_blocks * _blockSize) + _inBlock;
 
-    /// <summary>All blocks so far. The last one may be incomplete.</summary>
-    public IReadOnlyList<TraceBlock> Blocks => _inBlock == 0 ? [.. _closed] : [.. _closed, CloseBlock()];
+    /// <summary>The blocks so far, up to <see cref="BlocksMax"/>, and the last one, which may be incomplete.</summary>
+    public IReadOnlyList<TraceBlock> Blocks => _inBlock == 0 && _blocks == _closed.Count ? [.. _closed] : [.. _closed, CloseBlock()];
 
     /// <summary>The deliveries of the captured block as text.</summary>
     public IReadOnlyList<string> Captured => _captured;
@@ -80,11 +84,12 @@ public sealed class Trace
         _lastPath = path;
         _lastMessage = message;
         _inBlock++;
-        if (_closed.Count == _capturedBlock)
+        if (_blocks == _capturedBlock)
             Capture(content);
         if (_inBlock == _blockSize)
         {
-            _closed.Add(CloseBlock());
+            if (_blocks++ < BlocksMax)
+                _closed.Add(CloseBlock());
             _inBlock = 0;
         }
     }

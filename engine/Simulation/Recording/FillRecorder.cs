@@ -4,12 +4,12 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Recording;
 
-/// <summary>Records what can fill up slowly: flushed state that validators have not merged yet, and the memory of containers. A short run
+/// <summary>Records what can fill up slowly: flushed state that nodes have not merged yet, and the memory of containers. A short run
 /// ends long before either is full, so the result shows their growth.</summary>
 internal sealed class FillRecorder(SimulatedWorld world)
 {
     private readonly List<(SimulatedNode Node, List<double> Debt)> _stores =
-        [.. world.Nodes.Where(n => n.Id.Role == NodeRole.Validator && n.Container.Store.HasStore).Select(n => (n, new List<double>()))];
+        [.. world.Nodes.Where(n => n.Container.Store.HasStore).Select(n => (n, new List<double>()))];
 
     private readonly List<(SimulatedContainer Container, List<double> Used)> _memory =
     [
@@ -18,8 +18,8 @@ internal sealed class FillRecorder(SimulatedWorld world)
             .Select(c => (c, new List<double>())),
     ];
 
-    /// <summary>Takes a sample at the end of a slice.</summary>
-    public void OnSlice()
+    /// <summary>Takes a sample at the end of a step.</summary>
+    public void Sample()
     {
         foreach ((SimulatedNode node, List<double> debt) in _stores)
             debt.Add(node.StoreDebt);

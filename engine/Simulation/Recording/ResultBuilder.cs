@@ -40,7 +40,8 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             FinalityCorrected = _recorder.Transactions.FinalityCorrected(world.Experiment.Workload, _end)?.ToDistribution(),
             Safety = result.Safety with { Checked = Checked() },
             Operations = operations,
-            Steadiness = result.Steadiness! with { Fills = world.Fills.Series() },
+            Steadiness = result.Steadiness! with { Fills = world.Fills.Series(), Lags = world.Lags.Series() },
+            FullDisks = world.Disks.Full,
             MemoryShortages = [.. world.Containers.Select(c => c.MemoryShortage).OfType<MemoryShortage>()],
         };
     }

@@ -17,6 +17,9 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
     {
         var warnings = new List<Warning>();
         Memory(warnings);
+        warnings.AddRange(world.Disks.Full.Select(disk => new Warning("disk.full",
+            $"{disk.Node} stopped after {NumberFormat.Span(disk.Seconds)}, because the disk of {disk.Owner} was full: " +
+            $"it has {NumberFormat.Bytes(disk.Size)}. Raise its `disk.size`; `capacity --horizon` says how much a load needs.")));
         BatchFigures batches = world.Recorder.Batches.Figures();
         BatchingSettings batching = world.Experiment.Batching;
         if (batching.WaitsLong(world.Experiment.Live.Slowdown) && batches.Count > 0 && batches.ClosedBy.Delay == batches.Count

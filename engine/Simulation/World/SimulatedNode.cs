@@ -46,7 +46,6 @@ internal sealed class SimulatedNode : IOperationTarget
     private ClientGate? _gate;
     private NodeEntry? _entry;
     private int _starts;
-    private int _wipes;
     private bool _isStoppedByDisk;
 
     public SimulatedNode(NodeSettings settings, SimulatedContainer container, int index, WorldParts parts)
@@ -137,6 +136,14 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>The number of starts after the first.</summary>
     public int Restarts => Math.Max(0, _starts - 1);
 
+    /// <summary>How often the node's disk was emptied.</summary>
+    public int Wipes { get; private set; }
+
+    /// <summary>Bytes of bodies that a slim node has applied or is checking, and that are not in its archive yet. 0 for a relay, whose
+    /// memory also holds what it keeps for its children.</summary>
+    public long UnarchivedBytes => DiskFootprint.Archives(Container.Definition) && _settings.Children.Count == 0
+        ? Container.Memory.UsedBy(Index, MemoryAccount.Bodies).Bytes : 0;
+
     /// <summary>Whether the node stopped itself because of a broken invariant. It is then not started again.</summary>
     public bool HasFailed { get; set; }
 
@@ -226,8 +233,8 @@ internal sealed class SimulatedNode : IOperationTarget
     {
         if (IsUp)
             return;
-        _wipes++;
-        long diskGeneration = _generator.Derive("life", _wipes).NextInt64(long.MaxValue - 1) + 1;
+        Wipes++;
+        long diskGeneration = _generator.Derive("life", Wipes).NextInt64(long.MaxValue - 1) + 1;
         Log.Wipe(new DiskGeneration(diskGeneration, Founders: null, StartedAt: _kernel.Now.Nanoseconds));
         _state.Wipe();
     }

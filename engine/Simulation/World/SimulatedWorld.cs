@@ -56,12 +56,14 @@ internal sealed class SimulatedWorld : IDisposable
         Resources = new HardwareReader(this);
         Health = new HealthRecorder(this);
         Fills = new FillRecorder(this);
+        Lags = new LagRecorder(this);
         Conservation = new ConservationChecks(this);
         Faults = new FaultDriver(Kernel, this);
         Recorder.NodeStopped += OnNodeFailed;
         StartNodes();
         if (experiment.ModelsProcessMemory)
             _ = new FootprintKeeper(this);
+        Disks = new DiskKeeper(this);
         StartLoad(seeds);
     }
 
@@ -103,6 +105,12 @@ internal sealed class SimulatedWorld : IDisposable
 
     /// <summary>Growth of whatever can fill up.</summary>
     public FillRecorder Fills { get; }
+
+    /// <summary>How far nodes are behind the log.</summary>
+    public LagRecorder Lags { get; }
+
+    /// <summary>The room on the disks whose size is stated.</summary>
+    public DiskKeeper Disks { get; }
 
     /// <summary>Checks that the hardware neither loses nor invents anything.</summary>
     public ConservationChecks Conservation { get; }

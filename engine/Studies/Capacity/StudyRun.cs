@@ -117,6 +117,7 @@ public static class StudyRun
             ReplayCommand = Replay(order),
             TraceHash = searches.Log.TraceHash,
             Partial = partial,
+            RequiresHorizon = order.Settings.Horizon is not null,
             BestDesigns = DesignShare.Of([.. done.Where(s => s.Drawn is not null).Select(s => (s.Name, s.Drawn!))]),
         };
     }
@@ -125,7 +126,10 @@ public static class StudyRun
     {
         string slo = order.ServiceLevel == DefaultServiceLevel.Standard.Text ? "" : $" --slo \"{order.ServiceLevel}\"";
         string set = string.Concat(order.Overrides.Select(o => $" --set \"{o}\""));
+        string horizon = order.Settings.Horizon is not { Seconds: var seconds } ? ""
+            : " --horizon " + (seconds % 3_600 == 0 ? FormattableString.Invariant($"{seconds / 3_600}h")
+                : FormattableString.Invariant($"{seconds}s"));
         return string.Create(CultureInfo.InvariantCulture, $"aurigraph-sim capacity {string.Join(' ', order.Files)}{slo}{set} " +
-            $"--seeds {order.Settings.SeedCount}{(order.Settings.WithCurves ? " --curves" : "")}");
+            $"--seeds {order.Settings.SeedCount}{(order.Settings.WithCurves ? " --curves" : "")}{horizon}");
     }
 }

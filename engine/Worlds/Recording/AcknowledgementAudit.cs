@@ -8,7 +8,18 @@ namespace Aurigraph.Worlds.Recording;
 /// there are lost.</summary>
 public sealed class AcknowledgementAudit
 {
+    private const int FoldedAtOnce = 1 << 16;
+
     private readonly SortedDictionary<(NodeId Origin, long Incarnation), (long Sequence, long Transactions)> _acknowledged = [];
+
+    // The batches of the committed entries after the first _foldedEntries; the count is 0 for entries without a batch. Kept here because
+    // validators compact their logs.
+    private readonly List<(BatchId Id, int Count)> _committed = [];
+
+    // The entries before them: the acknowledged batches as sums, and the others one by one, since they may yet be acknowledged.
+    private readonly SortedDictionary<(NodeId Origin, long Incarnation), (long Sequence, long Acknowledged, long Beyond)> _folded = [];
+    private List<(BatchId Id, int Count)> _untold = [];
+    private long _foldedEntries;
 
     /// <summary>A batch was acknowledged as final. Expects the acknowledgements of one incarnation in order.</summary>
     public void OnFinal(BatchReference reference)
@@ -18,19 +29,29 @@ public sealed class AcknowledgementAudit
         _acknowledged[key] = (reference.Id.Sequence, transactions + reference.Count);
     }
 
-    /// <summary>The batches of committed entries by index, from 1; the count is 0 for entries without a batch. Kept here because validators
-    /// compact their logs.</summary>
-    private readonly List<(BatchId Id, int Count)> _committed = [];
-
     /// <summary>A validator learned that entries are committed. The first report of an index counts; the safety checks verify that the
     /// others agree.</summary>
     public void OnCommitted(IReadOnlyList<LogEntry> entries)
     {
         for (int i = 0; i < entries.Count; i++)
         {
-            if (entries[i].Index.Value == _committed.Count + 1)
+            if (entries[i].Index.Value == _foldedEntries + _committed.Count + 1)
                 _committed.Add(entries[i].Payload is BatchPayload batch ? (batch.Reference.Id, batch.Reference.Count) : default);
         }
+    }
+
+    /// <summary>A validator dropped its entries up to an index. Many such entries are folded into sums, so that memory does not grow with
+    /// the length of the run.</summary>
+    public void OnCompacted(LogIndex upTo)
+    {
+        int count = (int)Math.Min(upTo.Value - _foldedEntries, _committed.Count);
+        if (count < FoldedAtOnce)
+            return;
+        (BatchId Id, int Count)[] batches = [.. _untold, .. _committed.Take(count).Where(b => b.Count > 0)];
+        Count(batches.Where(b => IsTold(b.Id)), _folded);
+        _untold = [.. batches.Where(b => !IsTold(b.Id))];
+        _committed.RemoveRange(0, count);
+        _foldedEntries += count;
     }
 
     /// <summary>Counts the transactions in the committed log.</summary>
@@ -38,22 +59,35 @@ public sealed class AcknowledgementAudit
     /// <param name="log">The committed entries after that index, in order.</param>
     public AuditResult Audit(LogIndex compacted, IEnumerable<LogEntry> log)
     {
-        IEnumerable<(BatchId Id, int Count)> committed = _committed.Take((int)compacted.Value).Where(b => b.Count > 0)
-            .Concat(log.Select(e => e.Payload).OfType<BatchPayload>().Select(b => (b.Reference.Id, b.Reference.Count)));
         var seen = new SortedDictionary<(NodeId Origin, long Incarnation), (long Sequence, long Acknowledged, long Beyond)>();
-        foreach ((BatchId id, int count) in committed)
+        // A log that was never compacted has to show all entries itself.
+        if (compacted > LogIndex.Zero)
         {
-            (NodeId Origin, long Incarnation) key = (id.Origin, id.Incarnation);
-            (long sequence, long acknowledged, long beyond) = seen.GetValueOrDefault(key);
-            if (id.Sequence <= sequence)
-                continue;
-            bool told = _acknowledged.TryGetValue(key, out (long Sequence, long Transactions) mark) && id.Sequence <= mark.Sequence;
-            seen[key] = (id.Sequence, acknowledged + (told ? count : 0), beyond + (told ? 0 : count));
+            seen = new(_folded);
+            Count(_untold.Concat(_committed.Take((int)Math.Max(0, compacted.Value - _foldedEntries)).Where(b => b.Count > 0)), seen);
         }
+        Count(log.Select(e => e.Payload).OfType<BatchPayload>().Select(b => (b.Reference.Id, b.Reference.Count)), seen);
         long lost = 0;
         foreach (((NodeId Origin, long Incarnation) key, (long _, long transactions)) in _acknowledged)
             lost += transactions - seen.GetValueOrDefault(key).Acknowledged;
         return new AuditResult(seen.Values.Sum(s => s.Acknowledged + s.Beyond), lost, seen.ToDictionary(s => s.Key, s => s.Value.Beyond));
+    }
+
+    private bool IsTold(BatchId id) =>
+        _acknowledged.TryGetValue((id.Origin, id.Incarnation), out (long Sequence, long Transactions) mark) && id.Sequence <= mark.Sequence;
+
+    /// <summary>Adds batches in the order of the log to the sums of their origins. A batch that is there again counts once.</summary>
+    private void Count(
+        IEnumerable<(BatchId Id, int Count)> batches,
+        SortedDictionary<(NodeId Origin, long Incarnation), (long Sequence, long Acknowledged, long Beyond)> seen)
+    {
+        foreach ((BatchId id, int count) in batches)
+        {
+            (NodeId Origin, long Incarnation) key = (id.Origin, id.Incarnation);
+            (long sequence, long acknowledged, long beyond) = seen.GetValueOrDefault(key);
+            if (id.Sequence > sequence)
+                seen[key] = IsTold(id) ? (id.Sequence, acknowledged + count, beyond) : (id.Sequence, acknowledged, beyond + count);
+        }
     }
 }
 

@@ -6,7 +6,10 @@ namespace Aurigraph.Worlds.Recording;
 /// that delay. A waiting leader holds back all its output, so a transaction can meet several such times.</summary>
 public sealed class AppendWaits
 {
-    // The waits in order, and for each the sum of those before it. Only the last one can be open.
+    /// <summary>So many of the latest waits are kept at least. A batch that took longer counts as having met only these.</summary>
+    private const int WaitsMin = 1 << 15;
+
+    // The latest waits in order, and for each the sum of those before it. Only the last one can be open.
     private readonly List<long> _starts = [];
     private readonly List<(Duration Before, Duration Length)> _waits = [];
     private NodeId _waiting = NodeId.None;
@@ -22,6 +25,10 @@ public sealed class AppendWaits
         _waits.Add((Until(now), Delay));
         _starts.Add(now.Nanoseconds);
         _waiting = leader;
+        if (_waits.Count < 2 * WaitsMin)
+            return;
+        _waits.RemoveRange(0, WaitsMin);
+        _starts.RemoveRange(0, WaitsMin);
     }
 
     /// <summary>A validator appended to its log, or died.</summary>
@@ -40,7 +47,7 @@ public sealed class AppendWaits
     {
         int found = _starts.BinarySearch(time.Nanoseconds);
         int last = found >= 0 ? found : ~found - 1;
-        return last < 0 ? Duration.Zero
+        return last < 0 ? _waits.FirstOrDefault().Before
             : _waits[last].Before + Duration.Min(_waits[last].Length, new Duration(time.Nanoseconds - _starts[last]));
     }
 }

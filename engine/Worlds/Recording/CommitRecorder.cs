@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Aurigraph.Consensus.Log;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Batches;
@@ -8,14 +9,19 @@ using Aurigraph.Units;
 namespace Aurigraph.Worlds.Recording;
 
 /// <summary>Records when each log index was proposed, committed by the leader, known to a quorum and applied on a quorum, and how far each
-/// node lags.</summary>
+/// node lags. It keeps the latest indices; the lag of a node that is further behind comes from a sample of the commits.</summary>
 public sealed class CommitRecorder(
     RunWindow window, MembershipRecorder members, TransactionRecorder transactions, StandstillRecorder standstills)
 {
+    private const int IndicesMin = 1 << 16;
+
+    // The indices from _passed.Count on.
     private readonly List<IndexRecord> _indices = [];
+    private readonly CommitSample _passed = new();
     private readonly Dictionary<BatchId, OriginBatch> _awaitingQuorum = [];
     private readonly Dictionary<BatchId, VirtualTime> _appliedOnQuorum = [];
     private readonly NodeMap<NodeRecord> _nodes = new();
+    private IndexRecord _forgotten;
 
     /// <summary>Time from the leader's append to its commit, per transaction.</summary>
     public LatencyHistogram ProposeToCommit { get; } = new();
@@ -36,6 +42,9 @@ public sealed class CommitRecorder(
     public (LogIndex Index, ulong Hash) AppliedBy(NodeId node) =>
         _nodes[node].Applied is { Index.Value: > 0 } applied ? applied : (LogIndex.Zero, StableHash.Empty);
 
+    /// <summary>When a node first replaced its state with a snapshot; null if it never did.</summary>
+    public VirtualTime? FirstRestore(NodeId node) => _nodes[node].FirstRestore;
+
     /// <summary>A leader appended an entry.</summary>
     public void OnProposed(LogIndex index, VirtualTime now) => At(index).ProposedAt = now;
 
@@ -46,7 +55,7 @@ public sealed class CommitRecorder(
         for (int i = 0; i < entries.Count; i++)
         {
             LogEntry entry = entries[i];
-            IndexRecord record = At(entry.Index);
+            ref IndexRecord record = ref At(entry.Index);
             if (isLeader && record.CommittedAt == VirtualTime.Never)
             {
                 record.CommittedAt = now;
@@ -72,7 +81,7 @@ public sealed class CommitRecorder(
     {
         ref NodeRecord reached = ref _nodes.At(node);
         reached.Applied = (index, stateHash);
-        IndexRecord record = At(index);
+        ref IndexRecord record = ref At(index);
         if (record.CommittedAt != VirtualTime.Never && window.Contains(record.CommittedAt))
             (reached.Lag ??= new LatencyHistogram()).Record(now - record.CommittedAt);
         if (node.Role != NodeRole.Validator || !IsFirst(ref reached.EverApplied, index) || ++record.Applied != record.Quorum
@@ -85,9 +94,10 @@ public sealed class CommitRecorder(
     }
 
     /// <summary>A node replaced its state with a snapshot. It skips the entries up to that index.</summary>
-    public void OnRestored(NodeId node, LogIndex index, ulong stateHash)
+    public void OnRestored(NodeId node, LogIndex index, ulong stateHash, VirtualTime now)
     {
         ref NodeRecord reached = ref _nodes.At(node);
+        reached.FirstRestore ??= now;
         reached.Applied = (index, stateHash);
         reached.Known = LogIndex.Max(reached.Known, index);
         reached.EverApplied = LogIndex.Max(reached.EverApplied, index);
@@ -110,18 +120,15 @@ public sealed class CommitRecorder(
     public CensoredLatencies Lag(NodeId node, VirtualTime end)
     {
         List<Waiting> waiting = [];
-        for (int i = (int)AppliedBy(node).Index.Value + 1; i < _indices.Count; i++)
+        for (long i = AppliedBy(node).Index.Value + 1, count; i < _passed.Count + _indices.Count; i += count)
         {
-            VirtualTime committed = _indices[i].CommittedAt;
+            count = i < _passed.Count ? Math.Min(_passed.Stride, _passed.Count - i) : 1;
+            VirtualTime committed = At(new LogIndex(i + (count / 2))).CommittedAt;
             if (committed != VirtualTime.Never && window.Contains(committed))
-                waiting.Add(new Waiting(end - committed, 1));
+                waiting.Add(new Waiting(end - committed, count));
         }
         return new CensoredLatencies(_nodes[node].Lag ?? new LatencyHistogram(), waiting);
     }
-
-    /// <summary>Returns when the leader committed an index, or <see cref="VirtualTime.Never"/> if it did not.</summary>
-    public VirtualTime CommittedAt(LogIndex index) =>
-        index.Value < _indices.Count ? _indices[(int)index.Value].CommittedAt : VirtualTime.Never;
 
     /// <summary>Returns whether a node reaches an index for the first time. After a restart, a node passes some indices again.</summary>
     private static bool IsFirst(ref LogIndex reached, LogIndex index)
@@ -132,11 +139,27 @@ public sealed class CommitRecorder(
         return true;
     }
 
-    private IndexRecord At(LogIndex index)
+    /// <summary>The record of an index, valid until the next call. That of a passed index has only the time of its commit, and no count
+    /// ever reaches its quorum.</summary>
+    private ref IndexRecord At(LogIndex index)
     {
-        while (_indices.Count <= index.Value)
+        while (_passed.Count + _indices.Count <= index.Value)
+        {
+            if (_indices.Count == 2 * IndicesMin)
+                PassOldest();
             _indices.Add(new IndexRecord(members.Quorum));
-        return _indices[(int)index.Value];
+        }
+        if (index.Value >= _passed.Count)
+            return ref CollectionsMarshal.AsSpan(_indices)[(int)(index.Value - _passed.Count)];
+        _forgotten = new IndexRecord(int.MaxValue) { CommittedAt = _passed.At(index.Value) };
+        return ref _forgotten;
+    }
+
+    private void PassOldest()
+    {
+        for (int i = 0; i < IndicesMin; i++)
+            _passed.Add(_indices[i].CommittedAt);
+        _indices.RemoveRange(0, IndicesMin);
     }
 
     private struct NodeRecord
@@ -145,11 +168,12 @@ public sealed class CommitRecorder(
         public LogIndex Known;
         public LogIndex EverApplied;
         public LatencyHistogram? Lag;
+        public VirtualTime? FirstRestore;
     }
 
-    private sealed class IndexRecord(int quorum)
+    private struct IndexRecord(int quorum)
     {
-        public int Quorum => quorum;
+        public int Quorum { get; } = quorum;
 
         public VirtualTime ProposedAt { get; set; } = VirtualTime.Never;
 

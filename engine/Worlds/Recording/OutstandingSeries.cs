@@ -4,14 +4,19 @@ using Aurigraph.Units;
 namespace Aurigraph.Worlds.Recording;
 
 /// <summary>Counts the transactions that are neither final nor rejected by the time they were due, including those lost with their business
-/// node. Uses eight bytes per <see cref="Slice"/>, so memory depends on the length of a run, not on its load.</summary>
+/// node. Of all but the latest slices it keeps only those with such transactions, so memory does not grow with the run.</summary>
 public sealed class OutstandingSeries
 {
     /// <summary>Length of a slice.</summary>
     public static readonly Duration Slice = Duration.FromMilliseconds(10);
 
-    private readonly List<long> _open = [];
-    private List<long>? _balanced;
+    private const int RecentMin = 4_096;
+
+    // The counts of the slices from _first on, and those before it that are not 0.
+    private readonly List<long> _recent = [];
+    private readonly SortedDictionary<long, long> _old = [];
+    private long _first;
+    private (long[] Slices, long[] Counts)? _balanced;
 
     /// <summary>Transactions are due. Takes their due times in nanoseconds, in ascending order.</summary>
     public void Due(ReadOnlySpan<long> scheduled) => Add(scheduled, 1);
@@ -21,39 +26,47 @@ public sealed class OutstandingSeries
 
     /// <summary>Returns the outstanding transactions due in [<paramref name="from"/>, <paramref name="to"/>), by slice, with the minimum
     /// time they have waited at <paramref name="end"/>, longest first.</summary>
-    public IReadOnlyList<Waiting> Within(VirtualTime from, VirtualTime to, VirtualTime end) =>
-        Within(_balanced ??= Balance(), from, to, end);
+    public IReadOnlyList<Waiting> Within(VirtualTime from, VirtualTime to, VirtualTime end)
+    {
+        (long[] slices, long[] counts) = _balanced ??= Balance();
+        int found = Array.BinarySearch(slices, FirstFrom(from));
+        List<Waiting> waiting = [];
+        for (int i = found >= 0 ? found : ~found; i < slices.Length && slices[i] * Slice.Nanoseconds < to.Nanoseconds; i++)
+            AddTo(waiting, slices[i], counts[i], end);
+        return waiting;
+    }
 
-    /// <summary>As <see cref="Within(VirtualTime, VirtualTime, VirtualTime)"/>, while a simulation goes on. Takes a time that does not
-    /// depend on the length of the run.</summary>
-    public IReadOnlyList<Waiting> WithinSoFar(VirtualTime from, VirtualTime to, VirtualTime now) => Within(_open, from, to, now);
-
-    private static List<Waiting> Within(List<long> open, VirtualTime from, VirtualTime to, VirtualTime end)
+    /// <summary>As <see cref="Within"/> for at most the last 40 s, while a simulation goes on. Takes a time that does not depend on the
+    /// length of the run.</summary>
+    public IReadOnlyList<Waiting> WithinSoFar(VirtualTime from, VirtualTime to, VirtualTime now)
     {
         List<Waiting> waiting = [];
-        int first = (int)((from.Nanoseconds + Slice.Nanoseconds - 1) / Slice.Nanoseconds);
-        for (int i = first; i < open.Count && i * Slice.Nanoseconds < to.Nanoseconds; i++)
-        {
-            long latest = Math.Min((i + 1) * Slice.Nanoseconds, end.Nanoseconds);
-            if (open[i] > 0)
-                waiting.Add(new Waiting(new Duration(Math.Max(0, end.Nanoseconds - latest)), open[i]));
-        }
+        for (long i = Math.Max(_first, FirstFrom(from)); i < _first + _recent.Count && i * Slice.Nanoseconds < to.Nanoseconds; i++)
+            AddTo(waiting, i, _recent[(int)(i - _first)], now);
         return waiting;
+    }
+
+    private static long FirstFrom(VirtualTime time) => (time.Nanoseconds + Slice.Nanoseconds - 1) / Slice.Nanoseconds;
+
+    private static void AddTo(List<Waiting> waiting, long slice, long count, VirtualTime end)
+    {
+        if (count > 0)
+            waiting.Add(new Waiting(new Duration(Math.Max(0, end.Nanoseconds - ((slice + 1) * Slice.Nanoseconds))), count));
     }
 
     // A live run records when a transaction was rejected, not when it was due. If a slice has more outcomes than due transactions, subtract
     // the excess from earlier slices.
-    private List<long> Balance()
+    private (long[] Slices, long[] Counts) Balance()
     {
-        List<long> open = [.. _open];
+        long[] counts = [.. _old.Values, .. _recent];
         long owed = 0;
-        for (int i = open.Count - 1; i >= 0; i--)
+        for (int i = counts.Length - 1; i >= 0; i--)
         {
-            long left = open[i] + owed;
-            open[i] = Math.Max(0, left);
+            long left = counts[i] + owed;
+            counts[i] = Math.Max(0, left);
             owed = Math.Min(0, left);
         }
-        return open;
+        return ([.. _old.Keys, .. Enumerable.Range(0, _recent.Count).Select(i => _first + i)], counts);
     }
 
     private void Add(ReadOnlySpan<long> scheduled, long sign)
@@ -71,10 +84,28 @@ public sealed class OutstandingSeries
 
     private void At(long nanoseconds, long change)
     {
-        int slice = (int)(nanoseconds / Slice.Nanoseconds);
-        while (_open.Count <= slice)
-            _open.Add(0);
-        _open[slice] += change;
+        long slice = nanoseconds / Slice.Nanoseconds;
+        while (_first + _recent.Count <= slice)
+        {
+            _recent.Add(0);
+            if (_recent.Count == 2 * RecentMin)
+                Age();
+        }
+        if (slice >= _first)
+            _recent[(int)(slice - _first)] += change;
+        else if ((_old[slice] = _old.GetValueOrDefault(slice) + change) == 0)
+            _old.Remove(slice);
         _balanced = null;
+    }
+
+    private void Age()
+    {
+        for (int i = 0; i < RecentMin; i++)
+        {
+            if (_recent[i] != 0)
+                _old[_first + i] = _recent[i];
+        }
+        _recent.RemoveRange(0, RecentMin);
+        _first += RecentMin;
     }
 }

@@ -171,7 +171,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 Standstills.OnDisruption(now);
                 break;
             case SnapshotRestored { State: var state }:
-                Commits.OnRestored(nodeEvent.Node, state.Applied, state.Hash);
+                Commits.OnRestored(nodeEvent.Node, state.Applied, state.Hash, now);
                 break;
             case ConfigurationAdopted adopted:
                 Members.OnConfigurationAdopted(adopted.Index, adopted.Configuration);
@@ -202,6 +202,10 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         else if (nodeEvent is Durable durable)
         {
             LogWrites.OnDurable(durable.Node, durable.Entries[^1].Index, now);
+        }
+        else if (nodeEvent is LogCompacted compacted)
+        {
+            Acknowledgements.OnCompacted(compacted.UpTo);
         }
     }
 

@@ -5,13 +5,20 @@ namespace Aurigraph.Worlds.Recording;
 
 /// <summary>Counts events and records finality for each second of the run. A transaction's finality belongs to the second in which it was
 /// due. To bound memory, the histogram of a second closes after <see cref="OpenSeconds"/> further seconds; its row lacks what becomes final
-/// later.</summary>
+/// later. And whenever more than <see cref="RowsMax"/> rows are closed, two become one, with the percentiles of the worse.</summary>
 public sealed class SecondSeries
 {
+    /// <summary>Most rows before the last <see cref="OpenSeconds"/> seconds. A run of an hour keeps one row per second.</summary>
+    public const int RowsMax = 3_600;
+
     private const int OpenSeconds = 30;
     private const long Nanoseconds = 1_000_000_000;
 
-    private readonly List<Second> _seconds = [];
+    // The seconds before _firstOpen, _step of them in each row but the last; and the seconds from there on.
+    private readonly List<Second> _closed = [];
+    private readonly List<Second> _open = [];
+    private int _firstOpen;
+    private int _step = 1;
 
     /// <summary>Transactions are due. Takes their due times in nanoseconds, in ascending order.</summary>
     public void Offered(ReadOnlySpan<long> scheduled)
@@ -62,22 +69,20 @@ public sealed class SecondSeries
             return [];
         // Creates all seconds up to the last, even those without events.
         At((count - 1) * Nanoseconds);
-        long rest = end.Nanoseconds - ((count - 1) * Nanoseconds);
-        if (count > 1 && rest < Nanoseconds)
+        if (count > 1 && end.Nanoseconds < count * Nanoseconds)
         {
             count--;
-            rest += Nanoseconds;
-            _seconds[count - 1].Add(_seconds[count]);
+            At((count - 1) * Nanoseconds).Add(At(count * Nanoseconds));
         }
         var rows = new List<TimelineRow>();
-        for (int i = 0; i < count; i++)
+        for (int i = 0, next; i < count; i = next)
         {
-            bool isLast = i == count - 1;
+            next = i < _firstOpen ? Math.Min(i + _step, _firstOpen) : i + 1;
+            bool isLast = next >= count;
             VirtualTime start = new(i * Nanoseconds);
-            VirtualTime stop = isLast ? end : new VirtualTime((i + 1) * Nanoseconds);
-            IReadOnlyList<Waiting> waiting = outstanding.Within(start, stop, end);
-            double seconds = (isLast ? rest : Nanoseconds) / (double)Nanoseconds;
-            rows.Add(_seconds[i].Row(i, seconds, isLast ? inFlight : _seconds[i].InFlight, waiting));
+            VirtualTime stop = isLast ? end : new VirtualTime(next * Nanoseconds);
+            Second row = At(start.Nanoseconds);
+            rows.Add(row.Row(i, (stop - start).Seconds, isLast ? inFlight : row.InFlight, outstanding.Within(start, stop, end)));
         }
         return rows;
     }
@@ -87,18 +92,40 @@ public sealed class SecondSeries
     /// <param name="inFlight">Transactions in flight at its end.</param>
     /// <param name="waiting">The transactions due in it that have no result yet.</param>
     public TimelineRow Row(int second, long inFlight, IReadOnlyList<Waiting> waiting) =>
-        (second < _seconds.Count ? _seconds[second] : new Second()).Row(second, 1, inFlight, waiting);
+        (second < _firstOpen + _open.Count ? At(second * Nanoseconds) : new Second()).Row(second, 1, inFlight, waiting);
 
     private Second At(long nanoseconds)
     {
         int index = (int)(nanoseconds / Nanoseconds);
-        while (_seconds.Count <= index)
+        while (_firstOpen + _open.Count <= index)
         {
-            _seconds.Add(new Second());
-            if (_seconds.Count > OpenSeconds)
-                _seconds[_seconds.Count - OpenSeconds - 1].Close();
+            _open.Add(new Second());
+            if (_open.Count > OpenSeconds)
+                CloseOldest();
         }
-        return _seconds[index];
+        return index < _firstOpen ? _closed[index / _step] : _open[index - _firstOpen];
+    }
+
+    private void CloseOldest()
+    {
+        Second oldest = _open[0];
+        _open.RemoveAt(0);
+        oldest.Close();
+        if (_firstOpen++ % _step == 0)
+            _closed.Add(oldest);
+        else
+            _closed[^1].Join(oldest);
+        if (_closed.Count <= RowsMax)
+            return;
+        int kept = 0;
+        for (int i = 0; i < _closed.Count; i += 2)
+        {
+            if (i + 1 < _closed.Count)
+                _closed[i].Join(_closed[i + 1]);
+            _closed[kept++] = _closed[i];
+        }
+        _closed.RemoveRange(kept, _closed.Count - kept);
+        _step *= 2;
     }
 
     private sealed class Second
@@ -126,7 +153,7 @@ public sealed class SecondSeries
             Finality = null;
         }
 
-        /// <summary>Adds the counts and finality of another second. Both must be open.</summary>
+        /// <summary>Adds the counts and finality of another second. Finality is added only if both are open.</summary>
         public void Add(Second other)
         {
             Offered += other.Offered;
@@ -135,6 +162,23 @@ public sealed class SecondSeries
             Committed += other.Committed;
             if (other.Finality is not null)
                 (Finality ??= new LatencyHistogram()).Add(other.Finality);
+        }
+
+        /// <summary>Takes in the row that follows. Both must be closed.</summary>
+        public void Join(Second next)
+        {
+            Add(next);
+            InFlight = next.InFlight;
+            (Distribution own, Distribution other) = (Closing!, next.Closing!);
+            Closing = own with
+            {
+                Count = own.Count + other.Count,
+                P50 = Worse(own.P50, other.P50),
+                P95 = Worse(own.P95, other.P95),
+                P99 = Worse(own.P99, other.P99),
+            };
+
+            static double? Worse(double? one, double? two) => one is null || two > one ? two : one;
         }
 
         public TimelineRow Row(double second, double seconds, long inFlight, IReadOnlyList<Waiting> waiting)

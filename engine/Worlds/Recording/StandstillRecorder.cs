@@ -13,9 +13,12 @@ public sealed class StandstillRecorder(Duration heartbeat)
     // So many long pauses are a slow pace, not a series of standstills.
     private const int RegularPauses = 20;
 
+    // Beyond so many pauses, the shorter half of the spans is forgotten, and similar lengths are counted together.
+    private const int PausesMax = 1 << 14;
+
     private readonly Duration _shortest = heartbeat * 2;
-    private readonly List<(VirtualTime Start, VirtualTime End)> _spans = [];
-    private readonly List<Duration> _undisturbed = [];
+    private List<(VirtualTime Start, VirtualTime End)> _spans = [];
+    private List<(Duration Length, long Count)> _undisturbed = [];
     private VirtualTime? _lastDisruption;
     private VirtualTime _lastCommit = VirtualTime.Zero;
     private VirtualTime _lastFinal = VirtualTime.Zero;
@@ -74,23 +77,30 @@ public sealed class StandstillRecorder(Duration heartbeat)
         VirtualTime since = Since(_lastFinal, now);
         if (now - since > _shortest)
             _spans.Add((since, now));
+        if (_spans.Count == PausesMax)
+            _spans = [.. _spans.OrderByDescending(s => s.End - s.Start).Take(PausesMax / 2).OrderBy(s => s.Start.Nanoseconds)];
         if (_lastDisruption >= since)
             return;
         _waited += now - since;
         if (now - since > _shortest)
-            _undisturbed.Add(now - since);
+            _undisturbed.Add((now - since, 1));
+        if (_undisturbed.Count == PausesMax)
+            _undisturbed = [.. _undisturbed.OrderBy(p => p.Length).Chunk(2).Select(pair => Together(pair[0], pair[1]))];
     }
+
+    private static (Duration Length, long Count) Together((Duration Length, long Count) one, (Duration Length, long Count) other) =>
+        (((one.Length * one.Count) + (other.Length * other.Count)) / (one.Count + other.Count), one.Count + other.Count);
 
     /// <summary>The length of the pauses that take up most of the time in which transactions waited undisturbed. Zero if these
     /// are only a few.</summary>
     private Duration UsualPause()
     {
         Duration covered = Duration.Zero;
-        int pauses = 0;
-        foreach (Duration pause in _undisturbed.OrderDescending())
+        long pauses = 0;
+        foreach ((Duration pause, long count) in _undisturbed.OrderByDescending(p => p.Length))
         {
-            covered += pause;
-            pauses++;
+            covered += pause * count;
+            pauses += count;
             if (covered * 2L >= _waited)
                 return pauses >= RegularPauses ? pause : Duration.Zero;
         }

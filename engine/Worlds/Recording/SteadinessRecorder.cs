@@ -10,12 +10,16 @@ public sealed class SteadinessRecorder(RunWindow window)
     /// <summary>Length of a slice.</summary>
     public static readonly Duration Slice = Duration.FromMilliseconds(100);
 
+    private const int SamplesMax = 4_000;
+
+    private readonly long _slicesPerSample = Math.Max(1, (long)Math.Ceiling(window.End.Seconds / Slice.Seconds / SamplesMax));
     private readonly VirtualTime _middle = window.Start + (window.Length / 2);
     private readonly LatencyHistogram[] _halves = [new(), new()];
     private readonly List<long> _inFlight = [];
     private readonly List<(long Count, double SumMs)> _finality = [];
     private VirtualTime _lastFinal = window.Start;
     private Duration _longestGap;
+    private long _slices;
 
     /// <summary>Returns the finality of the transactions due in the measurement window.</summary>
     public LatencyHistogram Whole()
@@ -27,7 +31,14 @@ public sealed class SteadinessRecorder(RunWindow window)
     }
 
     /// <summary>A slice has ended. Takes the number of transactions in flight.</summary>
-    public void OnSlice(long inFlight) => _inFlight.Add(inFlight);
+    /// <returns>Whether a sample was taken. To bound memory, a long run takes one for several slices.</returns>
+    public bool OnSlice(long inFlight)
+    {
+        if (++_slices % _slicesPerSample != 0)
+            return false;
+        _inFlight.Add(inFlight);
+        return true;
+    }
 
     /// <summary>Transactions became final.</summary>
     public void OnFinal(VirtualTime now)
@@ -52,7 +63,7 @@ public sealed class SteadinessRecorder(RunWindow window)
     /// <param name="sumNanoseconds">Sum of their finality.</param>
     public void OnGroup(long scheduled, int count, double sumNanoseconds)
     {
-        int slice = (int)(scheduled / Slice.Nanoseconds);
+        int slice = (int)(scheduled / (Slice.Nanoseconds * _slicesPerSample));
         while (_finality.Count <= slice)
             _finality.Add(default);
         (long had, double sum) = _finality[slice];
@@ -66,6 +77,7 @@ public sealed class SteadinessRecorder(RunWindow window)
         Duration silence = until > _lastFinal ? until - _lastFinal : Duration.Zero;
         return new SteadinessSeries
         {
+            StepSeconds = SteadinessSeries.SliceSeconds * _slicesPerSample,
             InFlight = [.. _inFlight],
             MeanFinality =
             [

@@ -40,6 +40,7 @@ internal static class CapacityCommand
             foreach (string error in arguments.Read(parsed, out _))
                 parsed.AddError(error);
         });
+        var horizon = new HorizonOption(command);
         var jobs = new JobOptions(command);
         var history = new HistoryOptions();
         history.AddToRecorder(command);
@@ -48,7 +49,7 @@ internal static class CapacityCommand
             arguments.Read(parsed.CommandResult, out CapacitySettings settings);
             var order = new StudyRequest(CommonArguments.Distinct(parsed.GetValue(files)!),
                 CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed)),
-                settings, arguments.ServiceLevel(parsed));
+                settings with { Horizon = horizon.Read(parsed) }, arguments.ServiceLevel(parsed));
             CapacityOutput wanted = arguments.Wanted(parsed);
             JobPlace place = jobs.Read(parsed, Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(wanted.Folder)) ?? "");
             return StudyLoading.Load(order) is { } scenarios

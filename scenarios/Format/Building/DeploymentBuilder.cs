@@ -39,6 +39,7 @@ internal static class DeploymentBuilder
                     Nodes = [.. Enumerable.Range(nodesBefore + 1, nodes).Select(k => new NodeId(role, k))],
                     Cores = group.Get(DeploymentKeys.Cores),
                     Memory = group.Get(DeploymentKeys.Memory),
+                    DiskSize = Stated(group.GetOr(DeploymentKeys.Disk, null), DeploymentKeys.DiskSize),
                     Region = group.GetOr(DeploymentKeys.Region, null),
                     Host = group.GetOr(DeploymentKeys.Host, null),
                     NetworkHost = group.GetOr(DeploymentKeys.NetworkHost, null),
@@ -89,7 +90,7 @@ internal static class DeploymentBuilder
             Nic = host.TryGet(HostKeys.Nic, out Bandwidth nic) ? nic : null,
             Disk = disk is null ? null : new HostDisk(
                 disk.TryGet(HostKeys.DiskBandwidth, out Bandwidth bandwidth) ? bandwidth : null,
-                disk.TryGet(HostKeys.SyncLatency, out Duration latency) ? latency : null),
+                disk.TryGet(HostKeys.SyncLatency, out Duration latency) ? latency : null) { Size = Stated(disk, HostKeys.DiskSize) },
             SmtYield = host.Get(HostKeys.SmtYield),
         };
     }
@@ -97,6 +98,9 @@ internal static class DeploymentBuilder
     private static Reservation Reservation(KeyValues reservation) => new(
         reservation.Get(HostKeys.ReservationName), reservation.Get(HostKeys.ReservationHost), reservation.Get(HostKeys.ReservedCores),
         reservation.Get(HostKeys.ReservedMemory));
+
+    private static ByteCount? Stated(KeyValues? group, Key<ByteCount> key) =>
+        group is not null && group.TryGet(key, out ByteCount size) ? size : null;
 
     /// <summary>The size that a container or the scenario states; null for <c>auto</c>.</summary>
     private static ByteCount? Size(KeyValues? own, Key<ByteCount> ownKey, KeyValues? all, Key<ByteCount?> allKey) =>

@@ -50,6 +50,13 @@ internal static class DeploymentKeys
     public static readonly Key<StreamContent> Follow = new("follow",
         new ChoiceShape<StreamContent>(("full", StreamContent.Full), ("headers", StreamContent.Headers), ("none", StreamContent.None)),
         "What slim nodes receive of the committed stream: references and bodies, references only, or nothing.") { DefaultNote = "`full`" };
+    public static readonly Key<ByteCount> DiskSize = new("size", Quantities.Size.Positive(),
+        "Room for the data of all nodes in one container; on a host, its part of the host's disk. A node that needs more stops.")
+    {
+        DefaultNote = "none: it never fills",
+    };
+    public static readonly Key<KeyValues> Disk = new("disk",
+        new GroupShape("the disk of a container", DiskSize) { Flow = true }, "Disk of each of these containers.");
     public static readonly Key<KeyValues> Storage = new("storage",
         new GroupShape("the storage of a container", Cache, WriteBuffer, WriteBuffers) { Flow = true },
         "Memory settings of the state store in these containers.");
@@ -58,7 +65,7 @@ internal static class DeploymentKeys
     public static readonly Key<KeyValues> Node = new("node",
         new GroupShape("the node settings of a container", Threads, ThreadStack) { Flow = true }, "Thread settings of these containers.");
     public static readonly GroupShape Container = new("a container", Role, Count, Nodes, Cores, Memory, Region, Host, NetworkHost,
-        CpuLimit, Follow, Storage, Runtime, Node) { Flow = true };
+        CpuLimit, Follow, Disk, Storage, Runtime, Node) { Flow = true };
 
     public static readonly Key<string> Name = new("name", TextShape.Name,
         "Name of the deployment, shown in reports.") { DefaultNote = "name in the catalog or of the file, or `inline`" };

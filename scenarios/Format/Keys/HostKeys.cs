@@ -16,7 +16,9 @@ internal static class HostKeys
         "Disk throughput, shared by reads and writes.") { DefaultNote = "from `costs`" };
     public static readonly Key<Duration> SyncLatency = new("syncLatency", Quantities.Time.AtMost(Duration.FromMilliseconds(10_000)),
         "Time of one durable write.") { DefaultNote = "from `costs`" };
-    public static readonly GroupShape DiskGroup = new("the disk of a host", DiskBandwidth, SyncLatency) { Flow = true };
+    public static readonly Key<ByteCount> DiskSize = new("size", Quantities.Size.Positive(),
+        "Room for the data of all nodes on the host. A node that needs more stops.") { DefaultNote = "none: it never fills" };
+    public static readonly GroupShape DiskGroup = new("the disk of a host", DiskBandwidth, SyncLatency, DiskSize) { Flow = true };
 
     public static readonly Key<string> Id = new("id", TextShape.Name,
         "Name of the host. Containers and `infrastructure` refer to it.") { IsRequired = true };

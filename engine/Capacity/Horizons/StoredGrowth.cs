@@ -1,0 +1,60 @@
+using Aurigraph.Capacity.SteadyStates;
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Horizons;
+
+/// <summary>The most that logs, states and archives have held after some seconds of a steady load. No figure ever falls.</summary>
+/// <param name="experiment">The experiment.</param>
+/// <param name="pace">The pace of its load.</param>
+/// <param name="lags">The nodes that fall behind.</param>
+internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace pace, IReadOnlyList<LagTrend> lags)
+{
+    private readonly TouchedAccounts _touched =
+        new(new AccountPopularity(experiment.Workload.Accounts.Count, experiment.Workload.Accounts.Zipf));
+
+    /// <summary>Entries in the log of a validator. It keeps those since the last durable checkpoint, the retained ones and a step of
+    /// compaction. Any validator may be the one that serves a lagging node, and keeps more for it.</summary>
+    public double LogEntries(double seconds)
+    {
+        double all = pace.EntriesPerSecond * seconds;
+        if (experiment.Storage.Engine == StateEngine.Memory)
+            return all;
+        double retained = experiment.Consensus.RetainedEntries;
+        double lag = lags.Where(l => l.Node.Role != NodeRole.Validator)
+            .Select(l => l.Entries + (l.EntriesPerSecond * (seconds - pace.LoadedSeconds))).DefaultIfEmpty(0).Max();
+        double kept =
+            Math.Max(retained + (pace.EntriesPerSecond * CheckpointSeconds), Math.Min(lag, LagTrend.KeptForSubscribers * retained));
+        return Math.Min(all, kept + (LagTrend.CompactionStep * retained));
+    }
+
+    /// <summary>The part of the accounts that exists, from 0 to 1.</summary>
+    public double Existing(double seconds)
+    {
+        Accounts accounts = experiment.Workload.Accounts;
+        return accounts.Existing >= 1 || !experiment.Storage.IsOnDisk ? accounts.Existing : accounts.Existing
+            + ((1 - accounts.Existing) * _touched.Among(pace.Tps * seconds * experiment.Costs.StoreReadsPerTransaction) / accounts.Count);
+    }
+
+    /// <summary>What a disk holds.</summary>
+    public DiskOutlook On(DiskRoom disk, double seconds)
+    {
+        (double existing, double log) = (Existing(seconds), Log(seconds));
+        double archive =
+            DiskFootprint.Segments(0, (pace.BytesPerSecond + (pace.EntriesPerSecond * DiskFootprint.ArchiveBytesPerEntry)) * seconds);
+        return new DiskOutlook(disk.Owner, disk.Size?.Bytes,
+            disk.Containers.Sum(c => c.Nodes.Count * (c.Role == NodeRole.Validator ? log : DiskFootprint.SegmentBytes)),
+            disk.Containers.Sum(c => c.Nodes.Count * DiskFootprint.State(experiment, c, existing)),
+            disk.Containers.Where(DiskFootprint.Archives).Sum(c => c.Nodes.Count * archive));
+    }
+
+    private double CheckpointSeconds => StoreModel.CheckpointInterval.Seconds * experiment.Live.Slowdown;
+
+    /// <summary>Bytes of the files of a validator's log. Once it has been compacted, it may begin anywhere in a segment.</summary>
+    private double Log(double seconds)
+    {
+        double entry = pace.BytesPerEntry + DiskFootprint.LogBytesPerEntry;
+        return Math.Min(DiskFootprint.Segments(0, pace.EntriesPerSecond * seconds * entry),
+            DiskFootprint.Segments(0, LogEntries(seconds) * entry) + DiskFootprint.SegmentBytes);
+    }
+}

@@ -1,0 +1,65 @@
+using Aurigraph.Consensus.Log;
+using Aurigraph.Experiment;
+using Aurigraph.Ordering.Batches;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.World;
+
+/// <summary>Follows the room that the files of one simulated node need: see <see cref="DiskFootprint"/>.</summary>
+internal sealed class NodeFiles(SimulatedWorld world, SimulatedNode node)
+{
+    // The log at the last reading: its begin, and the number and bytes of its entries; and the bytes that it has dropped.
+    private LogIndex _begin;
+    private int _entries;
+    private double _retained;
+    private double _dropped;
+    private double _logFiles;
+
+    // What the node had archived when its disk was last emptied.
+    private double _wipedArchive;
+    private int _wipes;
+    private (long Accounts, double Bytes) _state = (-1, 0);
+
+    /// <summary>The node.</summary>
+    public SimulatedNode Node => node;
+
+    /// <summary>Bytes that its disks have granted it.</summary>
+    public double Granted { get; set; }
+
+    /// <summary>Bytes that the files need now.</summary>
+    public double Needed()
+    {
+        double archived = node.ArchivedBytes
+            + ((double)world.Recorder.Commits.AppliedBy(node.Id).Index.Value * DiskFootprint.ArchiveBytesPerEntry);
+        if (node.Wipes != _wipes)
+            (_wipes, _wipedArchive, _entries, _retained, _dropped, _logFiles) = (node.Wipes, archived, 0, 0, 0, 0);
+        return Log() + State()
+            + (DiskFootprint.Archives(node.Container.Definition) ? DiskFootprint.Segments(0, Math.Max(0, archived - _wipedArchive)) : 0);
+    }
+
+    private double Log()
+    {
+        IReadOnlyList<LogEntry> entries = node.Log.Entries;
+        double written = _dropped + _retained;
+        // A log is compacted or cut rarely, so most readings only add its new entries.
+        bool hasShrunk = node.Log.BeginIndex != _begin || entries.Count < _entries;
+        if (hasShrunk)
+            (_begin, _entries, _retained) = (node.Log.BeginIndex, 0, 0);
+        for (; _entries < entries.Count; _entries++)
+            _retained += DiskFootprint.LogBytesPerEntry + (entries[_entries].Payload is BatchPayload batch ? batch.Reference.Bytes : 0);
+        if (hasShrunk)
+            _dropped = Math.Max(_dropped, written - _retained);
+        double inUse = DiskFootprint.Segments(_dropped, _dropped + _retained);
+        return _logFiles = Math.Clamp(_logFiles, inUse, inUse + (DiskFootprint.SpareSegments * DiskFootprint.SegmentBytes));
+    }
+
+    private double State()
+    {
+        if (_state.Accounts != node.StateBytes)
+        {
+            double existing = (double)node.StateBytes / Math.Max(1, world.Experiment.Storage.DataSize.Bytes);
+            _state = (node.StateBytes, DiskFootprint.State(world.Experiment, node.Container.Definition, existing));
+        }
+        return _state.Bytes;
+    }
+}
