@@ -41,6 +41,7 @@ public sealed class IgnoredSettingsTests
     [InlineData("network", "network.nic=1Gbps")]
     [InlineData("node.applyParallelism", "node.applyParallelism=4")]
     [InlineData("runtime.pauses", "runtime.pauses={ every: 1s, length: 1ms }")]
+    [InlineData("deployment.containers[].disk", "deployment.containers[0].disk.size=1GB")]
     [InlineData("runtime.startup", "runtime.startup=1s")]
     [InlineData("safety.liveness", "safety.liveness=on")]
     [InlineData("storage.writeAmplification", "storage.writeAmplification=3")]

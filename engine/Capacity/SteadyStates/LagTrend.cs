@@ -19,8 +19,9 @@ public sealed record LagTrend(NodeId Node, double Entries, double EntriesPerSeco
     /// <summary>A log keeps up to this many times the entries that it retains for a business or slim node that lags.</summary>
     internal const double KeptForSubscribers = 4;
 
-    /// <summary>Lag is counted in whole entries, so less growth over a window may be rounding.</summary>
-    private const double RiseMin = 3;
+    // Lag is counted in whole entries. So growth by less than the second of these over a window may be rounding, and proves nothing.
+    private const double RiseMin = 0.5;
+    private const double RiseSignificant = 3;
 
     /// <summary>Whether the lag grows with 95 % confidence.</summary>
     public bool IsSignificant { get; private init; }
@@ -45,11 +46,12 @@ public sealed record LagTrend(NodeId Node, double Entries, double EntriesPerSeco
         var trend = BacklogTrend.Of(least, window / FillTrend.SegmentCount);
         if (trend.Slope * window < RiseMin)
             return null;
+        bool isSignificant = trend.Low > 0 && trend.Slope * window >= RiseSignificant;
         double left = Math.Max(0, Room(experiment, pace, lag.Node) - behind[^1]) / trend.Slope;
         return new LagTrend(lag.Node, behind[^1], trend.Slope, trend.Slope / pace.EntriesPerSecond, pace.LoadedSeconds + left)
         {
-            IsSignificant = trend.Low > 0,
-            IsClear = trend.Low >= trend.Slope / 2,
+            IsSignificant = isSignificant,
+            IsClear = isSignificant && trend.Low >= trend.Slope / 2,
         };
     }
 

@@ -20,13 +20,15 @@ internal static class LateFailures
     /// <param name="slim">The same for the slim node.</param>
     /// <param name="hosts">The hosts of the deployment.</param>
     /// <param name="more">More lines of the scenario.</param>
-    public static ExperimentDefinition Design(string validator = "", string slim = "", string hosts = "", string more = "") =>
+    /// <param name="business">More keys of the business node's container.</param>
+    public static ExperimentDefinition Design(
+        string validator = "", string slim = "", string hosts = "", string more = "", string business = "") =>
         Given.Experiment($$"""
             deployment:
               hosts: [ {{hosts}} ]
               containers:
                 - { role: validator, count: 3, cores: 2, memory: 500MB{{validator}} }
-                - { role: business, cores: 2, memory: 1GB }
+                - { role: business, cores: 2, memory: 1GB{{business}} }
                 - { role: slim, cores: 2, memory: 1GB{{slim}} }
             batching: { maxDelay: 50ms }
             crypto: { scheme: none }

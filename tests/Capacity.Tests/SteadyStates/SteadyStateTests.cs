@@ -75,6 +75,25 @@ public sealed class SteadyStateTests
         Assert.Equal(SteadyOutcome.Filling, SteadyState.Judge(Experiment, WithFill(1e6, s => 1e3 * s, levelsOff: false), 0.01).Outcome);
     }
 
+    [Theory]
+    [InlineData(0.3, SteadyOutcome.Filling, false)]
+    [InlineData(0.02, SteadyOutcome.Filling, true)]
+    [InlineData(0, SteadyOutcome.Sustained, false)]
+    public void A_node_that_falls_behind_fails_the_load_unless_it_catches_up(double loss, SteadyOutcome outcome, bool isDoubtful)
+    {
+        // 100 entries a second, of which the node applies none for a second at a time.
+        double[] behind = [.. Enumerable.Range(0, 110).Select(i => (i % 10 * 10) + (loss * i * 10))];
+
+        SteadyVerdict verdict = Judge(Steady with
+        {
+            Consensus = Steady.Consensus with { CommittedEntries = 900 },
+            Steadiness = Steady.Steadiness! with { Lags = [new LagSeries(new NodeId(NodeRole.Business, 2), behind)] },
+        });
+
+        Assert.Equal((outcome, isDoubtful), (verdict.Outcome, verdict.IsDoubtful));
+        Assert.Equal(loss > 0, verdict.Reason.StartsWith("business-2 does not keep up", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void A_stopped_run_is_not_sustained() => Assert.Equal(SteadyOutcome.Overloaded, Judge(Steady with { Partial = true }).Outcome);
 

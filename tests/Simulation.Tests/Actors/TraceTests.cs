@@ -73,6 +73,17 @@ public class TraceTests
         Assert.Equal(trace.Hash, trace.Blocks[1].Hash);
     }
 
+    [Fact]
+    public void A_very_long_trace_keeps_its_first_blocks_and_one_for_the_rest()
+    {
+        var trace = new Trace(blockSize: 1);
+        for (int i = 0; i < 2 * Trace.BlocksMax; i++)
+            trace.Record(new VirtualTime(i), "/user/sink", 1, "message");
+
+        Assert.Equal((Trace.BlocksMax + 1, 2L * Trace.BlocksMax), (trace.Blocks.Count, trace.Deliveries));
+        Assert.Equal(trace.Hash, trace.Blocks[^1].Hash);
+    }
+
     [Theory]
     [InlineData(1, "/user/a")]
     [InlineData(0, "/user/b")]

@@ -60,7 +60,7 @@ public sealed class LongRunTests
         var window = new RunWindow(At(0), At(Entries));
         var standstills = new StandstillRecorder(Duration.FromSeconds(1));
         var commits = new CommitRecorder(
-            window, new MembershipRecorder([Validator], Quorum.Majority), new TransactionRecorder(window, standstills), standstills);
+            window, new MembershipRecorder([Validator], QuorumRule.Majority), new TransactionRecorder(window, standstills), standstills);
         for (int index = 1; index < Entries; index++)
             commits.OnCommitted(Validator, isLeader: true, [Entry(index)], At(index));
         commits.OnApplied(Origin, new LogIndex(1), null, 0, At(1));
@@ -110,7 +110,7 @@ public sealed class LongRunTests
 
     private static VirtualTime At(double seconds) => VirtualTime.Zero + Duration.FromSeconds(seconds);
 
-    private static BatchReference Batch(int sequence) => BATCH;
+    private static BatchReference Batch(int sequence) => new(new BatchId(Origin, 1, sequence), 0, 3, 750);
 
-    private static LogEntry Entry(int index) => ENTRY;
+    private static LogEntry Entry(int index) => new(new Term(1), new LogIndex(index), new BatchPayload(Batch(index), null));
 }
