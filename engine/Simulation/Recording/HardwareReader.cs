@@ -12,6 +12,7 @@ internal sealed class HardwareReader
     private readonly SimulatedWorld _world;
     private readonly ResourceRecorder _resources;
     private readonly long[] _refusals;
+    private readonly long[] _peaks;
     private UsageSnapshot _last;
 
     public HardwareReader(SimulatedWorld world)
@@ -19,6 +20,7 @@ internal sealed class HardwareReader
         _world = world;
         _resources = new ResourceRecorder(world.Recorder, world.Experiment.Deployment.Containers);
         _refusals = new long[world.Containers.Count];
+        _peaks = new long[world.Containers.Count];
         _last = UsageSnapshot.Of(world);
     }
 
@@ -54,12 +56,19 @@ internal sealed class HardwareReader
             EgressBytesPerSecond = now.Containers[index].Egress.BytesPerSecondSince(egress),
             IngressBytesPerSecond = now.Containers[index].Ingress.BytesPerSecondSince(ingress),
             Apply = Apply(container, now),
-            Memory = Held(container.Memory),
+            Memory = Held(container.Memory, ref _peaks[index]),
             MemoryRefusals = refused,
         };
     }
 
-    private MemoryByAccount Held(ContainerMemory memory) => memory.Peak.At > _last.At ? memory.Peak.Split : memory.Held;
+    /// <summary>The peak if it is new, otherwise what is held now. Its time does not tell: it may be that of the last reading.</summary>
+    private static MemoryByAccount Held(ContainerMemory memory, ref long lastPeak)
+    {
+        MemoryByAccount peak = memory.Peak.Split;
+        bool isNew = peak.Total > lastPeak;
+        lastPeak = peak.Total;
+        return isNew ? peak : memory.Held;
+    }
 
     /// <summary>The share of the time in which the busiest validator of a container applied entries.</summary>
     private double? Apply(SimulatedContainer container, UsageSnapshot now)

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
@@ -60,20 +61,94 @@ public sealed class HorizonTests(ITestOutputHelper output)
         RunResult plain = Run(design, 200, verdict.HoldsForSeconds!.Value * 1.2).Result;
 
         Assert.Contains("the memory of validator-container-", verdict.Sentence, StringComparison.Ordinal);
-        AssertNear(verdict, HorizonLimit.Memory,
-            plain.Resources.SelectMany(s => s.Rows).Where(r => r.MemoryRefusals > 0).Min(r => r.Second));
+        AssertNear(verdict, HorizonLimit.Memory, FirstRefusal(plain));
+    }
+
+    [Fact]
+    public void A_log_that_is_never_compacted_leaves_no_room_for_bodies_when_the_horizon_says()
+    {
+        ExperimentDefinition design = Design(
+            ", storage: { cache: 369200KB, writeBuffer: 10MB }", more: "storage: { engine: memory }\nconsensus: { retainedEntries: 100 }");
+        HorizonVerdict verdict = Judge(design, 200);
+
+        RunResult plain = Run(design, 200, verdict.HoldsForSeconds!.Value * 1.2).Result;
+
+        AssertNear(verdict, HorizonLimit.Memory, FirstRefusal(plain));
+    }
+
+    [Fact]
+    [Trait("Category", "slow")]
+    public void A_state_that_outgrows_its_cache_overloads_the_network_when_the_horizon_says()
+    {
+        ExperimentDefinition design = Design(more: "storage: { cache: 32MB, writeBuffer: 4MB }");
+        ExperimentDefinition With(double existing) =>
+            design with { Workload = design.Workload with { Accounts = new Accounts(10_000_000, 0) { Existing = existing } } };
+        double rate = 1.3 * CeilingLadder.Of(With(1))[0].Tps;
+        HorizonVerdict verdict = Judge(With(0.001), rate);
+
+        RunResult plain = Run(With(0.001), rate, verdict.HoldsForSeconds!.Value * 1.2).Result;
+
+        AssertNear(verdict, HorizonLimit.State, plain.Timeline.First(r => r.FinalityP95 > 200).Second);
+    }
+
+    [Fact]
+    public void Logs_fill_the_memory_of_their_host_when_the_horizon_says()
+    {
+        ExperimentDefinition design = Design(
+            ", host: a, storage: { cache: 10MB, writeBuffer: 10MB }, runtime: { base: 70MB }, node: { threadStack: 0B }",
+            hosts: "{ id: a, cores: 8, memory: 300600KB }");
+        HorizonVerdict verdict = Judge(design, 200);
+
+        RunResult plain = Run(design, 200, verdict.HoldsForSeconds!.Value * 1.2).Result;
+
+        Assert.Equal("the memory of host a is full", verdict.Ends[0].Cause);
+        AssertNear(verdict, HorizonLimit.Memory, FirstRefusal(plain));
+    }
+
+    [Fact]
+    public void A_business_node_with_slow_cores_falls_out_of_the_log_when_the_horizon_says()
+    {
+        ExperimentDefinition design = Design(more: """
+            consensus: { retainedEntries: 100 }
+            storage: { state: memory }
+            costs: { base: free, applyPerTransaction: 200us }
+            """);
+        design = design with
+        {
+            Workload = design.Workload with { SubmitTo = NodeRole.Validator },
+            Deployment = design.Deployment with
+            {
+                Containers = [.. design.Deployment.Containers.Select(c => c.Role == NodeRole.Business ? c with { Cores = 0.25 } : c)],
+            },
+        };
+        HorizonVerdict verdict = Judge(design, 1_600);
+
+        RunResult plain = Run(design, 1_600, verdict.HoldsForSeconds!.Value * 1.3).Result;
+
+        Assert.Equal("business-1 falls out of the retained log", verdict.Ends[0].Cause);
+        AssertNear(verdict, HorizonLimit.Lag, FirstRestore(plain));
+    }
+
+    [Fact]
+    public void A_slim_node_that_turns_from_one_validator_to_the_next_falls_out_no_earlier_than_the_horizon_says()
+    {
+        ExperimentDefinition design = Design(slim: ", host: slow", hosts: SlowDisk, more: "consensus: { retainedEntries: 100 }");
+        double expected = Judge(design, 1_200).HoldsForSeconds!.Value;
+
+        Assert.InRange(FirstRestore(Run(design, 1_200, 2 * expected).Result) - Unloaded, expected, 2 * expected);
     }
 
     [Fact]
     public void A_slim_node_with_a_slow_disk_falls_out_of_the_log_when_the_horizon_says()
     {
-        ExperimentDefinition design = Design(slim: ", host: slow", hosts: SlowDisk, more: "consensus: { retainedEntries: 100 }");
+        ExperimentDefinition design =
+            Design(slim: ", host: slow", hosts: SlowDisk, more: "consensus: { retainedEntries: 200 }\nnetwork: { window: 500KB }");
         HorizonVerdict verdict = Judge(design, 1_200);
 
         RunResult plain = Run(design, 1_200, verdict.HoldsForSeconds!.Value * 1.3).Result;
 
         Assert.Equal("slim-1 falls out of the retained log", verdict.Ends[0].Cause);
-        AssertNear(verdict, HorizonLimit.Lag, Assert.Single(plain.Steadiness!.Lags, l => l.Restored is not null).RestoredAtSeconds);
+        AssertNear(verdict, HorizonLimit.Lag, FirstRestore(plain));
     }
 
     [Theory]
@@ -128,6 +203,12 @@ public sealed class HorizonTests(ITestOutputHelper output)
         Assert.Equal(0, Horizon.Judge(steady, result, Horizon.Default).HoldsForSeconds);
         Assert.Throws<ArgumentOutOfRangeException>(() => Horizon.Judge(steady, result, Duration.Zero));
     }
+
+    private static double FirstRestore(RunResult result) =>
+        Assert.Single(result.Steadiness!.Lags, l => l.Restored is not null).RestoredAtSeconds;
+
+    private static double FirstRefusal(RunResult result) =>
+        result.Resources.SelectMany(s => s.Rows).Where(r => r.MemoryRefusals > 0).Min(r => r.Second);
 
     private void AssertNear(HorizonVerdict verdict, HorizonLimit limit, double failedAt)
     {

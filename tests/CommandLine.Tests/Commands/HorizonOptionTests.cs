@@ -52,7 +52,7 @@ public sealed class HorizonOptionTests : IDisposable
 
         Assert.Equal(2, outcome.ExitCode);
         Assert.Matches($"--horizon {text}: {cause}.*--horizon 48h", outcome.Error);
-        Assert.False(Directory.Exists(_folder["study"]));
+        Assert.Equal(["archive.yaml"], _folder.Entries);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -57,18 +57,18 @@ public sealed class LongRunTests
     public void The_lag_of_a_node_that_stopped_long_ago_covers_all_entries()
     {
         const int Entries = 400_000;
-        var window = new RunWindow(At(0), At(Entries));
+        var window = new RunWindow(At(0), At(Entries / 1e3));
         var standstills = new StandstillRecorder(Duration.FromSeconds(1));
         var commits = new CommitRecorder(
             window, new MembershipRecorder([Validator], QuorumRule.Majority), new TransactionRecorder(window, standstills), standstills);
         for (int index = 1; index < Entries; index++)
-            commits.OnCommitted(Validator, isLeader: true, [Entry(index)], At(index));
-        commits.OnApplied(Origin, new LogIndex(1), null, 0, At(1));
+            commits.OnCommitted(Validator, isLeader: true, [Entry(index)], At(index / 1e3));
+        commits.OnApplied(Origin, new LogIndex(1), null, 0, At(0.001));
 
-        var lag = commits.Lag(Origin, At(Entries)).ToDistribution();
+        var lag = commits.Lag(Origin, At(Entries / 1e3)).ToDistribution();
 
         Assert.Equal(Entries - 2, lag.Unfinished);
-        Assert.Equal(0.95 * Entries, lag.P95!.Value / 1e3, 0.01 * Entries);
+        Assert.Equal(0.95 * Entries, lag.P95!.Value, 0.01 * Entries);
     }
 
     [Fact]
