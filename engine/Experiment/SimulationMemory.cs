@@ -19,8 +19,9 @@ public static class SimulationMemory
     private const double PerEntry = 100;
     private const double PerWaitingTransaction = 40;
 
-    // The series of a run and the reports of them. They are thinned after an hour.
+    // The series of a run and the reports of them. The program includes a minute, and they are thinned after an hour.
     private const double PerSecond = 35_000;
+    private const double SecondsMin = 60;
     private const double SecondsMax = 3_600;
 
     /// <summary>Recorders and checkers keep the latest entries only.</summary>
@@ -51,7 +52,7 @@ public static class SimulationMemory
         double mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / load.TransactionSize.Bytes);
         return Idle(deployment.Containers.Count, nodes, validators)
             + (nodes * PerLoadedNode)
-            + (Math.Min(experiment.LoadTime.Seconds, SecondsMax) * PerSecond)
+            + ((Math.Clamp(experiment.LoadTime.Seconds, SecondsMin, SecondsMax) - SecondsMin) * PerSecond)
             + (origins * ((validators * PerOriginAndValidator) + (nodes * PerOriginAndNode)))
             + (Math.Min(entries, Math.Max(retained, RecordedEntriesMax)) * PerEntry)
             + (Math.Min(entries, retained) * validators * PerEntryAndValidator)

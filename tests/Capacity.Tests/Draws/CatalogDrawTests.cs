@@ -33,7 +33,7 @@ public sealed class CatalogDrawTests
     {
         IScenarioDraws scenario = ScenarioReader.Read(name).Draws!;
         var study = new DrawStudy(scenario, new SharedDimensions([scenario]), 1);
-        double lowest = CeilingLadder.Lowest(study.Experiment(0)!)!.Tps;
+        double lowest = CeilingLadder.Of(study.Experiment(0)!)[0].Tps;
 
         Assert.InRange(study.ClosedForm(0), lowest * 0.9998, lowest * 1.00001);
     }

@@ -95,8 +95,8 @@ public sealed class HorizonTests(ITestOutputHelper output)
     public void Logs_fill_the_memory_of_their_host_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(
-            ", host: a, storage: { cache: 10MB, writeBuffer: 10MB }, runtime: { base: 70MB }, node: { threadStack: 0B }",
-            hosts: "{ id: a, cores: 8, memory: 300600KB }");
+            ", host: a, storage: { cache: 10MB, writeBuffer: 10MB }, runtime: { base: 140MB }, node: { threadStack: 0B }",
+            hosts: "{ id: a, cores: 8, memory: 510600KB }");
         HorizonVerdict verdict = Judge(design, 200);
 
         RunResult plain = Run(design, 200, verdict.HoldsForSeconds!.Value * 1.2).Result;
