@@ -14,7 +14,7 @@ public sealed class MetricTableTests
 
     // Series are written to separate files.
     private static readonly Type[] Series = [typeof(TimelineRow), typeof(PercentilePoint), typeof(ElectionRow), typeof(LeaderSpan),
-        typeof(FaultSpan), typeof(MemoryShortage), typeof(Warning), typeof(ThresholdOutcome), typeof(ProjectedFigure),
+        typeof(FaultSpan), typeof(MemoryShortage), typeof(FullDisk), typeof(Warning), typeof(ThresholdOutcome), typeof(ProjectedFigure),
         typeof(StandstillSpan), typeof(RunEvent), typeof(ResourceSeries), typeof(string)];
 
     [Fact]

@@ -50,11 +50,15 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
 
     private double CheckpointSeconds => StoreModel.CheckpointInterval.Seconds * experiment.Live.Slowdown;
 
-    /// <summary>Bytes of the files of a validator's log. Once it has been compacted, it may begin anywhere in a segment.</summary>
+    /// <summary>Bytes of the files of a validator's log. After a compaction it begins anywhere in a segment, and may then span one file
+    /// more. That file counts once half of such a case is expected.</summary>
     private double Log(double seconds)
     {
+        (double all, double held) = (pace.EntriesPerSecond * seconds, LogEntries(seconds));
         double entry = pace.BytesPerEntry + DiskFootprint.LogBytesPerEntry;
-        return Math.Min(DiskFootprint.Segments(0, pace.EntriesPerSecond * seconds * entry),
-            DiskFootprint.Segments(0, LogEntries(seconds) * entry) + DiskFootprint.SegmentBytes);
+        double compactions = (all - held) / Math.Max(1, LagTrend.CompactionStep * experiment.Consensus.RetainedEntries);
+        double chance = held * entry / DiskFootprint.SegmentBytes % 1;
+        return Math.Min(DiskFootprint.Segments(0, all * entry),
+            DiskFootprint.Segments(0, held * entry) + (compactions * chance >= 0.5 ? DiskFootprint.SegmentBytes : 0));
     }
 }
