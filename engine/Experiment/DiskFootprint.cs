@@ -44,6 +44,9 @@ public static class DiskFootprint
         long buffer = container.WriteBuffer.Bytes * container.Processes / container.Nodes.Count;
         if (container.Role == NodeRole.Slim)
             return buffer;
+        // The last whole checkpoint stays until the next one is durable.
+        if (WholeCheckpoint.Of(experiment, container) is { } whole)
+            return (2.0 * whole.Bytes) + buffer;
         double data = storage.IsOnDisk ? storage.DataSize.Bytes * existing : (double)sizeof(long) * experiment.Workload.Accounts.Count;
         var tree = new LeveledTree(new ByteCount((long)data), new ByteCount(buffer));
         return (data * (1 + tree.UpperShare) * (storage.IsCompressed ? experiment.Costs.StoreCompressionRatio : 1))

@@ -1,5 +1,6 @@
 using System.Text;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Document;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
@@ -37,6 +38,8 @@ public static class CapacityReport
             foreach ((string name, string content) in CapacityCsv.Files(study))
                 Text(into, name, content);
             CapacityCharts.Write(Path.Combine(into, "charts"), view);
+            if (study.SearchedScenario is { } scenario)
+                Text(into, Recommendation.FileName, scenario);
             Text(into, "report.md", twin);
             Text(into, "report.html", page);
             Text(into, Marker, document);

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Text;
@@ -20,6 +21,10 @@ public static class CapacityText
         var verdict = CapacityVerdict.Of(view);
         List<string> lines = [verdict.Sentence, .. verdict.Measurement.Length > 0 ? [verdict.Measurement] : Array.Empty<string>(),
             .. view.Scenarios.Select(s => Line(s, width))];
+        lines.AddRange(view.Scenarios.Where(s => s.Capacity.Horizon is { Holds: false } || study.RequiresHorizon)
+            .Select(s => $"  horizon     {s.Label} {s.Capacity.Horizon?.Sentence ?? "sustains no load"}"));
+        if (Recommendation.Of(view) is { } recommendation)
+            lines.Add($"  {recommendation.Take}");
         if (CapacityVerdict.Outside(view) is { Length: > 0 } outside)
             lines.Add($"  {outside}");
         if (study.ServiceLevelReason.Length > 0)

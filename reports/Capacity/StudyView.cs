@@ -36,15 +36,16 @@ internal sealed class StudyView
     /// <summary>The scenarios in the requested order.</summary>
     public IReadOnlyList<ScenarioView> Scenarios { get; }
 
-    /// <summary>The scenario that verdict, ladder and input chart are about: the one with the most claims among those with a knee. Null
-    /// without scenarios.</summary>
-    public ScenarioView? Subject => Scenarios.Where(s => s.Capacity.Knee is not null)
-        .OrderByDescending(s => Claims.Count(c => c.Scenario == s.Capacity.Name)).FirstOrDefault()
-        ?? Scenarios.FirstOrDefault(s => s.Capacity.Outcome == CapacityOutcome.Unbounded) ?? (Scenarios.Count == 0 ? null : Scenarios[0]);
+    /// <summary>The view of <see cref="CapacityStudy.Subject"/>.</summary>
+    public ScenarioView? Subject => Scenarios.FirstOrDefault(s => ReferenceEquals(s.Capacity, Study.Subject));
 
     public IReadOnlyList<ScenarioView> WithKnee => [.. Scenarios.Where(s => s.Capacity.Knee is not null)];
 
     public static StudyView Of(CapacityStudy study, CapacityReportOptions options) => new(study, options);
+
+    /// <summary>The titles of the documents that a list of short names refers to.</summary>
+    public string Titles(string names) =>
+        string.Join("; ", names.Split(", ").Select(name => Study.Sources.FirstOrDefault(s => s.Name == name)?.Title ?? name));
 
     /// <summary>The highest rate that a probe sustained; 0 when there is none.</summary>
     public static double HighestSustained(ScenarioCapacity scenario) =>
@@ -98,8 +99,8 @@ internal sealed class ScenarioView
     /// <summary>Finite ceilings, lowest first.</summary>
     public IReadOnlyList<Ceiling> Ceilings { get; }
 
-    /// <summary>The lowest finite ceiling that limits commits, which a knee can be compared with; null when there is none.</summary>
-    public Ceiling? LowestCeiling => Ceilings.FirstOrDefault(c => c.BoundsCommits);
+    /// <summary>The lowest finite ceiling, which a knee can be compared with; null when there is none.</summary>
+    public Ceiling? LowestCeiling => Ceilings.Count > 0 ? Ceilings[0] : null;
 
     public int Nodes => Capacity.Experiment.Deployment.Containers.Sum(c => c.Nodes.Count);
 }

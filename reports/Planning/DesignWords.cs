@@ -72,7 +72,8 @@ public static class DesignWords
     /// <summary>The 90 % intervals of the highest throughput; empty if there is none.</summary>
     internal static string Interval(Plan design) => string.Join("; ", new[]
     {
-        design.HighestTps is not { } stated ? "" : $"{NumberFormat.Range(Rate(stated.Low), Rate(stated.High))} with the error of the model: "
+        design.HighestTps is not { } stated ? ""
+            : $"{NumberFormat.Range(Rate(stated.Low), Rate(stated.High))} with the error of the model: "
             + (stated.Low >= design.Target.Tps ? "the target holds at the low end"
                 : $"the low end misses the target by {NumberFormat.Percent(1 - (stated.Low / design.Target.Tps))}"),
         design.DrawnTps is not { } drawn ? "" : $"{NumberFormat.Range(Rate(drawn.Low), Rate(drawn.High))} over all uncertain inputs",

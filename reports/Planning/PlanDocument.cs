@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Reports.Horizons;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Planning;
@@ -82,6 +83,7 @@ public static class PlanDocument
         ["confirmed"] = plan.Trial?.IsConfirmed,
         ["committedTps"] = plan.Trial?.Result.Throughput.CommittedTps,
         ["finalityP95"] = plan.Trial?.Result.Finality.P95,
+        ["horizon"] = plan.Trial?.Horizon is { } horizon ? HorizonDocument.Of(horizon) : null,
         ["losses"] = new JsonArray([.. (plan.Trial?.Losses ?? []).Select(l => new JsonObject
         {
             ["lost"] = l.Lost, ["gapMs"] = l.GapMs, ["recoveryMs"] = l.Recovery.Milliseconds, ["committedTps"] = l.CommittedTps,

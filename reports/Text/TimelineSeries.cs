@@ -15,10 +15,11 @@ internal sealed record TimelineSeries(IReadOnlyList<TimelineRow> Rows, int Secon
     /// <summary>Combines rows if necessary.</summary>
     public static TimelineSeries Of(IReadOnlyList<TimelineRow> timeline)
     {
+        int seconds = timeline.Count > 1 ? Math.Max(1, (int)timeline[0].Seconds) : 1;
         if (timeline.Count <= RowsMax)
-            return new TimelineSeries(timeline, 1);
+            return new TimelineSeries(timeline, seconds);
         int group = (timeline.Count + RowsMax - 1) / RowsMax;
-        return new TimelineSeries(timeline.Chunk(group).Select(Gather).ToList(), group);
+        return new TimelineSeries(timeline.Chunk(group).Select(Gather).ToList(), group * seconds);
     }
 
     /// <summary>The end of the run, in seconds of its own time.</summary>

@@ -113,8 +113,8 @@ public static class Relaxation
     private static ExperimentDefinition Disks(ExperimentDefinition experiment, double factor) =>
         Hosts(experiment with { Costs = FasterDisk(experiment.Costs, factor) },
             h => h.Disk is { } disk
-                ? h with { Disk = new HostDisk(disk.Bandwidth is { } b ? Times(b, factor) : null,
-                    disk.SyncLatency is { } s ? s * (1 / factor) : null) } : h);
+                ? h with { Disk = disk with { Bandwidth = disk.Bandwidth is { } b ? Times(b, factor) : null,
+                    SyncLatency = disk.SyncLatency is { } s ? s * (1 / factor) : null } } : h);
 
     private static CostTable FasterLoop(CostTable costs, double factor) =>
         Cheaper(costs, factor, NodeCost.Submission, NodeCost.BatchConstant, NodeCost.EntryConstant, NodeCost.Collection,

@@ -91,6 +91,7 @@ public static class ClaimJudge
             IsInStudy = isInStudy,
             IsOwnThroughput = IsOwnThroughput(claim),
             IsGeneral = claim.About == Claim.AnyScenario,
+            Metric = isChange ? null : claim.Metric?.Name,
             Unit = claim.Unit,
             Claimed = claim.Claimed,
             ClaimedText = ClaimText.Of(claim.Claimed, claim.Unit, noun, isChange),

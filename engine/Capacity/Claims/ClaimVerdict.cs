@@ -24,6 +24,9 @@ public sealed record ClaimVerdict
     /// <summary>Whether the claim states the total throughput of this scenario.</summary>
     public required bool IsOwnThroughput { get; init; }
 
+    /// <summary>Name of the figure that is claimed; null for a ratio and for a claim without one.</summary>
+    public string? Metric { get; init; }
+
     /// <summary>Whether the claim is about any network, not about this scenario in particular.</summary>
     public bool IsGeneral { get; init; }
 

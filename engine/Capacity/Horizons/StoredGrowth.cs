@@ -48,7 +48,9 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
             disk.Containers.Where(DiskFootprint.Archives).Sum(c => c.Nodes.Count * archive));
     }
 
-    private double CheckpointSeconds => StoreModel.CheckpointInterval.Seconds * experiment.Live.Slowdown;
+    private double CheckpointSeconds => experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Max(c =>
+        WholeCheckpoint.Of(experiment, c) is { } whole ? Math.Min(whole.Interval.Seconds, whole.Entries / pace.EntriesPerSecond)
+            : StoreModel.CheckpointInterval.Seconds * experiment.Live.Slowdown);
 
     /// <summary>Bytes of the files of a validator's log. After a compaction it begins anywhere in a segment, and may then span one file
     /// more. That file counts once half of such a case is expected.</summary>

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
@@ -10,9 +11,11 @@ namespace Aurigraph.Capacity.Planning;
 /// <summary>The simulations of a design at its target.</summary>
 /// <param name="Experiment">The steady load without faults.</param>
 /// <param name="Result">Its run.</param>
+/// <param name="Horizon">How long that load holds; null if the run did not carry it.</param>
 /// <param name="Losses">One run for each kind of loss that the design must survive; empty if the first run failed.</param>
 /// <param name="Failure">Why the design does not reach the target; null if it does.</param>
-public sealed record DesignTrial(ExperimentDefinition Experiment, RunResult Result, IReadOnlyList<LossTrial> Losses, string? Failure)
+public sealed record DesignTrial(
+    ExperimentDefinition Experiment, RunResult Result, HorizonVerdict? Horizon, IReadOnlyList<LossTrial> Losses, string? Failure)
 {
     /// <summary>Time under load before a window.</summary>
     public static readonly Duration Warmup = Duration.FromSeconds(2);
@@ -35,12 +38,11 @@ public sealed record DesignTrial(ExperimentDefinition Experiment, RunResult Resu
     /// <param name="runner">Runs the simulations.</param>
     /// <param name="design">The design.</param>
     /// <param name="target">The target.</param>
-    /// <param name="survive">What it must survive; null for nothing.</param>
-    /// <param name="cancellation">Cancels the runs.</param>
+    /// <param name="rules">Say what it must survive and for how long it must hold. Their deadline cancels the runs.</param>
     /// <exception cref="OperationCanceledException">The runs were cancelled.</exception>
-    public static async Task<DesignTrial> RunAsync(
-        IProbeRunner runner, ExperimentDefinition design, PlanTarget target, LossUnit? survive, CancellationToken cancellation)
+    public static async Task<DesignTrial> RunAsync(IProbeRunner runner, ExperimentDefinition design, PlanTarget target, PlanRules rules)
     {
+        CancellationToken cancellation = rules.Deadline;
         var steady = new SteadyRunner(runner, stopsEarly: true);
         Task<SteadyRun> Run(Duration warmup, Duration window) =>
             steady.RunAsync(design, target.Tps, design.Seed, warmup, window, target.Thresholds(window), cancellation);
@@ -50,11 +52,16 @@ public sealed record DesignTrial(ExperimentDefinition Experiment, RunResult Resu
         if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled })
             run = await Run(Warmup * 2L, first + (Window * 2L)).ConfigureAwait(false);
         string? failure = FailureOf(run.Experiment, run.Result);
-        if (failure is not null || survive is not { } unit)
-            return new DesignTrial(run.Experiment, run.Result, [], failure);
+        HorizonVerdict? horizon = failure is not null ? null
+            : Horizons.Horizon.Judge(run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.Default);
+        // More headroom mends every end but a full disk, whose size is not for sale.
+        if (rules.Horizon is not null && horizon?.Ends.FirstOrDefault(e => e.Limit != HorizonLimit.Disk) is { } end)
+            failure = $"after {NumberFormat.Span(end.Seconds)}, {end.Cause}";
+        if (failure is not null || rules.Survive is not { } unit)
+            return new DesignTrial(run.Experiment, run.Result, horizon, [], failure);
         LossTrial[] losses = await Task.WhenAll(Victims(run, unit).Select(v => LoseAsync(runner, run, target, v, cancellation)))
             .ConfigureAwait(false);
-        return new DesignTrial(run.Experiment, run.Result, losses,
+        return new DesignTrial(run.Experiment, run.Result, horizon, losses,
             losses.Where(l => l.Failure is not null).Select(l => $"after the loss of {l.Lost}, {l.Failure}").FirstOrDefault());
     }
 

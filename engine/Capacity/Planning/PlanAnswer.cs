@@ -37,8 +37,9 @@ public sealed record PlanAnswer
     /// <summary>Whether the deadline ended the search.</summary>
     public bool IsOutOfTime { get; init; }
 
-    /// <summary>Whether a design reaches the target, and a simulation confirms it if any was asked for.</summary>
-    public bool IsReached => Designs.Any(d => !IsSimulated || d.Trial is not null);
+    /// <summary>Whether a design reaches the target, a simulation confirms it if any was asked for, and it holds for a stated
+    /// horizon.</summary>
+    public bool IsReached => Designs.Any(d => !IsSimulated || (d.Trial is { } trial && (Rules.Horizon is null || trial.Horizon!.Holds)));
 
     /// <summary>The lowest ceiling of the scenario; null if nothing limits it.</summary>
     public Ceiling? LimitNow => First.Now.Count > 0 ? First.Now[0] : null;

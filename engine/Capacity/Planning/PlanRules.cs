@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -14,6 +15,9 @@ public sealed partial record PlanRules
 
     /// <summary>Scenario keys that keep their values, with all keys below them. <c>[*]</c> stands for every item of a list.</summary>
     public IReadOnlyList<string> Fixed { get; init; } = [];
+
+    /// <summary>How long a design must hold; null to look 48 hours ahead and only report it.</summary>
+    public Duration? Horizon { get; init; }
 
     /// <summary>The prices.</summary>
     public PriceTable Prices { get; init; } = PriceTable.Reference;

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Claims;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 
@@ -49,6 +50,21 @@ public sealed record CapacityStudy
 
     /// <summary>Whether the user stated the horizon. A scenario that does not hold for it then fails.</summary>
     public bool RequiresHorizon { get; init; }
+
+    /// <summary>The documents that claims and contradictions refer to.</summary>
+    public IReadOnlyList<ClaimSource> Sources { get; init; } = [];
+
+    /// <summary>The search for a design, if no scenario sustains the planned load of <see cref="Subject"/>; otherwise null.</summary>
+    public PlanAnswer? Search { get; init; }
+
+    /// <summary>The design of that search as the text of a scenario; null if there is none.</summary>
+    public string? SearchedScenario { get; init; }
+
+    /// <summary>The scenario that the report is about: the one with the most claims among those with a knee. Null without
+    /// scenarios.</summary>
+    public ScenarioCapacity? Subject =>
+        Scenarios.Where(s => s.Knee is not null).OrderByDescending(s => Claims.Count(c => c.Scenario == s.Name)).FirstOrDefault()
+        ?? Scenarios.FirstOrDefault(s => s.Outcome == CapacityOutcome.Unbounded) ?? (Scenarios.Count == 0 ? null : Scenarios[0]);
 
     /// <summary>Whether the study was stopped before it was complete.</summary>
     public required bool Partial { get; init; }

@@ -72,6 +72,11 @@ public sealed record ScenarioCapacity
 
     /// <summary>Name of the scenario.</summary>
     public string Name => Experiment.Name;
+
+    /// <summary>Whether it sustains a rate with the inputs as stated.</summary>
+    /// <param name="tps">Transactions per second.</param>
+    public bool Sustains(double tps) =>
+        Knee is { } knee ? knee.Mid >= tps : Outcome == CapacityOutcome.Unbounded && Probes.Any(p => p.IsSustained && p.Rate >= tps);
 }
 
 /// <summary>Whether retries keep a network overloaded after an outage.</summary>

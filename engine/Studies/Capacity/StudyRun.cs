@@ -48,7 +48,11 @@ public static class StudyRun
         }
         List<ScenarioCapacity> done = [.. answers.Where(s => s.IsCompletedSuccessfully)
             .Select(s => KneeError.AddTo(s.Result, ErrorLedger.For(s.Result.Experiment)))];
-        return done.Count == 0 ? null : Study(searches!, done, claims, tally.Effort, jobs.Slots, done.Count < answers.Length);
+        if (done.Count == 0)
+            return null;
+        CapacityStudy study = Study(searches!, done, claims, tally.Effort, jobs.Slots, done.Count < answers.Length);
+        return study.Partial ? study
+            : RecommendedDesign.AddToAsync(study, scenarios, order.Settings.Horizon, jobs, display, cancellation).GetAwaiter().GetResult();
     }
 
     private static async Task<ScenarioCapacity> AnswerAsync(SearchSet searches, LoadedScenario scenario, ScenarioSearch search,
@@ -110,6 +114,7 @@ public static class StudyRun
             Conditions = order.Settings.Conditions,
             Seeds = [.. order.Settings.Seeds(done[0].Experiment)],
             Claims = isAboutThem ? ClaimJudge.Judge(claims, study) : [],
+            Sources = claims.Sources,
             Contradictions = isAboutThem ? claims.Contradictions : [],
             Effort = new StudyEffort(effort.Probes, effort.VirtualSeconds, effort.Seconds, slots),
             Version = ThisMachine.Version,

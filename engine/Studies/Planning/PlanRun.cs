@@ -76,7 +76,7 @@ public sealed class PlanRun
         Plan plan = await Task.Run(() => ConfirmAsync(margin => Planner.Find(PlanAim.Cheapest, margin))).ConfigureAwait(false);
         if (!Stands(plan))
             return Answer(plan) with { Nearest = await NearestAsync(plan).ConfigureAwait(false) };
-        plan = _study.Describe(plan, withGuesses: false);
+        plan = _study.Describe(plan);
         return Answer(plan) with { Designs = [plan] };
     }
 
@@ -123,8 +123,7 @@ public sealed class PlanRun
             {
                 last = plan with
                 {
-                    Trial = await DesignTrial.RunAsync(_runner, _study.Read(plan).Experiment!, plan.Target, Rules.Survive, Rules.Deadline)
-                        .ConfigureAwait(false),
+                    Trial = await DesignTrial.RunAsync(_runner, _study.Read(plan).Experiment!, plan.Target, Rules).ConfigureAwait(false),
                 };
             }
             catch (OperationCanceledException) when (Rules.Deadline.IsCancellationRequested)

@@ -48,7 +48,7 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
         IScenarioDraws planned = plan.Changes.Count == 0 ? Draws : Read(plan).Draws!;
         return plan with
         {
-            HighestTps = Error is { } factors && plan.Limit is { Tps: var highest } ? (highest * factors.Low, highest * factors.High) : null,
+            HighestTps = Error is { } factors && plan.Limit is { Tps: var tps } ? (tps * factors.Low, tps * factors.High) : null,
             DrawnTps = PlanChances.Spread(planned, Error, seed),
             Chances = PlanChances.Of(planned, e => Planner.Meets(e, OfNextDraw(), 0), seed),
             RestsOn = withGuesses && plan.Changes.Count > 0 ? PlanGuesses.Of(Draws, planned) : [],

@@ -5,8 +5,11 @@ using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Horizons;
+using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Units;
 
@@ -31,13 +34,20 @@ public static class CapacityDocument
     public static JsonObject Build(CapacityStudy study, LiveComparison? live = null)
     {
         ArgumentNullException.ThrowIfNull(study);
+        var view = StudyView.Of(study, CapacityReportOptions.Default);
         return new JsonObject
         {
             ["schema"] = Schema,
             ["version"] = study.Version,
             ["commit"] = ProgramRelease.Commit,
             ["partial"] = study.Partial,
-            ["verdict"] = Of(CapacityVerdict.Of(StudyView.Of(study, CapacityReportOptions.Default))),
+            ["verdict"] = Of(CapacityVerdict.Of(view)),
+            ["recommendation"] = Recommendation.Of(view) is not { } taken ? null : new JsonObject
+            {
+                ["text"] = $"{taken.Take} {taken.Why}",
+                ["scenario"] = Recommendation.Chosen(view)?.Capacity.Name,
+                ["design"] = Recommendation.DesignOf(view) is { } design ? PlanDocument.Design(design) : null,
+            },
             ["serviceLevel"] = study.ServiceLevel,
             ["serviceLevelReason"] = study.ServiceLevelReason.Length > 0 ? study.ServiceLevelReason : null,
             ["seeds"] = List(study.Seeds, s => JsonValue.Create(s)),
@@ -101,6 +111,7 @@ public static class CapacityDocument
         ["containerLossRecovered"] = scenario.ContainerLossGapMs is { } gap ? double.IsFinite(gap) : null,
         ["retryOverload"] = scenario.RetryOverload is { } overload ? new JsonObject { ["longestMs"] = Number(overload.Longest.Milliseconds),
             ["fatalMs"] = Number(overload.Fatal?.Milliseconds) } : null,
+        ["horizon"] = scenario.Horizon is { } horizon ? HorizonDocument.Of(horizon) : null,
         ["cheapestChange"] = scenario.CheapestChange,
         ["claimMode"] = List(scenario.ClaimMode, s => new JsonObject { ["step"] = s.Text, ["kneeTps"] = Number(s.Knee) }),
         ["claims"] = List(study.Claims.Where(c => c.Scenario == scenario.Name), Of),

@@ -1,4 +1,6 @@
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
 
 namespace Aurigraph.Reports.Capacity.Judgement;
 
@@ -34,13 +36,21 @@ internal sealed record GoDecision(GoVerdict Verdict, IReadOnlyList<Ground> Groun
             yield return new Ground.LittleMemory(fullest, Math.Max(0, Headroom(fullest)));
         if (scenario.Ceilings.FirstOrDefault(c => !c.BoundsCommits && c.Tps < need) is { } slowest)
             yield return new Ground.FallsBehind(slowest.Where, slowest.Tps);
-        if (scenario.ContainerLossGapMs is null or double.PositiveInfinity)
+        if (SinglePoint(scenario.Experiment) is { } point)
+            yield return point;
+        else if (scenario.ContainerLossGapMs is null or double.PositiveInfinity)
             yield return new Ground.ContainerLoss(WasTested: scenario.ContainerLossGapMs is not null);
+        if (scenario.Horizon is { Ends: [var end, ..] })
+            yield return new Ground.EndsEarly(end.Seconds, end.Cause);
         if (scenario.RetryOverload is { Fatal: { } fatal })
             yield return new Ground.RetriesOverload(fatal.Seconds);
         if (need <= 0)
             yield return new Ground.NoPlannedRate();
     }
+
+    private static Ground.SinglePoint? SinglePoint(ExperimentDefinition experiment) => new[] { LossUnit.Container, LossUnit.Host }
+        .Select(unit => Tolerance.SinglePoint(experiment, unit) is { } cause ? new Ground.SinglePoint(Tolerance.Word(unit), cause) : null)
+        .FirstOrDefault(point => point is not null);
 
     private static double Headroom(RoleMemory memory) => 1 - (double)memory.Peak / Math.Max(1, memory.Limit);
 }

@@ -20,6 +20,12 @@ internal abstract record Ground
     /// <summary>Finality is not known to return after the loss of a container.</summary>
     public sealed record ContainerLoss(bool WasTested) : Ground;
 
+    /// <summary>Commits stop with one container or host.</summary>
+    public sealed record SinglePoint(string Unit, string Cause) : Ground;
+
+    /// <summary>The planned load does not last for the horizon.</summary>
+    public sealed record EndsEarly(double Seconds, string Cause) : Ground;
+
     public sealed record RetriesOverload(double OutageSeconds) : Ground;
 
     public sealed record NoPlannedRate : Ground;

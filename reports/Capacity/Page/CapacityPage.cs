@@ -1,4 +1,5 @@
 using System.Text;
+using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
@@ -7,8 +8,8 @@ using Aurigraph.Reports.Tables;
 
 namespace Aurigraph.Reports.Capacity.Page;
 
-/// <summary>Renders report.html of a capacity study: a single file without scripts or network requests. Order: verdict, cards, charts,
-/// evidence, claims, inputs and memory, method, ceilings, curves, contradictions, omissions.</summary>
+/// <summary>Renders report.html of a capacity study: a single file without scripts or network requests. Order: decision, verdict, cards,
+/// charts, evidence, claims, inputs and memory, method, ceilings, curves, contradictions, omissions.</summary>
 internal static class CapacityPage
 {
     /// <summary>The page as text. Equal studies give equal text.</summary>
@@ -20,7 +21,9 @@ internal static class CapacityPage
             $"Capacity: {string.Join(", ", view.Scenarios.Take(4).Select(s => s.Label))}{(view.Scenarios.Count > 4 ? " and more" : "")}",
             ["page.css", "capacity.css"]);
         Header(html, view);
-        html.Append("<main>\n<h1 class=\"verdict\">").Append(Html.Prose(verdict.Sentence)).Append("</h1>\n");
+        html.Append("<main>\n").Append(Recommendation.Of(view) is { } recommendation
+            ? $"{DecisionSection.Render(view, recommendation)}<h2 class=\"verdict finding\">{Html.Prose(verdict.Sentence)}</h2>\n"
+            : $"<h1 class=\"verdict\">{Html.Prose(verdict.Sentence)}</h1>\n");
         if (verdict.Measurement.Length > 0)
             html.Append("<p class=\"measure\">").Append(Html.Prose(verdict.Measurement)).Append("</p>\n");
         html.Append("<p class=\"beneath\">").Append(Html.Prose(verdict.Beneath)).Append("</p>\n");

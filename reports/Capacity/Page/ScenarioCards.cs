@@ -62,6 +62,9 @@ internal static class ScenarioCards
         Fact(html, "Gap when a container dies", CapacityWords.Gap(scenario.Capacity.ContainerLossGapMs));
         if (scenario.Capacity.RetryOverload is { } overload)
             Fact(html, "Overload by retries", CapacityWords.Overload(overload));
+        if (scenario.Capacity.Horizon is { } horizon)
+            Fact(html, $"{NumberFormat.Short(horizon.Tps)} TPS hold for", horizon.HoldsForSeconds is { } seconds
+                ? NumberFormat.Span(seconds) : $"over {NumberFormat.Span(horizon.Horizon.Seconds)}");
         Fact(html, "First limit", CapacityFindings.FirstLimit(scenario));
         html.Append("</dl>\n");
     }

@@ -1,4 +1,5 @@
 using System.Text;
+using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Wording;
@@ -14,6 +15,11 @@ internal static class CapacityMarkdown
     {
         var verdict = CapacityVerdict.Of(view);
         StringBuilder text = new();
+        if (Recommendation.Of(view) is { } taken)
+        {
+            text.Append("# ").Append(Escape($"{taken.Take} {taken.Why}")).Append("\n\n")
+                .AppendJoin("", taken.Answers.Select(a => $"**{a.Question}:** {Escape(a.Answer)}\n\n")).Append('#');
+        }
         text.Append("# ").Append(Escape(verdict.Sentence)).Append("\n\n");
         if (verdict.Measurement.Length > 0)
             text.Append("**").Append(Escape(verdict.Measurement)).Append("**\n\n");

@@ -46,7 +46,7 @@ internal static class CapacityTables
         [new("Claim", ColumnKind.Head), new("Scenario"), new("Claimed", ColumnKind.Number), new("Projected", ColumnKind.Strong),
          new("Interval", ColumnKind.Number), new("Verdict", ColumnKind.Verdict), new("Why"), new("Source")],
         [.. view.OwnClaims.Take(RowsMax).Select(c => new[] { c.Text, ScenarioLabel.Long(c.Scenario), c.Claimed, c.Projected, c.Interval,
-            ClaimRow.Word(c.Outcome), c.Why, c.Source })])
+            ClaimRow.Word(c.Outcome), c.Why, view.Titles(c.Source) })])
     { Note = ClaimsLeft(view) };
 
     /// <summary>The closed-form ceilings of a scenario, with the gain from a quarter more of the resource.</summary>
@@ -151,7 +151,7 @@ internal static class CapacityTables
         "Pairs of figures that contradict each other, and how this study treats them",
         [new("No.", ColumnKind.Number), new("One figure", ColumnKind.Head), new("The other"), new("Where"), new("Treatment")],
         [.. view.Study.Contradictions.Take(RowsMax).Select(ContradictionRow.Of)
-            .Select(c => new[] { NumberFormat.Count(c.Number), c.First, c.Second, c.Where, c.Treatment })])
+            .Select(c => new[] { NumberFormat.Count(c.Number), c.First, c.Second, view.Titles(c.Where), c.Treatment })])
     { Note = Left(view.Study.Contradictions.Count, "contradictions.csv") };
 
     /// <summary>The points of one curve for all scenarios.</summary>

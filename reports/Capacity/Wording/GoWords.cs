@@ -10,7 +10,7 @@ internal static class GoWords
     /// <summary>The rule as stated in the report.</summary>
     public const string Rule =
         "Go: the low end of the interval reaches the highest planned rate, every container has 10 % of its memory left at 70 % of the "
-            + "knee, all nodes keep up with the planned rate, and finality returns after a container is lost. "
+            + "knee, all nodes keep up with it until the horizon, and commits go on after any one container or host is lost. "
         + "Go if: the middle of the interval reaches it; conditions that are missing or untested are listed. No: everything else.";
 
     /// <summary>The conditions, or the reason against the scenario; without a full stop.</summary>
@@ -34,6 +34,8 @@ internal static class GoWords
             Ground.FallsBehind g => $"if nodes may fall ever further behind: {g.Where} follows at most {NumberFormat.Short(g.Followed)}",
             Ground.ContainerLoss { WasTested: true } => "if no validator container is ever lost: finality did not return",
             Ground.ContainerLoss => "if finality returns after the loss of a container: that was not tested",
+            Ground.SinglePoint g => $"if no {g.Unit} is ever lost: {g.Cause}",
+            Ground.EndsEarly g => $"if the load need last only {NumberFormat.Span(g.Seconds)}: then {g.Cause}",
             Ground.RetriesOverload g => $"if no outage lasts {NumberFormat.Span(g.OutageSeconds)}: retries then keep it overloaded",
             Ground.NoPlannedRate => "if this is enough: the scenario plans no rate",
             _ => throw new ArgumentOutOfRangeException(nameof(decision), ground, "This ground has no words."),

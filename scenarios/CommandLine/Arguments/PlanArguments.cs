@@ -48,6 +48,8 @@ internal sealed class PlanArguments
     private readonly Option<bool> _verify = new("--verify") { Description = "Simulates each design at the target. This is the default." };
     private readonly Option<bool> _closedForm = new("--no-verify") { Description = "Only calculates the designs, without a simulation." };
 
+    private readonly HorizonOption _horizon;
+
     /// <summary>Adds the options to a command.</summary>
     public PlanArguments(Command command)
     {
@@ -61,6 +63,7 @@ internal sealed class PlanArguments
                 reading.Add(_out, "a folder was expected, for example --out designs");
         });
         command.Add(_fix);
+        _horizon = new HorizonOption(command);
         command.Validators.Add(parsed =>
         {
             var reading = new ArgumentReading(parsed);
@@ -88,12 +91,15 @@ internal sealed class PlanArguments
         {
             Survive = Units.Cast<LossUnit?>().FirstOrDefault(u => Tolerance.Word(u!.Value) == reading.Text(_survive)),
             Fixed = keys,
+            Horizon = _horizon.Read(parsed),
             Prices = prices ?? PriceTable.Reference,
         };
         if (errors.Count == 0
             && new Planner(scenario.Experiment, scenario.Reading.ContainerGroups, target, rules).Contradiction() is var (key, cause))
             errors.Add($"--fix {key}: {cause}; remove the option, or give the key another value with --set");
         bool simulates = !reading.Flag(_closedForm);
+        if (!simulates && rules.Horizon is not null)
+            errors.Add("--horizon: it is judged from a simulation; remove it or --no-verify");
         if (errors.Count == 0)
             return new PlanRequest(text, target, rules, reading.Text(_out), TimeLimit(reading), reading.Flag(_json), simulates);
         Terminal.Warn([.. errors.Select(e => $"aurigraph-sim: {e}{(e.EndsWith('?') ? "" : ".")}"), "Nothing was run."]);

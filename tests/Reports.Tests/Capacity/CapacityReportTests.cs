@@ -151,7 +151,7 @@ public sealed partial class CapacityReportTests : IDisposable
     {
         var verdict = CapacityVerdict.Of(View(SampleStudies.Options));
 
-        Assert.Equal("Option B, one host (state on disk, 16 cores) sustains 60K TPS (45–75K) at p95 below 200 ms; claimed 1.0M.",
+        Assert.Equal("Option B, one host (state on disk, 16 cores) sustains 60K TPS (45K–75K) at p95 below 200 ms; claimed 1.0M.",
             verdict.Sentence);
         Assert.StartsWith("Option B as written does not fit.", verdict.Beneath, StringComparison.Ordinal);
         Assert.EndsWith("Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.", verdict.Beneath,

@@ -11,10 +11,10 @@ public class CapacityTextTests
 
         Assert.Equal(
             [
-                "Option B, one host (state on disk, 16 cores) sustains 60K TPS (45–75K) at p95 below 200 ms; claimed 1.0M.",
-                "  Baseline             go     98K (74–123K) TPS, p95 / p99 67 / 94 ms at 70 %, host cores first; planned 50K",
-                "  Option A             go     78K (59–98K) TPS, p95 / p99 67 / 94 ms at 70 %, host cores first; planned 50K",
-                "  Option B, one host   go if  60K (45–75K) TPS, p95 / p99 67 / 94 ms at 70 %, host cores first; if inputs are as stated: the low end, 45K, is below the planned 50K; if validator containers get more memory: 7 % free",
+                "Option B, one host (state on disk, 16 cores) sustains 60K TPS (45K–75K) at p95 below 200 ms; claimed 1.0M.",
+                "  Baseline             go     98K (74K–123K) TPS, p95 / p99 67 / 94 ms at 70 %, host cores first; planned 50K",
+                "  Option A             go     78K (59K–98K) TPS, p95 / p99 67 / 94 ms at 70 %, host cores first; planned 50K",
+                "  Option B, one host   go if  60K (45K–75K) TPS, p95 / p99 67 / 94 ms at 70 %, host cores first; if inputs are as stated: the low end, 45K, is below the planned 50K; if validator containers get more memory: 7 % free",
                 "  Option B as written  no     does not fit: validator-container-1 needs 1,651 MB before the first transaction; its limit is 384 MB.",
                 "  Arithmetic and simulation agree on the order.",
                 "  One of six claims is met.",

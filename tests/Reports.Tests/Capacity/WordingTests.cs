@@ -24,11 +24,11 @@ public class WordingTests
     public void Long_names_are_cut() => Assert.Equal(40, ScenarioLabel.Long(new string('x', 500)).Length);
 
     [Theory]
-    [InlineData(45_000, 75_000, "45–75K")]
+    [InlineData(45_000, 75_000, "45K–75K")]
     [InlineData(900, 1_200, "900–1.2K")]
     [InlineData(950_000, 1_050_000, "950K–1.05M")]
     [InlineData(5.5, 9.1, "5.5–9.1")]
-    public void An_interval_states_its_unit_once(double low, double high, string text) =>
+    public void An_interval_has_its_unit_at_both_ends(double low, double high, string text) =>
         Assert.Equal(text, NumberFormat.Interval(low, high));
 
     [Theory]

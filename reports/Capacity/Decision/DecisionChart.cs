@@ -1,0 +1,111 @@
+using Aurigraph.Capacity.Accuracy;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Measurement;
+using Aurigraph.Reports.Capacity.Page;
+using Aurigraph.Reports.Page;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Decision;
+
+/// <summary>One figure of all plans and the recommended design, each on a row with its intervals and its claim. The scale is logarithmic,
+/// because claims and projections are far apart.</summary>
+/// <param name="Title">The figure.</param>
+/// <param name="Drawn">The load at which it was taken.</param>
+/// <param name="Rows">The plans, then the design.</param>
+/// <param name="Text">Writes a value with its unit.</param>
+internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<DecisionChart.Row> Rows, Func<double, string> Text)
+{
+    private const int Width = 368;
+    private const int RowHeight = 26;
+    private const int RowsMax = 8;
+    private const double Left = 92;
+    private const double Right = Width - 66;
+
+    private static readonly SeriesStyle Recommended = new("chosen", SeriesMarker.Circle);
+
+    /// <summary>The charts of throughput, finality and memory.</summary>
+    public static IEnumerable<DecisionChart> Of(StudyView view)
+    {
+        Plan? design = Recommendation.DesignOf(view);
+        string at = "at 70 % of the highest load" + (design is null ? "" : "; the design at its target");
+        yield return new("Throughput", "highest load, transactions a second" + (design is null ? "" : "; the design by its ceiling"),
+            RowsOf(view, LedgerMetric.Throughput, "throughput", s => s.Capacity.Knee?.Mid, design?.Limit?.Tps), NumberFormat.Short);
+        yield return new("Finality p95", at, RowsOf(view, LedgerMetric.P95, "finality.p95",
+            s => s.Capacity.AtSeventyPercent?.Result.Finality.P95, design?.Trial?.Result.Finality.P95), v => NumberFormat.Milliseconds(v));
+        yield return new("Memory per validator node", at, RowsOf(view, LedgerMetric.Memory, "memory.node.validator",
+            s => MemoryOf(s.Capacity.AtSeventyPercent?.Result), MemoryOf(design?.Trial?.Result)), NumberFormat.Bytes);
+    }
+
+    /// <summary>The chart for the page.</summary>
+    public string Figure() => $"<figure>\n{Html.Heading(Title, Drawn)}{Draw()}</figure>\n";
+
+    private static double? MemoryOf(RunResult? run) =>
+        run?.Nodes.Where(n => n.Id.Role == NodeRole.Validator).Average(n => (double?)n.MemoryPeak);
+
+    private static List<Row> RowsOf(StudyView view, LedgerMetric metric, string claimed, Func<ScenarioView, double?> of, double? ofDesign)
+    {
+        bool isRate = metric == LedgerMetric.Throughput;
+        (double, double)? WithError(ScenarioView scenario, double? value) =>
+            value is { } v && scenario.Capacity.Ledger?.FactorsOf(metric) is { } error ? (v * error.Low, v * error.High) : null;
+        HashSet<ScenarioView> shown = [.. view.Scenarios.OrderBy(s => s != view.Subject && s != Recommendation.Chosen(view)).Take(RowsMax)];
+        List<Row> rows =
+        [
+            .. view.Scenarios.Where(shown.Contains).Select(s => new Row(s.Label.Length <= 12 ? s.Label : s.Short, s.Series, of(s),
+                WithError(s, of(s)), isRate && s.Capacity.Knee is { } knee ? (knee.Low, knee.High) : null,
+                view.Study.Claims.FirstOrDefault(c => c.Scenario == s.Capacity.Name && !c.IsGeneral && c.Metric == claimed)?.Claimed)),
+        ];
+        if (Recommendation.DesignOf(view) is { } design)
+        {
+            rows.Add(new Row(
+                "Recommended", Recommended, ofDesign, WithError(view.Subject!, ofDesign), isRate ? design.DrawnTps : null, null));
+        }
+        return rows;
+    }
+
+    private SvgCanvas Draw()
+    {
+        double[] values = [.. Rows.SelectMany(r => new[] { r.Value, r.Claim, r.Model?.Low, r.Model?.High, r.Inputs?.High })
+            .OfType<double>().Where(v => v > 0 && double.IsFinite(v)).DefaultIfEmpty(1)];
+        var axis = RateAxis.Logarithmic(0.9 * values.Min(), 1.05 * values.Max(), 3);
+        double X(double value) => Left + (Math.Clamp(axis.At(value), 0, 1) * (Right - Left));
+        double bottom = (Rows.Count * RowHeight) + 4;
+        var canvas = new SvgCanvas("figures", Width, (int)bottom + 20, $"{Title}: " + string.Join("; ", Rows.Select(r =>
+            $"{r.Name} {(r.Value is { } v ? Text(v) : "none")}{(r.Claim is { } claim ? $", claimed {Text(claim)}" : "")}")));
+        foreach (double tick in axis.Ticks)
+        {
+            canvas.Line("grid", X(tick), 0, X(tick), bottom);
+            canvas.Text("small mid", X(tick), bottom + 14, Text(tick));
+        }
+        foreach ((int index, Row row) in Rows.Index())
+        {
+            double y = (index * RowHeight) + 15;
+            string weight = row.Series == Recommended ? "strong" : "";
+            canvas.Text(weight, 0, y + 4, row.Name.Length <= 13 ? row.Name : $"{row.Name[..5]}…{row.Name[^6..]}");
+            canvas.Text($"{weight} end".Trim(), Width, y + 4, row.Value is { } value ? Text(value) : "none");
+            canvas.Group(row.Series.Css, () => Marks(canvas, row, X, y));
+        }
+        return canvas;
+    }
+
+    private static void Marks(SvgCanvas canvas, Row row, Func<double, double> x, double y)
+    {
+        if (row.Inputs is var (least, most))
+            canvas.Rectangle("fill range", x(least), y - 1, x(most) - x(least), 2);
+        if (row.Model is var (low, high))
+            canvas.Rectangle("fill range", x(low), y - 4, x(high) - x(low), 8);
+        if (row.Claim is > 0 and double claim)
+            canvas.Polygon("claim", [(x(claim), y - 6), (x(claim) + 6, y), (x(claim), y + 6), (x(claim) - 6, y)]);
+        if (row.Value is > 0 and double value)
+            SeriesMark.Draw(canvas, SeriesMarker.Circle, x(value), y, 4.5);
+    }
+
+    /// <summary>A plan or the design.</summary>
+    /// <param name="Name">Its label.</param>
+    /// <param name="Series">Its style.</param>
+    /// <param name="Value">The figure with the inputs as stated; null if it has none.</param>
+    /// <param name="Model">The 90 % interval from the error of the model.</param>
+    /// <param name="Inputs">The 90 % interval that also covers the uncertain inputs.</param>
+    /// <param name="Claim">What was claimed for it.</param>
+    internal sealed record Row(
+        string Name, SeriesStyle Series, double? Value, (double Low, double High)? Model, (double Low, double High)? Inputs, double? Claim);
+}

@@ -1,0 +1,116 @@
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Accuracy;
+using Aurigraph.Reports.Capacity.Judgement;
+using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Planning;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Decision;
+
+/// <summary>What a study recommends, in whole sentences.</summary>
+/// <param name="Take">What to take.</param>
+/// <param name="Why">Why not the plan that the study is about, or how the chosen one compares.</param>
+/// <param name="Change">What to change.</param>
+/// <param name="Cost">What it costs.</param>
+/// <param name="Holds">How long it holds.</param>
+/// <param name="Trust">How far to trust it.</param>
+internal sealed record Recommendation(string Take, string Why, string Change, string Cost, string Holds, string Trust)
+{
+    /// <summary>The scenario of the recommended design, beside the report.</summary>
+    public const string FileName = "recommended.yaml";
+
+    /// <summary>The questions of a board with their answers; those without an answer are left out.</summary>
+    public IEnumerable<(string Question, string Answer)> Answers => new (string Question, string Answer)[]
+    {
+        ("What to change", Change), ("What it costs", Cost), ("How long it holds", Holds), ("How far to trust it", Trust),
+    }.Where(a => a.Answer.Length > 0);
+
+    /// <summary>The recommendation of a study; null if it is incomplete or plans no load.</summary>
+    public static Recommendation? Of(StudyView view)
+    {
+        if (view.Study.Partial || view.Subject is not { Need: > 0 } subject)
+            return null;
+        if (Chosen(view) is { } chosen)
+            return OfPlan(view, subject, chosen);
+        return DesignOf(view) is { } design ? OfDesign(view, subject, design)
+            : new Recommendation(view.Scenarios.Count > 1 ? "Take none of these plans." : $"Do not roll out {subject.Label}.",
+                Falls(view, subject), view.Study.Search?.First.Obstacle is { } obstacle
+                    ? $"No design was found that carries the load: {obstacle.Formula}." : "", "", "", Trusted(subject.Capacity, null));
+    }
+
+    /// <summary>The best of the plans that carry the load of the subject: a go before a go if, then the cheapest. Null if none
+    /// does.</summary>
+    public static ScenarioView? Chosen(StudyView view) => view.Scenarios.Where(s => s.Capacity.Sustains(view.Subject!.Need))
+        .OrderBy(s => s.Decision.Verdict).ThenBy(PriceOf).FirstOrDefault();
+
+    /// <summary>The design that the search found, for the planned load or for the highest that can be reached; null if there is
+    /// none.</summary>
+    public static Plan? DesignOf(StudyView view) =>
+        view.Study.Search is { Designs: [var design, ..] } ? design : view.Study.Search?.Nearest;
+
+    private static double PriceOf(ScenarioView scenario) => PriceTable.Reference.Of(scenario.Capacity.Experiment);
+
+    private static Recommendation OfPlan(StudyView view, ScenarioView subject, ScenarioView chosen)
+    {
+        bool isGo = chosen.Decision.Verdict == GoVerdict.Go;
+        string sustained = NumberFormat.Short(chosen.Capacity.Knee?.Mid ?? StudyView.HighestSustained(chosen.Capacity));
+        int conditions = chosen.Decision.Grounds.Count;
+        string why = chosen != subject && !subject.Capacity.Sustains(subject.Need) ? Falls(view, subject)
+            : isGo ? view.Scenarios.Count > 1 ? "It is the cheapest plan that needs no change." : "It needs no change."
+            : $"It has {NumberFormat.WordInside(conditions)} {(conditions == 1 ? "condition" : "conditions")}, named below.";
+        return new Recommendation(
+            $"Take {chosen.Label}: it sustains {sustained} TPS, and {NumberFormat.Short(subject.Need)} are planned.", why,
+            isGo ? "Nothing." : $"{(chosen.Decision.Verdict == GoVerdict.GoIf ? "Go" : "For its own planned load, no:")} {chosen.Reason}.",
+            $"{DesignWords.Price(PriceOf(chosen))}, at guessed prices and without the size of disks.{Prices(view, chosen)}",
+            chosen.Capacity.Horizon is { } horizon ? $"It {horizon.Sentence}." : "", Trusted(chosen.Capacity, null));
+    }
+
+    private static Recommendation OfDesign(StudyView view, ScenarioView subject, Plan design)
+    {
+        string rate = NumberFormat.Short(design.Target.Tps);
+        string nodes = NumberFormat.Plural(design.Experiment.Deployment.AllNodes.Count(), "node");
+        string p95 = design.Trial is { } trial ? $" at p95 {NumberFormat.Milliseconds(trial.Result.Finality.P95)}" : "";
+        string take = design.Target.Tps < subject.Need
+            ? $"No design reaches {NumberFormat.Short(subject.Need)} TPS; the nearest has {nodes} and carries {rate}{p95} in simulation."
+            : $"Take the recommended design: {nodes} that carry {rate} TPS{p95} in simulation, for "
+                + $"{DesignWords.Price(design.PricePlanned)}.";
+        string loss = DesignWords.Losses(design.Trial) is { Length: > 0 } losses ? $" If a container is lost, {losses}." : "";
+        return new Recommendation(take, Falls(view, subject),
+            $"Run {DesignWords.Shape(design.Experiment)}, with {DesignWords.Equipment(design.Experiment)}. "
+                + (design.GivesUp.Count > 0 ? $"Against {subject.Label}, {DesignWords.GivesUp(design)}. " : "")
+                + $"{FileName} has all keys.",
+            $"{DesignWords.Price(design.PricePlanned)}, at guessed prices and without the size of disks.{Prices(view, null)}",
+            design.Trial?.Horizon is { } horizon ? $"It {horizon.Sentence}.{loss}" : "", Trusted(subject.Capacity, design));
+    }
+
+    private static string Falls(StudyView view, ScenarioView subject)
+    {
+        string planned = $"the planned {NumberFormat.Short(subject.Need)} TPS";
+        string limit = subject.Capacity.Limit is { Kind: LimitKind.Resource }
+            ? $", limited by its {CapacityFindings.FirstLimit(subject)}" : "";
+        string falls = subject.Capacity.Knee is { } knee ? $"sustains only {NumberFormat.Short(knee.Mid)} of {planned}{limit}"
+            : subject.Reason;
+        double[] others = [.. view.WithKnee.Where(s => s != subject).Select(s => s.Capacity.Knee!.Mid)];
+        return $"{subject.Label} {falls}" + (others.Length > 0 && others.Max() < subject.Need
+            ? $", and no other plan more than {NumberFormat.Short(others.Max())}." : ".");
+    }
+
+    private static string Prices(StudyView view, ScenarioView? except) =>
+        view.Scenarios.Where(s => s != except).Take(6).Select(s => $"{s.Label} {NumberFormat.Count(PriceOf(s))}").ToList() is [_, ..] prices
+            ? $" For comparison: {string.Join(", ", prices)}." : "";
+
+    private static string Trusted(ScenarioCapacity scenario, Plan? design)
+    {
+        string? outside = design is not null ? design.OutsideValidated
+            : scenario.Knee is { } knee ? scenario.Ledger?.Outside(scenario.Experiment, knee.Mid) : null;
+        double need = scenario.Experiment.Workload.PeakRate;
+        (int Reached, int Draws)? draws = design is not null ? design.Chances is { } chances ? (chances.Reached, chances.Draws) : null
+            : scenario.Drawn is { Count: > 0 } drawn ? (drawn.Reaching(need), drawn.Count) : null;
+        string guesses = design?.RestsOn is [_, ..] most
+            ? $" Confirm these first: {string.Join(", ", most.Take(3).Select(g => $"{g.Input.Path} ({g.Input.Nominal})"))}." : "";
+        return "It is a projection for this project’s own node; the original software was never measured."
+            + (outside is null ? "" : $" It is {LedgerWords.Outside(outside)}.")
+            + (draws is var (reached, all) ? $" It carries the load in {reached} of {all} draws of the uncertain inputs.{guesses}" : "");
+    }
+}
