@@ -25,7 +25,8 @@ internal sealed class LagRecorder(SimulatedWorld world)
             for (int i = 0; i < role.Nodes.Length; i++)
             {
                 SimulatedNode node = role.Nodes[i];
-                if (!world.Recorder.Members.Counts(node.Id))
+                // A node that a fault keeps down is lost, not slow. Without faults, the load has killed it.
+                if (!world.Recorder.Members.Counts(node.Id) || (!node.IsUp && world.Experiment.Faults.Count > 0))
                     continue;
                 double behind = commits.Committed - commits.AppliedBy(node.Id).Index + (node.UnarchivedBytes * entriesPerByte);
                 role.Sums[i] += behind;
