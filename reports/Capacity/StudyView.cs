@@ -43,9 +43,9 @@ internal sealed class StudyView
 
     public static StudyView Of(CapacityStudy study, CapacityReportOptions options) => new(study, options);
 
-    /// <summary>The titles of the documents that a list of short names refers to.</summary>
-    public string Titles(string names) =>
-        string.Join("; ", names.Split(", ").Select(name => Study.Sources.FirstOrDefault(s => s.Name == name)?.Title ?? name));
+    /// <summary>The titles of the documents that a list of short names refers to. A name may have a section after it.</summary>
+    public string Titles(string names) => string.Join("; ", names.Split(", ").Select(name =>
+        Study.Sources.FirstOrDefault(s => s.Name == name.Split(' ')[0]) is { } source ? source.Title + name[source.Name.Length..] : name));
 
     /// <summary>The highest rate that a probe sustained; 0 when there is none.</summary>
     public static double HighestSustained(ScenarioCapacity scenario) =>

@@ -63,8 +63,7 @@ public static class PlanDocument
         return JsonText.Of(document);
     }
 
-    /// <summary>One design.</summary>
-    internal static JsonObject Design(Plan plan) => new()
+    private static JsonObject Design(Plan plan) => new()
     {
         ["aims"] = Texts(plan.Aims.Select(DesignWords.Key)),
         ["tps"] = plan.Target.Tps,

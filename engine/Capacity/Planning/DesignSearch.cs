@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -13,6 +14,16 @@ namespace Aurigraph.Capacity.Planning;
 /// <param name="margin">How far ceilings must lie above the target.</param>
 internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim aim, Margin margin)
 {
+    /// <summary>A design that misses the target is better only if it misses it by about this share less.</summary>
+    private const double MissStep = 0.02;
+
+    /// <summary>A search for any design gives up after so many. It answers for each draw of the inputs, so it must be quick.</summary>
+    private const int QuickTries = 60;
+
+    /// <summary>Limits of a single validator, which business and slim nodes do not affect.</summary>
+    private static readonly string[] OfValidator =
+        [Resources.LogWriter, Resources.Apply, Resources.StoreReads, Resources.StoreMerging, Resources.Checkpoints];
+
     /// <summary>The lower bound of finality has no queues. With headroom, it must leave that share of the limit for them.</summary>
     private readonly double _stretch = 1 + Math.Min(1, margin.Headroom);
 
@@ -27,7 +38,8 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
     public Candidate? Run(int[]? near = null)
     {
         Candidate? best = null;
-        foreach (int[] start in near is null ? [new int[space.Sizes.Count], space.Lean] : new[] { near })
+        int[] unchanged = new int[space.Sizes.Count];
+        foreach (int[] start in near is not null ? [near] : AnyWillDo ? [space.Lean, unchanged] : new[] { unchanged, space.Lean })
         {
             best = Better(best, Descend(start));
             if (IsOver(best))
@@ -39,8 +51,17 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
     private static Candidate? Better(Candidate? one, Candidate? other) =>
         one is null || (other is not null && other.Rank.CompareTo(one.Rank) < 0) ? other : one;
 
-    private bool IsOver(Candidate? best) =>
-        best is { Reaches: true } && (AnyWillDo || space.Rules.Deadline.IsCancellationRequested);
+    private bool IsOver(Candidate? best) => best is { Reaches: true } ? AnyWillDo || space.Rules.Deadline.IsCancellationRequested
+        : AnyWillDo && (_tried.Count >= QuickTries || (best is not null && IsHopeless(best)));
+
+    /// <summary>A validator that has a process and the best disk to itself cannot log or apply any faster.</summary>
+    private static bool IsHopeless(Candidate candidate) =>
+        candidate.Lacks.Any(l => l.Key is Resources.LogWriter or Resources.Apply && l.Value > 1.05)
+        && candidate.Design.Entries.All(c => c.Role != NodeRole.Validator || c.Nodes.Count == c.Processes);
+
+    private IEnumerable<int> Options(Candidate? best, int[] from, int axis) =>
+        best is { Lacks.Count: > 0 } && best.Lacks.Keys.All(OfValidator.Contains) && DesignSpace.IsOfFollowers(axis) ? []
+        : Enumerable.Range(0, space.Sizes[axis]).Where(option => option != from[axis]);
 
     private Candidate? Descend(int[] start)
     {
@@ -52,8 +73,9 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
             if (space.Rules.Deadline.IsCancellationRequested)
                 break;
             (int[] from, int along, double priceMax) = (best?.Choice ?? start, axis, PriceMax(best));
-            Candidate? next = Enumerable.Range(0, sizes[axis]).Where(option => option != from[along]).AsParallel().AsOrdered()
-                .Select(option => Try([.. from[..along], option, .. from[(along + 1)..]], priceMax)).ToList().Aggregate(best, Better);
+            Candidate? next = Options(best, from, axis).Select(option => (int[])[.. from[..along], option, .. from[(along + 1)..]])
+                .Where(choice => best is null || space.IsNear(choice, best.Design)).ToList().AsParallel().AsOrdered()
+                .Select(choice => Try(choice, priceMax)).ToList().Aggregate(best, Better);
             (unchanged, best) = (ReferenceEquals(next, best) ? unchanged + 1 : 1, next);
         }
         return best;
@@ -89,7 +111,7 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
         double keys = DesignKey.Changes(space.Now, design).DistinctBy(c => PlanRules.WithoutIndexes(c.Path)).Count()
             + GivenUp.Between(space.Now.Experiment, experiment).Sum(g => g.Weight);
         double dearer = _priceNow > 0 ? 10 * Math.Max(0, price - _priceNow) / _priceNow : 0;
-        return new Candidate(choice, design, price, (Math.Round(miss, 3) + (miss > 0 ? 1e-3 : 0),
+        return new Candidate(choice, design, price, lacks, (Math.Ceiling(miss / MissStep),
             keepsHardware ? keys + dearer : price, keepsHardware ? price : keys));
     }
 }
@@ -98,8 +120,10 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
 /// <param name="Choice">Its options.</param>
 /// <param name="Design">The design.</param>
 /// <param name="Price">Euros per month.</param>
+/// <param name="Lacks">The resources that are still overloaded, with the share of each that the target needs.</param>
 /// <param name="Rank">Lower is better: by how much it misses the target, then the aim, then what decides a tie.</param>
-internal sealed record Candidate(int[] Choice, Design Design, double Price, (double Miss, double First, double Second) Rank)
+internal sealed record Candidate(
+    int[] Choice, Design Design, double Price, IReadOnlyDictionary<string, double> Lacks, (double Miss, double First, double Second) Rank)
 {
     public bool Reaches => Rank.Miss == 0;
 }

@@ -40,11 +40,22 @@ internal sealed class DesignSpace
 
     private ExperimentDefinition Scenario => Now.Experiment;
 
+    /// <summary>Whether an axis is about the numbers of business or slim nodes.</summary>
+    public static bool IsOfFollowers(int axis) => axis is >= 2 and <= 5;
+
+    /// <summary>Whether a choice has at most eight admitting containers, or twice those of a design. The work for a ceiling grows with the
+    /// square of their number, so a search adds them in steps.</summary>
+    public bool IsNear(int[] choice, Design design)
+    {
+        int Admitting(Design of) => of.Experiment.Deployment.Containers.Count(c => c.Role == Scenario.Workload.SubmitTo);
+        return Admitting(Chosen(choice)) <= Math.Max(8, 2 * Admitting(design));
+    }
+
     /// <summary>The design of a choice; null if it tolerates too little.</summary>
     /// <param name="choice">The index of an option for each axis.</param>
     public Design? At(int[] choice)
     {
-        Design design = _axes.Index().Aggregate(Now, (changed, axis) => axis.Item[choice[axis.Index]](changed));
+        Design design = Chosen(choice);
         if (Rules.Survive is not null && !Scenario.Workload.ToLeader)
             design = design.With(e => e with { Workload = e.Workload with { FailsOver = true } });
         design = Hold(design);
@@ -74,6 +85,8 @@ internal sealed class DesignSpace
     /// <summary>The design as it must carry the target: whole, and after each kind of loss that it must survive.</summary>
     public IEnumerable<ExperimentDefinition> Conditions(ExperimentDefinition design) => Rules.Survive is not { } unit ? [design]
         : Tolerance.Kinds(design, unit).Select(u => Tolerance.Without(design, u)).Prepend(design);
+
+    private Design Chosen(int[] choice) => _axes.Index().Aggregate(Now, (changed, axis) => axis.Item[choice[axis.Index]](changed));
 
     /// <summary>No role needs to outlast the quorum, but one that had a spare unit keeps one.</summary>
     private bool IsAsTolerant(ExperimentDefinition design, LossUnit unit)

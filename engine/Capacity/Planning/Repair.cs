@@ -37,6 +37,8 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
     public (Design Design, IReadOnlyDictionary<string, double> Lacks)? Of(Design design, double priceMax)
     {
         design = Fitted(WithRoomForQueues(design));
+        if (Prices.Of(design.Experiment) > priceMax)
+            return null;
         Dictionary<string, double> lacks = Lacks(design);
         HashSet<string> stuck = [];
         for (int round = 0; round < RoundsMax && Prices.Of(design.Experiment) <= priceMax; round++)
@@ -45,9 +47,9 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
                 .ThenByDescending(l => l.Value).Select(l => l.Key).FirstOrDefault();
             if (resource is null)
                 break;
-            if (Best(design, resource, lacks[resource]) is { } bought)
+            if (Best(design, resource, lacks[resource], priceMax) is { } bought)
                 (design, lacks) = bought;
-            else if (double.IsFinite(priceMax) && !OfCores.Any(lacks.ContainsKey))
+            else if (double.IsFinite(priceMax) && (OfCores.Contains(resource) || !OfCores.Any(lacks.ContainsKey)))
                 return null;
             else
                 stuck.Add(resource);
@@ -90,12 +92,13 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
     private Design Fitted(Design design) => space.Hold(_sizing.WithMemory(space.Hold(design), trustsMemory));
 
     /// <summary>The cheapest purchase that removes an overload, or else the one that lowers it most for its price.</summary>
-    private (Design, Dictionary<string, double>)? Best(Design design, string resource, double use)
+    private (Design, Dictionary<string, double>)? Best(Design design, string resource, double use, double priceMax)
     {
         double price = Prices.Of(design.Experiment), bestGain = 0;
         (Design, Dictionary<string, double>)? best = null;
         foreach ((Design offer, double dearer) in Offers(design, resource, use).Select(Fitted)
-            .Select(o => (o, Prices.Of(o.Experiment) - price)).OrderBy(o => Math.Round(o.Item2, 6)))
+            .Select(o => (Offer: o, Dearer: Prices.Of(o.Experiment) - price)).Where(o => price + o.Dearer <= priceMax)
+            .OrderBy(o => Math.Round(o.Dearer, 6)))
         {
             Dictionary<string, double> lacks = Lacks(offer);
             if (lacks.ContainsKey(Resources.Memory))
@@ -130,11 +133,14 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
         _ => [],
     };
 
-    private IEnumerable<Design> Nics(Design design) => Prices.Nics.Select(nic => design
+    private IEnumerable<Design> Nics(Design design) => Prices.Nics
+        .Where(nic => IsFaster(nic.Bandwidth, design.Experiment.Network.Nic, design.Hosts.Select(h => h.Nic))).Select(nic => design
         .WithHosts((h, _) => h.Nic is { } own ? h with { Nic = Faster(own, nic.Bandwidth) } : h)
         .With(e => e with { Network = e.Network with { Nic = Faster(e.Network.Nic, nic.Bandwidth) } }));
 
-    private IEnumerable<Design> Disks(Design design) => Prices.Disks.Select(disk => design
+    private IEnumerable<Design> Disks(Design design) => Prices.Disks
+        .Where(disk => IsFaster(disk.Bandwidth, design.Experiment.Costs.DiskBandwidth, design.Hosts.Select(h => h.Disk?.Bandwidth)))
+        .Select(disk => design
         .WithHosts((h, _) => h.Disk is not { } own ? h : h with
         {
             Disk = own with
@@ -147,6 +153,9 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
         {
             Costs = e.Costs with { DiskBandwidth = disk.Bandwidth, DiskSyncLatency = Duration.Min(disk.Sync, e.Costs.DiskSyncLatency) },
         }));
+
+    private static bool IsFaster(Bandwidth offered, Bandwidth ofAll, IEnumerable<Bandwidth?> ofHosts) =>
+        ofHosts.OfType<Bandwidth>().Append(ofAll).Any(own => offered.BytesPerSecond > own.BytesPerSecond);
 
     private static Bandwidth Faster(Bandwidth one, Bandwidth other) => one.BytesPerSecond >= other.BytesPerSecond ? one : other;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Claims;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -9,7 +10,6 @@ using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Horizons;
-using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Units;
 
@@ -46,7 +46,7 @@ public static class CapacityDocument
             {
                 ["text"] = $"{taken.Take} {taken.Why}",
                 ["scenario"] = Recommendation.Chosen(view)?.Capacity.Name,
-                ["design"] = Recommendation.DesignOf(view) is { } design ? PlanDocument.Design(design) : null,
+                ["design"] = Recommendation.DesignOf(view) is { } design ? Of(design) : null,
             },
             ["serviceLevel"] = study.ServiceLevel,
             ["serviceLevelReason"] = study.ServiceLevelReason.Length > 0 ? study.ServiceLevelReason : null,
@@ -80,6 +80,15 @@ public static class CapacityDocument
         CapacityOutcome.NotSteady => "notSteady",
         CapacityOutcome.Unbounded => "unbounded",
         _ => throw new ArgumentOutOfRangeException(nameof(outcome), outcome, "Unknown outcome."),
+    };
+
+    private static JsonObject Of(Plan design) => new()
+    {
+        ["tps"] = Number(design.Target.Tps),
+        ["price"] = Number(design.PricePlanned),
+        ["highestTps"] = Number(design.Limit?.Tps),
+        ["changes"] = List(design.Changes, c => JsonValue.Create(c.Setting)),
+        ["givesUp"] = List(design.GivesUp, g => JsonValue.Create(g)),
     };
 
     private static JsonObject Of(ScenarioCapacity scenario, CapacityStudy study) => new()

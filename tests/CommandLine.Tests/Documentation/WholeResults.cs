@@ -45,12 +45,15 @@ internal static class WholeResults
 
     public static void WriteStudy(string folder)
     {
-        CapacityStudy study = SampleStudies.Drawn(50);
+        CapacityStudy study = SampleDecisions.Searched(SampleStudies.Drawn(50));
         Duration outage = SampleResult.Experiment.Duration;
         study = study with
         {
             Claims = [.. study.Claims, study.Claims[0] with { Scenario = "another" }],
-            Scenarios = [.. study.Scenarios.Select(s => s with { RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)] })],
+            Scenarios = [.. study.Scenarios.Select(s => s with
+            {
+                RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)], Horizon = SampleDecisions.Horizon,
+            })],
         };
         var live = new LiveComparison("live", new DateOnly(2030, 1, 2), study.Environment, Projection);
         CapacityReport.Write(study, folder, CapacityReportOptions.Default with { Live = live });

@@ -26,7 +26,9 @@ internal static class ResultFields
         ["wrong.yaml"] = "schema: aurigraph.sim/1\ncolour: red\n",
         ["failing.yaml"] = ScenarioFolder.Alone.Replace("200/s", "20/s", StringComparison.Ordinal) +
             "safety: { liveness: on }\nfaults: [ { at: 900ms, pause: validator-1, for: 1h } ]\n",
-        ["sweep.yaml"] = "schema: aurigraph.sim/sweep/1\nname: delays\nscenario: small.yaml\nvary: { batching.maxDelay: [9ms, 20ms] }\n",
+        ["slower.yaml"] = ScenarioFolder.Small.Replace("small", "slower", StringComparison.Ordinal)
+            .Replace("10ms", "20ms", StringComparison.Ordinal),
+        ["sweep.yaml"] = "schema: aurigraph.sim/sweep/1\nname: delays\nscenario: small.yaml\nvary: { batching.maxDelay: [10ms, 20ms] }\n",
         ["measured.csv"] = "row,scenario,set,metric,measured,unit,use,source\na,small.yaml,,throughput.committedTps,1000,/s,held-out,b\n",
         ["vote.txt"] = "vote cfg=(1,2,3) votes=(y,n,_)\n----\nVoteLost\n",
         ["stale.log"] = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\t2\n",
@@ -42,6 +44,7 @@ internal static class ResultFields
         "plan small.yaml --target 2K/s", "plan small.yaml --target 1G/s --no-verify", "elections --trials 10",
         "fuzz failing.yaml --seeds 1", "shrink failing.yaml", "conformance vote.txt", "linearizability stale.log",
         "history list", "history show latest", "history tag latest kept", "history trend finality.p95",
+        "compare small.yaml slower.yaml --seeds 2",
         "compare results/small other/small --fail-on 'finality.p95 rises 1%'",
     ];
 

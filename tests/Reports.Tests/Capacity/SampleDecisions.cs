@@ -1,0 +1,59 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Horizons;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Tests.Capacity;
+
+/// <summary>Made-up answers of a search, and studies with them.</summary>
+internal static class SampleDecisions
+{
+    /// <summary>A load that ends after seven hours.</summary>
+    public static HorizonVerdict Horizon { get; } = new()
+    {
+        Horizon = Duration.FromSeconds(48 * 3_600),
+        Tps = 1_000_000,
+        Ends = [new(HorizonLimit.Disk, 7 * 3_600, "the disk of slim-container-1 is full")],
+        Sentence = "holds for 7 h: the disk of slim-container-1 is full (at 1.0M TPS)",
+        Disks = [new("slim-container-1", 8_000_000_000_000, 0, 0, 54e12)],
+        Memory = [new("slim-container-1", 256_000_000, 90e6)],
+        Lags = [new(NodeId.Validator(2), 0.001, 1e6)],
+        MergeDebtBytesPerSecond = 0,
+        ElectionsPerHour = new(0, 0, 10),
+    };
+
+    /// <summary>A study whose scenarios all plan a million and miss it, with a design that carries a rate.</summary>
+    public static CapacityStudy Searched(CapacityStudy study, double carried = 1_000_000)
+    {
+        study = study with { Scenarios = [.. study.Scenarios.Select(s => s with { Experiment = PlanningAMillion(s.Experiment) })] };
+        ScenarioCapacity subject = study.Subject!;
+        var design = new Plan
+        {
+            Outcome = PlanOutcome.Reached,
+            Aims = [PlanAim.Cheapest],
+            Target = new PlanTarget(carried, []),
+            Margin = Margin.Usual,
+            Now = subject.Ceilings,
+            Planned = [.. subject.Ceilings.Take(1).Select(c => c with { Tps = 1.08 * carried })],
+            Experiment = subject.Experiment,
+            Changes = [new("storage.state", "disk", "memory")],
+            GivesUp = ["it tolerates the loss of 1 validator instead of 9"],
+            PriceNow = 1_455,
+            PricePlanned = 2_018,
+            Floor = new LatencyFloor(0, 0, 0, 0, 0, 0, 0, 0, 0),
+            DrawnTps = (0, 1.6 * carried),
+            Chances = new PlanChances(32, 2, null),
+            Trial = new DesignTrial(subject.Experiment, SampleResult.Result, Horizon,
+                [new("validator-container-2", 287, Duration.FromSeconds(6), SampleResult.Result, null)], null),
+        };
+        var answer = new PlanAnswer { Scenario = subject.Experiment, Rules = PlanRules.Default, First = design };
+        return study with { Search = carried < 1_000_000 ? answer with { Nearest = design } : answer with { Designs = [design] } };
+    }
+
+    private static ExperimentDefinition PlanningAMillion(ExperimentDefinition experiment) => experiment with
+    {
+        Workload = experiment.Workload with { Stages = [new(Duration.Zero, experiment.LoadTime, new Rate(1e6), new Rate(1e6))] },
+    };
+}
