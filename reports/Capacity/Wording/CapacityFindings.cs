@@ -45,9 +45,8 @@ internal static class CapacityFindings
         string ceilings = $"{scenario.Label}: {NumberFormat.WordInside(all)} {(all == 1 ? "ceiling" : "ceilings")}";
         if (scenario.ThroughputClaim is not { Rate: { } claimed })
         {
-            return scenario.LowestCeiling is not { } lowest ? $"{ceilings}, none of which limits commits"
-                : $"{ceilings}, the lowest{(lowest == scenario.Ceilings[0] ? "" : " that limits commits:")} "
-                    + $"{CapacityWords.Resource(lowest.Resource)} at {NumberFormat.Short(lowest.Tps)}";
+            return scenario.LowestCeiling is not { } lowest ? ceilings
+                : $"{ceilings}, the lowest {CapacityWords.Resource(lowest.Resource)} at {NumberFormat.Short(lowest.Tps)}";
         }
         int below = scenario.Ceilings.Count(c => c.Tps < claimed);
         return below == all && all > 1 ? $"{ceilings}, all below the claim" : below == 0 ? $"{ceilings}, none below the claim"

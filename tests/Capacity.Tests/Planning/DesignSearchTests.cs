@@ -45,7 +45,7 @@ public sealed class DesignSearchTests
     public void A_fixed_key_keeps_its_value(string key, string part)
     {
         Plan Cheapest(params string[] keys) =>
-            new Planner(Small("storage: { cache: 8MB }"), [3, 2], new PlanTarget(4_000, []), new PlanRules { Fixed = keys })
+            new Planner(Small("storage: { cache: 64MB }"), [3, 2], new PlanTarget(30_000, []), new PlanRules { Fixed = keys })
                 .Find(PlanAim.Cheapest);
         Assert.Contains(Cheapest().Changes, c => c.Path.Contains(part, StringComparison.Ordinal));
         Assert.Equal(PlanOutcome.Reached, Cheapest(key).Outcome);

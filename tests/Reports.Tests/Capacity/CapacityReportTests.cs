@@ -230,7 +230,8 @@ public sealed partial class CapacityReportTests : IDisposable
         StudyView view = View(SampleStudies.Options);
         string twin = CapacityMarkdown.Render(view);
 
-        Assert.StartsWith("# Option B, one host (state on disk, 16 cores) sustains 60K TPS", twin, StringComparison.Ordinal);
+        Assert.StartsWith("# Take Option A", twin, StringComparison.Ordinal);
+        Assert.Contains("\n## Option B, one host (state on disk, 16 cores) sustains 60K TPS", twin, StringComparison.Ordinal);
         foreach (ReportTable table in CapacityPage.Tables(view))
             Assert.Contains($"## {CapacityMarkdown.Escape(table.Finding)}\n", twin, StringComparison.Ordinal);
         Assert.All(twin.Split('\n').Where(l => l.StartsWith("| ", StringComparison.Ordinal)),

@@ -16,6 +16,7 @@ public class CapacityTextTests
                 "  Option A             go     78K (59K–98K) TPS, p95 / p99 67 / 94 ms at 70 %, host cores first; planned 50K",
                 "  Option B, one host   go if  60K (45K–75K) TPS, p95 / p99 67 / 94 ms at 70 %, host cores first; if inputs are as stated: the low end, 45K, is below the planned 50K; if validator containers get more memory: 7 % free",
                 "  Option B as written  no     does not fit: validator-container-1 needs 1,651 MB before the first transaction; its limit is 384 MB.",
+                "  Take Option A: it sustains 78K TPS, and 50K are planned.",
                 "  Arithmetic and simulation agree on the order.",
                 "  One of six claims is met.",
                 "  61 probes, 70 min of virtual time in 8 min; trace 9f3a61c07be2d415",

@@ -43,7 +43,7 @@ public class VerdictTests
     }
 
     [Fact]
-    public void The_knee_is_compared_with_the_lowest_ceiling_that_limits_commits()
+    public void The_knee_is_compared_with_the_lowest_ceiling_even_if_it_does_not_limit_commits()
     {
         ScenarioCapacity b = SampleStudies.Drawn(0).Scenarios[0];
         Ceiling low = b.Ceilings[0] with { Resource = Resources.BusinessCpu, Tps = 10, BoundsCommits = false };
@@ -51,10 +51,10 @@ public class VerdictTests
         var view = StudyView.Of(SampleStudies.Options with { Scenarios = [b with { Ceilings = [low, next] }], Claims = [] },
             CapacityReportOptions.Default);
 
-        Assert.EndsWith("two ceilings, the lowest that limits commits: admission cores at 20", CapacityFindings.Ladder(view.Subject!),
+        Assert.EndsWith("two ceilings, the lowest business cores at 10", CapacityFindings.Ladder(view.Subject!),
             StringComparison.Ordinal);
         Assert.Equal(["Business cores*", "Admission cores"], CapacityTables.Ceilings(view.Subject!).Rows.Select(r => r[0]));
-        Assert.Contains("admission cores", CapacityTables.Order(view).Rows[0]);
+        Assert.Contains("business cores", CapacityTables.Order(view).Rows[0]);
     }
 
     [Fact]
