@@ -37,7 +37,8 @@ public static class DesignWords
         }
         return (answer.Designs.Count == 1 ? "One design reaches the target, for " : $"{NumberFormat.Word(answer.Designs.Count)} designs "
             + "reach the target, from ") + $"{Price(least)}. The scenario costs {NumberFormat.Count(first.PriceNow)}"
-            + (answer.LimitNow is { } now && now.Tps < first.Target.Tps ? $" and reaches at most {Rate(now.Tps)}." : ".");
+            + (answer.LimitNow is not { } now || now.Tps >= first.Target.Tps ? "."
+                : now.Resource == Resources.Memory ? " and does not fit its memory." : $" and reaches at most {Rate(now.Tps)}.");
     }
 
     /// <summary>What must hold beside the target; empty if nothing.</summary>

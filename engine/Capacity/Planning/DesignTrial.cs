@@ -59,8 +59,7 @@ public sealed record DesignTrial(
             failure = $"after {NumberFormat.Span(end.Seconds)}, {end.Cause}";
         if (failure is not null || rules.Survive is not { } unit)
             return new DesignTrial(run.Experiment, run.Result, horizon, [], failure);
-        LossTrial[] losses = await Task.WhenAll(Victims(run, unit).Select(v => LoseAsync(runner, run, target, v, cancellation)))
-            .ConfigureAwait(false);
+        LossTrial[] losses = await LoseEachAsync(runner, run, target, unit, cancellation).ConfigureAwait(false);
         return new DesignTrial(run.Experiment, run.Result, horizon, losses,
             losses.Where(l => l.Failure is not null).Select(l => $"after the loss of {l.Lost}, {l.Failure}").FirstOrDefault());
     }
@@ -77,17 +76,28 @@ public sealed record DesignTrial(
         return Tolerance.Kinds(Tolerance.Without(run.Experiment, leading), unit).Select(u => u.Key).Prepend(leading.Key);
     }
 
-    /// <summary>The unit stays down. A design with little headroom needs long to work off its backlog, so it gets a second, longer
-    /// chance.</summary>
-    private static async Task<LossTrial> LoseAsync(
-        IProbeRunner runner, SteadyRun whole, PlanTarget target, string victim, CancellationToken cancellation)
+    /// <summary>A design with little headroom needs long to work off its backlog, so it gets a second, longer chance. Whether it then
+    /// recovers at all can depend on the instant of the loss, so it must also do so with other seeds.</summary>
+    private static async Task<LossTrial[]> LoseEachAsync(
+        IProbeRunner runner, SteadyRun whole, PlanTarget target, LossUnit unit, CancellationToken cancellation)
     {
         var recovery = Duration.FromSeconds(Math.Ceiling(4 + (6 * whole.Experiment.Consensus.ElectionTimeoutMax.Seconds)));
-        LossTrial trial = await LoseAsync(runner, whole, target, victim, recovery, cancellation).ConfigureAwait(false);
-        return trial.Failure is null || trial.CommittedTps < LoadShares.CarriedByPlan * target.Tps ? trial
-            : await LoseAsync(runner, whole, target, victim, recovery * 3L, cancellation).ConfigureAwait(false);
+        Task<LossTrial[]> Lose(IEnumerable<string> victims, Duration time, params ulong[] seeds) => Task.WhenAll(
+            from victim in victims
+            from offset in seeds
+            select LoseAsync(runner, whole with { Experiment = whole.Experiment with { Seed = whole.Experiment.Seed + offset } }, target,
+                victim, time, cancellation));
+        LossTrial[] first = await Lose(Victims(whole, unit), recovery, 0).ConfigureAwait(false);
+        string[] slow = [.. first.Where(l => l.Failure is not null).Select(l => l.Lost)];
+        if (slow.Length == 0 || first.Any(l => l.CommittedTps < LoadShares.CarriedByPlan * target.Tps && l.Failure is not null))
+            return first;
+        LossTrial[] second =
+            [.. first.Where(l => l.Failure is null), .. await Lose(slow, recovery * 3L, 0).ConfigureAwait(false)];
+        return second.Any(l => l.Failure is not null) ? second
+            : [.. second, .. await Lose(slow, recovery * 3L, 1, 2, 3).ConfigureAwait(false)];
     }
 
+    /// <summary>The unit stays down.</summary>
     private static async Task<LossTrial> LoseAsync(
         IProbeRunner runner, SteadyRun whole, PlanTarget target, string victim, Duration recovery, CancellationToken cancellation)
     {

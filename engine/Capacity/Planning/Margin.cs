@@ -35,7 +35,8 @@ public sealed record Margin(double Headroom)
     /// <param name="run">The run in which it failed.</param>
     public Margin? After(ExperimentDefinition design, RunResult run)
     {
-        string[] tight = [.. Tight.Union(run.Containers.SelectMany(c => BusyIn(c, design)))];
+        string[] stalled = run.Storage.StallMs > 0 ? [Resources.Checkpoints, Resources.StoreMerging] : [];
+        string[] tight = [.. Tight.Union(run.Containers.SelectMany(c => BusyIn(c, design))).Union(stalled)];
         return tight.Length > Tight.Count ? this with { Tight = tight }
             : Steps.Where(step => step > Headroom).Select(step => this with { Headroom = step }).FirstOrDefault();
     }

@@ -17,7 +17,7 @@ public sealed class PlanRun
     /// change.</summary>
     private const double BudgetShare = 1.25;
 
-    private const int AttemptsMax = 5;
+    private const int AttemptsMax = 6;
 
     private static readonly double[] Multiples = [0.25, 0.5, 1.25, 1.5, 2, 3, 5, 10];
 

@@ -1,0 +1,45 @@
+# A projection: nobody has run this design at full speed. It is the cheapest design that this command confirms with the reference costs:
+#   aurigraph-sim plan option-b --target "1M/s, finality.p95 < 200ms" --survive container --fix "deployment.containers[*].follow" \
+#     --set storage.state=memory --set storage.checkpointInterval=5s --set storage.nonces=ordered
+# It holds only for the workload below, which Option B's source leaves open. Each validator writes its log on one thread, which limits the
+# design to 1.12M transactions a second; larger transactions or signatures lower that limit.
+schema: aurigraph.sim/1
+name: million
+description: A projected design for 1.0M transactions a second, 8 nodes, that survives the loss of any one container
+warmup: 3s
+duration: 10s
+drain: 10s
+
+deployment:
+  containers:
+    - { role: validator, count: 3, cores: 4, memory: 512MB }
+    - { role: business, count: 3, cores: 49, memory: 1024MB }
+    - { role: slim, count: 2, cores: 2, memory: 256MB, storage: { writeBuffer: 32MB } }
+
+network:
+  nic: 25Gbps
+  default:
+    latency: { value: 0.25ms, range: [0.1ms, 0.25ms], source: "guess: half of the round trips of 0.2 to 0.5 ms between idle servers in one hall" }
+  window: 37MB
+
+consensus: { electionTimeout: 120ms, heartbeat: 40ms, heartbeatJitter: 5ms, appendDelay: 10ms }
+batching: { maxDelay: 10ms }
+mempool: { maxBytes: 73MB }
+
+workload:
+  stages:
+    - { rate: 0/s, for: 1s }
+    - { rampTo: 1M/s, over: 1s }
+    - { rate: 1M/s, for: rest }
+  accounts: { count: 1M }
+  transactionSize: 250B
+  client: { failover: true }
+
+crypto: { scheme: ed25519, verify: ingress }
+storage: { state: memory, checkpointInterval: 5s, nonces: ordered, writeBuffers: 1 }
+costs: { base: unknown-disk, diskBandwidth: 8GB/s, diskSyncLatency: 100us }
+
+thresholds:
+  - lost == 0
+  - committedTps >= 990K
+  - finality.p95 < 200ms
