@@ -14,6 +14,9 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
     /// <summary>What else runs on the hosts.</summary>
     public IReadOnlyList<Reservation> Infrastructure { get; init; } = [];
 
+    /// <summary>Whether each node has a process of its own.</summary>
+    public bool IsProcessPerNode { get; init; }
+
     /// <summary>Period of a CPU quota; positive.</summary>
     public Duration QuotaPeriod { get; init; } = Duration.FromMilliseconds(100);
 

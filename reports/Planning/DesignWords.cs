@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
@@ -29,6 +30,11 @@ public static class DesignWords
             return (answer.IsOutOfTime ? "No design was found in time." : answer.First.Obstacle is null
                 ? "No simulation confirms a design for the target." : "No design reaches the target.") + reached;
         }
+        if (!answer.IsReached)
+        {
+            return first.Trial is null ? "No design was confirmed in time; these are only calculated."
+                : $"No design lasts for the horizon: the first {Horizon(first.Trial.Horizon)}.";
+        }
         double least = answer.Designs.Min(d => d.PricePlanned);
         if (first.Outcome == PlanOutcome.AlreadyMet)
         {
@@ -58,7 +64,7 @@ public static class DesignWords
     internal static string Equipment(ExperimentDefinition design) => string.Join(", ", new[]
     {
         design.Deployment.Hosts.Count == 0 ? "" : $"{Counted.Of(design.Deployment.Hosts.Count, "host")} with "
-            + Counted.Of(design.Deployment.Hosts.Sum(h => h.Cores), "core"),
+            + $"{Counted.Of(design.Deployment.Hosts.Sum(h => h.Cores), "core")} in all",
         design.Network.Nic.IsUnlimited ? "" : $"NICs of {NumberFormat.BitRate(design.Network.Nic.BitsPerSecond)}",
         design.Costs.DiskBandwidth.IsUnlimited ? "" : $"disks of {NumberFormat.ByteRate(design.Costs.DiskBandwidth.BytesPerSecond)}",
         design.Storage.IsOnDisk ? "accounts on disk" : "balances in memory",
@@ -97,11 +103,15 @@ public static class DesignWords
             + $", and the target holds again within {NumberFormat.Span(trial.Losses.Max(l => l.Recovery.Seconds))}; clients send up to "
             + $"{NumberFormat.Short(trial.Losses.Max(l => l.Unanswered))} transactions again";
 
+    /// <summary>How long a load holds, without the markup of a terminal.</summary>
+    internal static string Horizon(HorizonVerdict? horizon) => horizon?.Sentence.Replace("`", "", StringComparison.Ordinal) ?? "";
+
     internal static string GivesUp(Plan design) => design.GivesUp.Count == 0 ? "nothing" : string.Join("; ", design.GivesUp);
 
     /// <summary>The limit that is left when everything is bought.</summary>
     internal static string Obstacle(Plan plan) => (plan.Chances, plan.Obstacle!) switch
     {
+        (_, { Resource: "tolerance" } o) => o.Formula,
         (null, var o) => $"forbidden by the law `{o.Law}` ({o.Resource}): {o.Formula}",
         ({ IsForbidden: true } never, var o) => $"forbidden for all tried inputs (0 of {never.Draws} draws reach it); with the inputs as "
             + $"stated, by the law `{o.Law}` ({o.Resource}): {o.Formula}",

@@ -43,8 +43,11 @@ public static class PlanText
     {
         if (answer.IsOutOfTime)
             yield return "the search ran out of time, so this is the best so far; raise --time-limit";
-        if (answer is { IsReached: false, Designs: [{ Trial.Horizon: { Holds: false } horizon }, ..] })
-            yield return $"none lasts for the horizon: the first {horizon.Sentence}";
+        if (answer.Designs is [{ Trial.Horizon: { Holds: false } horizon }, ..])
+        {
+            yield return $"the first design {horizon.Sentence}" + string.Concat(horizon.Disks.Where(d => d.Bytes > d.Size).Take(1)
+                .Select(d => $"; for {NumberFormat.Span(horizon.Horizon.Seconds)}, {d.Owner} needs {NumberFormat.Bytes(d.Bytes)}"));
+        }
         if (answer.First.Obstacle is { } obstacle)
         {
             yield return $"with everything bought, {DesignWords.Obstacle(answer.First)}";
@@ -63,7 +66,7 @@ public static class PlanText
         ("nodes", DesignWords.Shape(design.Experiment)), ("with", DesignWords.Equipment(design.Experiment)),
         ("gives up", DesignWords.GivesUp(design)), ("highest", DesignWords.Limit(design)), ("90 % range", DesignWords.Interval(design)),
         ("draws", DesignWords.Chances(design.Chances)), ("simulation", DesignWords.Simulation(design.Trial)),
-        ("after a loss", DesignWords.Losses(design.Trial)), ("horizon", design.Trial?.Horizon?.Sentence ?? ""),
+        ("after a loss", DesignWords.Losses(design.Trial)), ("horizon", DesignWords.Horizon(design.Trial?.Horizon)),
     }.Where(fact => fact.Text.Length > 0);
 
     private static IEnumerable<string> Overview(PlanAnswer answer) => TextTable.Lines("lrrrll", answer.Designs.Select(d => new[]

@@ -60,7 +60,8 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
                 + "window; no transaction due in the window became final.",
             RunFinding.NodesBehind => $"{system} committed {NumberFormat.Short(t.CommittedTps)} TPS, 95 % of it final within "
                 + $"{Bound.Of(result.Finality, "p95")}, but {NodesBehind.Of(result)!.Clause}.{NotFinal(result)}",
-            _ => Carried(result, system),
+            _ => Carried(result, system) + (result.FullDisks is [var full, ..]
+                ? $" But the disk of {full.Owner} was full after {NumberFormat.Span(full.Seconds)}." : ""),
         };
     }
 

@@ -22,7 +22,7 @@ network:
     latency: { value: 0.25ms, range: [0.1ms, 0.25ms], source: "guess: half of the round trips of 0.2 to 0.5 ms between idle servers in one hall" }
   window: 37MB
 
-consensus: { electionTimeout: 120ms, heartbeat: 40ms, heartbeatJitter: 5ms, appendDelay: 10ms }
+consensus: { electionTimeout: 120ms, heartbeat: 40ms, heartbeatJitter: 5ms, appendDelay: 10ms, dissemination: leader }
 batching: { maxDelay: 10ms }
 mempool: { maxBytes: 73MB }
 

@@ -39,7 +39,6 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
         List<Container> containers = [];
         List<int> counts = [];
         Dictionary<NodeRole, (int Containers, int Nodes)> made = [];
-        bool isProcessPerNode = Entries.Any(c => c.Processes > 1);
         foreach ((int index, Container model) in Entries.Index())
         {
             (int count, int nodes) = shapeOf(index);
@@ -48,7 +47,7 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
             {
                 (int before, int numbered) = made.GetValueOrDefault(model.Role);
                 made[model.Role] = (before + 1, numbered + nodes);
-                containers.Add(Holding(model, nodes, isProcessPerNode ? nodes : 1) with
+                containers.Add(Holding(model, nodes, Experiment.Deployment.IsProcessPerNode ? nodes : 1) with
                 {
                     Id = $"{model.Role.ToString().ToLowerInvariant()}-container-{before + 1}",
                     Nodes = [.. Enumerable.Range(numbered + 1, nodes).Select(k => new NodeId(model.Role, k))],

@@ -104,6 +104,10 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
             || repair.Of(keepsHardware ? chosen : Sizing.Stripped(chosen, space.Rules.Prices), priceMax) is not var (design, lacks))
             return null;
         ExperimentDefinition experiment = design.Experiment;
+        // Only a fixed host can be too small.
+        Deployment placed = experiment.Deployment;
+        if (placed.Containers.Any(c => placed.HostOf(c) is { } host && (c.Cores > host.Cores || c.Memory > host.Memory)))
+            return null;
         var floor = LatencyFloor.Of(experiment, target.Tps);
         double miss = lacks.Values.Concat(target.FinalityLimits.Select(l => _stretch * floor.Finality(l.Share) / Math.Max(1e-9, l.Seconds)))
             .Where(use => use > 1).Sum(Math.Log);

@@ -51,19 +51,21 @@ internal sealed class DesignSpace
         return Admitting(Chosen(choice)) <= Math.Max(8, 2 * Admitting(design));
     }
 
-    /// <summary>The design of a choice; null if it tolerates too little.</summary>
+    /// <summary>The design of a choice; null if it tolerates too little, or lacks a node that a link names.</summary>
     /// <param name="choice">The index of an option for each axis.</param>
     public Design? At(int[] choice)
     {
-        Design design = Chosen(choice);
-        if (Rules.Survive is not null && !Scenario.Workload.ToLeader)
-            design = design.With(e => e with { Workload = e.Workload with { FailsOver = true } });
-        design = Hold(design);
-        return Intolerance(design.Experiment) is null ? design : null;
+        Design design = Held(choice);
+        IEnumerable<NodeId> linked = Scenario.Network.Links.SelectMany(l => new[] { l.From, l.To })
+            .SelectMany(name => NodeId.TryParse(name, out NodeId node) ? [node] : Array.Empty<NodeId>());
+        return Intolerance(design.Experiment) is null && !linked.Except(design.Experiment.Deployment.AllNodes).Any() ? design : null;
     }
 
     /// <summary>Whether the scenario, or a design with few nodes, tolerates enough.</summary>
     public bool HasTolerantDesign() => At(new int[_axes.Length]) is not null || At(Lean) is not null;
+
+    /// <summary>Why even a design that is shaped for it tolerates too little; null if it tolerates enough.</summary>
+    public string? LeanIntolerance() => Intolerance(Held(Lean).Experiment);
 
     /// <summary>Gives the fixed keys the values of the scenario.</summary>
     public Design Hold(Design design) =>
@@ -85,6 +87,9 @@ internal sealed class DesignSpace
     /// <summary>The design as it must carry the target: whole, and after each kind of loss that it must survive.</summary>
     public IEnumerable<ExperimentDefinition> Conditions(ExperimentDefinition design) => Rules.Survive is not { } unit ? [design]
         : Tolerance.Kinds(design, unit).Select(u => Tolerance.Without(design, u)).Prepend(design);
+
+    private Design Held(int[] choice) => Hold(Rules.Survive is null || Scenario.Workload.ToLeader ? Chosen(choice)
+        : Chosen(choice).With(e => e with { Workload = e.Workload with { FailsOver = true } }));
 
     private Design Chosen(int[] choice) => _axes.Index().Aggregate(Now, (changed, axis) => axis.Item[choice[axis.Index]](changed));
 

@@ -13,6 +13,8 @@ public sealed record Margin(double Headroom)
     private const double Busy = 0.7;
 
     private static readonly double[] Steps = [0.05, 0.12, 0.3, 1];
+    private static readonly string[] OfDisks = [Resources.DiskBandwidth, Resources.StreamDisk];
+    private static readonly string[] OfStores = [Resources.Checkpoints, Resources.StoreMerging];
 
     private static readonly string[] OfNics =
     [
@@ -35,10 +37,17 @@ public sealed record Margin(double Headroom)
     /// <param name="run">The run in which it failed.</param>
     public Margin? After(ExperimentDefinition design, RunResult run)
     {
-        string[] stalled = run.Storage.StallMs > 0 ? [Resources.Checkpoints, Resources.StoreMerging] : [];
-        string[] tight = [.. Tight.Union(run.Containers.SelectMany(c => BusyIn(c, design))).Union(stalled)];
+        string[] tight = [.. Tight.Union(run.Containers.SelectMany(c => BusyIn(c, design))).Union(run.Storage.StallMs > 0 ? OfStores : [])];
         return tight.Length > Tight.Count ? this with { Tight = tight }
             : Steps.Where(step => step > Headroom).Select(step => this with { Headroom = step }).FirstOrDefault();
+    }
+
+    /// <summary>The margin to try if no design has a larger <see cref="Headroom"/>: more of all that money buys. Null if this is
+    /// it.</summary>
+    public Margin? Generous()
+    {
+        string[] tight = [.. Tight.Union([.. OfNics, .. Enum.GetValues<NodeRole>().Select(CoresOf), .. OfDisks, .. OfStores])];
+        return tight.Length > Tight.Count ? this with { Tight = tight } : null;
     }
 
     /// <summary>Whether a resource is a NIC.</summary>
@@ -52,6 +61,6 @@ public sealed record Margin(double Headroom)
     [
         .. design.Deployment.Containers.Where(c => c.Id == figures.Id && figures.CpuUtilisation >= Busy).Select(c => CoresOf(c.Role)),
         .. Math.Max(figures.EgressUtilisation, figures.IngressUtilisation) < Busy ? [] : OfNics,
-        .. figures.DiskUtilisation < Busy ? Array.Empty<string>() : [Resources.DiskBandwidth, Resources.StreamDisk],
+        .. figures.DiskUtilisation < Busy ? [] : OfDisks,
     ];
 }

@@ -121,7 +121,7 @@ public sealed class Planner
         bool Tolerates(PlanRules rules) => new DesignSpace(_space.Now, Target, rules).HasTolerantDesign();
         return Rules.Survive is { } unit && !Tolerates(Rules) && Tolerates(Rules with { Fixed = [] })
             ? (Rules.Fixed.FirstOrDefault(key => Tolerates(Rules with { Fixed = [.. Rules.Fixed.Except([key])] })) ?? Rules.Fixed[0],
-                $"{_space.Intolerance(now)}, which contradicts --survive {Tolerance.Word(unit)}")
+                $"{_space.LeanIntolerance()}, which contradicts --survive {Tolerance.Word(unit)}")
             : null;
     }
 
@@ -149,7 +149,11 @@ public sealed class Planner
     private PlanObstacle Obstacle(Candidate? closest, double headroom)
     {
         if (closest is null)
-            return new PlanObstacle("quorum", "tolerance", 0, $"{_space.Intolerance(_space.Now.Experiment)}, and no design changes that");
+        {
+            return new PlanObstacle("tolerance", "tolerance", 0, _space.LeanIntolerance() is { } cause
+                ? $"{cause}; a search moves no container to another host or region, so add an entry of `deployment.containers` there"
+                : "a fixed host is too small for its containers; fix fewer keys");
+        }
         ExperimentDefinition design = closest.Design.Experiment;
         Ceiling? lowest = Lowest(design);
         if ((lowest is null || lowest.Tps >= Target.Tps * (1 + headroom)) && TooSlow(design, Target, headroom) is { } slow)

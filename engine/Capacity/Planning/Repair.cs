@@ -17,8 +17,6 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
     /// <summary>A purchase that leaves a resource overloaded must lower its use to this share.</summary>
     private const double Progress = 0.98;
 
-    private const long BufferBytesMax = 4_096_000_000;
-
     /// <summary>Cores are bought last, because larger caches and buffers save CPU time.</summary>
     private static readonly string[] OfCores =
     [
@@ -173,16 +171,21 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
     private static bool Misses(Design design, Container container) =>
         container.Role != NodeRole.Slim && StoreModel.Of(design.Experiment, container).DiskReadsPerTransaction > 0;
 
-    /// <summary>Ever larger checkpoints, in which more changes hit the same accounts. Write buffers and memory both limit them.</summary>
-    private static IEnumerable<Design> Buffers(Design design)
+    /// <summary>Ever larger checkpoints, in which more changes hit the same accounts. Write buffers and memory both limit them.
+    /// Beyond the transactions of one interval, only an overload would fill them.</summary>
+    private IEnumerable<Design> Buffers(Design design)
     {
-        for (int step = 0; step < 6 && design.Experiment.Storage.Engine != StateEngine.Memory; step++)
+        for (int step = 0; step < 6 && design.Entries.Any(c => Grows(design.Experiment, c)); step++)
         {
             ExperimentDefinition before = design.Experiment;
-            yield return design = design.WithContainers(c => c.Role == NodeRole.Slim || c.WriteBuffer.Bytes >= BufferBytesMax ? c
+            yield return design = design.WithContainers(c => !Grows(before, c) ? c
                 : IsLimitedByMemory(before, c) ? c with { Memory = Sizing.Memory(2.0 * c.Memory.Bytes) }
                 : c with { WriteBuffer = c.WriteBuffer * 2L });
         }
+
+        bool Grows(ExperimentDefinition e, Container c) => c.Role != NodeRole.Slim && e.Storage.Engine != StateEngine.Memory
+            && (e.Storage.WritesWholeCheckpoints
+                || StoreModel.Of(e, c).CheckpointTransactionsMax < tps * StoreModel.CheckpointInterval.Seconds);
 
         static bool IsLimitedByMemory(ExperimentDefinition e, Container c) => e.Storage.WritesWholeCheckpoints
             || ProcessBudget.StateBufferOf(e, c).Bytes * c.Nodes.Count < 0.99 * (c.WriteBuffer * c.WriteBuffers).Bytes * c.Processes;

@@ -30,7 +30,7 @@ internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string
         return design.WithContainers(c => c with { Cores = Math.Min(1, c.Cores), Memory = Memory(0) })
             .WithHosts((h, _) => h with
             {
-                Cores = 1,
+                Cores = Math.Min(2, h.Cores),
                 Memory = Memory(0),
                 Nic = h.Nic is { } own && Shrinks(own, nic) ? nic : h.Nic,
                 Disk = h.Disk is { Bandwidth: { } speed } && Shrinks(speed, disk)
@@ -48,7 +48,7 @@ internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string
         return new ByteCount(Math.Max(1, (long)Math.Ceiling(Math.Min(bytes, MemoryBytesMax) / step)) * step);
     }
 
-    /// <summary>Adds memory.</summary>
+    /// <summary>Adds memory, and makes each host as large as its containers.</summary>
     /// <param name="design">The design.</param>
     /// <param name="isTrusted">Whether a container keeps its memory if it holds no more than it does in the scenario, and that
     /// fits.</param>
@@ -66,7 +66,8 @@ internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string
             long[] limits = [0, .. deployment.Containers.Where(c => c.Host == host.Id).Select(c => c.Memory.Bytes)];
             long all = limits.Sum() + deployment.Infrastructure.Where(i => i.Host == host.Id).Sum(i => i.Memory.Bytes);
             bool fits = isTrusted && HostCapacity.MissingMemory(deployment, index) == 0 && limits.Max() <= host.Memory.Bytes;
-            return fits || all <= host.Memory.Bytes ? host : host with { Memory = Memory(all) };
+            double cores = deployment.Containers.Where(c => c.Host == host.Id).Select(c => c.Cores).DefaultIfEmpty().Max();
+            return host with { Cores = OfHost(host, cores), Memory = fits || all <= host.Memory.Bytes ? host.Memory : Memory(all) };
         });
     }
 
@@ -96,11 +97,15 @@ internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string
         }
         return design.WithContainers(c => c with { Cores = Enough(c.Cores, ofKind[KindOf(c)]) }).WithHosts((host, h) => host with
         {
-            Cores = (int)Enough(host.Cores, ofHost[h] + whole.Deployment.Infrastructure.Where(i => i.Host == host.Id).Sum(i => i.Cores)),
+            Cores = OfHost(host, ofHost[h] + whole.Deployment.Infrastructure.Where(i => i.Host == host.Id).Sum(i => i.Cores)),
         });
     }
 
     private static (NodeRole, int) KindOf(Container container) => (container.Role, container.Nodes.Count);
+
+    /// <summary>Hardware threads may come in pairs.</summary>
+    private int OfHost(Host host, double needed) =>
+        needed <= host.Cores ? host.Cores : 2 * (int)Math.Ceiling(Enough(host.Cores, needed) / 2);
 
     private double Enough(double cores, double needed) =>
         needed <= cores ? cores : Math.Max(cores, Math.Min(space.Rules.Prices.CoresMax, Math.Ceiling(needed * (1 - 1e-9))));

@@ -365,6 +365,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         ports.Probe.On(new Applied(settings.Self, entry.Index, (entry.Payload as BatchPayload)?.Reference, !applied, _book.Hash));
         if (applied)
             _checkpoints.OnChanged(StateBytesOf(entry));
+        if (entry.Payload is ConfigurationChange)
+            _checkpoints.OnMembersChanged();
         return result;
     }
 

@@ -16,6 +16,7 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
     private VirtualTime _beganAt = settings.WholeCheckpointEntries is null ? default : ports.Clock.Now;
     private int _changedEntries;
     private long _changedBytes;
+    private bool _hasNewMembers;
 
     // Above 0 exactly while a checkpoint is being written. These bytes still occupy the write buffers.
     private long _writingBytes;
@@ -23,8 +24,8 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
 
     /// <summary>Whether the changes since the last checkpoint began take half of the room that changes have until they are
     /// durable.</summary>
-    public bool IsHalfFull =>
-        settings.WholeCheckpointEntries is { } entries ? _changedEntries >= entries : _changedBytes >= settings.StateBuffer.Bytes / 2;
+    public bool IsHalfFull => settings.WholeCheckpointEntries is { } entries
+        ? _hasNewMembers || _changedEntries >= entries : _changedBytes >= settings.StateBuffer.Bytes / 2;
 
     /// <summary>Whether the next checkpoint should begin.</summary>
     public bool IsDue => ports.Clock.Now - _beganAt >= settings.CheckpointInterval || IsHalfFull
@@ -38,8 +39,18 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
     /// <summary>Counts an entry that has changed the state.</summary>
     public void OnChanged(long bytes) => (_changedBytes, _changedEntries) = (_changedBytes + bytes, _changedEntries + 1);
 
+    /// <summary>Makes a whole checkpoint due. Snapshots are read from the last one, and a node that joins refuses a snapshot in which it is
+    /// no member.</summary>
+    public void OnMembersChanged()
+    {
+        if (settings.WholeCheckpointEntries is null)
+            return;
+        OnChanged(1);
+        _hasNewMembers = true;
+    }
+
     /// <summary>Forgets the changes of a state that a snapshot replaces. A checkpoint that is being written still completes.</summary>
-    public void DropChanges() => (_changedBytes, _changedEntries) = (0, 0);
+    public void DropChanges() => (_changedBytes, _changedEntries, _hasNewMembers) = (0, 0, false);
 
     /// <summary>Begins a checkpoint, unless one is being written or nothing has changed. The owner gets a
     /// <see cref="CheckpointDurable"/>.</summary>

@@ -25,7 +25,15 @@ internal static class ProposedChange
         double planned = scenario.Experiment.Workload.PeakRate;
         double knee = capacity.Knee?.Mid ?? 0;
         double target = planned > knee ? planned : 2 * knee;
-        Plan plan = new PlanStudy(scenario, new PlanTarget(target, conditions)).Find(Headroom);
+        Plan plan;
+        try
+        {
+            plan = new PlanStudy(scenario, new PlanTarget(target, conditions)).Find(Headroom);
+        }
+        catch (CapacityException problem)
+        {
+            return $"none was found. {problem.Message}.";
+        }
         string to = planned > knee
             ? $"To the planned {NumberFormat.Short(target)} TPS: "
             : $"The planned load is sustained. To grow further, to {NumberFormat.Short(target)} TPS (twice the knee): ";

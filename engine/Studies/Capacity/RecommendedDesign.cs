@@ -30,8 +30,17 @@ internal static class RecommendedDesign
             Horizon = horizon,
             Deadline = cancellation,
         };
-        PlanAnswer answer =
-            await new PlanRun(scenario, new PlanTarget(planned, study.Conditions), rules, jobs).FindCheapestAsync().ConfigureAwait(false);
+        var search = new PlanRun(scenario, new PlanTarget(planned, study.Conditions), rules, jobs);
+        PlanAnswer answer;
+        try
+        {
+            answer = await search.FindCheapestAsync().ConfigureAwait(false);
+        }
+        catch (CapacityException problem)
+        {
+            display?.Say($"No design is recommended. {problem.Message}.");
+            return study;
+        }
         if (cancellation.IsCancellationRequested)
             return study with { Partial = true };
         Plan? design = answer.Designs.Count > 0 ? answer.Designs[0] : answer.Nearest;

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Units;
@@ -27,7 +28,7 @@ internal static class DesignFile
         string[] settings =
         [
             .. scenario.Reading.Draws!.Inputs.Where(i => plan.Decided.Contains(i.Path)).Select(i => $"{i.Path}={i.Nominal}"),
-            .. plan.Changes.Select(c => c.Setting), .. scenario.Experiment.Faults.Count > 0 ? ["faults=[]"] : Array.Empty<string>(),
+            .. plan.Changes.Select(c => c.Setting), .. Dropped(scenario.Experiment, plan.Experiment),
             name is null ? $"name='{own}'" : $"name='{own[..Math.Min(own.Length, 80)]}-{name}'",
             $"description=A design for {NumberFormat.Short(plan.Target.Tps)} transactions a second, as projected by the search",
             $"warmup={quiet + DesignTrial.Warmup}", $"duration={Window}",
@@ -40,6 +41,17 @@ internal static class DesignFile
     /// <summary>The text of a design's scenario for a file at a path.</summary>
     public static string Text(ScenarioReading design, string path) =>
         $"{Mark} It is a projection: nobody has run it on real hardware.\n{Portable(design, path)}";
+
+    /// <summary>What belongs to the scenario's own run or to its own nodes.</summary>
+    private static IEnumerable<string> Dropped(ExperimentDefinition scenario, ExperimentDefinition design)
+    {
+        if (scenario.Faults.Count > 0)
+            yield return "faults=[]";
+        if (scenario.Workload.Trace is not null)
+            yield return "workload.arrival=poisson";
+        if (scenario.Live.Addresses.Count > 0 && !scenario.Deployment.AllNodes.SequenceEqual(design.Deployment.AllNodes))
+            yield return "live.addresses=[]";
+    }
 
     /// <summary>Only the keys that a scenario sets, unless they refer to files that are not found from a path.</summary>
     private static string Portable(ScenarioReading reading, string path) =>

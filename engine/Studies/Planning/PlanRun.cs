@@ -17,9 +17,9 @@ public sealed class PlanRun
     /// change.</summary>
     private const double BudgetShare = 1.25;
 
-    private const int AttemptsMax = 6;
+    private const int AttemptsMax = 8;
 
-    private static readonly double[] Multiples = [0.25, 0.5, 1.25, 1.5, 2, 3, 5, 10];
+    private static readonly double[] Multiples = [0.25, 0.5, 1.25, 1.5, 2, 3, 5, 10, 20, 50, 100, 200, 500, 1_000];
 
     private readonly LoadedScenario _scenario;
     private readonly PlanStudy _study;
@@ -60,8 +60,8 @@ public sealed class PlanRun
         }
         progress?.Show(0.6, "the design with most headroom");
         Plan cheapest = designs.MinBy(d => d.PricePlanned)!;
-        List<Plan> frontier = Frontier(cheapest);
         double budget = Math.Max(BudgetShare * cheapest.PricePlanned, designs.Max(d => Math.Max(d.PriceNow, d.PricePlanned)));
+        List<Plan> frontier = Frontier(cheapest, budget);
         if (frontier.Where(p => p.PricePlanned <= budget && Highest(p) >= 1.15 * designs.Max(Highest)).MaxBy(Highest) is { } roomy)
             designs.Add(await ConfirmAsync(_ => roomy).ConfigureAwait(false));
         progress?.Show(0.9, "uncertain inputs");
@@ -69,11 +69,14 @@ public sealed class PlanRun
         return Answer(designs[0]) with { Designs = designs, Frontier = frontier, Hints = [.. LessTolerant(cheapest)] };
     }
 
-    /// <summary>Finds only the cheapest design, or else that for the highest rate that can be reached.</summary>
+    /// <summary>Finds one design: the cheapest, or else the smallest change, or else that for the highest rate that can be
+    /// reached.</summary>
     /// <exception cref="UnsafeProbeException">A simulation violated a safety property.</exception>
     internal async Task<PlanAnswer> FindCheapestAsync()
     {
         Plan plan = await Task.Run(() => ConfirmAsync(margin => Planner.Find(PlanAim.Cheapest, margin))).ConfigureAwait(false);
+        if (plan.Trial is { IsConfirmed: false })
+            plan = await ConfirmAsync(margin => Planner.Find(PlanAim.SmallestChange, margin)).ConfigureAwait(false);
         if (!Stands(plan))
             return Answer(plan) with { Nearest = await NearestAsync(plan).ConfigureAwait(false) };
         plan = _study.Describe(plan);
@@ -114,6 +117,9 @@ public sealed class PlanRun
         for (int attempt = 0; margin is not null && attempt < AttemptsMax; margin = margin.After(last!.Experiment, last.Trial!.Decisive))
         {
             Plan plan = find(margin);
+            if (plan.Outcome == PlanOutcome.Forbidden && last?.Margin.Generous() is { } generous
+                && generous.Tight.Count > margin.Tight.Count)
+                plan = find(margin = generous);
             if (plan.Outcome == PlanOutcome.Forbidden || _runner is null)
                 return last ?? plan;
             if (last is not null && plan.Changes.SequenceEqual(last.Changes))
@@ -138,16 +144,21 @@ public sealed class PlanRun
         return last!;
     }
 
-    /// <summary>Each rate starts from the design for the one before. The first that cannot be reached ends the list.</summary>
-    private List<Plan> Frontier(Plan cheapest)
+    /// <summary>Each rate starts from the design for the one before. The first that cannot be reached, or costs more than the
+    /// budget, ends the list.</summary>
+    private List<Plan> Frontier(Plan cheapest, double budget)
     {
         List<Plan> frontier = [];
         foreach (double multiple in Multiples.TakeWhile(_ => !Rules.Deadline.IsCancellationRequested))
         {
+            if (multiple > 1 && frontier.Count > 0 && Highest(frontier[^1]) > 1.1 * multiple * Planner.Target.Tps)
+                continue;
             Plan near = multiple > 1.25 && frontier.Count > 0 ? frontier[^1] : cheapest;
             if (Planner.Near(near, multiple * Planner.Target.Tps) is not { } plan)
                 break;
             frontier.Add(plan);
+            if (plan.PricePlanned > budget && multiple >= 2)
+                break;
         }
         return frontier;
     }
@@ -168,7 +179,7 @@ public sealed class PlanRun
             var lower = new PlanRun(_scenario, Planner.Target with { Tps = Planner.Rounded(highest.Value) }, Rules, _runner);
             Plan plan = await lower.ConfirmAsync(margin => lower.Planner.Find(PlanAim.Cheapest, margin)).ConfigureAwait(false);
             if (Stands(plan))
-                return lower._study.Describe(plan, withGuesses: false);
+                return lower._study.Describe(plan);
         }
         return null;
     }

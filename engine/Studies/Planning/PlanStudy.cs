@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
@@ -56,9 +57,11 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
     }
 
     /// <summary>Reads a design as a scenario.</summary>
-    /// <exception cref="InvalidOperationException">It is not a valid scenario.</exception>
+    /// <exception cref="CapacityException">It is not a valid scenario, because another key does not suit the target or the
+    /// design.</exception>
     internal ScenarioReading Read(Plan plan) => DesignFile.Read(scenario, plan) is var reading && reading.IsValid ? reading
-        : throw new InvalidOperationException($"The changes of a plan give an invalid scenario: {reading.Errors[0]}");
+        : throw new CapacityException(scenario.Experiment.Name, $"a design for the target is no valid scenario: {reading.Errors[0].Path}: "
+            + $"{reading.Errors[0].Message}. Change that key with --set, or keep the design from changing it with --fix");
 
     // Plans change entries of `deployment.containers`, so draws with other containers cannot be compared.
     private bool HasThoseContainers(ExperimentDefinition drawn) =>

@@ -27,9 +27,9 @@ internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<D
     public static IEnumerable<DecisionChart> Of(StudyView view)
     {
         Plan? design = Recommendation.DesignOf(view);
-        string at = "at 70 % of the highest load" + (design is null ? "" : "; the design at its target");
-        yield return new("Throughput", "highest load, transactions a second" + (design is null ? "" : "; the design by its ceiling"),
-            RowsOf(view, LedgerMetric.Throughput, "throughput", s => s.Capacity.Knee?.Mid, design?.Limit?.Tps), NumberFormat.Short);
+        string at = "each at 70 % of its own highest load" + (design is null ? "" : "; the design at its target");
+        yield return new("Throughput", "highest load, transactions a second" + (design is null ? "" : "; the design at its target"),
+            RowsOf(view, LedgerMetric.Throughput, "throughput", s => s.Capacity.Knee?.Mid, design?.Target.Tps), NumberFormat.Short);
         yield return new("Finality p95", at, RowsOf(view, LedgerMetric.P95, "finality.p95",
             s => s.Capacity.AtSeventyPercent?.Result.Finality.P95, design?.Trial?.Result.Finality.P95), v => NumberFormat.Milliseconds(v));
         yield return new("Memory per validator node", at, RowsOf(view, LedgerMetric.Memory, "memory.node.validator",
@@ -57,7 +57,8 @@ internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<D
         if (Recommendation.DesignOf(view) is { } design)
         {
             rows.Add(new Row(
-                "Recommended", Recommended, ofDesign, WithError(view.Subject!, ofDesign), isRate ? design.DrawnTps : null, null));
+                "Recommended", Recommended, ofDesign, isRate ? design.HighestTps : WithError(view.Subject!, ofDesign),
+                isRate ? design.DrawnTps : null, null));
         }
         return rows;
     }

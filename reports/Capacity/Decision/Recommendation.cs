@@ -60,10 +60,10 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
             : isGo ? view.Scenarios.Count > 1 ? "It is the cheapest plan that needs no change." : "It needs no change."
             : $"It has {NumberFormat.WordInside(conditions)} {(conditions == 1 ? "condition" : "conditions")}, named below.";
         return new Recommendation(
-            $"Take {chosen.Label}: it sustains {sustained} TPS, and {NumberFormat.Short(subject.Need)} are planned.", why,
+            $"Take {chosen.Label}{(isGo ? "" : ", with conditions")}: it sustains {sustained} TPS, and {NumberFormat.Short(subject.Need)} are planned.", why,
             isGo ? "Nothing." : $"{(chosen.Decision.Verdict == GoVerdict.GoIf ? "Go" : "For its own planned load, no:")} {chosen.Reason}.",
             $"{DesignWords.Price(PriceOf(chosen))}, at guessed prices and without the size of disks.{Prices(view, chosen)}",
-            chosen.Capacity.Horizon is { } horizon ? $"It {horizon.Sentence}." : "", Trusted(chosen.Capacity, null));
+            chosen.Capacity.Horizon is { } horizon ? $"It {DesignWords.Horizon(horizon)}." : "", Trusted(chosen.Capacity, null));
     }
 
     private static Recommendation OfDesign(StudyView view, ScenarioView subject, Plan design)
@@ -72,23 +72,26 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
         string nodes = NumberFormat.Plural(design.Experiment.Deployment.AllNodes.Count(), "node");
         string p95 = design.Trial is { } trial ? $" at p95 {NumberFormat.Milliseconds(trial.Result.Finality.P95)}" : "";
         string take = design.Target.Tps < subject.Need
-            ? $"No design reaches {NumberFormat.Short(subject.Need)} TPS; the nearest has {nodes} and carries {rate}{p95} in simulation."
+            ? $"No design was found for {NumberFormat.Short(subject.Need)} TPS that survives the loss of a container; the nearest "
+                + $"has {nodes} and carries {rate}{p95} in simulation."
             : $"Take the recommended design: {nodes} that carry {rate} TPS{p95} in simulation, for "
                 + $"{DesignWords.Price(design.PricePlanned)}.";
         string loss = DesignWords.Losses(design.Trial) is { Length: > 0 } losses ? $" If a container is lost, {losses}." : "";
+        string disks = design.Trial?.Horizon is { Disks: [_, ..] } outlook
+            ? $": {NumberFormat.Bytes(outlook.Disks.Sum(d => d.Bytes))} for {NumberFormat.Span(outlook.Horizon.Seconds)}" : "";
         return new Recommendation(take, Falls(view, subject),
             $"Run {DesignWords.Shape(design.Experiment)}, with {DesignWords.Equipment(design.Experiment)}. "
                 + (design.GivesUp.Count > 0 ? $"Against {subject.Label}, {DesignWords.GivesUp(design)}. " : "")
                 + $"{FileName} has all keys.",
-            $"{DesignWords.Price(design.PricePlanned)}, at guessed prices and without the size of disks.{Prices(view, null)}",
-            design.Trial?.Horizon is { } horizon ? $"It {horizon.Sentence}.{loss}" : "", Trusted(subject.Capacity, design));
+            $"{DesignWords.Price(design.PricePlanned)}, at guessed prices and without the size of disks{disks}.{Prices(view, null)}",
+            design.Trial?.Horizon is { } horizon ? $"It {DesignWords.Horizon(horizon)}.{loss}" : "", Trusted(subject.Capacity, design));
     }
 
     private static string Falls(StudyView view, ScenarioView subject)
     {
         string planned = $"the planned {NumberFormat.Short(subject.Need)} TPS";
-        string limit = subject.Capacity.Limit is { Kind: LimitKind.Resource }
-            ? $", limited by its {CapacityFindings.FirstLimit(subject)}" : "";
+        string limit = subject.Capacity.Limit is { Kind: LimitKind.Resource, Resources: [var first, ..] }
+            ? $", limited by its {CapacityWords.Resource(first.Resource)}" : "";
         string falls = subject.Capacity.Knee is { } knee ? $"sustains only {NumberFormat.Short(knee.Mid)} of {planned}{limit}"
             : subject.Reason;
         double[] others = [.. view.WithKnee.Where(s => s != subject).Select(s => s.Capacity.Knee!.Mid)];
@@ -111,6 +114,8 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
             ? $" Confirm these first: {string.Join(", ", most.Take(3).Select(g => $"{g.Input.Path} ({g.Input.Nominal})"))}." : "";
         return "It is a projection for this project’s own node; the original software was never measured."
             + (outside is null ? "" : $" It is {LedgerWords.Outside(outside)}.")
-            + (draws is var (reached, all) ? $" It carries the load in {reached} of {all} draws of the uncertain inputs.{guesses}" : "");
+            + (draws is var (reached, all) && (design is not null || scenario.Sustains(need))
+                ? $" It carries the load with the inputs as stated, {(2 * reached < all ? "but in only" : "and in")} "
+                + $"{reached} of {all} draws of the uncertain ones.{guesses}" : "");
     }
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Study;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
@@ -17,7 +18,7 @@ internal static class PlanCommand
         Finds designs that reach a target: the smallest change, the cheapest, and the one with most headroom.
         Searches hardware, placement and settings, and confirms each design by simulation.
 
-        Exit codes: 0 already met or reachable, 2 wrong file or target, 3 forbidden by a law or not confirmed by simulation.
+        Exit codes: 0 already met or reachable, 2 wrong file or target, 3 no design reaches it, is confirmed or holds for --horizon.
         """;
 
     /// <summary>Creates the command.</summary>
@@ -60,6 +61,10 @@ internal static class PlanCommand
             if (folder?.Write(answer, request.Text) is { } written && !request.Json)
                 Terminal.Print(["", $"written: {string.Join(", ", written)}"]);
             return answer.IsReached ? ExitCode.Done : ExitCode.Failed;
+        }
+        catch (CapacityException problem)
+        {
+            return Terminal.Refuse($"aurigraph-sim: {problem.Message}.");
         }
         catch (UnsafeProbeException problem)
         {

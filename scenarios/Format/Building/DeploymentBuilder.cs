@@ -63,6 +63,7 @@ internal static class DeploymentBuilder
         {
             Hosts = [.. values.Readable(DeploymentKeys.Hosts).Select(h => Host(h.Value))],
             Infrastructure = [.. values.Readable(DeploymentKeys.Infrastructure).Select(r => Reservation(r.Value))],
+            IsProcessPerNode = processPerNode,
             QuotaPeriod = values.GetOr(DeploymentKeys.QuotaPeriod, Duration.FromMilliseconds(100)),
         };
     }

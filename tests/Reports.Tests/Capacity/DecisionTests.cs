@@ -26,7 +26,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_design_that_falls_short_is_not_called_a_solution() => Assert.StartsWith("No design reaches 1.0M TPS; the nearest",
+    public void A_design_that_falls_short_is_not_called_a_solution() => Assert.StartsWith("No design was found for 1.0M TPS",
         Recommendation.Of(View(SampleDecisions.Searched(SampleStudies.Options, 800_000)))!.Take, StringComparison.Ordinal);
 
     [Fact]
@@ -34,7 +34,7 @@ public sealed class DecisionTests
     {
         StudyView view = View(SampleStudies.Options);
         Assert.Equal(view.Scenarios.Min(s => s.Decision.Verdict), Recommendation.Chosen(view)!.Decision.Verdict);
-        Assert.StartsWith($"Take {Recommendation.Chosen(view)!.Label}:", Recommendation.Of(view)!.Take, StringComparison.Ordinal);
+        Assert.StartsWith($"Take {Recommendation.Chosen(view)!.Label}", Recommendation.Of(view)!.Take, StringComparison.Ordinal);
     }
 
     [Fact]
