@@ -51,6 +51,6 @@ public sealed partial record PlanRules
     /// <summary>A key without the indexes of its items: <c>deployment.containers[].cores</c>.</summary>
     public static string WithoutIndexes(string key) => Index().Replace(key, "[]");
 
-    [GeneratedRegex(@"\[(\d+|\*)\]")]
+    [GeneratedRegex(@"\[(?:\d+|\*)\]", RegexOptions.NonBacktracking)]
     private static partial Regex Index();
 }

@@ -34,11 +34,12 @@ public static partial class FixedKeyReading
         }
         if (Item().Match(key) is not { Success: true } item)
             return null;
-        int count = item.Groups[1].Value == "hosts" ? scenario.Experiment.Deployment.Hosts.Count : scenario.Reading.ContainerGroups.Count;
-        return int.TryParse(item.Groups[2].Value, CultureInfo.InvariantCulture, out int index) && index < count ? null
+        int count = item.Groups["list"].Value == "hosts"
+            ? scenario.Experiment.Deployment.Hosts.Count : scenario.Reading.ContainerGroups.Count;
+        return int.TryParse(item.Groups["index"].Value, CultureInfo.InvariantCulture, out int index) && index < count ? null
             : $"the list has {Counted.Of(count, "item")}, counted from 0; write `[*]` for all of them";
     }
 
-    [GeneratedRegex(@"^deployment\.(hosts|containers)\[(\d+)\]")]
+    [GeneratedRegex(@"^deployment\.(?<list>hosts|containers)\[(?<index>\d+)\]", RegexOptions.NonBacktracking)]
     private static partial Regex Item();
 }

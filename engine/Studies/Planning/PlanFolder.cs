@@ -38,7 +38,7 @@ public sealed class PlanFolder(string path, LoadedScenario scenario)
     /// <exception cref="IOException">A file cannot be written.</exception>
     public IReadOnlyList<string> Write(PlanAnswer answer, string target)
     {
-        Dictionary<string, Plan> designs = answer.Designs.ToDictionary(d => DesignWords.Key(d.Aims[0]), StringComparer.Ordinal);
+        var designs = answer.Designs.ToDictionary(d => DesignWords.Key(d.Aims[0]), StringComparer.Ordinal);
         if (answer.Nearest is { } nearest)
             designs[Nearest] = nearest;
         foreach (string name in Names)

@@ -41,7 +41,7 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
         ulong seed = scenario.Experiment.Seed;
         if (plan.Outcome == PlanOutcome.Forbidden)
         {
-            PlanChances? chances = PlanChances.Of(Draws, e => HasThoseContainers(e)
+            var chances = PlanChances.Of(Draws, e => HasThoseContainers(e)
                 && new Planner(e, scenario.Reading.ContainerGroups, OfNextDraw(), rules).CanReach(plan.Margin.Headroom), seed);
             // A search that the deadline ended proves nothing.
             return Planner.Rules.Deadline.IsCancellationRequested ? plan : plan with { Chances = chances };

@@ -60,7 +60,9 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
             : isGo ? view.Scenarios.Count > 1 ? "It is the cheapest plan that needs no change." : "It needs no change."
             : $"It has {NumberFormat.WordInside(conditions)} {(conditions == 1 ? "condition" : "conditions")}, named below.";
         return new Recommendation(
-            $"Take {chosen.Label}{(isGo ? "" : ", with conditions")}: it sustains {sustained} TPS, and {NumberFormat.Short(subject.Need)} are planned.", why,
+            $"Take {chosen.Label}{(isGo ? "" : ", with conditions")}: it sustains {sustained} TPS, and "
+                + $"{NumberFormat.Short(subject.Need)} are planned.",
+            why,
             isGo ? "Nothing." : $"{(chosen.Decision.Verdict == GoVerdict.GoIf ? "Go" : "For its own planned load, no:")} {chosen.Reason}.",
             $"{DesignWords.Price(PriceOf(chosen))}, at guessed prices and without the size of disks.{Prices(view, chosen)}",
             chosen.Capacity.Horizon is { } horizon ? $"It {DesignWords.Horizon(horizon)}." : "", Trusted(chosen.Capacity, null));
