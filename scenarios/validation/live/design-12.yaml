@@ -7,12 +7,13 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms }
-batching: { maxDelay: 15ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
+batching: { maxDelay: 35ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
@@ -20,4 +21,4 @@ workload:
   client: { host: here }
   transactionSize: 128B
   accounts: { count: 100000 }
-  stages: [ { rate: 10696/s, for: rest } ]
+  stages: [ { rate: 12037/s, for: rest } ]

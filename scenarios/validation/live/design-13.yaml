@@ -9,16 +9,15 @@ deployment:
   containers:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms }
-batching: { maxDelay: 26ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
+batching: { maxDelay: 47ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here }
-  transactionSize: 600B
-  accounts: { count: 300000 }
-  stages: [ { rate: 387/s, for: rest } ]
-live: { emulateNetwork: true }
+  transactionSize: 128B
+  accounts: { count: 30000 }
+  stages: [ { rate: 4761/s, for: rest } ]

@@ -7,19 +7,18 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms }
-batching: { maxDelay: 12ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+batching: { maxDelay: 24ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here }
-  transactionSize: 128B
+  transactionSize: 600B
   accounts: { count: 100000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  stages: [ { rate: 193/s, for: rest } ]
 live: { emulateNetwork: true }

@@ -9,16 +9,16 @@ deployment:
   containers:
     - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms }
-batching: { maxDelay: 59ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+batching: { maxDelay: 9ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here }
-  transactionSize: 600B
-  accounts: { count: 300000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  transactionSize: 250B
+  accounts: { count: 30000 }
+  stages: [ { rate: 60/s, for: rest } ]

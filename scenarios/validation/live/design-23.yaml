@@ -7,18 +7,19 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms }
-batching: { maxDelay: 31ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+consensus: { electionTimeout: 2s, heartbeat: 200ms }
+batching: { maxDelay: 40ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here }
-  transactionSize: 1500B
-  accounts: { count: 30000 }
-  stages: [ { rate: 1296/s, for: rest } ]
+  transactionSize: 600B
+  accounts: { count: 300000 }
+  stages: [ { rate: 9608/s, for: rest } ]
 live: { emulateNetwork: true }

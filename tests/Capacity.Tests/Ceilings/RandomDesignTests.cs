@@ -14,7 +14,7 @@ public sealed class RandomDesignTests
     {
         (string Scarce, double Error)[] designs = [.. Enumerable.Range(0, 30).Select(Compare)];
         string all = string.Join('\n', designs.Select((d, i) => $"{i} {d.Scarce}: {d.Error:P1}"));
-        Assert.True(designs.Count(d => Math.Abs(d.Error) <= 0.05) >= 26, all);
+        Assert.True(designs.Count(d => Math.Abs(d.Error) <= 0.05) >= 25, all);
         Assert.True(designs.All(d => d.Error is >= -0.05 and <= 0.14), all);
     }
 

@@ -39,17 +39,17 @@ public sealed class KnownAnswerTests
         costs: { base: free, verifySignature: { ed25519: 500us } }
         """), Resources.AdmissionCpu);
 
-    /// <summary>Two cores check 5,000 signatures a second, and one lane applies 5,000 transactions.</summary>
+    /// <summary>Ten cores check and apply 5,000 transactions a second, and so many does one lane apply.</summary>
     [Fact]
     public async Task Two_equal_bottlenecks_are_both_named()
     {
         ScenarioCapacity found = await KnownAnswer.FindAsync("""
-            deployment: { containers: [ { role: validator, count: 3, cores: 8, memory: 16GB }, { role: business, cores: 2, memory: 16GB } ] }
+            deployment: { containers: [ { role: validator, count: 3, cores: 8, memory: 16GB }, { role: business, cores: 10, memory: 16GB } ] }
             crypto: { scheme: ed25519 }
-            costs: { base: free, applyPerTransaction: 200us, verifySignature: { ed25519: 400us } }
+            costs: { base: free, applyPerTransaction: 200us, verifySignature: { ed25519: 1800us } }
             """);
 
-        KnownAnswer.Is(5_000, 0.03, found, Resources.AdmissionCpu, Resources.Apply);
+        KnownAnswer.Is(5_000, 0.03, found, Resources.BusinessCpu, Resources.Apply);
         Assert.InRange(found.Gains[0].Gain, 0.15, 0.3);
         Assert.All(found.Gains.Skip(1), g => Assert.InRange(g.Gain, -0.05, 0.06));
     }
@@ -88,7 +88,7 @@ public sealed class KnownAnswerTests
         deployment: { hosts: [ { id: h1, cores: 8, memory: 64GB } ], containers: [ { role: validator, count: 3, cores: 8, memory: 16GB }, { role: business, cores: 2, memory: 16GB, cpuLimit: quota, host: h1 } ] }
         crypto: { scheme: ed25519 }
         costs: { base: free, verifySignature: { ed25519: 400us } }
-        """), Resources.AdmissionCpu);
+        """), Resources.Quota);
 
     /// <summary>A transaction writes 1,000 bytes of state that are rewritten ten times, at 100 ns a byte: one thread merges the state of
     /// 1,000 transactions a second. The remaining debt would take hours to fill the allowed 128 MB.</summary>
