@@ -20,6 +20,8 @@ public static class DesignWords
 
     internal static string Rate(double tps) => $"{NumberFormat.Short(tps)}/s";
 
+    internal static string Disk(double bytes) => bytes >= 1e12 ? Invariant($"{bytes / 1e12:#,0.#} TB") : NumberFormat.Bytes(bytes);
+
     /// <summary>The answer in one sentence.</summary>
     internal static string Headline(PlanAnswer answer)
     {

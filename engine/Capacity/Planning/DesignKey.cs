@@ -6,7 +6,8 @@ namespace Aurigraph.Capacity.Planning;
 
 /// <summary>A scenario key that a plan may change.</summary>
 /// <param name="Path">The key, in the syntax of <c>--set</c>.</param>
-/// <param name="Text">Its value in a design as a scenario states it; <see cref="Unused"/> if it has no effect there.</param>
+/// <param name="Text">Its value in a design as a scenario states it; <see cref="Unused"/> if it has no effect there, or a host
+/// has no value of its own.</param>
 /// <param name="Copy">Gives the second design the value of the first.</param>
 internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<Design, Design, Design> Copy)
 {
@@ -57,15 +58,15 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
 
     private static IEnumerable<DesignKey> OfHost(int index)
     {
-        DesignKey Key(string name, Func<Host, ExperimentDefinition, string> text, Func<Host, Host, Host> copy) => new(
-            $"deployment.hosts[{index}].{name}", d => text(d.Hosts[index], d.Experiment),
+        DesignKey Key(string name, Func<Host, string> text, Func<Host, Host, Host> copy) => new(
+            $"deployment.hosts[{index}].{name}", d => text(d.Hosts[index]),
             (from, to) => to.WithHosts((h, i) => i == index ? copy(from.Hosts[index], h) : h));
-        yield return Key("cores", (h, _) => Plain(h.Cores), (from, to) => to with { Cores = from.Cores });
-        yield return Key("memory", (h, _) => Plain(h.Memory), (from, to) => to with { Memory = from.Memory });
-        yield return Key("nic", (h, e) => Network(h.Nic ?? e.Network.Nic), (from, to) => to with { Nic = from.Nic });
-        yield return Key("disk.bandwidth", (h, e) => Disk(h.Disk?.Bandwidth ?? e.Costs.DiskBandwidth),
+        yield return Key("cores", h => Plain(h.Cores), (from, to) => to with { Cores = from.Cores });
+        yield return Key("memory", h => Plain(h.Memory), (from, to) => to with { Memory = from.Memory });
+        yield return Key("nic", h => h.Nic is { } nic ? Network(nic) : Unused, (from, to) => to with { Nic = from.Nic });
+        yield return Key("disk.bandwidth", h => h.Disk?.Bandwidth is { } speed ? Disk(speed) : Unused,
             (from, to) => to with { Disk = from.Disk });
-        yield return Key("disk.syncLatency", (h, e) => Plain(h.Disk?.SyncLatency ?? e.Costs.DiskSyncLatency),
+        yield return Key("disk.syncLatency", h => h.Disk?.SyncLatency is { } sync ? Plain(sync) : Unused,
             (from, to) => to with { Disk = from.Disk });
     }
 

@@ -80,7 +80,7 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
                 + $"{DesignWords.Price(design.PricePlanned)}.";
         string loss = DesignWords.Losses(design.Trial) is { Length: > 0 } losses ? $" If a container is lost, {losses}." : "";
         string disks = design.Trial?.Horizon is { Disks: [_, ..] } outlook
-            ? $": {NumberFormat.Bytes(outlook.Disks.Sum(d => d.Bytes))} for {NumberFormat.Span(outlook.Horizon.Seconds)}" : "";
+            ? $": {DesignWords.Disk(outlook.Disks.Sum(d => d.Bytes))} for {NumberFormat.Span(outlook.Horizon.Seconds)}" : "";
         return new Recommendation(take, Falls(view, subject),
             $"Run {DesignWords.Shape(design.Experiment)}, with {DesignWords.Equipment(design.Experiment)}. "
                 + (design.GivesUp.Count > 0 ? $"Against {subject.Label}, {DesignWords.GivesUp(design)}. " : "")
@@ -117,7 +117,8 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
         return "It is a projection for this project’s own node; the original software was never measured."
             + (outside is null ? "" : $" It is {LedgerWords.Outside(outside)}.")
             + (draws is var (reached, all) && (design is not null || scenario.Sustains(need))
-                ? $" It carries the load with the inputs as stated, {(2 * reached < all ? "but in only" : "and in")} "
+                ? $" It carries the load with the inputs as stated, "
+                + $"{(reached == 0 ? "but in" : 2 * reached < all ? "but in only" : "and in")} "
                 + $"{reached} of {all} draws of the uncertain ones.{guesses}" : "");
     }
 }

@@ -39,17 +39,18 @@ public sealed class KnownAnswerTests
         costs: { base: free, verifySignature: { ed25519: 500us } }
         """), Resources.AdmissionCpu);
 
-    /// <summary>Ten cores check and apply 5,000 transactions a second, and so many does one lane apply.</summary>
+    /// <summary>Two cores check 5,000 signatures a second, and one lane applies 5,000 transactions. A slim node applies none.</summary>
     [Fact]
     public async Task Two_equal_bottlenecks_are_both_named()
     {
         ScenarioCapacity found = await KnownAnswer.FindAsync("""
-            deployment: { containers: [ { role: validator, count: 3, cores: 8, memory: 16GB }, { role: business, cores: 10, memory: 16GB } ] }
+            deployment: { containers: [ { role: validator, count: 3, cores: 8, memory: 16GB }, { role: slim, cores: 2, memory: 16GB } ] }
+            workload: { submitTo: slim, stages: [ { rate: 100/s, for: rest } ] }
             crypto: { scheme: ed25519 }
-            costs: { base: free, applyPerTransaction: 200us, verifySignature: { ed25519: 1800us } }
+            costs: { base: free, applyPerTransaction: 200us, verifySignature: { ed25519: 400us } }
             """);
 
-        KnownAnswer.Is(5_000, 0.03, found, Resources.BusinessCpu, Resources.Apply);
+        KnownAnswer.Is(5_000, 0.03, found, Resources.AdmissionCpu, Resources.Apply);
         Assert.InRange(found.Gains[0].Gain, 0.15, 0.3);
         Assert.All(found.Gains.Skip(1), g => Assert.InRange(g.Gain, -0.05, 0.06));
     }

@@ -22,7 +22,7 @@ public sealed class DecisionTests
         Assert.Contains("1 validator instead of 9", taken.Change, StringComparison.Ordinal);
         Assert.StartsWith("2,018 EUR a month", taken.Cost, StringComparison.Ordinal);
         Assert.StartsWith("It holds for 7 h: the disk of slim-container-1 is full", taken.Holds, StringComparison.Ordinal);
-        Assert.Contains("in 2 of 32 draws", taken.Trust, StringComparison.Ordinal);
+        Assert.Contains("but in only 2 of 32 draws", taken.Trust, StringComparison.Ordinal);
     }
 
     [Fact]
