@@ -119,6 +119,12 @@ public interface IOrderingCore
     /// <exception cref="InvariantException">Some of the entries are not applied or not durable on this member.</exception>
     void Compact(LogIndex upTo);
 
+    /// <summary>Replaces the entries up to an index by smaller ones that order the same. Members that lack them get these from now on.
+    /// Each entry is replaced at most once.</summary>
+    /// <param name="upTo">The last entry to replace; it must be committed.</param>
+    /// <param name="lighter">Returns an entry with the same term, index and fingerprint.</param>
+    void Lighten(LogIndex upTo, Func<LogEntry, LogEntry> lighter);
+
     /// <summary>Reports that the content of a snapshot was carried to a node, or could not be.</summary>
     void ReportSnapshot(NodeId node, bool delivered);
 

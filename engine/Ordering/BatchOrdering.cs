@@ -32,6 +32,7 @@ public sealed class BatchOrdering
     private readonly BodyExchange _exchange;
     private readonly AppendGate _gate;
     private readonly ProposalSequencer _sequencer;
+    private readonly CarriedBodies? _carried;
     private long _checks;
 
     /// <summary>Creates the rules of a validator that has just started.</summary>
@@ -48,6 +49,7 @@ public sealed class BatchOrdering
         _exchange = new BodyExchange(settings, _bodies, now, output);
         _gate = new AppendGate(settings, core, _bodies, _exchange, _applied);
         _sequencer = new ProposalSequencer(settings, core, _bodies, _exchange, _tails, _applied, output);
+        _carried = settings.WritesBodies ? null : new CarriedBodies(core, settings.CarriedBytes);
     }
 
     /// <summary>The last applied index.</summary>
@@ -106,7 +108,13 @@ public sealed class BatchOrdering
     /// <param name="body">The body.</param>
     /// <param name="pulled">Whether this validator requested it.</param>
     /// <param name="now">The current time.</param>
-    public void BodyReceived(BatchBody body, bool pulled, VirtualTime now) => _exchange.Receive(body, pulled, now);
+    public void BodyReceived(BatchBody body, bool pulled, VirtualTime now)
+    {
+        // A body that is written with its entry can be applied before it is durable. Nothing would release a second copy of it.
+        BatchId id = body.Reference.Id;
+        if (_settings.WritesBodies || !_applied.IsPast(id) || _gate.Names(id))
+            _exchange.Receive(body, pulled, now);
+    }
 
     /// <summary>An origin does not send a body, so it must be requested.</summary>
     public void BodySkipped(BatchId id, VirtualTime now)
@@ -124,7 +132,7 @@ public sealed class BatchOrdering
     /// <summary>The answer to <see cref="CheckDigest"/> or <see cref="CheckSignatures"/>.</summary>
     public void BodyChecked(HeldBody held, bool isValid, VirtualTime now)
     {
-        if (_exchange.Checked(held, isValid))
+        if (_exchange.Checked(held, isValid, now))
             BodyReady(held, now);
     }
 
@@ -167,6 +175,7 @@ public sealed class BatchOrdering
         if (entry.Payload is not BatchPayload { Reference: var reference })
             return;
         _bodies.Release(reference.Id);
+        _carried?.Applied(entry);
         if (_gate.IsWaiting)
             _gate.Retry(now);
         else if (Leads)

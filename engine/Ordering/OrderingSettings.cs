@@ -30,6 +30,9 @@ public sealed record OrderingSettings
     /// <summary>Bytes of bodies that this validator may hold before it stops requesting more.</summary>
     public required ByteCount BodyBudget { get; init; }
 
+    /// <summary>With dissemination through the leader: bytes of applied bodies that the log in memory may still hold.</summary>
+    public ByteCount CarriedBytes { get; init; } = new(2_000_000);
+
     /// <summary>The maximum number of appends that wait for bodies.</summary>
     public required int MaxParkedAppends { get; init; }
 

@@ -23,6 +23,18 @@ public sealed class BatchOrderingTests
     public void With_a_limit_on_transactions_in_flight_every_schedule_keeps_the_rules_and_applies_everything() =>
         Schedules.Sample(schedule => Run(schedule, DisseminationMode.Parallel, maxInFlight: 30), iter: 200);
 
+    [Fact]
+    public void Bodies_from_the_leader_leave_the_log_in_memory_once_they_are_applied()
+    {
+        var cluster = new Cluster(DisseminationMode.Leader, maxInFlight: 0);
+        for (int batch = 0; batch < 40; batch++)
+        {
+            cluster.Step(what: 85, choice: batch);
+            cluster.Complete();
+        }
+        Assert.InRange(cluster.CarriedMax, 0, 2);
+    }
+
     private static void Run((int What, int Choice)[] schedule, DisseminationMode dissemination, int maxInFlight)
     {
         var cluster = new Cluster(dissemination, maxInFlight);

@@ -20,6 +20,9 @@ internal sealed class ReplicatedLog
     // The number of entries held.
     private long _length;
 
+    // The last entry that Lighten has replaced.
+    private LogIndex _lightened;
+
     /// <summary>Creates an empty log that begins after an entry; the default begins at index 1.</summary>
     public ReplicatedLog(LogIndex baseIndex = default, Term baseTerm = default) => ResetTo(baseIndex, baseTerm);
 
@@ -119,6 +122,22 @@ internal sealed class ReplicatedLog
         var rest = new LogEntry[ChunkSize];
         Array.Copy(_chunks[0], _firstPosition, rest, _firstPosition, ChunkSize - _firstPosition);
         _chunks[0] = rest;
+    }
+
+    /// <summary>Replaces the entries up to an index that were not replaced before. Slices keep the entries that they had.</summary>
+    public void Lighten(LogIndex upTo, Func<LogEntry, LogEntry> lighter)
+    {
+        upTo = LogIndex.Min(upTo, LastIndex);
+        int copied = -1;
+        for (LogIndex index = LogIndex.Max(_lightened, BaseIndex).Next; index <= upTo; index = index.Next)
+        {
+            long position = PositionOf(index);
+            int chunk = (int)(position >> ChunkBits);
+            if (chunk != copied)
+                _chunks[copied = chunk] = [.. _chunks[chunk]];
+            _chunks[chunk][position & (ChunkSize - 1)] = lighter(this[index]);
+            _lightened = index;
+        }
     }
 
     /// <summary>Drops all entries and begins again after an entry that is in a snapshot.</summary>

@@ -1,3 +1,4 @@
+using Aurigraph.Consensus.Log;
 using Aurigraph.Consensus.Raft.Messages;
 using Aurigraph.Consensus.Raft.Replication;
 using Aurigraph.Consensus.Snapshots;
@@ -22,6 +23,9 @@ public sealed partial class HyperRaft
             throw InvariantBroken($"compaction up to {upTo} would lose entries that are not applied and durable");
         _log.CompactTo(upTo);
     }
+
+    /// <inheritdoc/>
+    public void Lighten(LogIndex upTo, Func<LogEntry, LogEntry> lighter) => _log.Lighten(upTo, lighter);
 
     /// <inheritdoc/>
     public void SnapshotArrived(NodeId from, Term term, SnapshotMark snapshot) => Step(new SnapshotRequest(from, _self, term, snapshot));

@@ -208,6 +208,9 @@ public sealed partial class SequencerCore : IOrderingCore
     }
 
     /// <inheritdoc/>
+    public void Lighten(LogIndex upTo, Func<LogEntry, LogEntry> lighter) => _log.Lighten(upTo, lighter);
+
+    /// <inheritdoc/>
     public void BeginDiskGeneration(long diskGeneration) => DiskGeneration = diskGeneration;
 
     /// <inheritdoc/>

@@ -47,6 +47,6 @@ public interface ILogStore
 
 /// <summary>What earlier incarnations made durable.</summary>
 /// <param name="Incarnation">The last durable incarnation number; 0 for a node that never ran.</param>
-/// <param name="State">Hard state and entries; null when none was ever written.</param>
+/// <param name="State">Hard state and entries, without their bodies; null when none was ever written.</param>
 /// <param name="Bodies">Bodies durable on this node.</param>
 public sealed record RecoveredLog(long Incarnation, RestoredState? State, IReadOnlyCollection<BatchReference> Bodies);

@@ -145,6 +145,9 @@ internal sealed class AppendGate(
         {
             if (append.Entries[i].Payload is not BatchPayload batch || bodies.IsReady(batch.Reference.Id))
                 continue;
+            // The body of an applied entry may have left memory while its write is still in progress.
+            if (!settings.WritesBodies && batch.Body is null && append.Entries[i].Index <= applied.Index)
+                continue;
             if (batch.Body is null || (held + batch.Reference.Bytes > settings.BodyBudget.Bytes && !(IsIdle && i == 0)))
                 return i;
             held += batch.Reference.Bytes;
@@ -154,8 +157,22 @@ internal sealed class AppendGate(
 
     private void Admit(EntryMessage append, VirtualTime now)
     {
-        if (settings.WritesBodies || HoldCarriedBodies(append, now))
+        if (settings.WritesBodies)
             core.Step(append);
+        else if (HoldCarriedBodies(append, now))
+            core.Step(WithPulledBodies(append));
+    }
+
+    /// <summary>A pulled body is only in memory, so it must join its entry to become durable with it.</summary>
+    private EntryMessage WithPulledBodies(EntryMessage append)
+    {
+        LogEntry[]? entries = null;
+        for (int i = 0; i < append.Entries.Count; i++)
+        {
+            if (append.Entries[i].Payload is BatchPayload { Body: null, Reference.Id: var id } && bodies.Find(id) is { IsReady: true } held)
+                (entries ??= [.. append.Entries])[i] = BatchPayload.Carrying(append.Entries[i], held.Body);
+        }
+        return entries is null ? append : append with { Entries = EntrySlice.Of(entries) };
     }
 
     /// <summary>Holds bodies that came inside an append until they are durable and applied. Returns false when a body is wrong or there is

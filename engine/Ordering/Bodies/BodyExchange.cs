@@ -30,7 +30,7 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
     /// <summary>Continues with a body after a check. An invalid one counts as never received, so it is requested from another
     /// node.</summary>
     /// <returns>Whether entries that refer to the body may enter the log now.</returns>
-    public bool Checked(HeldBody held, bool isValid)
+    public bool Checked(HeldBody held, bool isValid, VirtualTime now)
     {
         if (held.IsReleased)
             return false;
@@ -50,6 +50,7 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
         else
         {
             held.IsReady = true;
+            _pulls.Complete(held.Reference.Id, now);
         }
         return held.IsReady;
     }
@@ -112,7 +113,8 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
             if (parked.CompleteAtLosses == bodies.Losses && settings.WritesBodies)
                 continue;
             parked.CompleteAtLosses = bodies.Losses;
-            bool waited = now - parked.Arrived >= grace;
+            // Where bodies travel in appends, no origin pushes one that could be waited for.
+            bool waited = !settings.WritesBodies || now - parked.Arrived >= grace;
             for (int i = 0; i < parked.Append.Entries.Count; i++)
             {
                 if (parked.Append.Entries[i].Payload is not BatchPayload { Body: null, Reference: var reference }

@@ -64,7 +64,8 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
     /// <inheritdoc/>
     public RecoveredLog Recover() => new(
         _incarnation,
-        _hasRun ? new RestoredState(_state, _entries.ToArray(), LogBegin: Begin, Checksums: _checksums.ToArray()) : null,
+        !_hasRun ? null
+            : new RestoredState(_state, [.. _entries.Select(BatchPayload.WithoutBody)], LogBegin: Begin, Checksums: _checksums.ToArray()),
         bodies.Unnamed(_self));
 
     /// <inheritdoc/>

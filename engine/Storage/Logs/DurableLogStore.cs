@@ -68,7 +68,7 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         lock (_gate)
         {
             RestoredState? state = _contents.HasRun
-                ? new RestoredState(_contents.State, [.. _contents.Entries.Select(WithBody)], LogBegin: _contents.Begin)
+                ? new RestoredState(_contents.State, [.. _contents.Entries.Select(kept => kept.Entry)], LogBegin: _contents.Begin)
                 : null;
             return new RecoveredLog(_contents.Incarnation, state, [.. _contents.Unnamed]);
         }
@@ -125,20 +125,6 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
             needed = _contents.FirstNeeded;
         if (needed > _log.FirstSegment)
             _log.RemoveBefore(Math.Min(needed, _log.LastSegment));
-    }
-
-    /// <summary>The entry as it was appended: with its body, if it carried one.</summary>
-    private LogEntry WithBody(StoredEntry kept)
-    {
-        if (!kept.HasBody)
-            return kept.Entry;
-        return BatchPayload.Carrying(kept.Entry, BodyOf(kept.Reference!));
-    }
-
-    private BatchBody BodyOf(BatchReference reference)
-    {
-        ContentAddress address = _contents.Find(reference.Id)!.Value.Address;
-        return Read(new PinnedBody(reference, _log.Pin(address.Segment), address));
     }
 
     private BatchBody Read(PinnedBody body)

@@ -133,7 +133,7 @@ internal sealed class LogContents : IRecordVisitor
             return;
         if (_entries.Count > 0 && _entries[^1].Index.Next != entry.Index)
             throw new FormatException($"entry {entry.Index} does not follow entry {_entries[^1].Index}");
-        var kept = new StoredEntry(entry, segment, body is not null);
+        var kept = new StoredEntry(entry, segment);
         _entries.Add(kept);
         _uses.Add(segment);
         if (body is { } address)

@@ -6,8 +6,7 @@ namespace Aurigraph.Storage.Logs;
 /// <summary>An entry stored in the log. It needs no objects of its own, which the garbage collector would have to move.</summary>
 /// <param name="entry">The entry; its body is not kept.</param>
 /// <param name="segment">The segment that contains its record.</param>
-/// <param name="hasBody">Whether the same record contains its body, which is then returned with the entry.</param>
-internal readonly struct StoredEntry(LogEntry entry, long segment, bool hasBody)
+internal readonly struct StoredEntry(LogEntry entry, long segment)
 {
     private readonly Term _term = entry.Term;
     private readonly object? _content = entry.Payload is BatchPayload batch ? batch.Reference : entry.Payload;
@@ -15,8 +14,6 @@ internal readonly struct StoredEntry(LogEntry entry, long segment, bool hasBody)
     public LogIndex Index { get; } = entry.Index;
 
     public long Segment { get; } = segment;
-
-    public bool HasBody { get; } = hasBody;
 
     /// <summary>The batch of the entry; null if it has none.</summary>
     public BatchReference? Reference => _content as BatchReference;

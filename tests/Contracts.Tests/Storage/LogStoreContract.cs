@@ -248,16 +248,14 @@ public abstract class LogStoreContract
     }
 
     [Fact]
-    public void Entries_keep_the_bodies_they_carry()
+    public void Bodies_that_entries_carry_are_kept_and_read_only_on_request()
     {
         Append(GivenLog.Write(GivenLog.State(1), GivenLog.Nothing(1, 1), GivenLog.BatchWithBody(1, 2, 1), GivenLog.Batch(1, 3, 9),
             GivenLog.BatchWithBody(1, 4, 2)));
         Restart();
-        AssertEntries(GivenLog.Nothing(1, 1), GivenLog.BatchWithBody(1, 2, 1), GivenLog.Batch(1, 3, 9), GivenLog.BatchWithBody(1, 4, 2));
-        IReadOnlyList<LogEntry> entries = Store.Recover().State!.Entries;
-        Assert.Null(((BatchPayload)entries[2].Payload!).Body);
-        AssertBody(((BatchPayload)entries[1].Payload!).Body!, 1);
-        AssertBody(((BatchPayload)entries[3].Payload!).Body!, 2);
+        AssertEntries(GivenLog.Nothing(1, 1), GivenLog.Batch(1, 2, 1), GivenLog.Batch(1, 3, 9), GivenLog.Batch(1, 4, 2));
+        Assert.All(Store.Recover().State!.Entries.Skip(1), entry => Assert.True(BatchPayload.LacksBody(entry)));
+        AssertBody(ReadBack(1), 1);
         AssertBody(ReadBack(2), 2);
         Assert.Empty(Store.Recover().Bodies);
     }

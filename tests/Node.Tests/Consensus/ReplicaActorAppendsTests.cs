@@ -241,4 +241,17 @@ public sealed class ReplicaActorAppendsTests : IDisposable
         node.Beat(commit: 1);
         Assert.Equal(0, node.Memory.Held(MemoryAccount.Bodies));
     }
+
+    [Fact]
+    public void With_dissemination_through_the_leader_a_missing_body_is_pulled_at_once_and_written_with_its_entry()
+    {
+        NodeSettings settings = Given.Node(Given.V2);
+        using var node = new NodeBench(settings with { Replica = settings.Replica with { Dissemination = DisseminationMode.Leader } });
+        node.Append(0, 0, Given.Entry(1, 1, First));
+        Assert.Empty(node.Log.Entries);
+        Assert.Equal([First], Assert.Single(node.Sent<BodyPull>(Given.V1)).References);
+        node.Receive(Given.V1, new BodyPush(Given.Body(First), pulled: true));
+        node.Run(1);
+        Assert.False(BatchPayload.LacksBody(Assert.Single(node.Log.Entries)));
+    }
 }

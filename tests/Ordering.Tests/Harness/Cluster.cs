@@ -24,7 +24,12 @@ internal sealed class Cluster
     /// <summary>Creates the cluster and lets it elect a leader.</summary>
     public Cluster(DisseminationMode dissemination, int maxInFlight)
     {
-        _settings = Given.Settings(default, Validators) with { Dissemination = dissemination, MaxInFlight = maxInFlight };
+        _settings = Given.Settings(default, Validators) with
+        {
+            Dissemination = dissemination,
+            MaxInFlight = maxInFlight,
+            CarriedBytes = new ByteCount(2 * BodyBytes),
+        };
         foreach (NodeId self in Validators)
             _members[self] = new Member(_settings with { Self = self }, (to, message) => _network.Add((self, to, message)));
         Calm(milliseconds: 1000);
@@ -85,6 +90,9 @@ internal sealed class Cluster
             Calm(milliseconds: 1000);
         }
     }
+
+    /// <summary>The most bodies that the log of a validator holds in memory.</summary>
+    public int CarriedMax => _members.Values.Max(m => m.Log.Count(e => e.Payload is BatchPayload { Body: not null }));
 
     private bool IsComplete =>
         _members.Values.All(m => m.Memory.Held == 0 && Origins.All(o => m.AppliedOf(o) == _created[o]));
