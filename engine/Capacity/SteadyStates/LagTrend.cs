@@ -19,10 +19,6 @@ public sealed record LagTrend(NodeId Node, double Entries, double EntriesPerSeco
     /// <summary>A log keeps up to this many times the entries that it retains for a business or slim node that lags.</summary>
     internal const double KeptForSubscribers = 4;
 
-    /// <summary>A slim node that gets nothing new for this long turns to another validator, which has kept nothing for it. From
-    /// then on it can fall out at any turn, so the earliest counts.</summary>
-    private const double PatienceSeconds = 6;
-
     // Lag is counted in whole entries. So growth by less than the second of these over a window may be rounding, and proves nothing.
     private const double RiseMin = 0.5;
     private const double RiseSignificant = 3;
@@ -51,7 +47,7 @@ public sealed record LagTrend(NodeId Node, double Entries, double EntriesPerSeco
         if (trend.Slope * window < RiseMin)
             return null;
         bool isSignificant = trend.Low > 0 && trend.Slope * window >= RiseSignificant;
-        double left = Math.Max(0, Room(experiment, pace, lag.Node, trend.Slope) - behind[^1]) / trend.Slope;
+        double left = Math.Max(0, Room(experiment, pace, lag.Node) - behind[^1]) / trend.Slope;
         return new LagTrend(lag.Node, behind[^1], trend.Slope, trend.Slope / pace.EntriesPerSecond, pace.LoadedSeconds + left)
         {
             IsSignificant = isSignificant,
@@ -60,9 +56,8 @@ public sealed record LagTrend(NodeId Node, double Entries, double EntriesPerSeco
     }
 
     /// <summary>How many entries a node may lag until it needs a snapshot; infinite if logs are never compacted. What a subscriber has
-    /// received within its window needs no log. An archive writes all that waits at once, so the stream pauses while it writes a
-    /// window.</summary>
-    private static double Room(ExperimentDefinition experiment, SteadyPace pace, NodeId node, double growth)
+    /// received within its window needs no log.</summary>
+    private static double Room(ExperimentDefinition experiment, SteadyPace pace, NodeId node)
     {
         if (experiment.Storage.Engine == StateEngine.Memory)
             return double.PositiveInfinity;
@@ -72,8 +67,6 @@ public sealed record LagTrend(NodeId Node, double Entries, double EntriesPerSeco
         Container container = experiment.Deployment.ContainerOf(node);
         double entry = DiskFootprint.ArchiveBytesPerEntry + (container.Follow == StreamContent.Full ? pace.BytesPerEntry : 0);
         double window = LoadWindows.OfStream(experiment, container).Bytes / entry;
-        bool turnsAway = DiskFootprint.Archives(container)
-            && window > (pace.EntriesPerSecond - growth) * PatienceSeconds * experiment.Live.Slowdown;
-        return (retained * ((turnsAway ? 1 : KeptForSubscribers) + (CompactionStep / 2))) + window;
+        return (retained * (KeptForSubscribers + (CompactionStep / 2))) + window;
     }
 }

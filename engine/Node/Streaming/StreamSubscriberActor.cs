@@ -25,6 +25,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
     private readonly ActorTimer _checkTimer;
     private readonly long _partBytes;
     private bool _restoring;
+    private int _archiveWrites;
     private LogIndex _applied;
     private LogIndex _completed;
     private LogIndex _credited;
@@ -71,6 +72,8 @@ internal sealed class StreamSubscriberActor : UntypedActor
                 ApplyChecked();
                 break;
             case Archived { Part: var part }:
+                _archiveWrites--;
+                _subscription.OnProgress();
                 Complete(part.Last, part.Bytes, part.Release());
                 break;
             case EntriesApplied group:
@@ -205,10 +208,13 @@ internal sealed class StreamSubscriberActor : UntypedActor
     {
         _ledger.Follow(part.Entries);
         OnApplied(part.Entries, part.Message.CommittedAt);
-        if (_settings.Follow == StreamContent.Full)
-            _ports.Archive.Store(part.Entries, part.BodyBytes + part.OperationBytes, Self, new Archived(part));
-        else
+        if (_settings.Follow != StreamContent.Full)
+        {
             Complete(part.Last, part.Bytes, part.Release());
+            return;
+        }
+        _archiveWrites++;
+        _ports.Archive.Store(part.Entries, part.BodyBytes + part.OperationBytes, Self, new Archived(part));
     }
 
     private void OnExecuted(LogEntry entry, VirtualTime committedAt)
@@ -307,7 +313,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         if (!_hasPassedOnCredit)
             SendCredit();
         _hasPassedOnCredit = false;
-        _subscription.Check(_applied);
+        _subscription.Check(isIdle: _applied == _subscription.Received && _archiveWrites == 0);
         if (_subscription.IsFed)
             _relay?.KeepAlive(_subscription.Reported);
         _checkTimer.Set(CommittedStream.CheckInterval * _settings.Slowdown);

@@ -134,10 +134,11 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
 
     /// <summary>Checks the time-outs. The stream is stuck if the publisher reports more entries but sends none, although everything is
     /// applied and credited.</summary>
-    /// <param name="applied">The last index that this node has applied.</param>
-    public void Check(LogIndex applied)
+    /// <param name="isIdle">Whether this node has applied and archived all that it received. If not, it holds up the stream itself, and
+    /// another publisher would only add a window of bodies.</param>
+    public void Check(bool isIdle)
     {
-        bool isStuck = Reported > Received && applied == Received && clock.Now - _progressAt >= _standstill + settings.ObserverDelay;
+        bool isStuck = Reported > Received && isIdle && clock.Now - _progressAt >= _standstill + settings.ObserverDelay;
         if (Publisher.IsNone)
             Subscribe();
         else if (isStuck || clock.Now - VirtualTime.Max(_heardAt, _subscribedAt) >= _silence)

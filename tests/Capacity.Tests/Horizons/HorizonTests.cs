@@ -130,12 +130,14 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_slim_node_that_turns_from_one_validator_to_the_next_falls_out_no_earlier_than_the_horizon_says()
+    public void A_slim_node_that_needs_long_for_one_window_falls_out_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(slim: ", host: slow", hosts: SlowDisk, more: "consensus: { retainedEntries: 100 }");
-        double expected = Judge(design, 1_200).HoldsForSeconds!.Value;
+        HorizonVerdict verdict = Judge(design, 1_200);
 
-        Assert.InRange(FirstRestore(Run(design, 1_200, 2 * expected).Result) - Unloaded, expected, 2 * expected);
+        RunResult plain = Run(design, 1_200, verdict.HoldsForSeconds!.Value * 1.3).Result;
+
+        AssertNear(verdict, HorizonLimit.Lag, FirstRestore(plain));
     }
 
     [Fact]

@@ -8,9 +8,13 @@ internal sealed class CountedArchive : IArchive
 {
     public long Bytes { get; private set; }
 
+    /// <summary>Whether writes never complete.</summary>
+    public bool IsStalled { get; set; }
+
     public void Store(IReadOnlyList<LogEntry> entries, long bytes, IActorRef replyTo, object completion)
     {
         Bytes += bytes;
-        replyTo.Tell(completion);
+        if (!IsStalled)
+            replyTo.Tell(completion);
     }
 }

@@ -226,6 +226,20 @@ public sealed class StreamSubscriberActorTests : IDisposable
         _node.AssertSound();
     }
 
+    [Fact]
+    public void A_node_whose_own_disk_holds_up_the_stream_asks_no_other_validator_for_more()
+    {
+        _node.Archive.IsStalled = true;
+        Feed(1, 2);
+        _node.Forget();
+        for (int beat = 0; beat < 30; beat++)
+        {
+            _node.Receive(Given.V2, new StreamBatch([], new LogIndex(9), StreamContent.Full, default), TrafficClass.Bulk);
+            _node.Run(500);
+        }
+        Assert.DoesNotContain(_node.Network.Sent, sent => sent.Message is StreamSubscribe);
+    }
+
     private void Feed(params int[] indices) => _node.Receive(Given.V2, Batch(indices), TrafficClass.Bulk);
 
     private static StreamBatch Batch(params int[] indices) =>
