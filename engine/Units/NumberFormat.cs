@@ -117,6 +117,9 @@ public static class NumberFormat
         _ => Signed(bytes, Math.Abs(bytes).ToString("0", Culture)) + " B",
     };
 
+    /// <summary>The size of a disk: as <see cref="Bytes"/>, but with terabytes: "54.3 TB".</summary>
+    public static string DiskSize(double bytes) => bytes >= 999.95e9 ? (bytes / 1e12).ToString("#,0.0", Culture) + " TB" : Bytes(bytes);
+
     /// <summary>A part of a total in one unit: "361 of 384 MB", "3.1 of 16 GB".</summary>
     public static string BytesOf(double part, double whole) => whole >= 10e9
         ? $"{(part / 1e9).ToString("0.0", Culture)} of {(whole / 1e9).ToString("0.#", Culture)} GB"

@@ -20,7 +20,7 @@ public static class DesignWords
 
     internal static string Rate(double tps) => $"{NumberFormat.Short(tps)}/s";
 
-    internal static string Disk(double bytes) => bytes >= 1e12 ? Invariant($"{bytes / 1e12:#,0.#} TB") : NumberFormat.Bytes(bytes);
+    internal static string Disk(double bytes) => NumberFormat.DiskSize(bytes);
 
     /// <summary>The answer in one sentence.</summary>
     internal static string Headline(PlanAnswer answer)

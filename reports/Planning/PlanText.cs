@@ -46,7 +46,7 @@ public static class PlanText
         if (answer.Designs is [{ Trial.Horizon: { Holds: false } horizon }, ..])
         {
             yield return $"the first design {horizon.Sentence}" + string.Concat(horizon.Disks.Where(d => d.Bytes > d.Size).Take(1)
-                .Select(d => $"; for {NumberFormat.Span(horizon.Horizon.Seconds)}, {d.Owner} needs {DesignWords.Disk(d.Bytes)}"));
+                .Select(d => $"; for {NumberFormat.Span(horizon.Horizon.Seconds)}, {d.Owner} needs {NumberFormat.DiskSize(d.Bytes)}"));
         }
         if (answer.First.Obstacle is { } obstacle)
         {

@@ -84,4 +84,11 @@ public class NumberFormatTests
     [InlineData(1_300, "1,300")]
     public void Small_numbers_at_the_start_of_a_sentence_are_words(int number, string text) =>
         Assert.Equal(text, NumberFormat.Word(number));
+
+    [Theory]
+    [InlineData(250e9, "250.0 GB")]
+    [InlineData(999.96e9, "1.0 TB")]
+    [InlineData(1_234.5e12, "1,234.5 TB")]
+    public void A_disk_is_sized_in_terabytes_from_a_thousand_gigabytes(double bytes, string text) =>
+        Assert.Equal(text, NumberFormat.DiskSize(bytes));
 }

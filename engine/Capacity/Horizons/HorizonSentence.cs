@@ -13,7 +13,7 @@ internal static class HorizonSentence
         if (verdict.Ends is [var first, ..])
             return $"holds for {Time(first.Seconds)}: {first.Cause} ({rate})";
         string disk = verdict.Disks.FirstOrDefault(d => d.Size is null) is { } largest
-            ? $" if {largest.Owner} has {Size(largest.Bytes)} of disk; its `disk.size` is not stated" : "";
+            ? $" if {largest.Owner} has {NumberFormat.DiskSize(largest.Bytes)} of disk; its `disk.size` is not stated" : "";
         string lag = verdict.Lags.MaxBy(l => l.Share) is { } slowest
             ? $"; {slowest.Node} is then {Time(slowest.Share * verdict.Horizon.Seconds)} behind" : "";
         string elections = verdict.ElectionsPerHour.Estimate > 0
@@ -24,7 +24,4 @@ internal static class HorizonSentence
     /// <summary>Plans are watched for 48 or 72 hours, so these stay hours.</summary>
     private static string Time(double seconds) => seconds is >= 7_200 and <= 72 * 3_600
         ? string.Create(CultureInfo.InvariantCulture, $"{seconds / 3_600:0.#} h") : NumberFormat.Span(seconds);
-
-    private static string Size(double bytes) =>
-        bytes >= 1e12 ? string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e12:#,0.0} TB") : NumberFormat.Bytes(bytes);
 }
