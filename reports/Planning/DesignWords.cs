@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.Units;
 using static System.FormattableString;
 
@@ -98,6 +99,22 @@ public static class DesignWords
         : $"{(trial.IsConfirmed ? "confirmed" : "not confirmed")}: {NumberFormat.Count(run.Throughput.CommittedTps)}/s committed, "
             + $"finality p95 {NumberFormat.Milliseconds(run.Finality.P95)}, busiest {run.Bottleneck.Resource} {run.Bottleneck.Where} at "
             + NumberFormat.Percent(run.Bottleneck.Utilisation) + (trial.Failure is { } failure ? $"; {failure}" : "");
+
+    /// <summary>Why a simulation failed, and what it found full. Full write buffers stop applying and leave all hardware idle, so the
+    /// busiest resource alone would mislead.</summary>
+    internal static string Failure(DesignTrial trial)
+    {
+        (Bottleneck busiest, double stallMs) = (trial.Decisive.Bottleneck, trial.Decisive.Storage.StallMs);
+        return $"{trial.Failure}; " + (stallMs > 0 ? $"applying waited {NumberFormat.Elapsed(stallMs)} for checkpoints; " : "")
+            + $"the busiest was {busiest.Resource} of {busiest.Where}, {NumberFormat.Percent(busiest.Utilisation)}";
+    }
+
+    /// <summary>By how much simulations confirm less than the ceilings allow, and why; empty if they do not.</summary>
+    internal static string Shortfall(PlanAnswer answer) =>
+        answer is not { CalculatedTps: { } allowed, Refuted: { Trial: { } trial } refuted } ? ""
+        : $"the ceilings allow {Rate(allowed)}, but simulations confirm "
+            + (answer.Nearest is { Trial: not null } nearest ? $"only {Rate(nearest.Target.Tps)}" : "no rate that was tried")
+            + $"; at {Rate(refuted.Target.Tps)}, {Failure(trial)}";
 
     /// <summary>What the runs with losses showed; empty if there were none.</summary>
     internal static string Losses(DesignTrial? trial) => trial?.WorstLoss is not { } worst ? ""

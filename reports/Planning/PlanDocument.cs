@@ -42,6 +42,9 @@ public static class PlanDocument
             ["outOfTime"] = answer.IsOutOfTime,
             ["designs"] = new JsonArray([.. answer.Designs.Select(Design)]),
             ["nearest"] = answer.Nearest is { } nearest ? Design(nearest) : null,
+            ["calculatedTps"] = answer.CalculatedTps,
+            ["refuted"] = answer.Refuted is { Trial: { } trial } refuted
+                ? new JsonObject { ["tps"] = refuted.Target.Tps, ["failure"] = DesignWords.Failure(trial) } : null,
             ["hints"] = Texts(answer.Hints),
             ["frontier"] =
                 new JsonArray([.. answer.Frontier.Select(p => new JsonObject { ["tps"] = p.Limit?.Tps, ["price"] = p.PricePlanned })]),

@@ -54,6 +54,8 @@ public static class PlanText
             if (obstacle.Condition is { } condition)
                 yield return $"only with {condition}";
         }
+        if (DesignWords.Shortfall(answer) is { Length: > 0 } shortfall)
+            yield return shortfall;
         foreach (string hint in answer.Hints)
             yield return hint;
         if ((answer.Nearest ?? answer.First).OutsideValidated is { } outside)
@@ -90,8 +92,7 @@ public static class PlanText
     }
 
     private static string Failed(Plan plan) => $"not confirmed: {DesignWords.Name(plan)} for {DesignWords.Price(plan.PricePlanned)}: "
-        + $"{plan.Trial!.Failure}; the busiest was {plan.Trial.Decisive.Bottleneck.Resource} of {plan.Trial.Decisive.Bottleneck.Where}, "
-        + NumberFormat.Percent(plan.Trial.Decisive.Bottleneck.Utilisation);
+        + DesignWords.Failure(plan.Trial!);
 
     private static IEnumerable<string> Ladder(IReadOnlyList<Ceiling> ceilings)
     {

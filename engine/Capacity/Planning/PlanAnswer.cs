@@ -25,6 +25,14 @@ public sealed record PlanAnswer
     /// <summary>The cheapest design for the highest rate that can be reached, if the target cannot; otherwise null.</summary>
     public Plan? Nearest { get; init; }
 
+    /// <summary>The highest rate, up to the target, that the ceilings allow; null if a design reaches the target or none reaches any
+    /// rate.</summary>
+    public double? CalculatedTps { get; init; }
+
+    /// <summary>The last design for the lowest rate that the ceilings allow but no simulation confirmed; null if there is no such rate or
+    /// a design reaches the target.</summary>
+    public Plan? Refuted { get; init; }
+
     /// <summary>The cheapest designs for other rates, by rising rate; not simulated.</summary>
     public IReadOnlyList<Plan> Frontier { get; init; } = [];
 

@@ -8,6 +8,12 @@ namespace Aurigraph.Capacity.Planning;
 /// <see cref="Repair"/> buys the hardware for each choice.</summary>
 public sealed class Planner
 {
+    /// <summary>The usual margin and rounding to two digits put a limit up to this factor above the highest rate.</summary>
+    private const double Agreement = 1.2;
+
+    /// <summary>A little more than the precision of <see cref="HighestRate"/>.</summary>
+    private const double StepAbove = 1.15;
+
     private static readonly string[] Hardware =
         ["costs", "network.nic", "deployment.hosts", "deployment.containers[].cores", "deployment.containers[].memory"];
 
@@ -104,6 +110,26 @@ public sealed class Planner
         while (high / low > 1.12 && Rounded(Math.Sqrt(low * high)) is var middle && middle > low)
             (low, high) = Reaches(middle) ? (middle, high) : (low, middle);
         return low;
+    }
+
+    /// <summary>The highest rate below the target that a design reaches, with the limit that stops designs just above it. Null as for
+    /// <see cref="HighestRate"/>.</summary>
+    /// <param name="obstacle">What rules the target out.</param>
+    public (double Tps, PlanObstacle Obstacle)? Reach(PlanObstacle obstacle)
+    {
+        if (HighestRate(obstacle) is not { } highest)
+            return null;
+        // What a search buys depends on the rate, so a ceiling of the design that came closest to the target may hold for no other.
+        while (obstacle.Limit > 0 && (obstacle.Limit < highest || obstacle.Limit > Agreement * highest)
+            && Rounded(StepAbove * highest) is var above && above < Target.Tps && !Rules.Deadline.IsCancellationRequested)
+        {
+            Plan next = new Planner(_space.Now.Experiment, _space.Now.Counts, Target with { Tps = above }, Rules)
+                .Find(PlanAim.Cheapest, Margin.Usual);
+            if (next.Obstacle is { } nearer)
+                return (highest, nearer with { Condition = obstacle.Condition });
+            highest = above;
+        }
+        return (highest, obstacle);
     }
 
     /// <summary>Why no value of the other keys can reach the target, with the fixed key that is at fault; null if there is no such

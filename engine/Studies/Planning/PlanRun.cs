@@ -78,7 +78,7 @@ public sealed class PlanRun
         if (plan.Trial is { IsConfirmed: false })
             plan = await ConfirmAsync(margin => Planner.Find(PlanAim.SmallestChange, margin)).ConfigureAwait(false);
         if (!Stands(plan))
-            return Answer(plan) with { Nearest = await NearestAsync(plan).ConfigureAwait(false) };
+            return await BelowTargetAsync(plan).ConfigureAwait(false);
         plan = _study.Describe(plan);
         return Answer(plan) with { Designs = [plan] };
     }
@@ -165,23 +165,43 @@ public sealed class PlanRun
 
     private async Task<PlanAnswer> WithoutDesignAsync(Plan last)
     {
-        Plan? nearest = await NearestAsync(last).ConfigureAwait(false);
-        return last.Outcome == PlanOutcome.Forbidden
-            ? Answer(_study.Describe(last)) with { Nearest = nearest, Hints = [.. Unfixed().Concat(LessTolerant(null))] }
-            : Answer(last) with { Nearest = nearest };
+        PlanAnswer answer = await BelowTargetAsync(last).ConfigureAwait(false);
+        if (last.Outcome != PlanOutcome.Forbidden)
+            return answer;
+        answer = answer with { First = _study.Describe(answer.First), Hints = [.. Unfixed().Concat(LessTolerant(null))] };
+        return answer with { IsOutOfTime = Rules.Deadline.IsCancellationRequested };
     }
 
-    private async Task<Plan?> NearestAsync(Plan last)
+    /// <summary>Finds the highest rate that the ceilings allow, and from there downwards one that a simulation confirms.</summary>
+    private async Task<PlanAnswer> BelowTargetAsync(Plan last)
     {
-        double? highest = last.Obstacle is { } obstacle ? Planner.HighestRate(obstacle) : 0.8 * Planner.Target.Tps;
-        for (int attempt = 0; highest >= 1 && attempt < 3 && !Rules.Deadline.IsCancellationRequested; attempt++, highest *= 0.7)
+        (double? calculated, Plan? refuted) = (Planner.Target.Tps, last.Trial is null ? null : last);
+        if (last.Obstacle is { } obstacle)
         {
-            var lower = new PlanRun(_scenario, Planner.Target with { Tps = Planner.Rounded(highest.Value) }, Rules, _runner);
-            Plan plan = await lower.ConfirmAsync(margin => lower.Planner.Find(PlanAim.Cheapest, margin)).ConfigureAwait(false);
-            if (Stands(plan))
-                return lower._study.Describe(plan);
+            (double Tps, PlanObstacle Obstacle)? reach = Planner.Reach(obstacle);
+            (calculated, last) = (reach?.Tps, last with { Obstacle = reach?.Obstacle ?? obstacle });
         }
-        return null;
+        Plan? nearest = null;
+        async Task TryAsync(double tps)
+        {
+            var lower = new PlanRun(_scenario, Planner.Target with { Tps = Planner.Rounded(tps) }, Rules, _runner);
+            Plan plan = await lower.ConfirmAsync(margin => lower.Planner.Find(PlanAim.Cheapest, margin)).ConfigureAwait(false);
+            // The highest rate comes from searches that keep the hardware, which may find a design that this one misses.
+            if (plan.Outcome == PlanOutcome.Forbidden)
+                plan = await lower.ConfirmAsync(margin => lower.Planner.Find(PlanAim.SmallestChange, margin)).ConfigureAwait(false);
+            // A design that the deadline left without a trial does not replace a confirmed one.
+            if (Stands(plan) && (nearest is null || plan.Trial is not null))
+                nearest = lower._study.Describe(plan);
+            else if (plan.Trial is not null)
+                refuted = plan;
+        }
+        double? rate = last.Obstacle is null ? 0.8 * calculated : calculated;
+        for (int step = 0; nearest is null && rate >= 1 && step < 3 && !Rules.Deadline.IsCancellationRequested; step++, rate *= 0.7)
+            await TryAsync(rate.Value).ConfigureAwait(false);
+        // The steps are long, so that few simulations find some rate. One more halves the last step.
+        if (nearest is not null && refuted?.Target.Tps > 1.3 * nearest.Target.Tps && !Rules.Deadline.IsCancellationRequested)
+            await TryAsync(Math.Sqrt(refuted.Target.Tps * nearest.Target.Tps)).ConfigureAwait(false);
+        return Answer(last) with { Nearest = nearest, CalculatedTps = calculated, Refuted = refuted };
     }
 
     private IEnumerable<string> Unfixed() =>
