@@ -33,13 +33,16 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
     /// <summary>Whether the search ends at the first design that reaches the target.</summary>
     public bool AnyWillDo { get; init; }
 
+    /// <summary>Choices whose layouts are left out.</summary>
+    public IReadOnlyList<int[]> Barred { get; init; } = [];
+
     /// <summary>Returns the best design; null if none tolerates enough.</summary>
-    /// <param name="near">A choice to start from; null to start from the scenario and from a lean design.</param>
-    public Candidate? Run(int[]? near = null)
+    /// <param name="near">Choices to start from; none to start from the scenario and from a lean design.</param>
+    public Candidate? Run(params int[][] near)
     {
         Candidate? best = null;
         int[] unchanged = new int[space.Sizes.Count];
-        foreach (int[] start in near is not null ? [near] : AnyWillDo ? [space.Lean, unchanged] : new[] { unchanged, space.Lean })
+        foreach (int[] start in near.Length > 0 ? near : AnyWillDo ? [space.Lean, unchanged] : new[] { unchanged, space.Lean })
         {
             best = Better(best, Descend(start));
             if (IsOver(best))
@@ -97,6 +100,8 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
 
     private Candidate? Judge(int[] choice, double priceMax)
     {
+        if (Barred.Any(barred => DesignSpace.IsSameLayout(barred, choice)))
+            return null;
         bool keepsHardware = aim == PlanAim.SmallestChange;
         var repair = new Repair(space, target.Tps * (1 + margin.Headroom), margin.Tight,
             trustsMemory: keepsHardware && margin.Headroom <= Margin.Usual.Headroom);

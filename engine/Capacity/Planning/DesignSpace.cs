@@ -9,6 +9,7 @@ internal sealed class DesignSpace
 {
     private static readonly int[] DelaysMs = [50, 20, 10, 5, 2, 1];
     private static readonly int[] AdmittingCounts = [4, 1, 2, 3, 5, 6, 7, 8, 10, 12, 16, 24, 32, 48, 64];
+    private static readonly int[] OfLayout = [0, 1, 2, 3, 7];
 
     private readonly DesignKey[] _fixed;
     private readonly Func<Design, Design>[][] _axes;
@@ -42,6 +43,10 @@ internal sealed class DesignSpace
 
     /// <summary>Whether an axis is about the numbers of business or slim nodes.</summary>
     public static bool IsOfFollowers(int axis) => axis is >= 2 and <= 5;
+
+    /// <summary>Whether two choices have the same place for accounts, validators, business nodes and dissemination. Choices that differ
+    /// only elsewhere behave so much alike that simulating both would only try another seed.</summary>
+    public static bool IsSameLayout(int[] one, int[] other) => OfLayout.All(axis => one[axis] == other[axis]);
 
     /// <summary>Whether a choice has at most eight admitting containers, or twice those of a design. The work for a ceiling grows with the
     /// square of their number, so a search adds them in steps.</summary>

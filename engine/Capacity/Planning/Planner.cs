@@ -79,8 +79,16 @@ public sealed class Planner
     /// <param name="plan">A design of this planner.</param>
     /// <param name="tps">The rate that all ceilings must exceed by the margin of that design; positive.</param>
     public Plan? Near(Plan plan, double tps) =>
-        new DesignSearch(_space, Target with { Tps = tps }, PlanAim.Cheapest, plan.Margin).Run(plan.Choice) is { Reaches: true } best
+        new DesignSearch(_space, Target with { Tps = tps }, PlanAim.Cheapest, plan.Margin).Run(Choices([plan])) is { Reaches: true } best
             ? Make(best.Design, PlanAim.MostHeadroom, plan.Margin) with { Choice = best.Choice } : null;
+
+    /// <summary>Finds the cheapest design with the margin of some that failed, but with another layout. Null if there is none.</summary>
+    /// <param name="failed">Designs of this planner with the same margin; at least one.</param>
+    /// <param name="confirmed">A design of this planner. The search starts from it and from the first that failed.</param>
+    public Plan? Unlike(IReadOnlyList<Plan> failed, Plan confirmed) =>
+        new DesignSearch(_space, Target, PlanAim.Cheapest, failed[0].Margin) { Barred = Choices(failed) }
+            .Run(Choices([confirmed, failed[0]])) is { Reaches: true } best
+            ? Make(best.Design, PlanAim.Cheapest, failed[0].Margin) with { Choice = best.Choice } : null;
 
     /// <summary>Whether any design reaches the target, at any price. Faster than <see cref="Find"/>.</summary>
     /// <param name="headroom">How far every ceiling must lie above the target rate, as a share of it; not negative.</param>
@@ -150,6 +158,8 @@ public sealed class Planner
                 $"{_space.LeanIntolerance()}, which contradicts --survive {Tolerance.Word(unit)}")
             : null;
     }
+
+    private static int[][] Choices(IEnumerable<Plan> plans) => [.. plans.Select(p => p.Choice).OfType<int[]>()];
 
     /// <summary>The finality limit that is below the lower bound of finality; null when there is none.</summary>
     private static PlanObstacle? TooSlow(ExperimentDefinition experiment, PlanTarget target, double headroom)

@@ -19,6 +19,12 @@ public sealed class PlanRun
 
     private const int AttemptsMax = 8;
 
+    /// <summary>How many other layouts are simulated after a design failed.</summary>
+    private const int LayoutsMax = 2;
+
+    /// <summary>Another layout is worth a simulation if it costs at most this share of the cheapest confirmed design.</summary>
+    private const double WorthShare = 0.92;
+
     private static readonly double[] Multiples = [0.25, 0.5, 1.25, 1.5, 2, 3, 5, 10, 20, 50, 100, 200, 500, 1_000];
 
     private readonly LoadedScenario _scenario;
@@ -58,6 +64,8 @@ public sealed class PlanRun
             progress?.Show(0.4, "the highest rate that a design reaches");
             return await WithoutDesignAsync(found.FirstOrDefault(p => p.Trial is not null) ?? found[0]).ConfigureAwait(false);
         }
+        if (await OtherLayoutAsync(designs.MinBy(d => d.PricePlanned)!).ConfigureAwait(false) is { } cheaper)
+            designs.Add(cheaper);
         progress?.Show(0.6, "the design with most headroom");
         Plan cheapest = designs.MinBy(d => d.PricePlanned)!;
         double budget = Math.Max(BudgetShare * cheapest.PricePlanned, designs.Max(d => Math.Max(d.PriceNow, d.PricePlanned)));
@@ -142,6 +150,23 @@ public sealed class PlanRun
                 _failed.Add(last);
         }
         return last!;
+    }
+
+    /// <summary>A larger margin can cost far more than a design that failed, although another layout would pass with the same margin.
+    /// Returns such a design if a simulation confirms it.</summary>
+    private async Task<Plan?> OtherLayoutAsync(Plan confirmed)
+    {
+        double priceMax = WorthShare * confirmed.PricePlanned;
+        List<Plan> failed = [.. _failed.Where(p => p.Aims[0] == PlanAim.Cheapest && p.PricePlanned < confirmed.PricePlanned).TakeLast(1)];
+        while (failed.Count is > 0 and <= LayoutsMax && failed[0].PricePlanned <= priceMax && !Rules.Deadline.IsCancellationRequested
+            && Planner.Unlike(failed, confirmed) is { } other && other.PricePlanned <= priceMax)
+        {
+            Plan tried = await ConfirmAsync(_ => other).ConfigureAwait(false);
+            if (tried.Trial is { IsConfirmed: true })
+                return tried;
+            failed.Add(tried);
+        }
+        return null;
     }
 
     /// <summary>Each rate starts from the design for the one before. The first that cannot be reached, or costs more than the
