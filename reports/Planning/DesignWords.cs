@@ -104,7 +104,7 @@ public static class DesignWords
     /// busiest resource alone would mislead.</summary>
     internal static string Failure(DesignTrial trial)
     {
-        (Bottleneck busiest, double stallMs) = (trial.Decisive.Bottleneck, trial.Decisive.Storage.StallMs);
+        (Bottleneck busiest, double stallMs) = (trial.Decisive.Bottleneck, trial.Decisive.Storage.StallMs ?? 0);
         return $"{trial.Failure}; " + (stallMs > 0 ? $"applying waited {NumberFormat.Elapsed(stallMs)} for checkpoints; " : "")
             + $"the busiest was {busiest.Resource} of {busiest.Where}, {NumberFormat.Percent(busiest.Utilisation)}";
     }

@@ -63,6 +63,24 @@ public sealed class DesignSearchTests
     }
 
     [Fact]
+    public void The_named_limit_lies_just_above_the_highest_rate()
+    {
+        var planner = new Planner(Small("storage: { state: disk }"), [3, 2], Million, new PlanRules { Fixed = ["storage.state"] });
+        (double highest, PlanObstacle limit) = planner.Reach(planner.Find(PlanAim.Cheapest, Margin.Usual).Obstacle!)!.Value;
+        Assert.InRange(limit.Limit / highest, 1, 1.25);
+    }
+
+    [Fact]
+    public void After_a_failure_the_search_offers_another_layout_with_the_same_margin()
+    {
+        var planner = new Planner(Small(""), [3, 2], new PlanTarget(30_000, []));
+        Plan failed = planner.Find(PlanAim.Cheapest, Margin.Usual);
+        Plan other = planner.Unlike([failed], planner.Find(PlanAim.SmallestChange, Margin.Usual))!;
+        Assert.False(DesignSpace.IsSameLayout(failed.Choice!, other.Choice!));
+        Assert.InRange(other.PricePlanned / failed.PricePlanned, 0.9, 1.1);
+    }
+
+    [Fact]
     public void A_search_whose_time_is_over_gives_a_design_that_it_started_from()
     {
         Plan plan = new Planner(Small(""), [3, 2], new PlanTarget(200_000, []), new PlanRules { Deadline = new CancellationToken(true) })
