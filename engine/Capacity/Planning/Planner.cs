@@ -8,6 +8,12 @@ namespace Aurigraph.Capacity.Planning;
 /// <see cref="Repair"/> buys the hardware for each choice.</summary>
 public sealed class Planner
 {
+    /// <summary>The usual margin and rounding to two digits put a limit up to this factor above the highest rate.</summary>
+    private const double Agreement = 1.2;
+
+    /// <summary>A little more than the precision of <see cref="HighestRate"/>.</summary>
+    private const double StepAbove = 1.15;
+
     private static readonly string[] Hardware =
         ["costs", "network.nic", "deployment.hosts", "deployment.containers[].cores", "deployment.containers[].memory"];
 
@@ -73,8 +79,16 @@ public sealed class Planner
     /// <param name="plan">A design of this planner.</param>
     /// <param name="tps">The rate that all ceilings must exceed by the margin of that design; positive.</param>
     public Plan? Near(Plan plan, double tps) =>
-        new DesignSearch(_space, Target with { Tps = tps }, PlanAim.Cheapest, plan.Margin).Run(plan.Choice) is { Reaches: true } best
+        new DesignSearch(_space, Target with { Tps = tps }, PlanAim.Cheapest, plan.Margin).Run(Choices([plan])) is { Reaches: true } best
             ? Make(best.Design, PlanAim.MostHeadroom, plan.Margin) with { Choice = best.Choice } : null;
+
+    /// <summary>Finds the cheapest design with the margin of some that failed, but with another layout. Null if there is none.</summary>
+    /// <param name="failed">Designs of this planner with the same margin; at least one.</param>
+    /// <param name="confirmed">A design of this planner. The search starts from it and from the first that failed.</param>
+    public Plan? Unlike(IReadOnlyList<Plan> failed, Plan confirmed) =>
+        new DesignSearch(_space, Target, PlanAim.Cheapest, failed[0].Margin) { Barred = Choices(failed) }
+            .Run(Choices([confirmed, failed[0]])) is { Reaches: true } best
+            ? Make(best.Design, PlanAim.Cheapest, failed[0].Margin) with { Choice = best.Choice } : null;
 
     /// <summary>Whether any design reaches the target, at any price. Faster than <see cref="Find"/>.</summary>
     /// <param name="headroom">How far every ceiling must lie above the target rate, as a share of it; not negative.</param>
@@ -106,6 +120,26 @@ public sealed class Planner
         return low;
     }
 
+    /// <summary>The highest rate below the target that a design reaches, with the limit that stops designs just above it. Null as for
+    /// <see cref="HighestRate"/>.</summary>
+    /// <param name="obstacle">What rules the target out.</param>
+    public (double Tps, PlanObstacle Obstacle)? Reach(PlanObstacle obstacle)
+    {
+        if (HighestRate(obstacle) is not { } highest)
+            return null;
+        // What a search buys depends on the rate, so a ceiling of the design that came closest to the target may hold for no other.
+        while (obstacle.Limit > 0 && (obstacle.Limit < highest || obstacle.Limit > Agreement * highest)
+            && Rounded(StepAbove * highest) is var above && above < Target.Tps && !Rules.Deadline.IsCancellationRequested)
+        {
+            Plan next = new Planner(_space.Now.Experiment, _space.Now.Counts, Target with { Tps = above }, Rules)
+                .Find(PlanAim.Cheapest, Margin.Usual);
+            if (next.Obstacle is { } nearer)
+                return (highest, nearer with { Condition = obstacle.Condition });
+            highest = above;
+        }
+        return (highest, obstacle);
+    }
+
     /// <summary>Why no value of the other keys can reach the target, with the fixed key that is at fault; null if there is no such
     /// plain reason.</summary>
     public (string Key, string Cause)? Contradiction()
@@ -124,6 +158,8 @@ public sealed class Planner
                 $"{_space.LeanIntolerance()}, which contradicts --survive {Tolerance.Word(unit)}")
             : null;
     }
+
+    private static int[][] Choices(IEnumerable<Plan> plans) => [.. plans.Select(p => p.Choice).OfType<int[]>()];
 
     /// <summary>The finality limit that is below the lower bound of finality; null when there is none.</summary>
     private static PlanObstacle? TooSlow(ExperimentDefinition experiment, PlanTarget target, double headroom)

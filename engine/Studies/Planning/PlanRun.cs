@@ -19,6 +19,12 @@ public sealed class PlanRun
 
     private const int AttemptsMax = 8;
 
+    /// <summary>How many other layouts are simulated after a design failed.</summary>
+    private const int LayoutsMax = 2;
+
+    /// <summary>Another layout is worth a simulation if it costs at most this share of the cheapest confirmed design.</summary>
+    private const double WorthShare = 0.92;
+
     private static readonly double[] Multiples = [0.25, 0.5, 1.25, 1.5, 2, 3, 5, 10, 20, 50, 100, 200, 500, 1_000];
 
     private readonly LoadedScenario _scenario;
@@ -58,6 +64,8 @@ public sealed class PlanRun
             progress?.Show(0.4, "the highest rate that a design reaches");
             return await WithoutDesignAsync(found.FirstOrDefault(p => p.Trial is not null) ?? found[0]).ConfigureAwait(false);
         }
+        if (await OtherLayoutAsync(designs.MinBy(d => d.PricePlanned)!).ConfigureAwait(false) is { } cheaper)
+            designs.Add(cheaper);
         progress?.Show(0.6, "the design with most headroom");
         Plan cheapest = designs.MinBy(d => d.PricePlanned)!;
         double budget = Math.Max(BudgetShare * cheapest.PricePlanned, designs.Max(d => Math.Max(d.PriceNow, d.PricePlanned)));
@@ -78,7 +86,7 @@ public sealed class PlanRun
         if (plan.Trial is { IsConfirmed: false })
             plan = await ConfirmAsync(margin => Planner.Find(PlanAim.SmallestChange, margin)).ConfigureAwait(false);
         if (!Stands(plan))
-            return Answer(plan) with { Nearest = await NearestAsync(plan).ConfigureAwait(false) };
+            return await BelowTargetAsync(plan).ConfigureAwait(false);
         plan = _study.Describe(plan);
         return Answer(plan) with { Designs = [plan] };
     }
@@ -144,6 +152,23 @@ public sealed class PlanRun
         return last!;
     }
 
+    /// <summary>A larger margin can cost far more than a design that failed, although another layout would pass with the same margin.
+    /// Returns such a design if a simulation confirms it.</summary>
+    private async Task<Plan?> OtherLayoutAsync(Plan confirmed)
+    {
+        double priceMax = WorthShare * confirmed.PricePlanned;
+        List<Plan> failed = [.. _failed.Where(p => p.Aims[0] == PlanAim.Cheapest && p.PricePlanned < confirmed.PricePlanned).TakeLast(1)];
+        while (failed.Count is > 0 and <= LayoutsMax && failed[0].PricePlanned <= priceMax && !Rules.Deadline.IsCancellationRequested
+            && Planner.Unlike(failed, confirmed) is { } other && other.PricePlanned <= priceMax)
+        {
+            Plan tried = await ConfirmAsync(_ => other).ConfigureAwait(false);
+            if (tried.Trial is { IsConfirmed: true })
+                return tried;
+            failed.Add(tried);
+        }
+        return null;
+    }
+
     /// <summary>Each rate starts from the design for the one before. The first that cannot be reached, or costs more than the
     /// budget, ends the list.</summary>
     private List<Plan> Frontier(Plan cheapest, double budget)
@@ -165,23 +190,43 @@ public sealed class PlanRun
 
     private async Task<PlanAnswer> WithoutDesignAsync(Plan last)
     {
-        Plan? nearest = await NearestAsync(last).ConfigureAwait(false);
-        return last.Outcome == PlanOutcome.Forbidden
-            ? Answer(_study.Describe(last)) with { Nearest = nearest, Hints = [.. Unfixed().Concat(LessTolerant(null))] }
-            : Answer(last) with { Nearest = nearest };
+        PlanAnswer answer = await BelowTargetAsync(last).ConfigureAwait(false);
+        if (last.Outcome != PlanOutcome.Forbidden)
+            return answer;
+        answer = answer with { First = _study.Describe(answer.First), Hints = [.. Unfixed().Concat(LessTolerant(null))] };
+        return answer with { IsOutOfTime = Rules.Deadline.IsCancellationRequested };
     }
 
-    private async Task<Plan?> NearestAsync(Plan last)
+    /// <summary>Finds the highest rate that the ceilings allow, and from there downwards one that a simulation confirms.</summary>
+    private async Task<PlanAnswer> BelowTargetAsync(Plan last)
     {
-        double? highest = last.Obstacle is { } obstacle ? Planner.HighestRate(obstacle) : 0.8 * Planner.Target.Tps;
-        for (int attempt = 0; highest >= 1 && attempt < 3 && !Rules.Deadline.IsCancellationRequested; attempt++, highest *= 0.7)
+        (double? calculated, Plan? refuted) = (Planner.Target.Tps, last.Trial is null ? null : last);
+        if (last.Obstacle is { } obstacle)
         {
-            var lower = new PlanRun(_scenario, Planner.Target with { Tps = Planner.Rounded(highest.Value) }, Rules, _runner);
-            Plan plan = await lower.ConfirmAsync(margin => lower.Planner.Find(PlanAim.Cheapest, margin)).ConfigureAwait(false);
-            if (Stands(plan))
-                return lower._study.Describe(plan);
+            (double Tps, PlanObstacle Obstacle)? reach = Planner.Reach(obstacle);
+            (calculated, last) = (reach?.Tps, last with { Obstacle = reach?.Obstacle ?? obstacle });
         }
-        return null;
+        Plan? nearest = null;
+        async Task TryAsync(double tps)
+        {
+            var lower = new PlanRun(_scenario, Planner.Target with { Tps = Planner.Rounded(tps) }, Rules, _runner);
+            Plan plan = await lower.ConfirmAsync(margin => lower.Planner.Find(PlanAim.Cheapest, margin)).ConfigureAwait(false);
+            // The highest rate comes from searches that keep the hardware, which may find a design that this one misses.
+            if (plan.Outcome == PlanOutcome.Forbidden)
+                plan = await lower.ConfirmAsync(margin => lower.Planner.Find(PlanAim.SmallestChange, margin)).ConfigureAwait(false);
+            // A design that the deadline left without a trial does not replace a confirmed one.
+            if (Stands(plan) && (nearest is null || plan.Trial is not null))
+                nearest = lower._study.Describe(plan);
+            else if (plan.Trial is not null)
+                refuted = plan;
+        }
+        double? rate = last.Obstacle is null ? 0.8 * calculated : calculated;
+        for (int step = 0; nearest is null && rate >= 1 && step < 3 && !Rules.Deadline.IsCancellationRequested; step++, rate *= 0.7)
+            await TryAsync(rate.Value).ConfigureAwait(false);
+        // The steps are long, so that few simulations find some rate. One more halves the last step.
+        if (nearest is not null && refuted?.Target.Tps > 1.3 * nearest.Target.Tps && !Rules.Deadline.IsCancellationRequested)
+            await TryAsync(Math.Sqrt(refuted.Target.Tps * nearest.Target.Tps)).ConfigureAwait(false);
+        return Answer(last) with { Nearest = nearest, CalculatedTps = calculated, Refuted = refuted };
     }
 
     private IEnumerable<string> Unfixed() =>
