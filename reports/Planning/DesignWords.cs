@@ -21,15 +21,16 @@ public static class DesignWords
 
     internal static string Rate(double tps) => $"{NumberFormat.Short(tps)}/s";
 
-    internal static string Disk(double bytes) => NumberFormat.DiskSize(bytes);
-
     /// <summary>The answer in one sentence.</summary>
     internal static string Headline(PlanAnswer answer)
     {
         if (answer.Designs is not [var first, ..])
         {
             string reached = answer.Nearest is { } nearest
-                ? $" The highest rate that one reaches is {Rate(nearest.Target.Tps)}, for {Price(nearest.PricePlanned)}." : "";
+                ? $" The highest rate that one reaches is {Rate(nearest.Target.Tps)}, for {Price(nearest.PricePlanned)}"
+                    + ((nearest.AfterLoss ?? nearest.Limit) is { } limit && answer.First.Obstacle is null
+                        ? $"; its lowest ceiling is {limit.Resource}." : ".")
+                : "";
             return (answer.IsOutOfTime ? "No design was found in time." : answer.First.Obstacle is null
                 ? "No simulation confirms a design for the target." : "No design reaches the target.") + reached;
         }

@@ -46,8 +46,7 @@ public sealed record DesignTrial(
         var steady = new SteadyRunner(runner, stopsEarly: true);
         Task<SteadyRun> Run(Duration warmup, Duration window) =>
             steady.RunAsync(design, target.Tps, design.Seed, warmup, window, target.Thresholds(window), cancellation);
-        // A run that is shorter than the interval of whole checkpoints would write none.
-        var first = Duration.FromSeconds(Math.Clamp(Math.Ceiling(design.Storage.CheckpointInterval?.Seconds ?? 0), Window.Seconds, 60));
+        Duration first = FirstWindow(design, target.Tps);
         SteadyRun run = await Run(Warmup, first).ConfigureAwait(false);
         if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled })
             run = await Run(Warmup * 2L, first + (Window * 2L)).ConfigureAwait(false);
@@ -62,6 +61,18 @@ public sealed record DesignTrial(
         LossTrial[] losses = await LoseEachAsync(runner, run, target, unit, cancellation).ConfigureAwait(false);
         return new DesignTrial(run.Experiment, run.Result, horizon, losses,
             losses.Where(l => l.Failure is not null).Select(l => $"after the loss of {l.Lost}, {l.Failure}").FirstOrDefault());
+    }
+
+    /// <summary>A run that is shorter than the interval of whole checkpoints would write none. Checkpoints of changes that outlast their
+    /// interval grow, and large write buffers hide for a while that they never catch up, so the run has time to fill them twice.</summary>
+    internal static Duration FirstWindow(ExperimentDefinition design, double tps)
+    {
+        Duration interval = StoreModel.CheckpointInterval;
+        double filling = design.Deployment.Containers.Select(c => StoreModel.Of(design, c))
+            .Where(store => store.HasStore && store.CheckpointNs(design.Costs.Node, tps * interval.Seconds) > interval.Nanoseconds)
+            .Select(store => 2 * store.CheckpointTransactionsMax / tps).DefaultIfEmpty().Max();
+        double seconds = Math.Max(2 * filling, design.Storage.CheckpointInterval?.Seconds ?? 0);
+        return Duration.FromSeconds(Math.Clamp(Math.Ceiling(seconds), Window.Seconds, 60));
     }
 
     private static string? FailureOf(ExperimentDefinition experiment, RunResult result) =>

@@ -17,6 +17,10 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
     /// <summary>A purchase that leaves a resource overloaded must lower its use to this share.</summary>
     private const double Progress = 0.98;
 
+    /// <summary>Write buffers stop growing when a checkpoint holds the transactions of this time, because a <see cref="DesignTrial"/> must
+    /// be able to fill them.</summary>
+    private const double CheckpointSecondsMax = 10;
+
     /// <summary>Cores are bought last, because larger caches and buffers save CPU time.</summary>
     private static readonly string[] OfCores =
     [
@@ -172,7 +176,7 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
         container.Role != NodeRole.Slim && StoreModel.Of(design.Experiment, container).DiskReadsPerTransaction > 0;
 
     /// <summary>Ever larger checkpoints, in which more changes hit the same accounts. Write buffers and memory both limit them.
-    /// Beyond the transactions of one interval, only an overload would fill them.</summary>
+    /// A checkpoint that outlasts its interval makes the next one larger, so buffers for more than one interval still help.</summary>
     private IEnumerable<Design> Buffers(Design design)
     {
         for (int step = 0; step < 6 && design.Entries.Any(c => Grows(design.Experiment, c)); step++)
@@ -185,7 +189,7 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
 
         bool Grows(ExperimentDefinition e, Container c) => c.Role != NodeRole.Slim && e.Storage.Engine != StateEngine.Memory
             && (e.Storage.WritesWholeCheckpoints
-                || StoreModel.Of(e, c).CheckpointTransactionsMax < tps * StoreModel.CheckpointInterval.Seconds);
+                || StoreModel.Of(e, c).CheckpointTransactionsMax < tps * CheckpointSecondsMax);
 
         static bool IsLimitedByMemory(ExperimentDefinition e, Container c) => e.Storage.WritesWholeCheckpoints
             || ProcessBudget.StateBufferOf(e, c).Bytes * c.Nodes.Count < 0.99 * (c.WriteBuffer * c.WriteBuffers).Bytes * c.Processes;

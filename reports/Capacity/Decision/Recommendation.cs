@@ -80,7 +80,7 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
                 + $"{DesignWords.Price(design.PricePlanned)}.";
         string loss = DesignWords.Losses(design.Trial) is { Length: > 0 } losses ? $" If a container is lost, {losses}." : "";
         string disks = design.Trial?.Horizon is { Disks: [_, ..] } outlook
-            ? $": {DesignWords.Disk(outlook.Disks.Sum(d => d.Bytes))} for {NumberFormat.Span(outlook.Horizon.Seconds)}" : "";
+            ? $": {NumberFormat.DiskSize(outlook.Disks.Sum(d => d.Bytes))} for {NumberFormat.Span(outlook.Horizon.Seconds)}" : "";
         return new Recommendation(take, Falls(view, subject),
             $"Run {DesignWords.Shape(design.Experiment)}, with {DesignWords.Equipment(design.Experiment)}. "
                 + (design.GivesUp.Count > 0 ? $"Against {subject.Label}, {DesignWords.GivesUp(design)}. " : "")

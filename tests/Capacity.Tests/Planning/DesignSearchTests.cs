@@ -65,9 +65,22 @@ public sealed class DesignSearchTests
     [Fact]
     public void The_named_limit_lies_just_above_the_highest_rate()
     {
-        var planner = new Planner(Small("storage: { state: disk }"), [3, 2], Million, new PlanRules { Fixed = ["storage.state"] });
+        var planner = new Planner(Small("storage: { state: disk }"), [3, 2], Million,
+            new PlanRules { Fixed = ["storage.state", "deployment.containers[*].memory"] });
         (double highest, PlanObstacle limit) = planner.Reach(planner.Find(PlanAim.Cheapest, Margin.Usual).Obstacle!)!.Value;
         Assert.InRange(limit.Limit / highest, 1, 1.25);
+    }
+
+    [Fact]
+    public void Accounts_on_disk_get_buffers_for_several_intervals_and_a_trial_that_fills_them()
+    {
+        var rules = new PlanRules { Fixed = ["storage.state"] };
+        Plan plan = new Planner(Small("storage: { state: disk }"), [3, 2], Million, rules).Find(PlanAim.Cheapest, Margin.Usual);
+        Assert.Equal(PlanOutcome.Reached, plan.Outcome);
+
+        double seconds = StoreModel.Of(plan.Experiment, plan.Experiment.Deployment.Containers[0]).CheckpointTransactionsMax / Million.Tps;
+        Assert.True(seconds > StoreModel.CheckpointInterval.Seconds);
+        Assert.InRange(DesignTrial.FirstWindow(plan.Experiment, Million.Tps).Seconds, 4 * seconds, 60);
     }
 
     [Fact]
