@@ -40,7 +40,7 @@ public static class AttributionText
         string none = idle == 0 ? "" : of.Changes.Count == 1 ? " The one change has no effect."
             : $" {NumberFormat.Word(idle)} of {NumberFormat.WordInside(of.Changes.Count)} changes "
                 + $"{(idle == 1 ? "has" : "have")} no effect.";
-        return $"{unsafely}From {of.NameA} to {of.NameB}: {string.Join(", ", totals)}.{Overload(of)}{Largest(of)}{none}";
+        return $"{unsafely}From {of.NameA} to {of.NameB}: {string.Join(", ", totals)}.{Loads(of)}{Overload(of)}{Largest(of)}{none}";
     }
 
     /// <summary>The rows of the table: name, values, and a cell for each figure.</summary>
@@ -76,6 +76,10 @@ public static class AttributionText
             yield return $"{NumberFormat.Nothing}: too much was not final at the end. To compare finality, --set a lower load.";
     }
 
+    private static string Loads(ChangeAttribution of) =>
+        of.Changes.SelectMany(c => c.Keys).Any(key => key.StartsWith("workload.stages", StringComparison.Ordinal))
+            ? " They offer different loads; to compare what they can carry, --set the same workload.stages for both." : "";
+
     private static string Overload(ChangeAttribution of) => string.Concat(of.Tried
         .Select(t => (t.Name, Word: t.Runs.Select(r => r.Shortfall?.Word).FirstOrDefault(w => w is not null)))
         .Where(t => t.Word is not null).GroupBy(t => t.Word!, t => t.Name).Select(same =>
@@ -95,8 +99,10 @@ public static class AttributionText
         if (figure is null)
             return " No single change has a clear effect of 1 % or more.";
         TriedChange largest = of.Changes.MaxBy(c => of.Weight(c, figure))!;
-        return $" The largest effect on {figure.Name} is that of {largest.Name}: "
-            + $"{figure.Between(largest.Before, largest.After)!.Signed(figure.Metric)}.";
+        PairedDifference effect = figure.Between(largest.Before, largest.After)!;
+        string together = of.Interaction(figure) is { IsClear: true } joint && Math.Abs(joint.Mean) > Math.Abs(effect.Mean)
+            ? $" Together, the changes give another {joint.Signed(figure.Metric)}." : "";
+        return $" The largest effect on {figure.Name} is that of {largest.Name}: {effect.Signed(figure.Metric)}.{together}";
     }
 
     private static string Shortened(string values) => values.Length <= ValuesMax ? values : values[..(ValuesMax - 1)] + "…";

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Runs.Tests;
@@ -122,6 +123,16 @@ public sealed class CompareCommandTests : IDisposable
 
         Assert.Contains("All runs are overloaded", outcome.OutputLines[0], StringComparison.Ordinal);
         Assert.Contains("All runs are overloaded", File.ReadAllText(_folder["page/compare.html"]), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Scenarios_with_different_loads_are_named_so_in_the_headline()
+    {
+        Scenarios();
+        File.WriteAllText(_folder["b.yaml"], Regex.Replace(ScenarioFolder.Small, @"rate: [\w.]+/s", "rate: 123/s", RegexOptions.NonBacktracking));
+        CommandOutcome outcome = (await _folder.RunAsync("compare", "a.yaml", "b.yaml", "--seeds", "1")).Exits(0);
+
+        Assert.Contains("They offer different loads", outcome.OutputLines[0], StringComparison.Ordinal);
     }
 
     [Theory]
