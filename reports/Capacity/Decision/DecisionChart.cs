@@ -27,8 +27,8 @@ internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<D
     public static IEnumerable<DecisionChart> Of(StudyView view)
     {
         Plan? design = Recommendation.DesignOf(view);
-        string at = "each at 70 % of its own highest load" + (design is null ? "" : "; the design at its target");
-        yield return new("Throughput", "highest load, transactions a second" + (design is null ? "" : "; the design at its target"),
+        string at = "each at 70 % of its own highest load" + (design is null ? "" : "; Recommended at its target");
+        yield return new("Throughput", "highest load, transactions a second" + (design is null ? "" : "; Recommended at its target"),
             RowsOf(view, LedgerMetric.Throughput, "throughput", s => s.Capacity.Knee?.Mid, design?.Target.Tps), NumberFormat.Short);
         yield return new("Finality p95", at, RowsOf(view, LedgerMetric.P95, "finality.p95",
             s => s.Capacity.AtSeventyPercent?.Result.Finality.P95, design?.Trial?.Result.Finality.P95), v => NumberFormat.Milliseconds(v));

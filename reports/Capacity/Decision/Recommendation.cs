@@ -77,17 +77,23 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
             ? $"No design was found for {NumberFormat.Short(subject.Need)} TPS that survives the loss of a container; the nearest "
                 + $"has {nodes} and carries {rate}{p95} in simulation."
             : $"Take the recommended design: {nodes} that carry {rate} TPS{p95} in simulation, for "
-                + $"{DesignWords.Price(design.PricePlanned)}.";
+                + $"{DesignWords.Price(design.PricePlanned)}{Doubt(design)}.";
         string loss = DesignWords.Losses(design.Trial) is { Length: > 0 } losses ? $" If a container is lost, {losses}." : "";
         string disks = design.Trial?.Horizon is { Disks: [_, ..] } outlook
-            ? $": {NumberFormat.DiskSize(outlook.Disks.Sum(d => d.Bytes))} for {NumberFormat.Span(outlook.Horizon.Seconds)}" : "";
+            ? $" All nodes together need {NumberFormat.DiskSize(outlook.Disks.Sum(d => d.Bytes))} for "
+                + $"{NumberFormat.Span(outlook.Horizon.Seconds)}, which costs extra."
+            : "";
         return new Recommendation(take, Falls(view, subject),
             $"Run {DesignWords.Shape(design.Experiment)}, with {DesignWords.Equipment(design.Experiment)}. "
                 + (design.GivesUp.Count > 0 ? $"Against {subject.Label}, {DesignWords.GivesUp(design)}. " : "")
                 + $"{FileName} has all keys.",
-            $"{DesignWords.Price(design.PricePlanned)}, at guessed prices and without the size of disks{disks}.{Prices(view, null)}",
+            $"{DesignWords.Price(design.PricePlanned)}, at guessed prices and without the size of disks.{disks}{Prices(view, null)}",
             design.Trial?.Horizon is { } horizon ? $"It {DesignWords.Horizon(horizon)}.{loss}" : "", Trusted(subject.Capacity, design));
     }
+
+    /// <summary>A reader who stops after the headline must not take a design for sure that most draws of its inputs defeat.</summary>
+    private static string Doubt(Plan design) => design.Chances is { } chances && 2 * chances.Reached < chances.Draws
+        ? $"; test it first, as it holds in {chances.Reached} of {chances.Draws} draws of the uncertain inputs" : "";
 
     private static string Falls(StudyView view, ScenarioView subject)
     {

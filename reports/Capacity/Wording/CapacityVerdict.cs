@@ -34,7 +34,7 @@ internal sealed record CapacityVerdict(string Sentence, string Measurement, stri
             .Select(s => (s.Label, Figures: s.Capacity is { Knee: { } knee } c ? c.Ledger?.Outside(c.Experiment, knee.Mid) : null))
             .Where(s => s.Figures is not null)];
         return far.Count == 0 ? "" : $"{far[0].Label} is {LedgerWords.Outside(far[0].Figures!)}"
-            + (far.Count > 1 ? $"; so {(far.Count == 2 ? $"is {far[1].Label}" : $"are {far.Count - 1} more")}." : ".");
+            + (far.Count > 1 ? $"; so {(far.Count == 2 ? $"is {far[1].Label}" : $"are {far.Count - 1} other plans")}." : ".");
     }
 
     private static string Misfits(StudyView view, ScenarioView subject)

@@ -18,6 +18,7 @@ public sealed class DecisionTests
         Recommendation taken = Recommendation.Of(View(Searched))!;
 
         Assert.StartsWith("Take the recommended design:", taken.Take, StringComparison.Ordinal);
+        Assert.EndsWith("; test it first, as it holds in 2 of 32 draws of the uncertain inputs.", taken.Take, StringComparison.Ordinal);
         Assert.Contains("sustains only 60K of the planned 1.0M TPS", taken.Why, StringComparison.Ordinal);
         Assert.Contains("1 validator instead of 9", taken.Change, StringComparison.Ordinal);
         Assert.StartsWith("2,018 EUR a month", taken.Cost, StringComparison.Ordinal);
