@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
 using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
@@ -56,6 +57,9 @@ public static class PlanText
         }
         if (DesignWords.Shortfall(answer) is { Length: > 0 } shortfall)
             yield return shortfall;
+        IEnumerable<string?> limited = answer.First.Target.Conditions.Select(c => c.LimitedFinality).Append(null);
+        foreach (Threshold dropped in answer.Scenario.Thresholds.ExceptBy(limited, t => t.LimitedFinality, StringComparer.Ordinal))
+            yield return $"the scenario's threshold `{dropped.Expression}` does not bind the designs; add it to --target if it must";
         foreach (string hint in answer.Hints)
             yield return hint;
         if ((answer.Nearest ?? answer.First).OutsideValidated is { } outside)

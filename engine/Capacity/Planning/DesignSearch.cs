@@ -120,8 +120,10 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
         double keys = DesignKey.Changes(space.Now, design).DistinctBy(c => PlanRules.WithoutIndexes(c.Path)).Count()
             + GivenUp.Between(space.Now.Experiment, experiment).Sum(g => g.Weight);
         double dearer = _priceNow > 0 ? 10 * Math.Max(0, price - _priceNow) / _priceNow : 0;
+        // A node that fits into a container anyway has no price, but it still fills a disk.
+        double nodes = 1e-6 * placed.AllNodes.Count();
         return new Candidate(choice, design, price, lacks, (Math.Ceiling(miss / MissStep),
-            keepsHardware ? keys + dearer : price, keepsHardware ? price : keys));
+            keepsHardware ? keys + dearer : price, (keepsHardware ? price : keys) + nodes));
     }
 }
 

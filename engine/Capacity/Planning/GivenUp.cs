@@ -22,7 +22,10 @@ internal static class GivenUp
         {
             (int was, int left) = (Tolerance.OfQuorum(now, unit), Tolerance.OfQuorum(design, unit));
             if (left < was && (was, left) != (before, after))
-                yield return ($"it tolerates the loss of {Counted.Of(left, Tolerance.Word(unit))} of validators instead of {was}", Usual);
+            {
+                yield return (left == 0 ? $"the loss of one {Tolerance.Word(unit)} can stop the ledger"
+                    : $"it tolerates the loss of {Counted.Of(left, Tolerance.Word(unit))} of validators instead of {was}", Usual);
+            }
         }
         if (design.Crypto.Verify != now.Crypto.Verify && design.Crypto.Scheme != SignatureScheme.None)
             yield return ("validators do not check signatures again", Grave);

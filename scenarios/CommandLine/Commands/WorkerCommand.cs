@@ -24,7 +24,7 @@ internal static class WorkerCommand
         Option<string> jobs = JobOptions.Jobs();
         Option<bool> json = CommonArguments.Json();
         var member = new ClusterOptions("a coordinator", Duration.FromSeconds(60));
-        var command = new Command("worker", "Simulates for `sweep`, `capacity`, `fuzz` or `accuracy` when they run with --cluster.");
+        var command = new Command("worker", "Simulates for commands that run with --cluster, such as `sweep`, `capacity` and `plan`.");
         ArgumentReading.Declare(command, [join, jobs, listen, .. member.All, json], reading =>
         {
             JobOptions.Slots(reading, jobs);

@@ -84,6 +84,14 @@ public sealed class DesignSearchTests
     }
 
     [Fact]
+    public void The_cheapest_design_adds_no_node_that_it_does_not_need()
+    {
+        var planner = new Planner(Small("    - { role: slim, count: 1, cores: 1, memory: 1GB }"), [3, 2, 1], new PlanTarget(20_000, []),
+            new PlanRules { Survive = LossUnit.Node });
+        Assert.Single(planner.Find(PlanAim.Cheapest, Margin.Usual).Experiment.Deployment.Nodes(NodeRole.Slim));
+    }
+
+    [Fact]
     public void After_a_failure_the_search_offers_another_layout_with_the_same_margin()
     {
         var planner = new Planner(Small(""), [3, 2], new PlanTarget(30_000, []));

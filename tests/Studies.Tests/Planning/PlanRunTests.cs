@@ -41,6 +41,22 @@ public sealed class PlanRunTests
             && line.Contains("the busiest was apply", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("finality.p95", false)]
+    [InlineData("finality.p99", true)]
+    public async Task A_limit_on_finality_that_the_target_does_not_replace_is_named(string limited, bool isNamed)
+    {
+        ScenarioReading reading = ScenarioReader.ReadText(Plain, "plain.yaml", ["thresholds=['lost == 0', 'finality.p95 < 60ms']"]);
+        var target = new PlanTarget(1_000, [new Threshold($"{limited} < 1s", limited, "<", 1_000)]);
+        var run = new PlanRun(new LoadedScenario("plain.yaml", [], reading.Experiment!, reading), target,
+            new PlanRules { Fixed = ["deployment"] }, runner: null);
+
+        string[] remarks = [.. PlanText.Remarks(await run.FindAsync(null)).Where(r => r.Contains("threshold", StringComparison.Ordinal))];
+
+        Assert.Equal(isNamed ? 1 : 0, remarks.Length);
+        Assert.All(remarks, remark => Assert.Contains("`finality.p95 < 60ms`", remark, StringComparison.Ordinal));
+    }
+
     /// <summary>Simulates with a cost that the ceilings do not know: a ledger applies at most 625 transactions a second.</summary>
     private sealed class SlowLedger : IProbeRunner
     {
