@@ -6,11 +6,23 @@ using Aurigraph.Units;
 namespace Aurigraph.Rollout.Gateway;
 
 /// <summary>HAProxy in front of the nodes, with round robin over those that are ready: HTTP from readers goes to business nodes, and TCP
-/// from clients that do not choose a node goes to the admitting nodes.</summary>
+/// from clients that do not choose a node goes to the admitting nodes. So do transactions over HTTP, and the question for the status of one
+/// goes to the node that admitted it.</summary>
 internal static class GatewayConfiguration
 {
     /// <summary>Path within the rollout.</summary>
     public const string Path = "haproxy/haproxy.cfg";
+
+    private const string Transactions = "/api/v11/transactions";
+
+    /// <summary>The ID is the fifth field of the path. The oldest entries make room, and all take less than 100 MB.</summary>
+    private const string StatusRouting = $$"""
+            # Only the node that admitted a transaction knows its status, so remember the node for each ID.
+            stick-table type string len 33 size 500k expire 24h
+            stick store-response res.hdr(Location),field(5,/)
+            stick match path,field(5,/),lower if { path_beg {{Transactions}}/ }
+
+        """;
 
     /// <summary>The content of the file.</summary>
     /// <exception cref="RolloutException">No node admits transactions.</exception>
@@ -22,6 +34,8 @@ internal static class GatewayConfiguration
                 "No node admits transactions, so clients have nothing to connect to. " +
                 "Add containers of the role that `workload.submitTo` names to the deployment.");
         List<PlannedAddress> business = [.. addresses.Where(a => a.Node.Role == NodeRole.Business)];
+        bool readersAdmit = business.Count == 0 || experiment.Workload.SubmitTo == NodeRole.Business;
+        string routing = readersAdmit ? "" : $"use_backend transactions if {{ path_beg {Transactions} }}\n    ";
         StringBuilder text = new(FormattableString.Invariant($"""
             # Round robin over the nodes that are ready: HTTP from readers, TCP from clients.
             global
@@ -45,7 +59,7 @@ internal static class GatewayConfiguration
             frontend readers
                 mode http
                 bind *:{GatewayPorts.Http}
-                default_backend business
+                {routing}default_backend business
 
             frontend clients
                 mode tcp
@@ -63,6 +77,9 @@ internal static class GatewayConfiguration
 
             """).ReplaceLineEndings("\n"));
         Backend(text, "business", "http", business.Count > 0 ? business : admitting, a => a.HttpPort);
+        if (!readersAdmit)
+            Backend(text.Append('\n'), "transactions", "http", admitting, a => a.HttpPort);
+        text.Append(StatusRouting.ReplaceLineEndings("\n"));
         text.Append('\n');
         Backend(text, "admission", "tcp", admitting, a => a.PeerPort);
         return text.ToString();

@@ -42,7 +42,7 @@ internal sealed class TransactionEndpoints(EndpointContext context)
         using Activity? span = context.Traces.Begin(http.Request);
         string id = IdOf(transaction);
         GatedConnection.Hold(http, isHeld: true);
-        SubmissionOutcome outcome = await OfferAsync(transaction, id, http.RequestAborted).ConfigureAwait(false);
+        SubmissionOutcome outcome = await OfferAsync(transaction, id, http).ConfigureAwait(false);
         GatedConnection.Hold(http, isHeld: false);
         SubmissionTraces.End(span, id, outcome.Rejection);
 
@@ -65,8 +65,9 @@ internal sealed class TransactionEndpoints(EndpointContext context)
         SHA256.HashData(Encoding.UTF8.GetBytes(request.Headers.Authorization.ToString())),
         SHA256.HashData(Encoding.UTF8.GetBytes($"Bearer {token}")));
 
-    private async Task<SubmissionOutcome> OfferAsync(byte[] transaction, string id, CancellationToken aborted)
+    private async Task<SubmissionOutcome> OfferAsync(byte[] transaction, string id, HttpContext http)
     {
+        CancellationToken aborted = http.RequestAborted;
         using CancellationTokenSource timeout = new(context.Settings.SubmissionTimeout, context.Settings.Clock);
         using var ends = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, aborted);
         try
@@ -75,6 +76,8 @@ internal sealed class TransactionEndpoints(EndpointContext context)
         }
         catch (OperationCanceledException) when (timeout.IsCancellationRequested && !aborted.IsCancellationRequested)
         {
+            // A gateway learns from this header which node to ask.
+            http.Response.Headers.Location = $"{Path}/{id}";
             throw new RequestRefusedException(new Refusal(StatusCodes.Status504GatewayTimeout,
                 "the node neither admitted nor rejected the transaction in time",
                 $"it may still have been admitted: check {Path}/{id} before you send another one", Reason: "timeout"));

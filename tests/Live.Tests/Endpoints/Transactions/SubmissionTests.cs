@@ -115,9 +115,12 @@ public sealed class SubmissionTests
             await RunningEndpoints.StartAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.FromMilliseconds(50) });
         node.View.Submission = (_, _) => new TaskCompletionSource<SubmissionOutcome>().Task;
 
-        (HttpStatusCode status, JsonNode body) = await node.SubmitAsync(Valid);
+        using StringContent content = new(Valid.ToString(), System.Text.Encoding.UTF8, "application/json");
+        using HttpResponseMessage reply = await node.Client.PostAsync("/api/v11/transactions", content);
+        JsonNode body = await RunningEndpoints.BodyAsync(reply);
 
-        Assert.Equal(HttpStatusCode.GatewayTimeout, status);
+        Assert.Equal(HttpStatusCode.GatewayTimeout, reply.StatusCode);
+        Assert.Contains(reply.Headers.Location!.OriginalString, (string?)body["expected"]);
         Assert.Contains($"/api/v11/transactions/{FakeNodeView.NameOf(Assert.Single(node.View.Submitted))}", (string?)body["expected"]);
     }
 
