@@ -1,3 +1,4 @@
+using System.Net;
 using Aurigraph.Units;
 
 namespace Aurigraph.Experiment;
@@ -47,6 +48,13 @@ public sealed record LiveSettings
 
     /// <summary>File with the token that HTTP clients need to submit transactions; null if none is needed.</summary>
     public string? Token { get; init; }
+
+    /// <summary>Why nodes must not listen with these settings, as a clause with a remedy; null if they may.</summary>
+    /// <param name="who">The subject of the clause, such as the name of a node.</param>
+    public string? ExposureOf(string who) =>
+        Certificates is not null || Secret is not null || IPAddress.IsLoopback(IPAddress.Parse(Listen)) ? null
+        : $"{who} would listen on {Listen}, where anyone could join the cluster. Set `live.secret` to a file with the output of "
+            + "`openssl rand -hex 32`, the same for all nodes; or set `live.certificates`, or listen on 127.0.0.1.";
 }
 
 /// <summary>The address of a node.</summary>

@@ -1,4 +1,3 @@
-using System.Net;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
 using Aurigraph.Units;
@@ -28,10 +27,8 @@ internal sealed class NodeCredentials : IDisposable
     /// <exception cref="ClusterSecretException">The secret or token cannot be used, or anyone could join the cluster.</exception>
     public static NodeCredentials Load(LiveSettings live, NodeId self)
     {
-        if (live.Certificates is null && live.Secret is null && !IPAddress.IsLoopback(IPAddress.Parse(live.Listen)))
-            throw new ClusterSecretException(
-                $"{self} would listen on {live.Listen}, where anyone could join the cluster. Set `live.secret` to a file with the output "
-                + "of `openssl rand -hex 32`, the same for all nodes; or set `live.certificates`, or listen on 127.0.0.1.");
+        if (live.ExposureOf(self.ToString()) is { } exposure)
+            throw new ClusterSecretException(exposure);
         var secret = ClusterSecret.Load(live.Secret);
         string? token = live.Token is { } path ? TokenOf(path) : null;
         NetworkSecurity? certificates = null;

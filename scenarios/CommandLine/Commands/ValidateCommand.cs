@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
 using Aurigraph.Units;
 
@@ -41,10 +42,12 @@ internal static class ValidateCommand
             Console.Out.WriteLine($"{file}: valid; {scenario.Experiment.Name}, " +
                 $"{Counted.Of(scenario.Experiment.Deployment.AllNodes.Count(), "node")} in " +
                 Counted.Of(scenario.Experiment.Deployment.Containers.Count, "container"));
-            Terminal.Print(scenario.Reading.Warnings.Select(w => $"  warning {w.Code}: {w.Text}"));
+            Terminal.Print(Warnings(scenario.Reading).Select(w => $"  warning {w.Code}: {w.Text}"));
         }
         return exit;
     }
+
+    private static IEnumerable<ScenarioWarning> Warnings(ScenarioReading reading) => reading.Warnings.Concat(NodeRefusals.Of(reading));
 
     private static int PrintDocument(IReadOnlyList<string> files, IReadOnlyList<string> overrides)
     {
@@ -58,7 +61,7 @@ internal static class ValidateCommand
             {
                 ["file"] = e.File, ["line"] = e.Line, ["column"] = e.Column, ["key"] = e.Path, ["message"] = e.Message,
             })]),
-            ["warnings"] = new JsonArray([.. reading.Warnings.Select(w => new JsonObject { ["code"] = w.Code, ["text"] = w.Text })]),
+            ["warnings"] = new JsonArray([.. Warnings(reading).Select(w => new JsonObject { ["code"] = w.Code, ["text"] = w.Text })]),
         })])));
         return readings.TrueForAll(r => r.IsValid) ? ExitCode.Done : ExitCode.Usage;
     }
