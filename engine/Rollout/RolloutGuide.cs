@@ -15,10 +15,8 @@ internal static class RolloutGuide
     /// <summary>Path within the rollout.</summary>
     public const string Path = "README.md";
 
-    private const int TargetsMax = 4;
-
     /// <summary>The content of the file.</summary>
-    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses)
+    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, IReadOnlyList<HostPlan> hosts)
     {
         Deployment deployment = experiment.Deployment;
         StringBuilder text = new();
@@ -28,7 +26,9 @@ internal static class RolloutGuide
             text.Append(QuotedText.Markdown(experiment.Description)).Append("\n\n");
         text.Append("Generated from a scenario. Do not edit these files; generate them again. ")
             .Append($"{SecretFiles.Path} and .env hold the secret that nodes and drivers prove to each other: keep them to yourself.\n\n");
-        Commands(text, Targets(experiment, addresses));
+        Commands(text, Targets(experiment, addresses.Select(a => a with { Host = "127.0.0.1" })));
+        if (hosts.Count > 0)
+            text.Append(HostGuide.Text(hosts, Targets(experiment, hosts[0].AllNodes)));
         Files(text);
         Needs(text, deployment);
         Notes(text, experiment);
@@ -79,6 +79,7 @@ internal static class RolloutGuide
         | {{SecretFiles.Path}}, .env | the secret of the cluster, for drivers and for the containers; only you can read them |
         | probe.sh | the health check: asks every node of a container for `/q/health/ready` |
         | prometheus/prometheus.yml | scrapes `/q/metrics` of every node every 15 s |
+        | prometheus/alerts.yml | alert rules, shown under Alerts in Prometheus; add an Alertmanager to be notified |
         | grafana/ | the data source and a dashboard: throughput, finality, CPU, memory, leaders, network and disk |
         | haproxy/haproxy.cfg | round robin over the nodes that are ready |
         | {{RolloutManifest.Path}} | nodes, ports and files, for tools |
@@ -115,6 +116,9 @@ internal static class RolloutGuide
     {
         Deployment deployment = experiment.Deployment;
         text.Append("## What differs from the scenario\n\n");
+        bool hasAddresses = deployment.Hosts.Any(h => h.Address is not null);
+        if (hasAddresses)
+            text.Append("This is about the docker-compose.yml beside this file. The files in hosts/ pin cores and use the real hosts.\n\n");
         int cores = deployment.Containers.Max(c => c.WholeCores);
         text.Append("- CPU limits are quotas. The container engine rejects a quota above the number of cores of the machine, ")
             .Append(FormattableString.Invariant($"so the machine needs at least {cores}.\n"));
@@ -128,6 +132,12 @@ internal static class RolloutGuide
         if (deployment.Hosts.Count > 1 || deployment.Containers.Any(c => c.Region is not null))
             text.Append("- All containers start on the machine where you run the commands. Labels name their host and region in the ")
                 .Append("scenario. Their network is the machine's bridge, without the latencies of the scenario.\n");
+        if (!hasAddresses)
+            text.Append("- For a Compose file, systemd units and start scripts per host, give each host an address with the key ")
+                .Append("`deployment.hosts[].address`, and each container its `host`.\n");
+        (double Cores, ByteCount Memory) grafana = InfrastructureServices.Limits(deployment, "grafana");
+        if (deployment.Infrastructure.Any(r => r.Name == "grafana" && (r.Cores < grafana.Cores || r.Memory < grafana.Memory)))
+            text.Append("- Grafana may use more than is reserved for it, because it needs at least a core and 512 MB.\n");
         List<Reservation> absent = [.. deployment.Infrastructure.Where(r => !InfrastructureServices.IsStarted(r.Name))];
         if (absent.Count > 0)
             text.Append("- Reserved but not started: ")
@@ -140,8 +150,8 @@ internal static class RolloutGuide
             .Append("as on this machine.\n");
     }
 
-    /// <summary>The first admitting nodes, as targets for a driver on this machine.</summary>
-    private static string Targets(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses) => string.Join(
-        ',', addresses.Where(a => a.Node.Role == experiment.Workload.SubmitTo).Take(TargetsMax)
-            .Select(a => FormattableString.Invariant($"{a.Node}=127.0.0.1:{a.PeerPort}")));
+    /// <summary>All admitting nodes as targets for a driver, which sends the whole load to those that it is given.</summary>
+    private static string Targets(ExperimentDefinition experiment, IEnumerable<PlannedAddress> addresses) => string.Join(
+        ',', addresses.Where(a => a.Node.Role == experiment.Workload.SubmitTo)
+            .Select(a => FormattableString.Invariant($"{a.Node}={a.Host}:{a.PeerPort}")));
 }

@@ -42,6 +42,15 @@ public sealed partial class RolloutFilesTests
     }
 
     [Fact]
+    public void The_example_of_the_guide_drives_all_admitting_nodes()
+    {
+        var rollout = SampleRollout.Of("option-b");
+        string targets = rollout.Files["README.md"].Split("--target ")[1].Split('\n')[0];
+
+        Assert.Equal(Enumerable.Range(1, 16).Select(k => $"business-{k}"), targets.Split(',').Select(t => t.Split('=')[0]));
+    }
+
+    [Fact]
     public void The_guide_warns_about_an_overcommitted_host()
     {
         Assert.Contains("h1: the containers may use 128 cores, 8.5 times the 15 that are available.",

@@ -8,16 +8,16 @@ internal static class LiveSection
 {
     private const string Head = "live:";
 
-    // Nodes listen on all interfaces of their container, which only the network of the rollout can reach.
-    private const string Listen = "0.0.0.0";
+    // In the combined file, nodes listen on all interfaces of their container, which only the network of the rollout can reach.
+    private const string Everywhere = "0.0.0.0";
 
     /// <summary>Adds the section to a resolved scenario, in place of an existing one.</summary>
-    public static string Put(string resolvedYaml, string cluster, IReadOnlyList<PlannedAddress> addresses)
+    public static string Put(string resolvedYaml, string cluster, IReadOnlyList<PlannedAddress> addresses, string listen = Everywhere)
     {
         StringBuilder text = new(Without(resolvedYaml));
         text.Append(Head).Append('\n')
             .Append("  cluster: ").Append(QuotedText.Yaml(cluster)).Append('\n')
-            .Append("  listen: ").Append(Listen).Append('\n')
+            .Append("  listen: ").Append(listen).Append('\n')
             .Append(FormattableString.Invariant($"  basePort: {AddressPlan.BasePort}\n"))
             .Append("  secret: ").Append(SecretFiles.Path).Append('\n')
             .Append("  addresses:\n");

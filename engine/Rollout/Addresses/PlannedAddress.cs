@@ -13,8 +13,8 @@ public sealed record PlannedAddress(NodeId Node, Container Container, int Port)
     /// <summary>Number of ports of a node, from <see cref="Port"/> on.</summary>
     public const int PortsPerNode = LiveSettings.PortsPerNode;
 
-    /// <summary>The host name of the node in the rollout's network.</summary>
-    public string Host => Container.Id;
+    /// <summary>Where others reach the node: the name of its container, or in the files of a host the address of its host.</summary>
+    public string Host { get; init; } = Container.Id;
 
     /// <summary>The port for messages between nodes, and for transactions from drivers.</summary>
     public int PeerPort => Port + 1;

@@ -13,7 +13,8 @@ internal static class ComposeFile
     /// <summary>Path within the rollout.</summary>
     public const string Path = "docker-compose.yml";
 
-    private const string DataFolder = "/var/lib/aurigraph";
+    /// <summary>Where a container keeps its data.</summary>
+    public const string DataFolder = "/var/lib/aurigraph";
 
     /// <summary>The content of the file.</summary>
     public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses)
@@ -90,7 +91,7 @@ internal static class ComposeFile
 
     /// <summary>Writes the CPU and memory limits. There is no swap: a container that exceeds its memory limit is killed, as in the
     /// scenario.</summary>
-    private static void Limits(StringBuilder text, Container container) => text
+    public static void Limits(StringBuilder text, Container container) => text
         .Append(FormattableString.Invariant($"    memswap_limit: {container.Memory.Bytes}\n    deploy:\n      resources:\n"))
         .Append(FormattableString.Invariant($"        limits: {{ cpus: \"{container.Cores}\", memory: {container.Memory.Bytes}b }}\n"));
 

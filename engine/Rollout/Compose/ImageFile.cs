@@ -14,6 +14,9 @@ internal static class ImageFile
     /// <summary>Name of the image.</summary>
     public const string Tag = "aurigraph-sim:local";
 
+    /// <summary>Path of the program in the image.</summary>
+    public const string Program = "/program/aurigraph-sim.dll";
+
     /// <summary>The content of the Dockerfile.</summary>
     public static string Text => $$"""
         # Build it: docker build -t aurigraph-sim:local --build-arg REGISTRY=HOST -f THIS_FILE PATH_OF_THE_SOURCES
@@ -35,7 +38,7 @@ internal static class ImageFile
         USER $APP_UID
         # The runtime settings of every node. Without them, a node would set them and start again.
         ENV {{string.Join(" \\\n    ", NodeVariables.All.Select(v => $"{v.Key}={v.Value}"))}}
-        ENTRYPOINT ["dotnet", "/program/aurigraph-sim.dll"]
+        ENTRYPOINT ["dotnet", "{{Program}}"]
 
         """.ReplaceLineEndings("\n");
 

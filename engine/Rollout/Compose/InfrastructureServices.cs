@@ -10,14 +10,27 @@ namespace Aurigraph.Rollout.Compose;
 /// everyone who can reach loopback, but does not let them change anything.</summary>
 internal static class InfrastructureServices
 {
+    /// <summary>The image of Prometheus.</summary>
+    public const string PrometheusImage = "prom/prometheus:v3.5.0";
+
+    /// <summary>The image of Grafana.</summary>
+    public const string GrafanaImage = "grafana/grafana:12.1.0";
+
+    /// <summary>The image of HAProxy.</summary>
+    public const string GatewayImage = "haproxy:3.2";
+
+    /// <summary>The variables of Grafana, as entries of a YAML mapping on one line.</summary>
+    public const string GrafanaVariables = "GF_AUTH_ANONYMOUS_ENABLED: \"true\", GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer, " +
+        "GF_AUTH_DISABLE_LOGIN_FORM: \"true\", GF_AUTH_BASIC_ENABLED: \"false\", GF_ANALYTICS_REPORTING_ENABLED: \"false\"";
+
     private static readonly (string Name, double Cores, ByteCount Memory)[] Known =
     [
         ("prometheus", 1, new ByteCount(1_000_000_000)),
-        ("grafana", 0.5, new ByteCount(256_000_000)),
+        ("grafana", 1, new ByteCount(512_000_000)),
         ("haproxy", 1, new ByteCount(256_000_000)),
     ];
 
-    /// <summary>Whether a reservation has the name of one of these services. The service then has the limits of the reservation.</summary>
+    /// <summary>Whether a reservation has the name of one of these services. Its limits then follow the reservation.</summary>
     public static bool IsStarted(string name) => Known.Any(s => s.Name == name);
 
     /// <summary>The limits of the three services together.</summary>
@@ -27,26 +40,39 @@ internal static class InfrastructureServices
     /// <summary>Adds the services to the file.</summary>
     public static void Append(StringBuilder text, Deployment deployment)
     {
-        Begin(text, deployment, "prometheus", "prom/prometheus:v3.5.0", GatewayPorts.Prometheus, 9_090);
+        Begin(text, deployment, "prometheus", PrometheusImage, GatewayPorts.Prometheus, 9_090);
         text.Append(
             "    command: [\"--config.file=/etc/prometheus/prometheus.yml\", \"--storage.tsdb.path=/prometheus\", " +
             "\"--storage.tsdb.retention.time=15d\", \"--storage.tsdb.retention.size=8GB\"]\n")
-            .Append("    volumes:\n      - ./").Append(PrometheusConfiguration.Path)
-            .Append(":/etc/prometheus/prometheus.yml:ro\n      - prometheus-data:/prometheus\n");
-        Begin(text, deployment, "grafana", "grafana/grafana:12.1.0", GatewayPorts.Grafana, 3_000);
-        text.Append(
-            "    environment: { GF_AUTH_ANONYMOUS_ENABLED: \"true\", GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer, " +
-            "GF_AUTH_DISABLE_LOGIN_FORM: \"true\", GF_AUTH_BASIC_ENABLED: \"false\", GF_ANALYTICS_REPORTING_ENABLED: \"false\" }\n")
-            .Append("    volumes:\n      - ./").Append(GrafanaProvisioning.DataSourcePath)
-            .Append(":/etc/grafana/provisioning/datasources/prometheus.yml:ro\n")
-            .Append("      - ./").Append(GrafanaProvisioning.DashboardsPath)
-            .Append(":/etc/grafana/provisioning/dashboards/aurigraph.yml:ro\n")
-            .Append("      - ./").Append(DashboardDocument.Path).Append(':')
-            .Append(GrafanaProvisioning.DashboardFolder).Append("/aurigraph.json:ro\n");
+            .Append(Volumes("prometheus"));
+        Begin(text, deployment, "grafana", GrafanaImage, GatewayPorts.Grafana, 3_000);
+        text.Append("    environment: { " + GrafanaVariables + " }\n").Append(Volumes("grafana"));
         Begin(
-            text, deployment, "haproxy", "haproxy:3.2", GatewayPorts.Http, GatewayPorts.Http, GatewayPorts.Clients,
+            text, deployment, "haproxy", GatewayImage, GatewayPorts.Http, GatewayPorts.Http, GatewayPorts.Clients,
             GatewayPorts.Statistics);
-        text.Append("    volumes:\n      - ./").Append(GatewayConfiguration.Path).Append(":/usr/local/etc/haproxy/haproxy.cfg:ro\n");
+        text.Append(Volumes("haproxy"));
+    }
+
+    /// <summary>The key <c>volumes</c> of a service.</summary>
+    public static string Volumes(string name)
+    {
+        string[] volumes = name switch
+        {
+            "prometheus" =>
+            [
+                $"./{PrometheusConfiguration.Path}:/etc/prometheus/prometheus.yml:ro",
+                $"./{AlertRules.Path}:/etc/prometheus/{AlertRules.Name}:ro",
+                "prometheus-data:/prometheus",
+            ],
+            "grafana" =>
+            [
+                $"./{GrafanaProvisioning.DataSourcePath}:/etc/grafana/provisioning/datasources/prometheus.yml:ro",
+                $"./{GrafanaProvisioning.DashboardsPath}:/etc/grafana/provisioning/dashboards/aurigraph.yml:ro",
+                $"./{DashboardDocument.Path}:{GrafanaProvisioning.DashboardFolder}/aurigraph.json:ro",
+            ],
+            _ => [$"./{GatewayConfiguration.Path}:/usr/local/etc/haproxy/haproxy.cfg:ro"],
+        };
+        return "    volumes:\n" + string.Concat(volumes.Select(v => $"      - {v}\n"));
     }
 
     private static void Begin(
@@ -70,12 +96,15 @@ internal static class InfrastructureServices
             .Append(FormattableString.Invariant($"        limits: {{ cpus: \"{cores}\", memory: {memory.Bytes}b }}\n"));
     }
 
-    private static (double Cores, ByteCount Memory) Limits(Deployment deployment, string name)
+    /// <summary>The limits of a service: those of its reservation, or else its defaults. The defaults of Grafana are the minimum that its
+    /// makers state, so it never gets less.</summary>
+    public static (double Cores, ByteCount Memory) Limits(Deployment deployment, string name)
     {
-        List<Reservation> reserved = [.. deployment.Infrastructure.Where(r => r.Name == name && r.Cores > 0 && r.Memory.Bytes > 0)];
-        if (reserved.Count > 0)
-            return (reserved[0].Cores, reserved[0].Memory);
         (_, double cores, ByteCount memory) = Known.First(s => s.Name == name);
-        return (cores, memory);
+        if (deployment.Infrastructure.FirstOrDefault(r => r.Name == name && r.Cores > 0 && r.Memory.Bytes > 0) is not { } reserved)
+            return (cores, memory);
+        return name == "grafana"
+            ? (Math.Max(cores, reserved.Cores), new ByteCount(Math.Max(memory.Bytes, reserved.Memory.Bytes)))
+            : (reserved.Cores, reserved.Memory);
     }
 }

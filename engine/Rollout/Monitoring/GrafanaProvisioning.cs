@@ -16,14 +16,15 @@ internal static class GrafanaProvisioning
     public const string DataSource = "prometheus";
 
     /// <summary>The content of the data source file.</summary>
-    public static string DataSourceText => $"""
+    /// <param name="prometheus">Host and port where Grafana reaches Prometheus.</param>
+    public static string DataSourceText(string prometheus = "prometheus:9090") => $"""
         apiVersion: 1
         datasources:
           - name: Prometheus
             uid: {DataSource}
             type: prometheus
             access: proxy
-            url: http://prometheus:9090
+            url: http://{prometheus}
             isDefault: true
             editable: false
             jsonData:

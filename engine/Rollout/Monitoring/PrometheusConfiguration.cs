@@ -15,7 +15,7 @@ internal static class PrometheusConfiguration
 
     /// <summary>The content of the file: one job per role, with all its nodes. Nodes set the same labels on their metrics; the labels here
     /// also exist for nodes that do not answer.</summary>
-    public static string Text(string scenario, IReadOnlyList<PlannedAddress> addresses)
+    public static string Text(string scenario, IReadOnlyList<PlannedAddress> addresses, string gateway = "haproxy")
     {
         StringBuilder text = new(FormattableString.Invariant($"""
             # Which nodes Prometheus scrapes, and how often.
@@ -25,6 +25,8 @@ internal static class PrometheusConfiguration
               evaluation_interval: {IntervalSeconds}s
               external_labels:
                 network: {QuotedText.Yaml(scenario)}
+
+            rule_files: [{AlertRules.Name}]
 
             scrape_configs:
 
@@ -38,13 +40,13 @@ internal static class PrometheusConfiguration
                 text.Append(FormattableString.Invariant(
                     $"      - targets: [{QuotedText.Yaml(FormattableString.Invariant($"{address.Host}:{address.HttpPort}"))}]\n"))
                     .Append("        labels: { node: ").Append(address.Node).Append(", role: ").Append(RoleName.Of(role.Key))
-                    .Append(", container: ").Append(address.Host).Append(" }\n");
+                    .Append(", container: ").Append(address.Container.Id).Append(" }\n");
             }
         }
         text.Append(FormattableString.Invariant($"""
               - job_name: haproxy
                 static_configs:
-                  - targets: ["haproxy:{Gateway.GatewayPorts.Statistics}"]
+                  - targets: ["{gateway}:{Gateway.GatewayPorts.Statistics}"]
 
             """).ReplaceLineEndings("\n"));
         return text.ToString();

@@ -88,6 +88,8 @@ internal static class RolloutCommand
                 [$"  {need.Host ?? "hosts (not stated)"}: {Counted.Of(need.Containers, "container")}, {limits}",
                     .. need.Warnings().Select(w => $"  warning: {w}")]);
         }
+        if (scenario.Experiment.Deployment.Hosts.Any(h => h.Address is not null))
+            Terminal.Print($"The files of each host are in {Path.Combine(folder, "hosts")}");
         Terminal.Print($"Read {Path.Combine(folder, "README.md")}");
     }
 }

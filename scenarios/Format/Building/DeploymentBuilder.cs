@@ -86,6 +86,7 @@ internal static class DeploymentBuilder
         return new Host
         {
             Id = host.Get(HostKeys.Id),
+            Address = host.GetOr(HostKeys.Address, null),
             Cores = host.Get(HostKeys.Cores),
             Memory = host.Get(HostKeys.Memory),
             Nic = host.TryGet(HostKeys.Nic, out Bandwidth nic) ? nic : null,

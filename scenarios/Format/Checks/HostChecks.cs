@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
@@ -6,7 +7,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Checks;
 
-/// <summary>Checks that the hosts of containers and reservations exist and are large enough.</summary>
+/// <summary>Checks that the hosts of containers and reservations exist and are large enough, and that their addresses fit
+/// together.</summary>
 internal sealed class HostChecks
 {
     private readonly KeyValues _values;
@@ -24,6 +26,7 @@ internal sealed class HostChecks
     {
         HostChecks checks = new(values, context);
         checks.Collect(deployment);
+        checks.Addresses();
         foreach (ListItem<KeyValues> group in values.Get(DeploymentKeys.Containers))
             checks.Container(group.Value);
         checks.Reservations(deployment);
@@ -44,6 +47,30 @@ internal sealed class HostChecks
                     $"their number must be even, not {host.Get(HostKeys.Cores)}");
         }
     }
+
+    private void Addresses()
+    {
+        List<KeyValues> hosts = [.. _values.Readable(DeploymentKeys.Hosts).Select(h => h.Value)];
+        if (hosts.Find(h => h.Has(HostKeys.Address)) is not { } first)
+            return;
+        Dictionary<string, string> owners = new(StringComparer.OrdinalIgnoreCase);
+        foreach (KeyValues host in hosts)
+        {
+            string id = host.Get(HostKeys.Id);
+            if (!host.TryGet(HostKeys.Address, out string? address))
+                Add(host, HostKeys.Id,
+                    $"`{id}` has no `address`, but `{first.Get(HostKeys.Id)}` has one; give every host an address, or none");
+            else if (!owners.TryAdd(address, id))
+                Add(host, HostKeys.Address, $"`{owners[address]}` has the address `{address}` too; give each host its own, " +
+                    "such as 127.0.0.2 and 127.0.0.3 to try them on one machine");
+            else if (IsLoopback(address) != IsLoopback(first.Get(HostKeys.Address)))
+                Add(host, HostKeys.Address, $"`{address}` and `{first.Get(HostKeys.Address)}` cannot reach each other, because only " +
+                    "one of them is a loopback address; write the addresses that the hosts have in their common network");
+        }
+    }
+
+    private static bool IsLoopback(string address) => IPAddress.TryParse(address, out IPAddress? parsed)
+        ? IPAddress.IsLoopback(parsed) : address.Equals("localhost", StringComparison.OrdinalIgnoreCase);
 
     private void Container(KeyValues group)
     {

@@ -55,6 +55,11 @@ internal sealed class TextShape : Shape<string>
     public static TextShape Listen { get; } = new("an address of this machine such as `127.0.0.1` or `0.0.0.0`", "address",
         "^[0-9A-Fa-f.:]+$", 45, text => IPAddress.TryParse(text, out _) && (text.Contains(':') || text.Count(c => c == '.') == 3));
 
+    /// <summary>The address of one machine, without a port.</summary>
+    public static TextShape Machine { get; } = new(
+        "the IPv4 address of one machine such as `10.0.0.4`, or a DNS name such as `node-1.example.org`", "address",
+        "^[A-Za-z0-9.-]+$", 253, IsMachine);
+
     /// <summary>Host and port of a node.</summary>
     public static TextShape Endpoint { get; } = new("a host with its port such as `10.0.0.4:7600`", "host:port",
         "^[A-Za-z0-9.\\-\\[\\]:]+:[0-9]{1,5}$", 300,
@@ -118,6 +123,16 @@ internal sealed class TextShape : Shape<string>
         || ((_regex ??= new Regex(_pattern, RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1))).IsMatch(text)
             && (this == Words || !text.Contains('\n', StringComparison.Ordinal))
             && _isPossible?.Invoke(text) != false);
+
+    /// <summary>Resolvers read `10.4`, `010.0.0.4` and `0x7f` as addresses too, so only the usual notation passes. Addresses from 224
+    /// on, and those that begin with 0, name no single machine.</summary>
+    private static bool IsMachine(string text)
+    {
+        if (IPAddress.TryParse(text, out IPAddress? address))
+            return address.ToString() == text && address.GetAddressBytes()[0] is > 0 and < 224;
+        string[] labels = text.Split('.');
+        return labels.All(l => l.Length is > 0 and <= 63 && l[0] != '-' && l[^1] != '-') && !labels[^1].All(char.IsAsciiDigit);
+    }
 
     /// <summary>Turns a text into a similar valid name; empty if that is impossible.</summary>
     private static string Repaired(string text)

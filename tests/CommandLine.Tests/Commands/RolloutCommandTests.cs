@@ -18,7 +18,7 @@ public sealed class RolloutCommandTests : IDisposable
         CommandOutcome outcome =
             (await _folder.RunAsync("rollout", "small.yaml", "--out", "out", "--set", "deployment.containers[0].memory=2GB")).Exits(0);
 
-        Assert.Contains("small: 4 nodes in 4 containers, 14 files", outcome.Output, StringComparison.Ordinal);
+        Assert.Contains("small: 4 nodes in 4 containers, 15 files", outcome.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("out/small-rollout/old.txt", _folder.Entries);
         Assert.Contains("memory: 2000000000b", await File.ReadAllTextAsync(_folder["out/small-rollout/docker-compose.yml"]),
             StringComparison.Ordinal);
@@ -30,6 +30,30 @@ public sealed class RolloutCommandTests : IDisposable
         {
             foreach (string file in (string[])["cluster.secret", ".env"])
                 Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(_folder[$"out/small-rollout/{file}"]));
+        }
+    }
+
+    [Fact]
+    public async Task The_folder_of_a_host_has_the_secret_for_its_owner_only()
+    {
+        await File.WriteAllTextAsync(_folder["two.yaml"], """
+            schema: aurigraph.sim/1
+            name: two
+            deployment:
+              hosts: [ { id: a, cores: 4, memory: 8GB, address: 127.0.0.2 }, { id: b, cores: 4, memory: 8GB, address: 127.0.0.3 } ]
+              containers: [ { role: validator, cores: 1, memory: 1GB, host: a }, { role: business, cores: 1, memory: 1GB, host: b } ]
+            workload: { stages: [ { rate: 100/s, for: rest } ] }
+            """);
+
+        Assert.Contains("The files of each host are in", (await _folder.RunAsync("rollout", "two.yaml")).Exits(0).Output,
+            StringComparison.Ordinal);
+        string secret = (await File.ReadAllTextAsync(_folder["results/two-rollout/cluster.secret"])).Trim();
+        foreach (string file in (string[])["a/cluster.secret", "a/.env", "b/cluster.secret", "b/.env"])
+        {
+            string path = _folder[$"results/two-rollout/hosts/{file}"];
+            Assert.Contains(secret, await File.ReadAllTextAsync(path), StringComparison.Ordinal);
+            if (!OperatingSystem.IsWindows())
+                Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(path));
         }
     }
 

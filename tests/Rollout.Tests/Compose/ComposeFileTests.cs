@@ -89,6 +89,15 @@ public sealed class ComposeFileTests
         Assert.DoesNotContain("redis", services.Keys());
     }
 
+    [Theory]
+    [MemberData(nameof(SampleRollout.Deployments), MemberType = typeof(SampleRollout))]
+    public void Grafana_gets_the_minimum_that_its_makers_state_even_if_less_is_reserved(string deployment)
+    {
+        YamlNode limits = SampleRollout.Of(deployment).Yaml(ComposePath).At("services", "grafana", "deploy", "resources", "limits");
+
+        Assert.Equal(("1", "512000000b"), (limits.Text("cpus"), limits.Text("memory")));
+    }
+
     [ComposeFact]
     public async Task Compose_accepts_the_file()
     {

@@ -1,0 +1,46 @@
+using Aurigraph.Experiment;
+using Aurigraph.Rollout.Addresses;
+using Aurigraph.Rollout.Compose;
+using Aurigraph.Rollout.Gateway;
+using Aurigraph.Rollout.Monitoring;
+
+namespace Aurigraph.Rollout.Hosts;
+
+/// <summary>The folder of one host, which needs nothing from the rest of the rollout but the image. Everything in it uses the network of
+/// the host itself: nodes listen on the host's address, monitoring and the gateway on loopback.</summary>
+internal static class HostFiles
+{
+    /// <summary>Where monitoring and the gateway listen.</summary>
+    public const string Loopback = "127.0.0.1";
+
+    /// <summary>Host and port of Prometheus.</summary>
+    public static string PrometheusAddress { get; } = FormattableString.Invariant($"{Loopback}:{GatewayPorts.Prometheus}");
+
+    /// <summary>The files, with their paths within the rollout.</summary>
+    public static IEnumerable<RolloutFile> Of(HostPlan host, string resolvedYaml, string secret)
+    {
+        ExperimentDefinition experiment = host.Experiment;
+        List<RolloutFile> files =
+        [
+            new(ComposeFile.Path, HostComposeFile.Text(host)),
+            new("scenario.yaml",
+                LiveSection.Put(resolvedYaml, experiment.Live.Cluster, host.AllNodes, host.IsNamed ? Loopback : host.Address)),
+            .. SystemdUnits.Of(host).Select(u => new RolloutFile($"{SystemdUnits.Folder}/{u.Name}", u.Content)),
+            .. HostScripts.Of(host),
+            .. SecretFiles.Of(secret),
+        ];
+        if (host.HasServices)
+        {
+            files.AddRange(
+                new RolloutFile(PrometheusConfiguration.Path, PrometheusConfiguration.Text(experiment.Name, host.AllNodes, Loopback)),
+                new RolloutFile(AlertRules.Path, AlertRules.Text(experiment)),
+                new RolloutFile(GrafanaProvisioning.DataSourcePath, GrafanaProvisioning.DataSourceText(PrometheusAddress)),
+                new RolloutFile(GrafanaProvisioning.DashboardsPath, GrafanaProvisioning.DashboardsText),
+                new RolloutFile(DashboardDocument.Path, DashboardDocument.Text(experiment.Name)),
+                // No container network stands between the gateway and the interfaces of the host.
+                new RolloutFile(GatewayConfiguration.Path, GatewayConfiguration.Text(experiment, host.AllNodes)
+                    .Replace("bind *:", $"bind {Loopback}:", StringComparison.Ordinal)));
+        }
+        return files.Select(f => f with { Path = $"{host.Folder}/{f.Path}" });
+    }
+}

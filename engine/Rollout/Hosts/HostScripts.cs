@@ -1,0 +1,128 @@
+using Aurigraph.Rollout.Compose;
+using Aurigraph.Rollout.Gateway;
+using Aurigraph.Rollout.Monitoring;
+using static System.FormattableString;
+
+namespace Aurigraph.Rollout.Hosts;
+
+/// <summary>The Bash scripts of a host. Names and addresses have only letters, digits, dots and hyphens, so nothing needs quotes.</summary>
+internal static class HostScripts
+{
+    /// <summary>Path of the script that starts nodes on the address behind a DNS name, within the folder of the host.</summary>
+    public const string ListenPath = "listen.sh";
+
+    /// <summary>Seconds that the start script waits for the nodes unless it is told otherwise.</summary>
+    public const int WaitSeconds = 120;
+
+    /// <summary>The scripts, with their paths within the folder of the host.</summary>
+    public static IEnumerable<RolloutFile> Of(HostPlan host)
+    {
+        string units = string.Join(' ', SystemdUnits.Of(host).Select(u => u.Name));
+        List<RolloutFile> scripts = [new("start.sh", Start(host, units)), new("stop.sh", Stop(host, units))];
+        scripts.Add(new RolloutFile(HealthProbe.Path, Probe(host)));
+        if (host.IsNamed)
+            scripts.Add(new RolloutFile(ListenPath, Listen(host)));
+        return scripts.Select(s => s with { Content = s.Content.ReplaceLineEndings("\n") });
+    }
+
+    private static string Start(HostPlan host, string units)
+    {
+        List<string> programs = host.Containers.Count > 0 ? ["aurigraph-sim"] : [];
+        List<string> files = ["scenario.yaml"];
+        if (host.IsNamed)
+            files.Add(ListenPath);
+        if (host.HasServices)
+        {
+            programs.AddRange("prometheus", "haproxy");
+            files.AddRange(PrometheusConfiguration.Path, AlertRules.Path, GatewayConfiguration.Path);
+        }
+        string ports = string.Join(' ', host.Containers.SelectMany(c => c.Nodes).Select(n => n.HttpPort));
+        return Invariant($$"""
+            #!/usr/bin/env bash
+            # Starts what {{host.Id}} runs, and waits until its nodes are live. They become ready when a majority of the validators runs.
+            set -euo pipefail
+            cd "$(dirname "${BASH_SOURCE[0]}")"
+            units=({{units}})
+            ports=({{ports}})
+            seconds=${2:-{{WaitSeconds}}}
+            refuse() { echo "$1" >&2; exit 2; }
+            [[ ${1:-} =~ ^(compose|systemd)$ && $seconds =~ ^[1-9][0-9]{0,5}$ ]] \
+              || refuse "usage: bash start.sh compose|systemd [SECONDS to wait, {{WaitSeconds}} by default]"
+
+            if [[ $1 == compose ]]; then
+              docker compose up -d
+              logs="docker compose logs"
+            else
+              [[ $(id -u) == 0 ]] || refuse "Only root can install units. Run: sudo bash start.sh systemd"
+              for program in {{string.Join(' ', programs)}}; do
+                PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin command -v "$program" > /dev/null \
+                  || refuse "systemd would not find $program. Install it in /usr/local/bin, for all users."
+              done
+              install -d -m 755 {{host.InstalledFolder}}
+              install -m 644 {{string.Join(' ', files)}} {{host.InstalledFolder}}
+              install -m 600 {{SecretFiles.Path}} {{host.InstalledFolder}}
+              install -m 644 "${units[@]/#/{{SystemdUnits.Folder}}/}" /etc/systemd/system
+              systemctl daemon-reload
+              systemctl enable --now "${units[@]}"
+              logs="journalctl -u 'aurigraph-{{host.Experiment.Name}}-*'"
+            fi
+
+            deadline=$((SECONDS + seconds))
+            until said=$(timeout 10 bash {{HealthProbe.Path}} live "${ports[@]}" 2> /dev/null); do
+              if (( SECONDS >= deadline )); then
+                echo "{{host.Id}}: not all nodes are live after $seconds s: ${said:-no answer}. Nothing was stopped. See: $logs" >&2
+                exit 1
+              fi
+              sleep 0.5
+            done
+            echo "{{host.Id}}: ${#ports[@]} of ${#ports[@]} nodes are live."
+
+            """);
+    }
+
+    private static string Stop(HostPlan host, string units) => $$"""
+        #!/usr/bin/env bash
+        # Stops what {{host.Id}} runs, also beyond a reboot. The data stays.
+        set -euo pipefail
+        cd "$(dirname "${BASH_SOURCE[0]}")"
+        case ${1:-} in
+          compose) docker compose down ;;
+          systemd) systemctl disable --now {{units}} ;;
+          *) echo "usage: bash stop.sh compose|systemd" >&2; exit 2 ;;
+        esac
+
+        """;
+
+    private static string Probe(HostPlan host) => $$"""
+        #!/usr/bin/env bash
+        # usage: bash probe.sh live|ready PORT...
+        # Asks the nodes behind these HTTP ports of {{host.Id}}. Exits with 0 if all say yes.
+        check=$1
+        shift
+        for port in "$@"; do
+          exec 3<>"/dev/tcp/{{host.Address}}/$port" || { echo "{{host.Address}}:$port does not answer"; exit 1; }
+          printf 'GET /q/health/%s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' "$check" >&3
+          IFS=' ' read -r -t 4 _ status _ <&3 || status=nothing
+          exec 3>&-
+          [ "$status" = 200 ] || { echo "{{host.Address}}:$port answers $status"; exit 1; }
+        done
+
+        """;
+
+    private static string Listen(HostPlan host) => $$"""
+        #!/usr/bin/env bash
+        # Runs the given `node` command on the address behind the name of this host. A node cannot listen on a name, and on all
+        # interfaces its HTTP port would be open to every network.
+        name={{host.Address}}
+        if ! read -r address _ < <(getent ahostsv4 "$name"); then
+          echo "$name has no IPv4 address here. Correct the name, or write the address in deployment.hosts[].address." >&2
+          exit 2
+        fi
+        if [[ $address == 127.* && ${name,,} != localhost ]]; then
+          echo "$name is $address here, which other hosts cannot reach. Correct /etc/hosts, or write the address in the scenario." >&2
+          exit 2
+        fi
+        exec "$@" --set "live.listen=$address"
+
+        """;
+}

@@ -1,0 +1,126 @@
+using System.Text;
+using Aurigraph.Experiment;
+using Aurigraph.Rollout.Text;
+using static System.FormattableString;
+
+namespace Aurigraph.Rollout.Monitoring;
+
+/// <summary>The alert rules of Prometheus. A threshold of the scenario replaces the default limit of its figure. The defaults for
+/// finality, CPU, memory and elections are the plan's (see the catalog's claims); the share of rejections and all waiting times are
+/// guesses.</summary>
+internal static class AlertRules
+{
+    /// <summary>Name of the file, which lies beside the configuration of Prometheus.</summary>
+    public const string Name = "alerts.yml";
+
+    /// <summary>Path within the rollout.</summary>
+    public const string Path = "prometheus/" + Name;
+
+    private const string CpuShare = "container:aurigraph_cpu:ratio";
+    private const string MemoryShare = "container:aurigraph_memory:ratio";
+    private const string Elections = $"round(max(increase({MetricNames.Elections}[1h])))";
+    private const string Committed = $"sum(rate({MetricNames.Committed}[1m]))";
+    private const string Admitted = $"sum(rate({MetricNames.Admitted}[1m]))";
+    private const string Rejected = $"sum(rate({MetricNames.Rejected}[1m]))";
+
+    private const string Clocks = "Nodes measure finality wrongly for the transactions of a driver on another machine.";
+
+    private enum Figure { Finality, Throughput, Cpu, Memory, Elections }
+
+    /// <summary>The content of the file.</summary>
+    public static string Text(ExperimentDefinition experiment)
+    {
+        StringBuilder text = new("groups:\n  - name: aurigraph\n    rules:\n");
+        Shares(text, experiment.Deployment, CpuShare, $"rate({MetricNames.ProcessCpu}", "[1m])", c => c.Cores);
+        Shares(text, experiment.Deployment, MemoryShare, MetricNames.ProcessMemory, "", c => c.Memory.Bytes);
+        Alert(text, "NoLeader", $"(max({MetricNames.IsLeader}) or vector(0)) < 1", "30s", "critical", "No node is known to lead.");
+        Alert(text, "NodeDown", "up{node!=\"\"} == 0", "1m", "critical", "{{ $labels.node }} does not answer.");
+        Alert(text, "ThroughputBehind", $"{Committed} < 0.9 * {Admitted}", "2m", "critical",
+            "Less than 90 % of the admitted transactions are committed.");
+        Alert(text, "Rejections", $"{Rejected} > 0.01 * ({Rejected} + {Admitted})", "2m", "warning",
+            "More than 1 % of the transactions are rejected.");
+        Alert(text, "MemoryHigh", $"{MemoryShare} >= 0.9", "2m", "warning", "{{ $labels.container }} uses 90 % of its memory or more.");
+        HashSet<Figure> stated = Thresholds(text, experiment.Thresholds);
+        if (!stated.Contains(Figure.Finality))
+            Alert(text, "FinalitySlow", $"{Quantile("0.95")} > 0.3", "2m", "warning", $"Finality p95 is above 300 ms. {Clocks}");
+        if (!stated.Contains(Figure.Cpu))
+            Alert(text, "CpuHigh", $"{CpuShare} >= 0.85", "5m", "warning", "{{ $labels.container }} uses 85 % of its cores or more.");
+        if (!stated.Contains(Figure.Elections))
+            Alert(text, "FrequentElections", $"{Elections} >= 2", "0s", "warning", "Two or more leaders were elected within an hour.");
+        return text.ToString();
+    }
+
+    /// <summary>Records the share of its limit that each container uses. Nodes do not report limits, so each limit has a rule.</summary>
+    private static void Shares(
+        StringBuilder text, Deployment deployment, string name, string before, string after, Func<Container, double> limitOf)
+    {
+        foreach (IGrouping<double, Container> alike in deployment.Containers.GroupBy(limitOf))
+        {
+            string selector = $"{{container=~\"{string.Join('|', alike.Select(c => c.Id))}\"}}";
+            string query = Invariant($"max by (role, container) ({before}{selector}{after}) / {alike.Key}");
+            text.Append(Invariant($"      - record: {name}\n        expr: {QuotedText.Yaml(query)}\n"))
+                .Append(Invariant($"        labels: {{ limit: \"{alike.Key}\" }}\n"));
+        }
+    }
+
+    /// <summary>Adds an alert for each threshold that metrics can decide, and a comment for each other one.</summary>
+    /// <returns>The figures that now have an upper limit.</returns>
+    private static HashSet<Figure> Thresholds(StringBuilder text, IEnumerable<Threshold> thresholds)
+    {
+        HashSet<Figure> stated = [];
+        foreach (Threshold threshold in thresholds.DistinctBy(t => QuotedText.OneLine(t.Expression)))
+        {
+            string written = QuotedText.OneLine(threshold.Expression);
+            // A measured rate or time never equals a limit exactly.
+            string? missed = threshold.Comparison switch { "<" => ">=", "<=" => ">", ">" => "<=", ">=" => "<", _ => null };
+            if (missed is null || MetricTable.Find(threshold.Metric) is not { } metric || QueryOf(metric) is not var (figure, query))
+            {
+                text.Append("      # The metrics of nodes cannot decide this threshold: ").Append(written).Append('\n');
+                continue;
+            }
+            if (missed[0] == '>')
+                stated.Add(figure);
+            double limit = figure == Figure.Finality ? threshold.Limit / 1_000 : threshold.Limit;
+            // A network without load has not missed its throughput.
+            string rule = Invariant($"{query} {missed} {limit}") + (figure == Figure.Throughput ? $" and {Admitted} > 0" : "");
+            Alert(text, $"{figure}Threshold", rule, "2m", "warning",
+                $"The threshold {written} does not hold." + (figure == Figure.Finality ? $" {Clocks}" : ""), written);
+        }
+        return stated;
+    }
+
+    private static (Figure Figure, string Query)? QueryOf(MetricReference reference)
+    {
+        string over = reference.Aggregate switch
+        {
+            MetricAggregate.Min => "min",
+            MetricAggregate.Mean => "avg",
+            MetricAggregate.Max => "max",
+            _ => "sum",
+        };
+        string role = reference.Role is { } only ? $"{{role=\"{RoleName.Of(only)}\"}}" : "";
+        return (reference.Metric.Scope, reference.Metric.Path) switch
+        {
+            (MetricScope.Run, "finality.p50" or "finality.p90" or "finality.p95" or "finality.p99" or "finality.p999") =>
+                (Figure.Finality, Quantile("0." + reference.Metric.Name[1..])),
+            (MetricScope.Run, "finality.mean") =>
+                (Figure.Finality, $"sum(rate({MetricNames.Finality}_sum[1m])) / sum(rate({MetricNames.Finality}_count[1m]))"),
+            (MetricScope.Run, "throughput.committedTps") => (Figure.Throughput, Committed),
+            (MetricScope.Run, "throughput.admittedTps") => (Figure.Throughput, Admitted),
+            (MetricScope.Run, "consensus.electionsPerHour" or "consensus.electionsPerHour.estimate") => (Figure.Elections, Elections),
+            (MetricScope.Container, "cpuUtilisation") => (Figure.Cpu, $"{over}({CpuShare}{role})"),
+            (MetricScope.Container, "memoryPeak") => (Figure.Memory, $"{over}(max by (container) ({MetricNames.ProcessMemory}{role}))"),
+            _ => null,
+        };
+    }
+
+    private static string Quantile(string quantile) =>
+        $"histogram_quantile({quantile}, sum by (le) (rate({MetricNames.Finality}_bucket[1m])))";
+
+    private static void Alert(
+        StringBuilder text, string name, string rule, string lasting, string severity, string summary, string? threshold = null) => text
+        .Append(Invariant($"      - alert: {name}\n        expr: {QuotedText.Yaml(rule)}\n        for: {lasting}\n"))
+        .Append("        labels: { severity: ").Append(severity)
+        .Append(threshold is null ? "" : $", threshold: {QuotedText.Yaml(threshold)}")
+        .Append(" }\n        annotations: { summary: ").Append(QuotedText.Yaml(summary)).Append(" }\n");
+}
