@@ -39,7 +39,7 @@ internal static class HostScripts
         string ports = string.Join(' ', host.Containers.SelectMany(c => c.Nodes).Select(n => n.HttpPort));
         return Invariant($$"""
             #!/usr/bin/env bash
-            # Starts what {{host.Id}} runs, and waits until its nodes are live. They become ready when a majority of the validators runs.
+            # Starts what {{host.Id}} runs, and waits until its nodes are live. A new network is ready when all its validators run.
             set -euo pipefail
             cd "$(dirname "${BASH_SOURCE[0]}")"
             units=({{units}})
@@ -114,7 +114,7 @@ internal static class HostScripts
         # Runs the given `node` command on the address behind the name of this host. A node cannot listen on a name, and on all
         # interfaces its HTTP port would be open to every network.
         name={{host.Address}}
-        if ! read -r address _ < <(getent ahostsv4 "$name"); then
+        if ! read -r address _ < <(getent ahosts "$name" | grep -E '^[0-9.]+ '); then
           echo "$name has no IPv4 address here. Correct the name, or write the address in deployment.hosts[].address." >&2
           exit 2
         fi

@@ -73,7 +73,7 @@ public sealed class HostScriptsTests : IDisposable
         Task<(int ExitCode, string Said)> Resolving(string answer) =>
             Tool.RunAsync("bash", named["hosts/a"], "-c", $"getent() {{ {answer}; }}; . ./listen.sh echo node");
 
-        Assert.Equal((0, "node --set live.listen=192.0.2.4\n"), await Resolving("echo 192.0.2.4 STREAM a"));
+        Assert.Equal((0, "node --set live.listen=192.0.2.4\n"), await Resolving("echo 2001:db8::4 STREAM a; echo 192.0.2.4 STREAM"));
         Assert.Equal(2, (await Resolving("echo 127.0.1.1 STREAM a")).ExitCode);
         Assert.Equal(2, (await Resolving("false")).ExitCode);
     }
