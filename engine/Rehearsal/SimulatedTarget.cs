@@ -45,7 +45,7 @@ public sealed class SimulatedTarget(IProgressDisplay? display) : IRehearsalTarge
         MetricNames.AppliedIndex => result.Nodes.Max(n => (double?)n.AppliedIndex),
         MetricNames.Elections => result.Consensus.Elections,
         MetricNames.ProcessCpu => result.Containers.Max(c => (double?)c.CpuUtilisation),
-        MetricNames.ProcessMemory => result.Containers.Max(c => (double?)c.MemoryPeak),
+        MetricNames.ProcessMemory or MetricNames.ContainerMemory => result.Containers.Max(c => (double?)c.MemoryPeak),
         MetricNames.Memory => result.Nodes.Max(n => (double?)n.Memory.Total),
         MetricNames.NetworkSent => result.Nodes.Sum(n => n.EgressBytes),
         MetricNames.NetworkReceived => result.Nodes.Sum(n => n.IngressBytes),

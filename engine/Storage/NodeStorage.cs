@@ -2,6 +2,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.States;
 
 namespace Aurigraph.Storage;
 
@@ -48,6 +49,9 @@ public sealed class NodeStorage : IAsyncDisposable
         await Task.Factory.StartNew(Close, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
             .ConfigureAwait(false);
     }
+
+    /// <summary>Reads the memory that the state store holds; null with LevelDB, which does not tell. Thread-safe.</summary>
+    public StoreMemory? StateMemory() => State is DatabaseStateStore database ? database.Memory : new StoreMemory(0, 0);
 
     private void Close()
     {

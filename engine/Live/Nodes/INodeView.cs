@@ -15,6 +15,9 @@ public interface INodeView
     /// <summary>Reads the current measurements.</summary>
     NodeReading Read();
 
+    /// <summary>Asks the system for descriptors, disk space and memory. This takes longer than <see cref="Read"/>.</summary>
+    NodeResources ReadResources();
+
     /// <summary>Submits a transaction of an HTTP client. It is verified, admitted, batched and ordered like any other.</summary>
     /// <param name="transaction">The whole transaction, including the signature.</param>
     /// <param name="cancellation">Cancels waiting for the check of the signature.</param>
@@ -120,7 +123,7 @@ public sealed record NodeReading
     /// <inheritdoc cref="FinalityP50"/>
     public double? FinalityP99 { get; init; }
 
-    /// <summary>Bytes held, by memory account as in summary.json.</summary>
+    /// <summary>Bytes held, by memory account as in summary.json. Accounts that the node cannot measure are left out.</summary>
     public required IReadOnlyDictionary<string, long> Memory { get; init; }
 
     /// <summary>Bytes sent, by class of traffic: control, bulk.</summary>

@@ -29,7 +29,8 @@ namespace Aurigraph.Live.Nodes;
 /// the parts.</summary>
 internal sealed class LiveNode : IAsyncDisposable
 {
-    private const long InitialBalance = 1_000_000;
+    /// <summary>The balance that each account starts with.</summary>
+    internal const long InitialBalance = 1_000_000;
 
     private readonly NodeHostOptions _options;
     private readonly SharedParts _shared;
@@ -175,14 +176,14 @@ internal sealed class LiveNode : IAsyncDisposable
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
         system.ActorOf(entry.Props, "node");
         _entry = entry;
-        var counters = new NodeCounters(meter, memory, network, storage.Counters, _shared.Membership.View, Id);
+        var counters = new NodeCounters(meter, memory, network, storage, _shared.Membership.View, Id, _options.Nodes.Count);
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         HttpSubmissions? submissions = settings.IsOrigin
             ? new HttpSubmissions(Submit, _shared.Verifier, _shared.Budget.RememberedSubmissions, TimeProvider.System, nonces)
             : null;
-        await OpenEndpointsAsync(new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions), addresses, credentials)
-            .ConfigureAwait(false);
+        var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id));
+        await OpenEndpointsAsync(view, addresses, credentials).ConfigureAwait(false);
 
         void Submit(TransactionGroup group)
         {

@@ -3,6 +3,7 @@ using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage;
+using Aurigraph.Storage.States;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
@@ -10,23 +11,23 @@ namespace Aurigraph.Live.Nodes;
 
 /// <summary>Combines the counters of a node's parts.</summary>
 internal sealed class NodeCounters(
-    NodeMeter meter, CountedMemory memory, SocketNetwork network, StorageCounters storage, MembershipView membership, NodeId node)
+    NodeMeter meter, CountedMemory memory, SocketNetwork network, NodeStorage storage, MembershipView membership, NodeId node,
+    int nodesInProcess)
 {
     /// <summary>Reads all measurements for the endpoints.</summary>
     public NodeReading Read()
     {
         NetworkCounts counts = network.Counts;
-        IReadOnlyList<long> held = memory.Held;
         return meter.Read(node) with
         {
-            Memory = Enum.GetValues<MemoryAccount>().Where(a => a != MemoryAccount.Runtime).ToDictionary(Name, a => held[(int)a]),
+            Memory = MemoryHeld(),
             SentBytes = Enum.GetValues<TrafficClass>().ToDictionary(
                 c => c.ToString().ToLowerInvariant(), c => counts.Lanes.Where(l => l.Class == c).Sum(l => l.SentBytes)),
             ReceivedBytes = Enum.GetValues<TrafficClass>().ToDictionary(
                 c => c.ToString().ToLowerInvariant(), c => counts.Lanes.Where(l => l.Class == c).Sum(l => l.ReceivedBytes)),
             RefusedConnections = counts.Refusals.ToDictionary(r => r.Key.ToString().ToLowerInvariant(), r => r.Value),
-            WrittenBytes = storage.BytesWritten,
-            Syncs = storage.Syncs,
+            WrittenBytes = storage.Counters.BytesWritten,
+            Syncs = storage.Counters.Syncs,
             Store = StoreUsed(),
             Unreachable = membership.Unreachable,
             Up = membership.Up,
@@ -44,15 +45,39 @@ internal sealed class NodeCounters(
             ResidentBytes = 0,
             SentBytes = counts.Lanes.Sum(l => l.SentBytes),
             ReceivedBytes = counts.Lanes.Sum(l => l.ReceivedBytes),
-            WrittenBytes = storage.BytesWritten,
-            DiskBusyNanoseconds = storage.SyncNanoseconds,
+            WrittenBytes = storage.Counters.BytesWritten,
+            DiskBusyNanoseconds = storage.Counters.SyncNanoseconds,
             Memory = memory.Held,
             Store = StoreUsed(),
         };
     }
 
-    private StoreUse StoreUsed() => new(
-        meter.AppliedTransactions, storage.Lookups, storage.DataBlocksRead, storage.OtherBlocksRead, storage.BlockBytesRead);
+    private Dictionary<string, long> MemoryHeld()
+    {
+        IReadOnlyList<long> held = memory.Held;
+        StoreMemory? store = storage.StateMemory();
+        Dictionary<string, long> accounts = [];
+        foreach (MemoryAccount account in Enum.GetValues<MemoryAccount>())
+        {
+            long? bytes = account switch
+            {
+                MemoryAccount.Runtime => null,
+                // The nodes of a process share one cache, and a sum over nodes must count it once.
+                MemoryAccount.StateCache => store?.CacheBytes / nodesInProcess,
+                MemoryAccount.WriteBuffer => store?.WriteBufferBytes,
+                _ => held[(int)account],
+            };
+            if (bytes is { } known)
+                accounts[Name(account)] = known;
+        }
+        return accounts;
+    }
+
+    private StoreUse StoreUsed()
+    {
+        StorageCounters counts = storage.Counters;
+        return new(meter.AppliedTransactions, counts.Lookups, counts.DataBlocksRead, counts.OtherBlocksRead, counts.BlockBytesRead);
+    }
 
     private static string Name(MemoryAccount account)
     {

@@ -14,7 +14,7 @@ namespace Aurigraph.Live.Nodes;
 internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
 {
     private static readonly double[] Bounds =
-        [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, double.PositiveInfinity];
+        [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 20, 30, 60, 120, 300, 600, 1800, double.PositiveInfinity];
 
     private readonly Lock _gate = new();
     private readonly SortedDictionary<RejectionReason, long> _rejected = [];

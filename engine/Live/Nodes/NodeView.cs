@@ -3,7 +3,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Live.Nodes;
 
 /// <summary>Gives the HTTP endpoints access to a running node.</summary>
-internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, NodeId node, HttpSubmissions? submissions) : INodeView
+internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, NodeId node, HttpSubmissions? submissions, string dataFolder)
+    : INodeView
 {
     /// <inheritdoc/>
     public NodeId Id => node;
@@ -13,6 +14,9 @@ internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, Nod
 
     /// <inheritdoc/>
     public NodeReading Read() => counters.Read();
+
+    /// <inheritdoc/>
+    public NodeResources ReadResources() => NodeResources.Read(dataFolder);
 
     /// <inheritdoc/>
     public Task<SubmissionOutcome> SubmitAsync(ReadOnlyMemory<byte> transaction, CancellationToken cancellation) =>

@@ -19,7 +19,7 @@ internal static class DashboardPanels
         new("Cores in use, by role", "short",
             [new($"sum by (role) (max by (role, container) (rate({MetricNames.ProcessCpu}{Window})))", "{{role}}")]),
         new("Highest memory of a container, by role", "bytes",
-            [new($"max by (role) (max by (role, container) ({MetricNames.ProcessMemory}))", "{{role}}")]),
+            [new($"max by (role) (max by (role, container) ({MetricNames.ContainerMemory}))", "{{role}}")]),
         new("Memory by account, all nodes", "bytes",
             [new($"sum by (account) ({MetricNames.Memory})", "{{account}}")]),
         new("Leader", "short",
@@ -32,6 +32,8 @@ internal static class DashboardPanels
         new("Network received, by class", "Bps", [new($"sum by (class) (rate({MetricNames.NetworkReceived}{Window}))", "{{class}}")]),
         new("Written to disk, by role", "Bps", [new($"sum by (role) (rate({MetricNames.DiskWritten}{Window}))", "{{role}}")]),
         new("Nodes up", "short", [new("sum by (job) (up)", "{{job}}")]),
+        new("Resident memory of a process, with pages that others share", "bytes",
+            [new($"max by (role) ({MetricNames.ProcessMemory})", "{{role}}")]),
     ];
 
     private static PanelQuery Finality(string quantile, string legend) =>

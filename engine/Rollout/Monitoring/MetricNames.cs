@@ -38,6 +38,9 @@ public static class MetricNames
     /// <summary>Memory of the process.</summary>
     public const string ProcessMemory = "process_resident_memory_bytes";
 
+    /// <summary>Memory that the container's limit counts.</summary>
+    public const string ContainerMemory = "aurigraph_container_memory_bytes";
+
     /// <summary>Memory by account.</summary>
     public const string Memory = "aurigraph_memory_bytes";
 
@@ -65,6 +68,7 @@ public static class MetricNames
         new(Elections, MetricKind.Counter, null, "Leaders that this node has seen elected."),
         new(ProcessCpu, MetricKind.Counter, null, "CPU seconds of the process, for all its nodes together."),
         new(ProcessMemory, MetricKind.Gauge, null, "Resident memory of the process in bytes, for all its nodes together."),
+        new(ContainerMemory, MetricKind.Gauge, null, "Bytes that the container's memory limit counts, without inactive pages of files."),
         new(Memory, MetricKind.Gauge, "account", "Bytes that the node holds, by account, for example mempool or bodies."),
         new(NetworkSent, MetricKind.Counter, "class", "Bytes that the node has sent, by class: control or bulk."),
         new(NetworkReceived, MetricKind.Counter, "class", "Bytes that the node has received, by class: control or bulk."),

@@ -21,7 +21,9 @@ public sealed class DataFolder : IDisposable
     public const string DangerOfCopies =
         "Do not restore the data folder from an older copy: the copy lacks the latest votes, and acknowledged data may be lost";
 
-    private const string IdentityFile = "identity";
+    /// <summary>Name of the file that says which node the folder belongs to.</summary>
+    internal const string IdentityFile = "identity";
+
     private const string LockFile = "lock";
 
     private readonly FileStream _lock;
@@ -173,7 +175,14 @@ public sealed class DataFolder : IDisposable
                 "Use an empty folder, or this node's own");
     }
 
-    private static void Require(NodeIdentity found, string cluster, NodeId node, bool ordersNonces, DateTimeOffset now, string path)
+    /// <summary>Locks a folder without writing to it. Null if it has no lock file, and so no process that uses it.</summary>
+    /// <exception cref="DataFolderException">A process uses the folder.</exception>
+    internal static FileStream? LockForReading(string path) =>
+        File.Exists(System.IO.Path.Combine(path, LockFile)) ? Take(path, FileMode.Open, FileAccess.Read) : null;
+
+    /// <summary>Checks that an identity is that of a node.</summary>
+    /// <exception cref="DataFolderException">It has another cluster, node or rule for nonces.</exception>
+    internal static void RequireOwner(NodeIdentity found, string cluster, NodeId node, bool ordersNonces, string path)
     {
         if (found.Cluster != cluster)
             throw new DataFolderException(
@@ -186,6 +195,11 @@ public sealed class DataFolder : IDisposable
             throw new DataFolderException(FolderError.OtherNonces, path,
                 $"the folder began with `storage.nonces: {(found.OrdersNonces ? "ordered" : "any")}`, but the scenario has another rule",
                 "Use the rule that the network began with, or begin a new network with empty folders");
+    }
+
+    private static void Require(NodeIdentity found, string cluster, NodeId node, bool ordersNonces, DateTimeOffset now, string path)
+    {
+        RequireOwner(found, cluster, node, ordersNonces, path);
         if (found.LastSeen - now > ClockTolerance)
         {
             throw new DataFolderException(FolderError.ClockSetBack, path,
@@ -195,12 +209,12 @@ public sealed class DataFolder : IDisposable
         }
     }
 
-    private static FileStream Take(string path)
+    private static FileStream Take(string path, FileMode mode = FileMode.OpenOrCreate, FileAccess access = FileAccess.ReadWrite)
     {
         string file = System.IO.Path.Combine(path, LockFile);
         try
         {
-            return new FileStream(file, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            return new FileStream(file, mode, access, FileShare.None);
         }
         catch (IOException taken) when (taken is not (DirectoryNotFoundException or FileNotFoundException))
         {

@@ -58,6 +58,9 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     /// <inheritdoc/>
     public IWholeCheckpoints? Whole => _whole;
 
+    /// <summary>The memory that the database holds; null if it does not tell.</summary>
+    public StoreMemory? Memory => (_database as RocksDatabase)?.Memory();
+
     /// <inheritdoc/>
     /// <exception cref="CorruptStoreException">The stored state is damaged.</exception>
     public LedgerState? Recover() => Recover(_database, _folder);

@@ -9,6 +9,7 @@ internal sealed class RocksDatabase : IKeyValueDatabase
     private readonly RocksReads _reads;
     private readonly RocksTables _tables;
     private readonly nint _writeOptions = RocksLibrary.CreateWriteOptions();
+    private readonly Lock _closing = new();
     private nint _batch = RocksLibrary.CreateBatch();
     private bool _isEmpty;
     private bool _closed;
@@ -116,15 +117,25 @@ internal sealed class RocksDatabase : IKeyValueDatabase
         ? (long)value
         : throw new ArgumentException($"RocksDB has no numeric property '{property}'.", nameof(property));
 
+    /// <summary>The memory that it holds; none once it is closed. Any thread may ask at any time.</summary>
+    public StoreMemory Memory()
+    {
+        lock (_closing)
+            return _closed ? default : new StoreMemory(Property("rocksdb.block-cache-usage"), Property("rocksdb.size-all-mem-tables"));
+    }
+
     /// <summary>Compacts all files, and returns when that is done.</summary>
     public void Merge() => RocksLibrary.Compact(_database, 0, 0, 0, 0);
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        if (_closed)
-            return;
-        _closed = true;
+        lock (_closing)
+        {
+            if (_closed)
+                return;
+            _closed = true;
+        }
         _tables.Dispose();
         _reads.Dispose();
         RocksLibrary.DestroyBatch(_batch);

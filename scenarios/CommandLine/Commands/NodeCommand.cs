@@ -60,11 +60,15 @@ internal static class NodeCommand
             Description = "For `run --live`: starts and stops the nodes as standard input says, with their files in this folder.",
             HelpName = "DIR",
         };
+        var verify = new Option<bool>("--verify")
+        {
+            Description = "Starts nothing: reads the data of the stopped nodes and names any damage. Exit code 3 if there is some.",
+        };
         Option<string[]> set = CommonArguments.Set();
-        Option<bool> json = CommonArguments.Json("Reports as JSON that the nodes are up.");
+        Option<bool> json = CommonArguments.Json("Reports as JSON that the nodes are up, or what --verify found.");
         var command = new Command("node", "Runs nodes of a scenario on real sockets, disks and clocks.")
         {
-            config, id, data, journal, messages, otlp, parent, runFolder, set, json,
+            config, id, data, journal, messages, otlp, parent, runFolder, verify, set, json,
         };
         var slowdown = new SlowdownOption(takesAuto: false);
         slowdown.AddTo(command);
@@ -73,13 +77,20 @@ internal static class NodeCommand
             if (ScenarioLoading.Load(parsed.GetValue(config)!, [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)])
                 is not { } scenario)
                 return ExitCode.Usage;
-            if (Problem(scenario, parsed.GetValue(id)!, parsed.GetValue(otlp)) is { } problem)
+            if (Problem(scenario, parsed.GetValue(id)!, parsed.GetValue(otlp), parsed.GetValue(verify)) is { } problem)
                 return Terminal.Refuse($"aurigraph-sim: {problem}");
             string? run = parsed.GetValue(runFolder);
+            NodeId[] named = [.. parsed.GetValue(id)!.Select(i => NodeOf(scenario, i)!.Value).Distinct()];
+            if (parsed.GetValue(verify))
+            {
+                return run is null
+                    ? NodeVerdicts.Print(scenario.Experiment, named, parsed.GetValue(data)!, parsed.GetValue(json))
+                    : Terminal.Refuse("aurigraph-sim: --verify does not read --run-folder; name the data folder with --data.");
+            }
             var nodes = new NodeProcess
             {
                 Scenario = scenario,
-                Nodes = [.. parsed.GetValue(id)!.Select(i => NodeOf(scenario, i)!.Value).Distinct()],
+                Nodes = named,
                 DataFolder = parsed.GetValue(data)!,
                 JournalFolder = parsed.GetValue(journal),
                 JournalsMessages = parsed.GetValue(messages),
@@ -93,14 +104,14 @@ internal static class NodeCommand
         return command;
     }
 
-    private static string? Problem(LoadedScenario scenario, string[] ids, string? otlp)
+    private static string? Problem(LoadedScenario scenario, string[] ids, string? otlp, bool onlyReads)
     {
         if (ids.FirstOrDefault(id => NodeOf(scenario, id) is null) is { } unknown)
             return $"--id: '{unknown}' is not a node of {scenario.File}; " +
                 $"name one such as {scenario.Experiment.Deployment.AllNodes.First()}.";
         if (otlp is not null && !Uri.TryCreate(otlp, UriKind.Absolute, out _))
             return $"--otlp: '{otlp}' is not a URL; write one such as http://127.0.0.1:4318.";
-        return LiveSupport.Faults(scenario.Experiment, inProcess: false).FirstOrDefault() is { } unsupported
+        return !onlyReads && LiveSupport.Faults(scenario.Experiment, inProcess: false).FirstOrDefault() is { } unsupported
             ? $"{scenario.File}: {unsupported}" : null;
     }
 

@@ -84,6 +84,8 @@ public sealed class PinnedInterfaceTests
 
         public NodeReading Read() => throw new NotSupportedException();
 
+        public NodeResources ReadResources() => throw new NotSupportedException();
+
         public Task<SubmissionOutcome> SubmitAsync(ReadOnlyMemory<byte> transaction, CancellationToken cancellation) =>
             throw new NotSupportedException();
 

@@ -29,6 +29,10 @@ internal sealed class FakeNodeView(NodeId id) : INodeView
     /// <summary>The measurements of the node.</summary>
     public Func<NodeReading> Reading { get; set; } = () => Blank;
 
+    /// <summary>What the system tells about the node.</summary>
+    public NodeResources Resources { get; set; } =
+        new() { OpenDescriptors = 200, DescriptorLimit = 1_024, FreeDiskBytes = 5_000_000_000, ContainerMemoryBytes = 300_000_000 };
+
     /// <summary>Decides the outcome of a submission; by default it is admitted.</summary>
     public Func<ReadOnlyMemory<byte>, CancellationToken, Task<SubmissionOutcome>> Submission { get; set; } = (bytes, _) =>
         Task.FromResult(new SubmissionOutcome(NameOf(bytes.Span), null));
@@ -69,6 +73,8 @@ internal sealed class FakeNodeView(NodeId id) : INodeView
     public static string NameOf(ReadOnlySpan<byte> transaction) => Convert.ToHexStringLower(SHA256.HashData(transaction))[..32];
 
     public NodeReading Read() => Reading();
+
+    public NodeResources ReadResources() => Resources;
 
     public Task<SubmissionOutcome> SubmitAsync(ReadOnlyMemory<byte> transaction, CancellationToken cancellation)
     {

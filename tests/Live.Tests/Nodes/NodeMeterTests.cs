@@ -1,6 +1,9 @@
 using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Time;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Tests.Nodes;
@@ -16,6 +19,36 @@ public sealed class NodeMeterTests
         meter.OnStreamReceived(LogIndex.Zero);
 
         Assert.Null(meter.Read(NodeId.Business(1)).NotReady);
+    }
+
+    [Fact]
+    public void A_validator_is_ready_only_while_it_knows_a_leader()
+    {
+        var meter = new NodeMeter();
+        var node = NodeId.Validator(1);
+        Assert.False(meter.Read(node).IsReady);
+
+        meter.On(new LeaderChanged(node, new Term(1), NodeId.Validator(2)));
+        Assert.True(meter.Read(node).IsReady);
+
+        meter.On(new LeaderChanged(node, new Term(2), NodeId.None));
+        Assert.Equal((false, "no leader is known"), (meter.Read(node).IsReady, meter.Read(node).NotReady));
+    }
+
+    [Theory]
+    [InlineData(6, 10)]
+    [InlineData(34, 60)]
+    [InlineData(400, 600)]
+    public void A_finality_of_minutes_has_a_finite_bucket(int seconds, double bound)
+    {
+        var meter = new NodeMeter();
+        var node = NodeId.Business(1);
+        VirtualTime now = MonotonicClock.Instance.Now;
+        var batch = new OriginBatch([new TransactionGroup([now.Nanoseconds - (seconds * 1_000_000_000L)])], 1, 100);
+
+        meter.On(new BatchFinal(node, batch, new FinalityStamp(now, now)));
+
+        Assert.Equal(bound, meter.Read(node).FinalityBuckets.First(b => b.Count > 0).UpperBound);
     }
 
     [Fact]

@@ -13,7 +13,12 @@ internal static class HealthEndpoints
     {
         routes.MapGet("/q/health/live", http => SendAsync(http, Alive(context.View)));
         routes.MapGet("/q/health/ready", http => SendAsync(http, Ready(context.View)));
-        routes.MapGet("/q/health", http => SendAsync(http, Alive(context.View), Ready(context.View)));
+        routes.MapGet("/q/health", http =>
+        {
+            NodeResources resources = context.View.ReadResources();
+            return SendAsync(
+                http, Alive(context.View), Ready(context.View), ResourceChecks.Descriptors(resources), ResourceChecks.Disk(resources));
+        });
     }
 
     private static HealthCheck Alive(INodeView view)

@@ -58,6 +58,11 @@ internal static class NodeMetrics
         One("process_resident_memory_bytes", Gauge, "Resident memory of the process.", s => s.Process.ResidentBytes),
         One("process_start_time_seconds", Gauge, "When the process started, in seconds since 1970.",
             s => s.Started.ToUnixTimeMilliseconds() / 1e3),
+        Known("process_open_fds", "Descriptors that the process has open.", s => s.Resources.OpenDescriptors),
+        Known("process_max_fds", "Descriptors that the process may have open.", s => s.Resources.DescriptorLimit),
+        Known("aurigraph_disk_free_bytes", "Free space on the disk of the data folder.", s => s.Resources.FreeDiskBytes),
+        Known("aurigraph_container_memory_bytes", "Memory that the limit of the container counts, without inactive pages of files.",
+            s => s.Resources.ContainerMemoryBytes),
     ];
 
     /// <summary>Formats a number for the Prometheus text format.</summary>
@@ -70,6 +75,10 @@ internal static class NodeMetrics
 
     private static MetricFamily One(string name, MetricKind kind, string help, Func<MetricSource, double> value) =>
         new(name, kind, help, s => [new MetricSample("", null, "", value(s))]);
+
+    /// <summary>A gauge that has no value where the system does not tell it.</summary>
+    private static MetricFamily Known(string name, string help, Func<MetricSource, long?> value) =>
+        new(name, Gauge, help, s => value(s) is { } known ? [new MetricSample("", null, "", known)] : []);
 
     private static MetricFamily Many(
         string name, MetricKind kind, string help, string label, Func<MetricSource, IReadOnlyDictionary<string, long>> values) =>

@@ -49,6 +49,10 @@ public sealed partial class MetricsTests
     [InlineData("aurigraph_disk_syncs_total", "", 3)]
     [InlineData("aurigraph_endpoint_failures_total", "", 0)]
     [InlineData("process_start_time_seconds", "", 1_893_553_445)]
+    [InlineData("process_open_fds", "", 200)]
+    [InlineData("process_max_fds", "", 1_024)]
+    [InlineData("aurigraph_disk_free_bytes", "", 5e9)]
+    [InlineData("aurigraph_container_memory_bytes", "", 3e8)]
     public async Task Metrics_report_what_the_node_measured(string name, string label, double value)
     {
         IReadOnlyDictionary<string, double> metrics = await ReadAsync(Busy);

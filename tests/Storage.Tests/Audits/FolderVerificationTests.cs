@@ -1,0 +1,221 @@
+using System.Security.Cryptography;
+using Aurigraph.Contracts.Tests.Storage;
+using Aurigraph.Experiment;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
+using Aurigraph.Ordering.Batches;
+using Aurigraph.Storage.Audits;
+using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.States;
+using Aurigraph.Storage.Tests.Given;
+using Aurigraph.Units;
+
+namespace Aurigraph.Storage.Tests.Audits;
+
+public sealed class FolderVerificationTests : IDisposable
+{
+    private static readonly AccountSettings Accounts = new(5_000, 1_000);
+
+    private readonly TemporaryFolder _folder = new();
+    private readonly Completions _answers = new();
+    private readonly AccountBook _book = new(Accounts);
+    private NodeStorageSettings _settings = new() { Cluster = "net", Node = NodeId.Validator(1), SegmentSize = new ByteCount(65_536) };
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("rows")]
+    [InlineData("pages")]
+    [InlineData("whole")]
+    public async Task An_intact_folder_is_read_completely(string layout)
+    {
+        await FillAsync(layout);
+
+        FolderVerdict verdict = Verify();
+
+        Assert.Empty(verdict.Damage);
+        Assert.Empty(verdict.Notes);
+        Assert.Equal(
+            [
+                "validator-1 of cluster 'net'", "entries 1 to 4, bodies: 4", "entries: 4, bodies: 4",
+                $"checkpoint at entry 4, state hash 0000000000000001, balances add up, with hash {_book.Hash:x16}",
+            ],
+            verdict.Intact.Select(i => i.Content));
+    }
+
+    [LevelDbTheory]
+    [InlineData("rows", "*.log")]
+    [InlineData("pages", "*.ldb")]
+    [InlineData("whole", "accounts-*")]
+    public async Task A_LevelDB_store_is_read_without_a_change_and_its_damage_is_found(string layout, string files)
+    {
+        _settings = _settings with { Engine = StateEngine.LevelDb };
+        await FillAsync(layout);
+        Assert.EndsWith($"with hash {_book.Hash:x16}", Verify().Intact[^1].Content);
+
+        Flip($"state-leveldb/{files}", 20);
+
+        Assert.StartsWith(Path.Combine(_folder.Path, "state-leveldb"), Assert.Single(Verify().Damage).Problem.Location);
+    }
+
+    [Theory]
+    [InlineData("rows", "identity", 0, "identity")]
+    [InlineData("rows", "log/*.segment", 20, "log")] // the header
+    [InlineData("rows", "log/*.segment", 600, "log")] // a body
+    [InlineData("rows", "archive/*.segment", 600, "archive")]
+    [InlineData("rows", "state/*.sst", 20, "state")]
+    [InlineData("rows", "state/*.log", 20, "state")]
+    [InlineData("rows", "state/MANIFEST-*", 20, "state")]
+    [InlineData("rows", "state/CURRENT", 12, "state")]
+    [InlineData("pages", "state/*.sst", 20, "state")]
+    [InlineData("pages", "state/*.log", 20, "state")]
+    [InlineData("whole", "state/accounts-*", 20, "state")]
+    public async Task A_flipped_bit_is_named_with_its_file_and_the_other_parts_are_still_read(
+        string layout, string files, int offset, string part)
+    {
+        await FillAsync(layout);
+        string file = Flip(files, offset);
+
+        FolderVerdict verdict = Verify();
+
+        (string found, StorageException problem) = Assert.Single(verdict.Damage);
+        Assert.Equal((part, 3), (found, verdict.Intact.Count));
+        Assert.Contains(file, problem.Message);
+        Assert.Contains("delete the data folder", problem.Remedy);
+    }
+
+    [Theory]
+    [InlineData("identity", "identity")]
+    [InlineData("log/*.segment", "log")]
+    [InlineData("state/*.sst", "state")]
+    [InlineData("state/CURRENT", "state")]
+    public async Task A_missing_file_is_damage(string files, string part)
+    {
+        await FillAsync("rows");
+        File.Delete(First(files));
+        if (part == "log")
+        {
+            File.AppendAllText(First("identity"), "founders: validator-1=1\n");
+            Directory.Delete(Path.Combine(_folder.Path, "log"), recursive: true);
+        }
+
+        Assert.Equal(part, Assert.Single(Verify().Damage).Part);
+    }
+
+    [Fact]
+    public async Task Writes_that_a_crash_has_torn_are_no_damage()
+    {
+        await FillAsync("rows");
+        Assert.True(LogDamage.TearWrite(_folder.Path));
+        string journal = First("state/*.log");
+        File.WriteAllBytes(journal, File.ReadAllBytes(journal)[..^10]);
+
+        FolderVerdict verdict = Verify();
+
+        Assert.Empty(verdict.Damage);
+        Assert.Equal([".segment", ".log"], verdict.Notes.Select(n => Path.GetExtension(n.File)));
+        Assert.StartsWith("checkpoint at entry 3,", verdict.Intact[^1].Content);
+    }
+
+    [Fact]
+    public async Task A_body_with_a_right_checksum_and_a_wrong_digest_is_damage()
+    {
+        await using (NodeStorage storage = Open())
+        {
+            storage.Log.AppendBody(new BatchBody(GivenLog.Body(1).Reference, GivenLog.Body(2).Payload), _answers, "body");
+            Assert.Equal("body", _answers.Next());
+        }
+
+        Assert.EndsWith("does not match its digest", Assert.Single(Verify().Damage).Problem.What);
+    }
+
+    [Theory]
+    [InlineData("rows")]
+    [InlineData("pages")]
+    [InlineData("whole")]
+    public async Task Balances_that_do_not_add_up_are_damage(string layout)
+    {
+        await FillAsync(layout, lastBalanceError: 1);
+
+        Assert.EndsWith("add up to 5000001, but the accounts started with 5000000", Assert.Single(Verify().Damage).Problem.What);
+    }
+
+    [Fact]
+    public async Task The_folder_of_a_running_node_or_of_another_one_is_refused()
+    {
+        await using (NodeStorage running = Open())
+        {
+            Assert.Equal(FolderError.InUse,
+                Assert.Throws<DataFolderException>(() => FolderVerification.Run(_folder.Path, _settings, Accounts)).Error);
+        }
+        _settings = _settings with { Node = NodeId.Validator(2) };
+        Assert.Equal(FolderError.OtherNode, Assert.Throws<DataFolderException>(Verify).Error);
+    }
+
+    /// <summary>Verifies the folder, and asserts that this changed nothing in it.</summary>
+    private FolderVerdict Verify()
+    {
+        File.Delete(Path.Combine(_folder.Path, "lock")); // Not even this file is created.
+        string[] before = Files();
+        FolderVerdict verdict = FolderVerification.Run(_folder.Path, _settings, Accounts);
+        Assert.Equal(before, Files());
+        return verdict;
+    }
+
+    private string[] Files() => [.. Directory.GetFiles(_folder.Path, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
+        .Select(f => $"{f} {File.GetLastWriteTimeUtc(f):O} {Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(f)))}")];
+
+    private string First(string files) => Directory.GetFiles(_folder.Path, files).Order(StringComparer.Ordinal).First();
+
+    private string Flip(string files, int offset)
+    {
+        string file = First(files);
+        byte[] bytes = File.ReadAllBytes(file);
+        bytes[offset] ^= 1;
+        File.WriteAllBytes(file, bytes);
+        return file;
+    }
+
+    private NodeStorage Open() => StorageProvider.Open(_folder.Path, _settings, failure => throw failure, TimeProvider.System);
+
+    /// <summary>Writes four entries and checkpoints. The restart after the second moves the first checkpoints into a table.</summary>
+    private async Task FillAsync(string layout, long lastBalanceError = 0)
+    {
+        _settings = _settings with
+        {
+            State = new StateStoreSettings
+            {
+                AccountsOnDisk = layout == "rows" ? Accounts : null,
+                WholeAccounts = layout == "whole" ? Accounts : null,
+            },
+        };
+        for (int start = 1; start <= 3; start += 2)
+        {
+            await using NodeStorage storage = Open();
+            for (int index = start; index <= start + 1; index++)
+            {
+                storage.Log.Append(GivenLog.Write(GivenLog.State(1, index), GivenLog.BatchWithBody(1, index, index)), _answers, "log");
+                Assert.Equal("log", _answers.Next());
+                storage.Archive.Store([GivenLog.BatchWithBody(1, index, index)], 1_000, _answers, "archive");
+                Assert.Equal("archive", _answers.Next());
+                Checkpoint(storage, index, index == 4 ? lastBalanceError : 0);
+            }
+        }
+    }
+
+    private void Checkpoint(NodeStorage storage, int index, long error)
+    {
+        Assert.True(_book.Apply(new Transfer(0, index, 7, (ulong)index)));
+        _book.Load(0, [_book.Balance(0) + error]);
+        var state = new LedgerState(new LogIndex(index), 1, []);
+        var changes = new BalanceChanges([0, index], [_book.Balance(0), _book.Balance(index)], _book.Hash);
+        if (storage.State.Balances is { } rows)
+            rows.Checkpoint(state, changes, 1, _answers, index);
+        else if (storage.State.Whole is { } whole)
+            whole.Checkpoint(state, _book.Freeze(), _answers, index);
+        else
+            storage.State.Checkpoint(state, _book.TakeChanges(), 1, _answers, index);
+        Assert.Equal(index, _answers.Next());
+    }
+}
