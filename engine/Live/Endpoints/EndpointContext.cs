@@ -48,7 +48,8 @@ internal sealed class EndpointContext : IDisposable
 
     /// <summary>Reads all measurements.</summary>
     public MetricSource Measure() =>
-        new(View.Read(), ProcessReading.Now(), View.ReadResources(), View.Identity.Started, Interlocked.Read(ref _failures), Refusals.Counts);
+        new(View.Read(), ProcessReading.Now(), View.ReadResources(), View.Identity.Started, Interlocked.Read(ref _failures),
+            Refusals.Counts);
 
     /// <summary>Rates over the last seconds, up to a reading; null in the first half second.</summary>
     public RecentRate? RateAt(NodeReading reading) => Rates.Until(reading.TransactionsApplied, ProcessReading.Now().CpuSeconds);

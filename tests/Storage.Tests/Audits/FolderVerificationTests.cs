@@ -131,14 +131,14 @@ public sealed class FolderVerificationTests : IDisposable
     }
 
     [Theory]
-    [InlineData("rows")]
-    [InlineData("pages")]
-    [InlineData("whole")]
-    public async Task Balances_that_do_not_add_up_are_damage(string layout)
+    [InlineData("rows", "but the node recorded")]
+    [InlineData("pages", "add up to 5000001, but the accounts started with 5000000")]
+    [InlineData("whole", "add up to 5000001, but the accounts started with 5000000")]
+    public async Task Balances_with_a_wrong_sum_or_hash_are_damage(string layout, string expected)
     {
         await FillAsync(layout, lastBalanceError: 1);
 
-        Assert.EndsWith("add up to 5000001, but the accounts started with 5000000", Assert.Single(Verify().Damage).Problem.What);
+        Assert.Contains(expected, Assert.Single(Verify().Damage).Problem.What);
     }
 
     [Fact]
@@ -207,9 +207,9 @@ public sealed class FolderVerificationTests : IDisposable
     private void Checkpoint(NodeStorage storage, int index, long error)
     {
         Assert.True(_book.Apply(new Transfer(0, index, 7, (ulong)index)));
-        _book.Load(0, [_book.Balance(0) + error]);
         var state = new LedgerState(new LogIndex(index), 1, []);
-        var changes = new BalanceChanges([0, index], [_book.Balance(0), _book.Balance(index)], _book.Hash);
+        var changes = new BalanceChanges([0, index], [_book.Balance(0), _book.Balance(index)], _book.Hash + (ulong)error);
+        _book.Load(0, [_book.Balance(0) + error]); // A store of rows refuses a wrong sum, so it gets a wrong hash instead.
         if (storage.State.Balances is { } rows)
             rows.Checkpoint(state, changes, 1, _answers, index);
         else if (storage.State.Whole is { } whole)
