@@ -124,7 +124,11 @@ public sealed class FolderVerification
             [(StorageProvider.StateFolder, StateEngine.RocksDb), (StorageProvider.LevelStateFolder, StateEngine.LevelDb)];
         (string Name, StateEngine Engine)[] present = [.. all.Where(s => StateVerification.HasDatabase(Path.Combine(_path, s.Name)))];
         foreach ((string name, StateEngine of) in present)
-            Check(name, () => StateVerification.Run(Path.Combine(_path, name), of, accounts, _notes));
+        {
+            // A node whose engine was changed has both stores.
+            Check(present.Length > 1 ? name : StorageProvider.StateFolder,
+                () => StateVerification.Run(Path.Combine(_path, name), of, accounts, _notes));
+        }
         if (present.Length > 0)
             return;
         // A log that begins at its first entry can rebuild the state.

@@ -8,6 +8,7 @@ using Aurigraph.Storage.Audits;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.States;
+using Aurigraph.Storage.States.Whole;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
 
@@ -133,12 +134,24 @@ public sealed class FolderVerificationTests : IDisposable
     [Theory]
     [InlineData("rows", "but the node recorded")]
     [InlineData("pages", "add up to 5000001, but the accounts started with 5000000")]
-    [InlineData("whole", "add up to 5000001, but the accounts started with 5000000")]
     public async Task Balances_with_a_wrong_sum_or_hash_are_damage(string layout, string expected)
     {
         await FillAsync(layout, lastBalanceError: 1);
 
         Assert.Contains(expected, Assert.Single(Verify().Damage).Problem.What);
+    }
+
+    [Fact]
+    public async Task A_whole_checkpoint_with_right_checksums_and_a_wrong_sum_is_damage()
+    {
+        await FillAsync("whole");
+        string file = First("state/accounts-4");
+        byte[] bytes = File.ReadAllBytes(file);
+        bytes[0] ^= 1;
+        BitConverter.GetBytes(AccountFile.ChecksumOf(new WholeMark(4, Accounts), 0, bytes.AsSpan(..^4))).CopyTo(bytes, bytes.Length - 4);
+        File.WriteAllBytes(file, bytes);
+
+        Assert.EndsWith("add up to 5000001, but the accounts started with 5000000", Assert.Single(Verify().Damage).Problem.What);
     }
 
     [Fact]
@@ -209,7 +222,7 @@ public sealed class FolderVerificationTests : IDisposable
         Assert.True(_book.Apply(new Transfer(0, index, 7, (ulong)index)));
         var state = new LedgerState(new LogIndex(index), 1, []);
         var changes = new BalanceChanges([0, index], [_book.Balance(0), _book.Balance(index)], _book.Hash + (ulong)error);
-        _book.Load(0, [_book.Balance(0) + error]); // A store of rows refuses a wrong sum, so it gets a wrong hash instead.
+        _book.Load(0, [_book.Balance(0) + error]); // Pages get a wrong sum, and rows a wrong hash.
         if (storage.State.Balances is { } rows)
             rows.Checkpoint(state, changes, 1, _answers, index);
         else if (storage.State.Whole is { } whole)
