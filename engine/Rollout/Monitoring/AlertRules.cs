@@ -32,7 +32,7 @@ internal static class AlertRules
     {
         StringBuilder text = new("groups:\n  - name: aurigraph\n    rules:\n");
         Shares(text, experiment.Deployment, CpuShare, $"rate({MetricNames.ProcessCpu}", "[1m])", c => c.Cores);
-        Shares(text, experiment.Deployment, MemoryShare, MetricNames.ProcessMemory, "", c => c.Memory.Bytes);
+        Shares(text, experiment.Deployment, MemoryShare, MetricNames.ContainerMemory, "", c => c.Memory.Bytes);
         Alert(text, "NoLeader", $"(max({MetricNames.IsLeader}) or vector(0)) < 1", "30s", "critical", "No node is known to lead.");
         Alert(text, "NodeDown", "up{node!=\"\"} == 0", "1m", "critical", "{{ $labels.node }} does not answer.");
         Alert(text, "ThroughputBehind", $"{Committed} < 0.9 * {Admitted}", "2m", "critical",
@@ -109,7 +109,7 @@ internal static class AlertRules
             (MetricScope.Run, "throughput.admittedTps") => (Figure.Throughput, Admitted),
             (MetricScope.Run, "consensus.electionsPerHour" or "consensus.electionsPerHour.estimate") => (Figure.Elections, Elections),
             (MetricScope.Container, "cpuUtilisation") => (Figure.Cpu, $"{over}({CpuShare}{role})"),
-            (MetricScope.Container, "memoryPeak") => (Figure.Memory, $"{over}(max by (container) ({MetricNames.ProcessMemory}{role}))"),
+            (MetricScope.Container, "memoryPeak") => (Figure.Memory, $"{over}(max by (container) ({MetricNames.ContainerMemory}{role}))"),
             _ => null,
         };
     }

@@ -73,7 +73,7 @@ public sealed class AlertRulesTests
             ("aurigraph_finality_seconds_bucket", ",le=\"0.5\"", "0+60", "0+60"),
             ("aurigraph_finality_seconds_bucket", ",le=\"+Inf\"", "0+60", "0+60"),
             ("process_cpu_seconds_total", "", "0+78", "0+108"),
-            ("process_resident_memory_bytes", "", "700000000+0", "950000000+0"),
+            ("aurigraph_container_memory_bytes", "", "700000000+0", "950000000+0"),
         ];
         // Prometheus needs several samples in a minute.
         string Values(string perMinute) => FormattableString.Invariant(
