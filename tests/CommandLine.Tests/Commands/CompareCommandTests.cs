@@ -129,7 +129,8 @@ public sealed class CompareCommandTests : IDisposable
     public async Task Scenarios_with_different_loads_are_named_so_in_the_headline()
     {
         Scenarios();
-        File.WriteAllText(_folder["b.yaml"], Regex.Replace(ScenarioFolder.Small, @"rate: [\w.]+/s", "rate: 123/s", RegexOptions.NonBacktracking));
+        File.WriteAllText(_folder["b.yaml"],
+            Regex.Replace(ScenarioFolder.Small, @"rate: [\w.]+/s", "rate: 123/s", RegexOptions.NonBacktracking));
         CommandOutcome outcome = (await _folder.RunAsync("compare", "a.yaml", "b.yaml", "--seeds", "1")).Exits(0);
 
         Assert.Contains("They offer different loads", outcome.OutputLines[0], StringComparison.Ordinal);

@@ -33,10 +33,12 @@ public sealed class WrittenDesignTests
         ScenarioReading reading = ScenarioReader.ReadText(Plain, "plain.yaml", overrides);
         Assert.Empty(reading.Errors);
         var rules = new PlanRules { Survive = LossUnit.Node, Fixed = fixedKey.Length > 0 ? [fixedKey] : [] };
-        var study = new PlanStudy(new LoadedScenario("plain.yaml", overrides, reading.Experiment!, reading), new PlanTarget(9_000, []), rules);
+        var study = new PlanStudy(new LoadedScenario("plain.yaml", overrides, reading.Experiment!, reading),
+            new PlanTarget(9_000, []), rules);
         Plan plan = study.Planner.Find(PlanAim.Cheapest, Margin.Usual);
 
         Assert.Equal(PlanOutcome.Reached, plan.Outcome);
-        Assert.Equal(plan.Planned.Select(c => (c.Resource, c.Tps)), CeilingLadder.Of(study.Read(plan).Experiment!).Select(c => (c.Resource, c.Tps)));
+        Assert.Equal(plan.Planned.Select(c => (c.Resource, c.Tps)),
+            CeilingLadder.Of(study.Read(plan).Experiment!).Select(c => (c.Resource, c.Tps)));
     }
 }
