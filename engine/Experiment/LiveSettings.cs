@@ -49,6 +49,9 @@ public sealed record LiveSettings
     /// <summary>File with the token that HTTP clients need to submit transactions; null if none is needed.</summary>
     public string? Token { get; init; }
 
+    /// <summary>The programs beside the nodes that they use.</summary>
+    public LiveServices Services { get; init; } = LiveServices.None;
+
     /// <summary>Why nodes must not listen with these settings, as a clause with a remedy; null if they may.</summary>
     /// <param name="who">The subject of the clause, such as the name of a node.</param>
     public string? ExposureOf(string who) =>

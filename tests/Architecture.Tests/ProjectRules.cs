@@ -24,7 +24,7 @@ internal static class ProjectRules
         ["engine/Simulation"] = new(true, ["engine/Worlds"], []),
         ["engine/Storage"] = new(false, ["engine/Node", "engine/Experiment"], ["RocksDB"]),
         ["engine/Live"] = new(false, ["engine/Worlds", "engine/Storage", "engine/Crypto"],
-            ["Akka.Cluster", "OpenTelemetry.Exporter.OpenTelemetryProtocol"]),
+            ["Akka.Cluster", "Grpc.AspNetCore", "Npgsql", "OpenTelemetry.Exporter.OpenTelemetryProtocol", "StackExchange.Redis"]),
         ["engine/Rollout"] = new(false, ["engine/Experiment"], []),
         ["engine/Runs"] = new(false, ["scenarios/Format", "engine/Simulation", "engine/Live", "engine/Calibration", "reports"], []),
         ["engine/Explorer"] = new(false, ["engine/History"], ["Microsoft.AspNetCore.OpenApi"]),

@@ -28,8 +28,22 @@ internal static class LiveBuilder
                 : null,
             Secret = live.GetOr(LiveKeys.Secret, null),
             Token = live.GetOr(LiveKeys.Token, null),
+            Services = Services(live),
         };
     }
+
+    private static LiveServices Services(KeyValues live) => new()
+    {
+        Postgres = live.GetOr(ServiceKeys.Postgres, null) is { } postgres
+            ? new PostgresSettings(Endpoint(postgres.Get(ServiceKeys.At)), postgres.Get(ServiceKeys.Database),
+                postgres.Get(ServiceKeys.User), postgres.GetOr(ServiceKeys.Password, null),
+                NodeId.TryParse(postgres.GetOr(ServiceKeys.Exporter, null) ?? "", out NodeId node) ? node : NodeId.None)
+            : null,
+        Redis = live.GetOr(ServiceKeys.Redis, null) is { } redis
+            ? new RedisSettings(Endpoint(redis.Get(ServiceKeys.At)), redis.GetOr(ServiceKeys.Password, null)) : null,
+        Jaeger = live.GetOr(ServiceKeys.Jaeger, null) is { } jaeger ? Endpoint(jaeger.Get(ServiceKeys.At)) : null,
+        GrpcPort = live.TryGet(ServiceKeys.GrpcPort, out int port) ? port : null,
+    };
 
     private static NodeAddress Endpoint(string text)
     {

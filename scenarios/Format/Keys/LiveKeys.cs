@@ -50,9 +50,10 @@ internal static class LiveKeys
     public static readonly IReadOnlyList<Key> OfConnections = [Cluster, Listen, BasePort, Addresses, Tls, Secret, Token];
 
     public static readonly GroupShape Group = new("the live group", Cluster, Listen, BasePort, CoreShare, EmulateNetwork, Slowdown,
-        Addresses, Tls, Secret, Token)
+        Addresses, Tls, Secret, Token, ServiceKeys.Postgres, ServiceKeys.Redis, ServiceKeys.Jaeger, ServiceKeys.GrpcPort)
     {
         // Written defaults would fix the ports of a resolved scenario that leaves them open.
-        Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown)) || OfConnections.Any(live.IsWritten),
+        Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown) || ServiceKeys.All.Any(live.IsWritten))
+            || OfConnections.Any(live.IsWritten),
     };
 }

@@ -1,0 +1,36 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Experiment;
+
+/// <summary>The programs beside the nodes that live nodes use, and their gRPC ports. All are off by default, and consensus needs
+/// none.</summary>
+public sealed record LiveServices
+{
+    /// <summary>The settings of a scenario that has none.</summary>
+    public static LiveServices None { get; } = new();
+
+    /// <summary>Where a slim node exports the ledger to; null for no export.</summary>
+    public PostgresSettings? Postgres { get; init; }
+
+    /// <summary>Where admitting nodes share the status of transactions; null if each knows only its own.</summary>
+    public RedisSettings? Redis { get; init; }
+
+    /// <summary>The OTLP/HTTP port of the Jaeger that receives the nodes' spans; null for none.</summary>
+    public NodeAddress? Jaeger { get; init; }
+
+    /// <summary>The gRPC port of the first node that admits transactions. The others follow, one port each. Null without gRPC.</summary>
+    public int? GrpcPort { get; init; }
+}
+
+/// <summary>A PostgreSQL database for the export.</summary>
+/// <param name="Address">Host and port of the server.</param>
+/// <param name="Database">Name of the database, which must exist.</param>
+/// <param name="User">Name of the user.</param>
+/// <param name="PasswordFile">File with the user's password; null for none.</param>
+/// <param name="Node">The slim node that exports; none for the first one that receives bodies.</param>
+public sealed record PostgresSettings(NodeAddress Address, string Database, string User, string? PasswordFile, NodeId Node);
+
+/// <summary>A Redis server.</summary>
+/// <param name="Address">Its host and port.</param>
+/// <param name="PasswordFile">File with its password; null for none.</param>
+public sealed record RedisSettings(NodeAddress Address, string? PasswordFile);
