@@ -34,4 +34,12 @@ public static class ModelOmissions
         "All nodes share the network stack of this machine; latency and bandwidth of a real network are missing or emulated.",
         "Faults: nodes stop or lose connections; no node lies (no Byzantine behaviour).",
     ];
+
+    /// <summary>Omissions of a live run on a cluster.</summary>
+    public static IReadOnlyList<string> Cluster { get; } =
+    [
+        "Clients are on the hosts of the nodes that they load; their drivers use part of the cores, and no network lies between them.",
+        "Each host sends its journals to the coordinator while the run goes on. That uses its network, and no figure counts it.",
+        Live[^1],
+    ];
 }

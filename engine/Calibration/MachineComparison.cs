@@ -9,6 +9,9 @@ public static class MachineComparison
 {
     private const string Crypto = "verifyEd25519";
 
+    /// <summary>A time that is enough to measure.</summary>
+    public static TimeSpan UsualTime { get; } = TimeSpan.FromSeconds(15);
+
     /// <summary>The names of the kernels that a table needs.</summary>
     public static IReadOnlyList<string> KernelNames { get; } = ["sha256PerByte", "copyPerByte", "lookup", Crypto];
 

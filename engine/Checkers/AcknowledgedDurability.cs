@@ -19,6 +19,10 @@ internal sealed class AcknowledgedDurability
         known.Applied(incarnation, sequence, content);
     }
 
+    /// <summary>Whether a validator has applied a batch.</summary>
+    public bool HasApplied(NodeId origin, long incarnation, long sequence) =>
+        _origins.GetValueOrDefault(origin)?.HasApplied(incarnation, sequence) == true;
+
     /// <summary>Checks a batch that was acknowledged as final. Returns the violation, if any.</summary>
     public string? Acknowledged(NodeId origin, long incarnation, long sequence, ulong content)
     {

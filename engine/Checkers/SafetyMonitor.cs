@@ -10,7 +10,7 @@ namespace Aurigraph.Checkers;
 /// <para>Cost: a few comparisons per entry and node. Memory: one record per log index between the slowest and the fastest node, at most
 /// <see cref="IndicesMax"/>. A node that lags further is compared with a sample of the states.</para>
 /// </remarks>
-public sealed class SafetyMonitor
+public sealed partial class SafetyMonitor
 {
     /// <summary>The maximum number of log indices whose entries and states are kept.</summary>
     public const int IndicesMax = 1 << 16;
@@ -184,7 +184,7 @@ public sealed class SafetyMonitor
     }
 
     /// <summary>One of the entries that a validator appended is a configuration change.</summary>
-    public void ChangeAppended(NodeId node, LogIndex index) => Note(_leaders.ChangeAppended(Find(node), index));
+    public void ChangeAppended(NodeId node, LogIndex index) => NoteLack(_leaders.ChangeAppended(Find(node), index));
 
     /// <summary>A validator's view of the leader changed.</summary>
     public void LeaderView(NodeId node, Term term, NodeId leader)
@@ -200,7 +200,7 @@ public sealed class SafetyMonitor
             return;
         observed.LeadingTerm = term;
         _durability.Decides(observed);
-        foreach (string? violation in _leaders.Elected(observed, term))
+        foreach (string? violation in _leaders.Elected(observed, term, checksVotes: !IsCauseUnknown))
             Note(violation);
     }
 
@@ -248,7 +248,7 @@ public sealed class SafetyMonitor
         if (last.Index <= _committed)
             return;
         _committed = last.Index;
-        Note(_durability.Committed(observed, last.Index, last.Term));
+        NoteLack(_durability.Committed(observed, last.Index, last.Term));
         _leaders.Committed(observed, isLeader, last.Index, last.Term);
     }
 
@@ -265,7 +265,7 @@ public sealed class SafetyMonitor
         NodeId node, LogIndex index, NodeId origin, long incarnation, long sequence, bool skipped, ulong content, ulong stateHash)
     {
         ObservedNode observed = Find(node);
-        Note(AppliedIsCommitted(observed, index));
+        NoteLack(AppliedIsCommitted(observed, index));
         if (node.Role == NodeRole.Slim)
             Note(ExactlyOnce.Followed(observed, index));
         observed.Applied = index;
@@ -289,7 +289,7 @@ public sealed class SafetyMonitor
 
     /// <summary>A business node was told that its batch with this content is final.</summary>
     public void Acknowledged(NodeId origin, long incarnation, long sequence, ulong content) =>
-        Note(_acknowledged.Acknowledged(origin, incarnation, sequence, content));
+        NoteLack(_acknowledged.Acknowledged(origin, incarnation, sequence, content));
 
     /// <summary>A node stopped itself because an invariant was broken.</summary>
     public void Failed(NodeId node, string cause) => Note($"{node} stopped: {cause}");

@@ -66,6 +66,9 @@ public sealed record RunResult
     /// <summary>Hosts that containers share, in the order of the scenario; empty if there are none.</summary>
     public IReadOnlyList<HostFigures> Hosts { get; init; } = [];
 
+    /// <summary>The hosts of a live run on a cluster, with their clocks; empty for other runs.</summary>
+    public IReadOnlyList<ClusterHost> Cluster { get; init; } = [];
+
     /// <summary>Disks and state stores.</summary>
     public required StorageFigures Storage { get; init; }
 

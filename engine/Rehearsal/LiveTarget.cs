@@ -4,8 +4,10 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Runs;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
+using Aurigraph.Runs.Hosts;
 using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Progress;
+using Aurigraph.Runs.Workers;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Folders;
 
@@ -21,6 +23,9 @@ public sealed class LiveTarget(LoadedScenario scenario, string output, IProgress
     private EndpointSurvey? _survey;
     private int _runs;
 
+    /// <summary>The coordinator whose workers run the nodes; null to run them on this machine.</summary>
+    public HostCluster? Cluster { get; init; }
+
     /// <inheritdoc/>
     public string Mode => "live";
 
@@ -35,10 +40,17 @@ public sealed class LiveTarget(LoadedScenario scenario, string output, IProgress
         try
         {
             RunResult result = LiveSession.Execute(scenario, experiment, folder, isGrown, survey is null ? null : survey.AskAsync,
-                display, cancellation);
+                display, cancellation, Cluster);
             cancellation.ThrowIfCancellationRequested();
+            if (result.Cluster.FirstOrDefault(h => h.LostAtMs is not null) is { } lost && result.Safety.Violations.Count == 0)
+                throw new LiveRunException($"Host {lost.Id} was lost during the run.");
             _survey ??= survey;
             return new RehearsalObservation(result, _survey?.Given ?? [], survey?.Answers);
+        }
+        catch (LiveRunException refused) when (Cluster is not null && refused.IsRefusal && _runs == 1)
+        {
+            // A host that cannot take part is bad input, and no finding about the design.
+            throw new ClusterException(refused.Message, refused);
         }
         catch (Exception broken) when (broken is LiveRunException or ConnectionException or ListenException or DataFolderException
             or StorageException or EndpointsUnavailableException)

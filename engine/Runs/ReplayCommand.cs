@@ -55,7 +55,8 @@ public static class ReplayCommand
 
     private static string Live(LiveArguments live) =>
         $" --live{(live.InProcess ? " --in-process" : "")}{(live.Compare is null ? "" : " --compare")}"
-            + (live.Compare is { Length: > 0 } costs ? $" --costs {Word(costs)}" : "") + (live.Pilot ? "" : " --no-pilot");
+            + (live.Compare is { Length: > 0 } costs ? $" --costs {Word(costs)}" : "") + (live.Pilot ? "" : " --no-pilot")
+            + string.Concat((live.Cluster?.Arguments ?? []).Select(word => $" {Word(word)}"));
 
     private static string Word(string text) =>
         text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || Bare.Contains(c, StringComparison.Ordinal))

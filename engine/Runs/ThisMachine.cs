@@ -7,6 +7,8 @@ namespace Aurigraph.Runs;
 /// <summary>The machine and the version of the program, as shown in results.</summary>
 public static class ThisMachine
 {
+    private const string BootId = "/proc/sys/kernel/random/boot_id";
+
     /// <summary>Version of the program.</summary>
     public static string Version => ProgramRelease.Version;
 
@@ -16,6 +18,11 @@ public static class ThisMachine
 
     /// <summary>Bytes of memory that this process may use: those of the machine, or the limit of its container.</summary>
     public static long Memory => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+
+    /// <summary>Equal for processes that share their cores: the running kernel, a slash, and the processors that this process may use.
+    /// Other systems than Linux have only the name of the machine.</summary>
+    internal static string Hardware => !File.Exists(BootId) ? System.Environment.MachineName : $"{File.ReadAllText(BootId).Trim()}/"
+        + File.ReadLines("/proc/self/status").FirstOrDefault(l => l.StartsWith("Cpus_allowed:", StringComparison.Ordinal));
 
     private static string Processor()
     {

@@ -63,7 +63,7 @@ internal static class PageLists
                 + $"{NumberFormat.Short(costs.MessageConstantNs / 1e3)} µs, sync {costs.DiskSyncLatency}";
         StringBuilder html = new("<div>\n<h2>Environment</h2>\n<dl class=\"facts\">\n");
         Fact(html, result.Mode == Live ? "Measured" : "Projected", "Aurigraph.Sim’s own node; the original software was never measured");
-        Fact(html, "Machine", string.Join(", ", new[] { Counted.Of(result.Environment.Cores, "core"),
+        Fact(html, result.Cluster.Count > 0 ? "First host" : "Machine", string.Join(", ", new[] { Counted.Of(result.Environment.Cores, "core"),
             result.Environment.Cpu, result.Environment.Os,
             result.Environment.Runtime }.Where(s => s.Length > 0)));
         Fact(html, "Version", result.Version);
@@ -81,7 +81,8 @@ internal static class PageLists
 
     public static string Omissions(RunResult result, RunReportOptions options)
     {
-        IReadOnlyList<string> omissions = options.Omissions ?? (result.Mode == Live ? ModelOmissions.Live : ModelOmissions.Simulation);
+        IReadOnlyList<string> omissions = options.Omissions
+            ?? (result.Cluster.Count > 0 ? ModelOmissions.Cluster : result.Mode == Live ? ModelOmissions.Live : ModelOmissions.Simulation);
         return omissions.Count == 0 ? ""
             : "<div>\n<h2>What this model leaves out</h2>\n" + Lines(omissions.Select(Html.Escape)) + "</div>\n";
     }

@@ -14,7 +14,8 @@ internal static class ProjectionTable
     public static string Html(RunResult result)
     {
         StringBuilder html = new(TableHtml.Render(new ReportTable("projection", Finding(result.Projection),
-            "Projected by a simulation of this machine before the run; low and high with costs within their uncertainty",
+            $"Projected by a simulation of {(result.Cluster.Count > 0 ? "the cluster" : "this machine")} before the run; "
+                + "low and high with costs within their uncertainty",
             Columns("Figure"), [.. result.Projection.Select(f => Row(f, value => ValueText(f.Metric, value)))])
         {
             Note = result.ProjectedBottleneck is { } bottleneck

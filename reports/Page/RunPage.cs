@@ -42,7 +42,8 @@ internal static class RunPage
         if (result.Projection.Count > 0)
             html.Append("<section>\n").Append(ProjectionTable.Html(result)).Append("</section>\n");
         html.Append(RunIntervals.SectionHtml(result));
-        html.Append("<section>\n").Append(PageTables.Containers(result, experiment)).Append("</section>\n");
+        html.Append("<section>\n").Append(PageTables.Containers(result, experiment)).Append("</section>\n")
+            .Append(ClusterTable.Html(result));
         html.Append("<section class=\"columns\">\n").Append(MemoryDrawing.Of(result).Figure())
             .Append("<div>\n").Append(PageTables.Thresholds(result)).Append("</div>\n</section>\n");
         html.Append("<section class=\"columns\">\n<div>\n<h2>Scenario, as resolved</h2>\n").Append(ScenarioText.Html(resolvedYaml))

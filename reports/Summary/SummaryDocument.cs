@@ -114,6 +114,8 @@ public static class SummaryDocument
             AddProjection(document, result);
         if (result.Hosts.Count > 0)
             document.Insert(document.IndexOf("storage"), "hosts", List(result.Hosts, Of));
+        if (result.Cluster.Count > 0)
+            document.Insert(document.IndexOf("storage"), "cluster", List(result.Cluster, Of));
         return WithModelError(document, result);
     }
 
@@ -298,6 +300,17 @@ public static class SummaryDocument
         ["diskUtilisation"] = Number(host.DiskUtilisation),
         ["memory"] = host.Memory,
         ["memoryPeak"] = host.MemoryPeak,
+    };
+
+    private static JsonObject Of(ClusterHost host) => new()
+    {
+        ["id"] = host.Id,
+        ["address"] = host.Address,
+        ["cpu"] = host.Cpu,
+        ["clockOffsetMs"] = Number(host.ClockOffsetMs),
+        ["clockDriftPpm"] = Number(host.ClockDriftPpm),
+        ["clockBoundMs"] = Number(host.ClockBoundMs),
+        ["lostAtMs"] = Number(host.LostAtMs),
     };
 
     private static JsonObject Of(MemoryByAccount memory) => new()

@@ -53,6 +53,8 @@ public static class ConsoleSummary
                     : $"{NumberFormat.Plural(result.Safety.Checked.Count, "property", "properties")} checked, no violation")
                 : Plain($"  SAFETY      {result.Safety.Violations[0]}"),
         ];
+        if (result.Cluster.Count > 0)
+            lines.Add($"  cluster     {ClusterText.Line(result)}");
         lines.AddRange(RunIntervals.Lines(result));
         if (result.Operations is not null)
             lines.Add($"  operations  {Findings.Operations(result)}");

@@ -31,8 +31,8 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         return new Verdict(sentence, beneath, RunJudgement.Holds(result));
     }
 
-    private static string Cut(RunResult result) =>
-        result.Partial ? $"The run was cut short after {NumberFormat.Seconds(ResultCompletion.RunSeconds(result))}. " : "";
+    private static string Cut(RunResult result) => ClusterText.Losses(result) is { Length: > 0 } losses ? losses
+        : result.Partial ? $"The run was cut short after {NumberFormat.Seconds(ResultCompletion.RunSeconds(result))}. " : "";
 
     private static string Plan(RunResult result, ExperimentDefinition experiment) =>
         RunJudgement.WaitedForLeader(result, experiment) ? ShortWarmup.Of(result, experiment)!.Sentence + " "
@@ -147,9 +147,10 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         int all = result.Thresholds.Count;
         if (all == 0)
             return "The scenario sets no threshold.";
+        bool isLost = ClusterText.Losses(result).Length > 0;
         if (result.Partial)
-            return $"{(all == 1 ? "Its one threshold is" : "Its thresholds are")} undecided, because the run was stopped (exit code "
-                + $"{(result.Safety.Violations.Count > 0 ? 4 : 130)}).";
+            return $"{(all == 1 ? "Its one threshold is" : "Its thresholds are")} undecided, because {(isLost ? "a host was lost" : "the run was stopped")} "
+                + $"(exit code {(result.Safety.Violations.Count > 0 ? 4 : isLost ? 3 : 130)}).";
         var failed = result.Thresholds.Where(t => !t.Passed).ToList();
         if (failed.Count == 0)
             return AllPassed(all, "Its one threshold") + (RunJudgement.IsCarried(result) ? "."

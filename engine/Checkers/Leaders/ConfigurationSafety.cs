@@ -70,6 +70,9 @@ internal sealed class ConfigurationSafety(VotingConfiguration initial)
                 "that no node has applied";
     }
 
+    /// <summary>Whether the log of a node has a configuration change that no node has applied.</summary>
+    public bool HasOpenChange(ObservedNode node) => node.Changes.Exists(c => c > Newest.Index);
+
     /// <summary>Checks the configuration of a new leader. Returns the violation, if any.</summary>
     public string? Elected(ObservedNode node, Term term) => node.Configuration.Overlaps(Newest.Configuration)
         ? null

@@ -40,11 +40,17 @@ internal sealed class LeaderSafety(VotingConfiguration initial, int most, Func<L
     public void Restored(ObservedNode node, LogIndex index) => _configurations.Restored(node, index);
 
     /// <summary>Checks a node that leads from now on. Returns one result for each property: the violation, or null.</summary>
-    public IEnumerable<string?> Elected(ObservedNode node, Term term) =>
+    public IEnumerable<string?> Elected(ObservedNode node, Term term, bool checksVotes) =>
     [
-        _elections.Elected(node.Id, term), _completeness.Elected(node, term), _votes.Elected(node, term),
+        _elections.Elected(node.Id, term), _completeness.Elected(node, term), checksVotes ? _votes.Elected(node, term) : null,
         _configurations.Elected(node, term),
     ];
+
+    /// <summary>Whether the votes that were reported so far elect a node.</summary>
+    public bool HasVotes(ObservedNode node, Term term) => _votes.Elected(node, term) is null;
+
+    /// <summary>Whether the log of a node has a configuration change that no node has applied.</summary>
+    public bool HasOpenChange(ObservedNode node) => _configurations.HasOpenChange(node);
 
     /// <summary>Notes that an entry was committed for the first time.</summary>
     /// <param name="node">The node that counts it as committed.</param>

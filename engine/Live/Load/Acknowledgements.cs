@@ -29,4 +29,25 @@ public sealed class Acknowledgements
                 return [.. _ranges];
         }
     }
+
+    /// <summary>Returns the ranges after the first few, for a reader that has those already.</summary>
+    public IReadOnlyList<(ulong First, int Count)> After(int known)
+    {
+        lock (_gate)
+            return _ranges[known..];
+    }
+
+    /// <summary>Returns the transactions of several drivers in as few ranges as possible.</summary>
+    internal static IReadOnlyList<(ulong First, long Count)> Joined(IEnumerable<Acknowledgements> drivers)
+    {
+        List<(ulong First, long Count)> joined = [];
+        foreach ((ulong first, int count) in drivers.SelectMany(d => d.Ranges).Order())
+        {
+            if (joined is [.., var last] && last.First + (ulong)last.Count == first)
+                joined[^1] = (last.First, last.Count + count);
+            else
+                joined.Add((first, count));
+        }
+        return joined;
+    }
 }

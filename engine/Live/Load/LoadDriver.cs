@@ -28,11 +28,12 @@ public sealed class LoadDriver : IAsyncDisposable
     /// <param name="journal">Records submissions; null for none.</param>
     /// <param name="driver">Number of this driver: 0 unless several run at the same time.</param>
     /// <param name="log">Receives log lines.</param>
+    /// <param name="own">The targets whose share of the load this driver submits; null for all.</param>
     /// <exception cref="CertificateException">The certificates cannot be used.</exception>
     /// <exception cref="ClusterSecretException">The secret of the cluster cannot be used.</exception>
     public LoadDriver(
         ExperimentDefinition experiment, ReadOnlyMemory<byte> digest, IReadOnlyDictionary<NodeId, NodeAddress> targets,
-        JournalProbe? journal, uint driver, Action<string> log)
+        JournalProbe? journal, uint driver, Action<string> log, IReadOnlyCollection<NodeId>? own = null)
     {
         (_warmup, _loadTime) = (experiment.Warmup, experiment.LoadTime);
         NodeId[] origins = [.. targets.Keys.Order()];
@@ -62,6 +63,8 @@ public sealed class LoadDriver : IAsyncDisposable
         List<NodeId> lanes = [.. experiment.Deployment.Nodes(experiment.Workload.SubmitTo)];
         for (int i = 0; i < origins.Length; i++)
         {
+            if (own?.Contains(origins[i]) == false)
+                continue;
             var clock = new ArrivalClock(
                 curve, shares[i], experiment.Workload.Arrival, (i + 1.0) / origins.Length, seeds.Derive("arrivals", origins[i].Key));
             PayerLane? lane = isOrdered ? new PayerLane(lanes.IndexOf(origins[i]), lanes.Count, TimeProvider.System.GetUtcNow()) : null;

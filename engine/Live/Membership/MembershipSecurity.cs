@@ -14,10 +14,18 @@ public sealed class MembershipSecurity : IDisposable
 {
     private readonly X509Certificate2? _made;
 
-    private MembershipSecurity(X509Certificate2? made, DotNettySslSetup setup) => (_made, Setup) = (made, setup);
+    private MembershipSecurity(X509Certificate2? made, X509Certificate2 own, Func<X509Certificate2, bool> isAccepted) =>
+        (_made, Own, IsAccepted) = (made, own, isAccepted);
+
+    /// <summary>The certificate that this side shows, with its private key.</summary>
+    public X509Certificate2 Own { get; }
+
+    /// <summary>Whether the certificate of the other side is accepted.</summary>
+    public Func<X509Certificate2, bool> IsAccepted { get; }
 
     /// <summary>Settings for Akka.Remote.</summary>
-    public DotNettySslSetup Setup { get; }
+    public DotNettySslSetup Setup =>
+        new(Own, suppressValidation: false, requireMutualAuthentication: true, (shown, _, _, _, _) => shown is not null && IsAccepted(shown));
 
     /// <summary>Chooses how to secure the port.</summary>
     /// <param name="credentials">Credentials of this node.</param>
@@ -26,7 +34,7 @@ public sealed class MembershipSecurity : IDisposable
     internal static MembershipSecurity? Of(NodeCredentials credentials, IReadOnlyCollection<NodeId> nodes)
     {
         if (credentials.Certificates is { } certificates)
-            return new MembershipSecurity(null, SetupOf(certificates.Own, shown => certificates.IsOfNode(shown, nodes)));
+            return new MembershipSecurity(null, certificates.Own, shown => certificates.IsOfNode(shown, nodes));
         return Of(credentials.Secret);
     }
 
@@ -37,17 +45,13 @@ public sealed class MembershipSecurity : IDisposable
         if (!secret.IsSet)
             return null;
         X509Certificate2 made = secret.CreateCertificate();
-        return new MembershipSecurity(made, SetupOf(made, secret.IsProvenBy));
+        return new MembershipSecurity(made, made, secret.IsProvenBy);
     }
 
     /// <summary>Accepts every valid certificate of the authority, for clusters whose members have no fixed names.</summary>
     public static MembershipSecurity Of(NetworkSecurity certificates) =>
-        new(null, SetupOf(certificates.Own, shown => certificates.ErrorOf(shown, NodeId.None) is null));
+        new(null, certificates.Own, shown => certificates.ErrorOf(shown, NodeId.None) is null);
 
     /// <inheritdoc/>
     public void Dispose() => _made?.Dispose();
-
-    private static DotNettySslSetup SetupOf(X509Certificate2 own, Func<X509Certificate2, bool> isAccepted) => new(
-        own, suppressValidation: false, requireMutualAuthentication: true,
-        (shown, _, _, _, _) => shown is not null && isAccepted(shown));
 }

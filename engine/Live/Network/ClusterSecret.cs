@@ -33,16 +33,18 @@ public sealed class ClusterSecret
     /// <summary>Draws a secret, in the form in which files hold it: 64 hexadecimal digits.</summary>
     public static string Draw() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(Size));
 
-    /// <summary>Draws a secret and writes it to a new file that only the current user can read.</summary>
+    /// <summary>Writes a secret to a new file that only the current user can read.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="drawn">The secret; null to draw one.</param>
     /// <exception cref="IOException">The file exists, or cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to the folder is denied.</exception>
-    public static void Create(string path)
+    public static void Create(string path, string? drawn = null)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         using var file = new StreamWriter(path, Encoding.ASCII, options);
-        file.Write(Draw() + "\n");
+        file.Write((drawn ?? Draw()) + "\n");
     }
 
     /// <summary>Reads the secret of a file.</summary>

@@ -4,7 +4,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Live.Runs;
 
 /// <summary>Controls the nodes of one process of a live run. The process may end and start again. Disposing kills it.</summary>
-internal interface INodeProcess : IAsyncDisposable
+public interface INodeProcess : IAsyncDisposable
 {
     /// <summary>The nodes that belong to the process.</summary>
     IReadOnlyList<NodeId> Nodes { get; }

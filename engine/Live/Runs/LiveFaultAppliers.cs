@@ -137,13 +137,12 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
         IReadOnlyList<NodeId> killed = await run.KillAsync(nodes).ConfigureAwait(false);
         if (fault.RestartAfter is not { } pause || killed.Count == 0)
             return;
-        run.Continue(now + (pause * (1L << (count - 1))), at =>
+        run.Continue(now + (pause * (1L << (count - 1))), async at =>
         {
-            run.ChangeDisks(killed, fault.Disk);
+            await run.ChangeDisksAsync(killed, fault.Disk).ConfigureAwait(false);
             run.Start(killed);
             if (count < fault.Crashes)
                 run.Continue(at + pause, again => CrashAsync(run, fault, killed, again, count + 1));
-            return Task.CompletedTask;
         });
     }
 

@@ -30,25 +30,23 @@ internal sealed partial class LiveFaults
     public Action Pause(IReadOnlyList<NodeId> nodes) => _nodes.Pause(nodes);
 
     /// <summary>Changes the disks of killed nodes to what they find at their restart.</summary>
-    public void ChangeDisks(IReadOnlyList<NodeId> killed, DiskAfterCrash disk)
+    public async Task ChangeDisksAsync(IReadOnlyList<NodeId> killed, DiskAfterCrash disk)
     {
         foreach (NodeId node in killed.Where(n => !_nodes.IsUp(n)))
         {
-            string folder = _nodes.Folder.DataOf(node);
-            if (disk == DiskAfterCrash.Wiped)
-            {
-                Directory.Delete(folder, recursive: true);
-                Damaged.Remove(node);
-            }
-            else if (disk == DiskAfterCrash.Torn)
-            {
-                LogDamage.TearWrite(folder);
-            }
-            else if (disk == DiskAfterCrash.Damaged && LogDamage.FlipBit(folder))
-            {
+            if (await _nodes.Of(node).ChangeDiskAsync(node, disk).ConfigureAwait(false))
                 Damaged.Add(node);
-            }
+            else if (disk == DiskAfterCrash.Wiped)
+                Damaged.Remove(node);
         }
+    }
+
+    /// <summary>The host of nodes is lost. They stay down.</summary>
+    public void Lose(IReadOnlyList<NodeId> nodes)
+    {
+        _killedSinceStart.UnionWith(nodes);
+        foreach (NodeId node in nodes.Where(Down.Add))
+            Died?.Invoke(node);
     }
 
     /// <summary>Something is wrong with the disks of nodes from now on.</summary>

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Live.Nodes.Orders;
+using Aurigraph.Live.Runs.Hosts;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Events;
 using Aurigraph.Storage.Faults;
@@ -14,7 +15,7 @@ namespace Aurigraph.Live.Runs;
 internal sealed partial class LiveFaults
 {
     private readonly ClusterView _view;
-    private readonly RunProcesses _nodes;
+    private readonly ProcessGroup<IRunHost> _nodes;
     private readonly PriorityQueue<Func<Duration, Task>, (long At, int Order)> _due = new();
     private readonly FaultSchedule<Func<Duration, Task>> _schedule;
     private readonly FaultRecords _records = new();
@@ -30,7 +31,7 @@ internal sealed partial class LiveFaults
     private int _endsPlanned;
 
     /// <summary>Schedules the faults of a scenario.</summary>
-    public LiveFaults(ExperimentDefinition experiment, ClusterView view, RunProcesses nodes, CancellationToken cancellation)
+    public LiveFaults(ExperimentDefinition experiment, ClusterView view, ProcessGroup<IRunHost> nodes, CancellationToken cancellation)
     {
         (_view, _nodes, _cancellation) = (view, nodes, cancellation);
         Network = new NetworkFaults(experiment.Deployment);

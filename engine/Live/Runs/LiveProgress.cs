@@ -1,14 +1,14 @@
-using Aurigraph.Live.Load;
+using Aurigraph.Live.Runs.Hosts;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Runs;
 
 /// <summary>Turns the counters of a live run into reports. Each second has the finality of the transactions acknowledged in it.</summary>
-/// <param name="driver">Submits the load.</param>
+/// <param name="hosts">Submit the load.</param>
 /// <param name="view">Follows the nodes.</param>
 /// <param name="faults">Fires the faults.</param>
-internal sealed class LiveProgress(LoadDriver driver, ClusterView view, LiveFaults faults)
+internal sealed class LiveProgress(IReadOnlyList<IRunHost> hosts, ClusterView view, LiveFaults faults)
 {
     private (Duration At, long Submitted, long Rejected, long Final) _last;
     private int _second;
@@ -23,13 +23,18 @@ internal sealed class LiveProgress(LoadDriver driver, ClusterView view, LiveFaul
 
     private TimelineRow Row(Duration now)
     {
-        (Duration At, long Submitted, long Rejected, long Final) next = (now, driver.Submitted, driver.Refused, view.Final);
+        HostState[] drivers = [.. hosts.Select(h => h.State)];
+        (Duration At, long Submitted, long Rejected, long Final) next =
+            (now, drivers.Sum(d => d.Submitted), drivers.Sum(d => d.Refused), view.Final);
         double seconds = (now - _last.At).Seconds;
         double Rate(long count) => count / seconds;
-        var finality = driver.TakeRecentFinality().ToDistribution();
+        var recent = new LatencyHistogram();
+        foreach (IRunHost host in hosts)
+            recent.Add(host.TakeRecentFinality());
+        var finality = recent.ToDistribution();
         double offered = Rate(next.Submitted - _last.Submitted), rejected = Rate(next.Rejected - _last.Rejected);
         var row = new TimelineRow(_second, offered, Math.Max(0, offered - rejected), Rate(next.Final - _last.Final), rejected,
-            finality.P50, finality.P95, finality.P99, driver.Open) { Seconds = seconds };
+            finality.P50, finality.P95, finality.P99, drivers.Sum(d => d.Open)) { Seconds = seconds };
         (_last, _second) = (next, (int)now.Seconds);
         return row;
     }

@@ -36,9 +36,6 @@ internal sealed record LiveRunFacts
     /// <summary>Number of processes killed in each container because it ran out of memory.</summary>
     public required IReadOnlyDictionary<string, long> MemoryKills { get; init; }
 
-    /// <summary>CPU time of the load driver in the measurement window, in nanoseconds.</summary>
-    public required double DriverCpuNanoseconds { get; init; }
-
     /// <summary>Warnings for the report.</summary>
     public required IReadOnlyList<Warning> Warnings { get; init; }
 }

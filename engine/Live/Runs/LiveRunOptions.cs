@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Runs.Hosts;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -7,7 +8,7 @@ using Aurigraph.Worlds.Events;
 
 namespace Aurigraph.Live.Runs;
 
-/// <summary>Settings of a live run on this machine.</summary>
+/// <summary>Settings of a live run.</summary>
 public sealed record LiveRunOptions
 {
     /// <summary>The scenario, with the addresses to use.</summary>
@@ -30,6 +31,9 @@ public sealed record LiveRunOptions
 
     /// <summary>Command that starts a process for nodes; null to run all nodes in this process.</summary>
     public ProgramCommand? Command { get; init; }
+
+    /// <summary>The hosts of a cluster, which together have all nodes; null to run them on this machine.</summary>
+    public IReadOnlyList<IRunHost>? Hosts { get; init; }
 
     /// <summary>The validator that is to lead when the load starts; none to leave that to the election.</summary>
     public NodeId FirstLeader { get; init; }

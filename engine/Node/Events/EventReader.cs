@@ -11,13 +11,15 @@ namespace Aurigraph.Node.Events;
 /// <param name="fields">The record behind its header.</param>
 /// <param name="at">When the event happened, by the clock of the record.</param>
 /// <param name="start">Start of the run by the same clock. All times are read as times since then; earlier ones as 0.</param>
-public ref struct EventReader(ReadOnlySpan<byte> fields, VirtualTime at, VirtualTime start)
+/// <param name="drift">How much that clock gains on the clock of the run per unit of time. It is taken out of all times.</param>
+public ref struct EventReader(ReadOnlySpan<byte> fields, VirtualTime at, VirtualTime start, double drift = 0)
 {
     private readonly VirtualTime _start = start;
+    private readonly double _drift = drift;
     private ReadOnlySpan<byte> _left = fields;
 
     /// <summary>When the event happened, from the start of the run.</summary>
-    public VirtualTime Now { get; } = FromStart(at, start);
+    public VirtualTime Now { get; } = FromStart(at, start, drift);
 
     /// <summary>Reads a byte.</summary>
     public byte Byte() => Take(1)[0];
@@ -38,14 +40,14 @@ public ref struct EventReader(ReadOnlySpan<byte> fields, VirtualTime at, Virtual
     public LogIndex Index() => new(Long());
 
     /// <summary>Reads an instant, as the time since the start of the run.</summary>
-    public VirtualTime Time() => FromStart(new VirtualTime(Long()), _start);
+    public VirtualTime Time() => FromStart(new VirtualTime(Long()), _start, _drift);
 
     /// <summary>Reads a count and as many instants, in nanoseconds since the start of the run.</summary>
     public long[] Times()
     {
         long[] times = Longs();
         for (int i = 0; i < times.Length; i++)
-            times[i] = Math.Max(0, times[i] - _start.Nanoseconds);
+            times[i] = FromStart(new VirtualTime(times[i]), _start, _drift).Nanoseconds;
         return times;
     }
 
@@ -171,7 +173,11 @@ public ref struct EventReader(ReadOnlySpan<byte> fields, VirtualTime at, Virtual
         return new ConfigurationChange(steps, transition, context);
     }
 
-    private static VirtualTime FromStart(VirtualTime at, VirtualTime start) => new(Math.Max(0, at.Nanoseconds - start.Nanoseconds));
+    private static VirtualTime FromStart(VirtualTime at, VirtualTime start, double drift)
+    {
+        long passed = Math.Max(0, at.Nanoseconds - start.Nanoseconds);
+        return new VirtualTime(passed - (long)(passed * (drift / (1 + drift))));
+    }
 
     private ReadOnlySpan<byte> Take(int count)
     {

@@ -3,6 +3,7 @@ using Aurigraph.Calibration.CostTables;
 using Aurigraph.Calibration.Machines;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Runs;
+using Aurigraph.Measurement;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios.Costs;
 
@@ -43,6 +44,18 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         var fit = new NodeCostFit([.. runs.Select(r => ReferenceRun.Of(r.Experiment, r.Seen))], runner.Costs, cancellation);
         return Of(timed, fit, MemoryFit.Of(runs.Select(r => (r.Experiment, r.Seen.Result))), yield, runner.Disturbed);
     }
+
+    /// <summary>Runs a full calibration, or a short one with those reference networks that have the costs of an experiment.</summary>
+    internal static MachineCalibration For(
+        ExperimentDefinition? experiment, string folder, IProgressDisplay display, CancellationToken cancellation) =>
+        Run([.. ReferenceNetwork.All.Where(n => experiment is null || n.IsNeededFor(experiment))],
+            experiment is null ? CalibrationEffort.Full : CalibrationEffort.Short, folder, display, cancellation);
+
+    /// <summary>The costs as a table of today.</summary>
+    /// <param name="name">Name of the table.</param>
+    /// <param name="machine">The machine that was measured.</param>
+    public CostTableContent Table(string name, MachineEnvironment machine) =>
+        CalibratedTable.Of(Result, CostTableFile.Reference, name, DateTime.UtcNow, machine);
 
     /// <summary>Puts fitted costs in the place of timed ones. Only Ed25519 runs live, so the other schemes get its factor.</summary>
     internal static CalibrationResult Combined(CalibrationResult timed, IReadOnlyList<MeasuredCost> fitted)

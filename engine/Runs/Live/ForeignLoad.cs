@@ -1,7 +1,7 @@
-using System.Globalization;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Runs;
 using Aurigraph.Measurement;
+using Aurigraph.Runs.Hosts;
 using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Live;
@@ -16,24 +16,25 @@ public sealed class ForeignLoad
     /// <summary>Guess: a run counts as disturbed if others took more than this share of the machine.</summary>
     public const double ShareMax = 0.08;
 
-    private const string Counters = "/proc/stat";
+    private readonly RemoteHost[] _hosts;
+    private (Duration At, ProcessorTicks Ticks)? _first;
+    private (Duration At, ProcessorTicks Ticks)? _last;
 
-    private (Duration At, long Used, long Stolen, long All)? _first;
-    private (Duration At, long Used, long Stolen, long All) _last;
+    private ForeignLoad(RemoteHost[] hosts) => _hosts = hosts;
 
-    /// <summary>The counters cover all processors of the system, also those that this process may not use.</summary>
-    private static int Processors => File.ReadLines(Counters).Count(line => line is ['c', 'p', 'u', >= '0' and <= '9', ..]);
+    /// <summary>Watches each machine of a run.</summary>
+    internal static ForeignLoad[] Of(LiveRunOptions run) => run.Hosts is not { } hosts ? [new ForeignLoad([])]
+        : [.. hosts.OfType<RemoteHost>().GroupBy(h => h.Machine.Hardware.Split('/')[0]).Select(machine => new ForeignLoad([.. machine]))];
 
     /// <summary>Reads the counters of the system if a run is in its window, at most twice a second.</summary>
     internal void Sample(VirtualTime time, ExperimentDefinition experiment)
     {
         Duration at = time - VirtualTime.Zero;
-        if (at < experiment.Warmup || (at - _last.At).Seconds < 0.5 || !File.Exists(Counters))
+        // What a silent host used is not known, and would count as foreign.
+        if (at < experiment.Warmup || (at - (_last?.At ?? Duration.Zero)).Seconds < 0.5 || _hosts.Any(h => h.State.Silence.Seconds > 0.5)
+            || (_hosts.Length == 0 ? ProcessorTicks.Read() : _hosts[0].Ticks) is not { } ticks)
             return;
-        long[] ticks = [.. File.ReadLines(Counters).First().Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1).Take(8)
-            .Select(t => long.Parse(t, CultureInfo.InvariantCulture))];
-        // The fields are user, nice, system, idle, iowait, irq, softirq and steal. Interrupts come from the run's own network and disk.
-        _last = (at, ticks[0] + ticks[1] + ticks[2], ticks[7], ticks.Sum());
+        _last = (at, ticks);
         _first ??= _last;
     }
 
@@ -41,11 +42,12 @@ public sealed class ForeignLoad
     internal LiveOutcome AddTo(LiveOutcome seen)
     {
         double share = Share(seen.Usage);
+        string machine = _hosts.Length == 0 ? "this machine" : $"the machine of {string.Join(", ", _hosts.Select(h => h.Machine.Id))}";
         var busy = new Warning(WarningCode, FormattableString.Invariant(
-            $"Other programs or virtual machines took {share * 100:0} % of this machine, so the nodes were slower than they can be."));
+            $"Other programs or virtual machines took {share * 100:0} % of {machine}, so the nodes were slower than they can be."));
         return seen with
         {
-            ForeignShare = share,
+            ForeignShare = Math.Max(seen.ForeignShare, share),
             Result = share > ShareMax ? seen.Result with { Warnings = [.. seen.Result.Warnings, busy] } : seen.Result,
         };
     }
@@ -54,10 +56,10 @@ public sealed class ForeignLoad
     /// because the CPU time of a process can include it.</summary>
     private double Share(ProcessorUsage own)
     {
-        if (_first is not { } first || _last.Used == first.Used)
+        if (_first is not var (from, first) || _last is not var (until, last) || last.Used == first.Used)
             return 0;
-        (double used, double stolen) = (_last.Used - first.Used, _last.Stolen - first.Stolen);
-        double ours = (own.Nodes(first.At, _last.At) + own.Driver(first.At, _last.At)) / Processors;
-        return Math.Min(1, Math.Max(0, (used / (_last.All - first.All)) - ours) + (stolen / (used + stolen)));
+        (double used, double stolen) = (last.Used - first.Used, last.Stolen - first.Stolen);
+        double cores = _hosts.Length == 0 ? own.Nodes(from, until) + own.Driver(from, until) : _hosts.Sum(h => own.On(h, from, until));
+        return Math.Min(1, Math.Max(0, (used / (last.All - first.All)) - (cores / last.Processors)) + (stolen / (used + stolen)));
     }
 }

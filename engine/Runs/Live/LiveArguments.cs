@@ -1,3 +1,4 @@
+using Aurigraph.Runs.Hosts;
 using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Live;
@@ -11,6 +12,9 @@ public sealed record LiveArguments(bool InProcess, string? Keep, string? Compare
     /// <summary>Whether a projection is first fitted to a pilot run.</summary>
     public bool Pilot { get; init; } = true;
 
-    /// <summary>The first leader on an emulated network; none for that of a simulation of the scenario.</summary>
+    /// <summary>The coordinator whose workers run the nodes; null to run them on this machine.</summary>
+    public HostCluster? Cluster { get; init; }
+
+    /// <summary>The first leader; none for that of a simulation if the network is emulated, or else for any.</summary>
     internal NodeId Leader { get; init; } = NodeId.None;
 }

@@ -6,6 +6,7 @@ using Aurigraph.Live.Runs;
 using Aurigraph.Measurement;
 using Aurigraph.Reports;
 using Aurigraph.Reports.Output;
+using Aurigraph.Runs.Hosts;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Runs.Projection;
 using Aurigraph.Scenarios;
@@ -15,20 +16,24 @@ using Aurigraph.Worlds;
 
 namespace Aurigraph.Runs.Live;
 
-/// <summary>Runs scenarios live on this machine. Chooses ports and a folder for the files of the nodes, and adds warnings about the
-/// scenario to the result.</summary>
+/// <summary>Runs scenarios live, on this machine or on a cluster. Chooses ports and a folder for the files of the nodes, and adds
+/// warnings about the scenario to the result.</summary>
 public static class LiveSession
 {
-    private const string ScenarioName = "scenario.yaml";
-    private const string SecretName = "cluster.secret";
+    /// <summary>The scenario for the processes of the nodes, in the folder of a run.</summary>
+    internal const string ScenarioName = "scenario.yaml";
+
+    /// <summary>The secret that was drawn for a run, in its folder.</summary>
+    internal const string SecretName = "cluster.secret";
 
     /// <summary>Errors for everything in the scenario that live runs do not support.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="inProcess">Whether all nodes run in this process.</param>
-    public static IReadOnlyList<string> Refusals(LoadedScenario scenario, bool inProcess = false) =>
+    /// <param name="onCluster">Whether they run on the hosts of a cluster.</param>
+    public static IReadOnlyList<string> Refusals(LoadedScenario scenario, bool inProcess = false, bool onCluster = false) =>
     [
         .. LiveSupport.Faults(scenario.Experiment, inProcess).Concat(LiveSupport.MemoryShortages(scenario.Experiment))
-            .Select(f => $"{scenario.File}: {f}"),
+            .Concat(onCluster ? HostFit.Unplaced(scenario.Experiment.Deployment) : []).Select(f => $"{scenario.File}: {f}"),
     ];
 
     /// <summary>Runs a scenario, after a projection if requested.</summary>
@@ -88,12 +93,14 @@ public static class LiveSession
     /// <param name="whileRunning">Called once before the load starts; may be null.</param>
     /// <param name="display">Shows the progress and what nodes report.</param>
     /// <param name="cancellation">Cancels the run.</param>
+    /// <param name="cluster">The coordinator whose workers run the nodes; null to run them on this machine.</param>
     /// <exception cref="LiveRunException">The scenario cannot be run on this machine.</exception>
     public static RunResult Execute(LoadedScenario scenario, ExperimentDefinition experiment, string folder, bool inProcess,
-        Func<AddressBook, CancellationToken, Task>? whileRunning, IProgressDisplay display, CancellationToken cancellation) =>
+        Func<AddressBook, CancellationToken, Task>? whileRunning, IProgressDisplay display, CancellationToken cancellation,
+        HostCluster? cluster = null) =>
         Completed(scenario, experiment,
-            RunIn(folder, scenario, experiment, new LiveArguments(inProcess, null, null), Duration.Zero, whileRunning, null, display,
-                cancellation).Result);
+            RunIn(folder, scenario, experiment, new LiveArguments(inProcess, null, null) { Cluster = cluster }, Duration.Zero, whileRunning,
+                null, display, cancellation).Result);
 
     /// <summary>Checks before a run that the files of the nodes can be kept in a folder, and creates it.</summary>
     private static void EnsureKeepable(string folder)
@@ -112,11 +119,9 @@ public static class LiveSession
         CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
         Exception? failure = null;
-        var others = new ForeignLoad();
-        observer += progress => others.Sample(progress.Time, experiment);
         try
         {
-            return others.AddTo(RunKept(folder, scenario, experiment, live, idle, whileRunning, log, display, cancellation, observer));
+            return RunKept(folder, scenario, experiment, live, idle, whileRunning, log, display, cancellation, observer);
         }
         catch (Exception problem)
         {
@@ -136,38 +141,51 @@ public static class LiveSession
         CancellationToken cancellation, Action<RunProgress>? observer = null)
     {
         Directory.CreateDirectory(folder);
-        ScenarioReading reading = WithConnections(scenario, experiment.Deployment.AllNodes.Count(), Path.Combine(folder, SecretName));
+        ScenarioReading reading = live.Cluster is not null ? scenario.Reading
+            : WithConnections(scenario, experiment.Deployment.AllNodes.Count(), Path.Combine(folder, SecretName));
         string file = Path.Combine(folder, ScenarioName);
         File.WriteAllText(file, reading.ResolvedYaml);
-        using var progress = new ProgressLine(display, experiment, isLive: true);
-        using var watched = new ProgressFile(folder, experiment);
-        return LiveRun.ExecuteAsync(
-            new LiveRunOptions
-            {
-                Experiment = experiment with { Live = reading.Experiment!.Live },
-                ScenarioFile = file,
-                Digest = ScenarioDigest.Of(reading.ResolvedYaml),
-                Identity = new RunIdentity(ThisMachine.Version, ThisMachine.Environment),
-                WorkFolder = folder,
-                KeepsFolder = live.Keep is not null,
-                Command = live.InProcess ? null : ThisProgram.Command,
-                // Between regions, finality depends on where the leader is. With the simulation's leader, the two can be compared.
-                FirstLeader = experiment.Live.EmulateNetwork && live.Leader.IsNone ? FirstLeader.Of(experiment, cancellation) : live.Leader,
-                IdleTime = idle,
-                Progress = (Action<RunProgress>)progress.Show + watched.Add + observer,
-                WhileRunning = whileRunning,
-                Events = log,
-                JournalsMessages = log is { IsFull: true },
-                Log = display.Say,
-            },
-            cancellation).GetAwaiter().GetResult();
+        var options = new LiveRunOptions
+        {
+            Experiment = experiment with { Live = reading.Experiment!.Live },
+            ScenarioFile = file,
+            Digest = ScenarioDigest.Of(reading.ResolvedYaml),
+            Identity = new RunIdentity(ThisMachine.Version, ThisMachine.Environment),
+            WorkFolder = folder,
+            KeepsFolder = live.Keep is not null,
+            Command = live.InProcess ? null : ThisProgram.Command,
+            // Between regions, finality depends on where the leader is. With the simulation's leader, the two can be compared.
+            FirstLeader = experiment.Live.EmulateNetwork && live.Leader.IsNone ? FirstLeader.Of(experiment, cancellation) : live.Leader,
+            IdleTime = idle,
+            Progress = observer,
+            WhileRunning = whileRunning,
+            Events = log,
+            JournalsMessages = log is { IsFull: true },
+            Log = display.Say,
+        };
+        return (live.Cluster is { } cluster
+            ? new ClusterRun(scenario, experiment).RunAsync(cluster, options, run => WatchedAsync(run, display, cancellation), cancellation)
+            : WatchedAsync(options, display, cancellation)).GetAwaiter().GetResult();
+    }
+
+    private static async Task<LiveOutcome> WatchedAsync(LiveRunOptions run, IProgressDisplay display, CancellationToken cancellation)
+    {
+        using var progress = new ProgressLine(display, run.Experiment, isLive: true);
+        using var watched = new ProgressFile(run.WorkFolder, run.Experiment);
+        ForeignLoad[] others = ForeignLoad.Of(run);
+        void Sample(RunProgress now) => Array.ForEach(others, machine => machine.Sample(now.Time, run.Experiment));
+        LiveOutcome seen = await LiveRun.ExecuteAsync(
+            run with { Progress = (Action<RunProgress>)progress.Show + watched.Add + run.Progress + Sample }, cancellation)
+            .ConfigureAwait(false);
+        return others.Aggregate(seen, (outcome, machine) => machine.AddTo(outcome));
     }
 
     private static RunResult Completed(LoadedScenario scenario, ExperimentDefinition experiment, RunResult measured)
     {
-        // The terminal shows only the first warnings, and a busy machine spoils every figure.
+        // The terminal shows only the first warnings, and a lost host or a busy machine spoils every figure.
         IEnumerable<Warning> warnings = scenario.Reading.Warnings.Select(w => new Warning(w.Code, w.Text)).Union(measured.Warnings)
-            .OrderByDescending(w => w.Code == ForeignLoad.WarningCode);
+            .OrderByDescending(w => w.Code is "live.host-lost" or "live.audit-incomplete")
+            .ThenByDescending(w => w.Code == ForeignLoad.WarningCode);
         return ResultCompletion.Complete(measured with { Warnings = [.. warnings] }, experiment);
     }
 

@@ -1,13 +1,12 @@
-using Aurigraph.Calibration;
 using Aurigraph.Calibration.CostTables;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Runs;
 using Aurigraph.Measurement;
 using Aurigraph.Runs.Calibrating;
+using Aurigraph.Runs.Hosts;
 using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios;
-using Aurigraph.Scenarios.Costs;
 using Aurigraph.Simulation;
 using Aurigraph.Simulation.Elections;
 using Aurigraph.Units;
@@ -40,28 +39,37 @@ public sealed class LiveProjection
         ExperimentDefinition[] variants = [experiment, Scaled(experiment, -1), Scaled(experiment, 1)];
         _simulated = [.. variants.AsParallel().AsOrdered().Select(e => Simulate(e, cancellation))];
         cancellation.ThrowIfCancellationRequested();
-        Leader = experiment.Live.EmulateNetwork ? FirstLeader.Of(experiment, cancellation) : NodeId.None;
-        _latencyMs = experiment.Live.EmulateNetwork ? LatencyMs(scenario.ReadWithoutCosts().Experiment!, cancellation) : 0;
+        Leader = scenario.HasDistances ? FirstLeader.Of(experiment, cancellation) : NodeId.None;
+        _latencyMs = scenario.HasDistances ? LatencyMs(scenario.ReadWithoutCosts().Experiment!, cancellation) : 0;
         _basis = new ProjectionBasis(pilot is not null, factor, _simulated[0].Result.TraceHash, reading.ResolvedYaml);
-        _guesses = ProjectionGuesses.Of(experiment, pilot, inProcess);
+        _guesses = ProjectionGuesses.Of(experiment, scenario, pilot, inProcess);
         _warnings = [.. reading.Warnings.Where(w => w.Code.StartsWith("costs.", StringComparison.Ordinal))
             .Select(w => new Warning(w.Code, w.Text))];
     }
 
-    /// <summary>The first leader of the projection, if the network is emulated; otherwise none.</summary>
+    /// <summary>The first leader of the projection, if nodes are apart on a network; otherwise none.</summary>
     public NodeId Leader { get; }
 
-    /// <summary>Projects a live run on this machine, after a calibration and a pilot if the options ask for them.</summary>
+    /// <summary>Projects a live run, after a calibration and a pilot if the options ask for them.</summary>
     /// <exception cref="LiveRunException">The pilot cannot be run, or the cost table cannot be read.</exception>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
     internal static LiveProjection Of(
         LoadedScenario scenario, string output, LiveArguments live, IProgressDisplay display, CancellationToken cancellation)
     {
-        string table = live.Compare!.Length > 0 ? Path.GetFullPath(live.Compare)
-            : Calibrate(scenario.Experiment, output, display, cancellation);
-        var projected = new ProjectedScenario(scenario, table, Environment.ProcessorCount, ThisMachine.Memory);
+        bool calibrates = live.Compare!.Length == 0;
+        // A wrong cost table is refused before any worker is awaited.
+        if (live.Cluster is not null && !calibrates)
+            _ = new ProjectedScenario(scenario, Path.GetFullPath(live.Compare), Environment.ProcessorCount, ThisMachine.Memory).Read();
+        MeasuredCluster? cluster = live.Cluster is null ? null
+            : MeasuredCluster.OfAsync(live.Cluster, scenario, calibrates, cancellation).GetAwaiter().GetResult();
+        string table = calibrates ? Calibrate(scenario.Experiment, cluster, output, display, cancellation) : Path.GetFullPath(live.Compare);
+        var projected = new ProjectedScenario(scenario, table,
+            cluster?.Hosts[0].Environment.Cores ?? Environment.ProcessorCount, cluster?.Hosts[0].Memory ?? ThisMachine.Memory)
+        {
+            Cluster = cluster,
+        };
         PilotFit? pilot = live.Pilot ? PilotRun.Fit(scenario, projected, output, live, display, cancellation) : null;
-        display.Say("Simulating the run on a model of this machine.");
+        display.Say($"Simulating the run on a model of {(cluster is null ? "this machine" : "the cluster")}.");
         var projection = new LiveProjection(projected, pilot, live.InProcess, cancellation);
         // This process drives the load next, and may hold nodes. The garbage of the simulations must not be measured with them.
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
@@ -75,6 +83,7 @@ public sealed class LiveProjection
     {
         var live = new RunFigures(measured, experiment);
         Bottleneck bottleneck = _simulated[0].Result.Bottleneck;
+        string machine = measured.Cluster is [var host] ? $"host {host.Id}" : "this machine";
         return measured with
         {
             Projection = Beside(live, run => run.Totals(_latencyMs)),
@@ -82,7 +91,7 @@ public sealed class LiveProjection
             ProjectionBasis = _basis,
             // Live runs have this name for the machine.
             ProjectedBottleneck =
-                bottleneck.Where == $"host {ProjectedScenario.HostId}" ? bottleneck with { Where = "this machine" } : bottleneck,
+                bottleneck.Where == $"host {ProjectedScenario.HostId}" ? bottleneck with { Where = machine } : bottleneck,
             ProjectionGuesses = _guesses,
             Warnings = [.. _warnings, .. measured.Warnings],
         };
@@ -94,22 +103,21 @@ public sealed class LiveProjection
             cancellation: cancellation).Result,
         experiment);
 
-    /// <summary>Calibrates with those reference networks that have the costs of an experiment. Returns the path of the table.</summary>
+    /// <summary>Writes the cost table of this machine, or of the host that a cluster has calibrated. Returns its path.</summary>
     private static string Calibrate(
-        ExperimentDefinition experiment, string output, IProgressDisplay display, CancellationToken cancellation)
+        ExperimentDefinition experiment, MeasuredCluster? cluster, string output, IProgressDisplay display, CancellationToken cancellation)
     {
         Directory.CreateDirectory(output);
-        string path = Path.GetFullPath(Path.Combine(output, ".costs-of-this-machine.yaml"));
-        var calibration = MachineCalibration.Run(
-            [.. ReferenceNetwork.All.Where(n => n.IsNeededFor(experiment))], CalibrationEffort.Short, output, display, cancellation);
+        string name = cluster?.Calibrated is { } of ? $"host-{of.Host.Id}" : "this-machine";
+        string path = Path.GetFullPath(Path.Combine(output, $".costs-of-{name}.yaml"));
+        MachineCalibration calibration = cluster?.Calibrated?.Calibration ?? MachineCalibration.For(experiment, output, display, cancellation);
         foreach (string warning in calibration.Warnings)
             display.Say(warning);
-        File.WriteAllText(path, CalibratedTable.Text(CalibratedTable.Of(
-            calibration.Result, CostTableFile.Reference, "this-machine", DateTime.UtcNow, ThisMachine.Environment)));
+        File.WriteAllText(path, CalibratedTable.Text(calibration.Table(name, cluster?.Calibrated?.Host.Environment ?? ThisMachine.Environment)));
         return path;
     }
 
-    /// <summary>The part of finality that the emulated network accounts for. It depends on where the leader is, so it is unknown if the
+    /// <summary>The part of finality that the latencies of the network account for. It depends on where the leader is, so it is unknown if the
     /// simulation without costs elects another one.</summary>
     private double? LatencyMs(ExperimentDefinition withoutCosts, CancellationToken cancellation)
     {

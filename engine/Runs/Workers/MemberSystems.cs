@@ -46,6 +46,9 @@ internal sealed class MemberSystems : IDisposable
         }
     }
 
+    /// <summary>The credentials; null if there are none.</summary>
+    public MembershipSecurity? Security => _security;
+
     public bool IsSecure => _security is not null;
 
     /// <summary>Checks that an address is free. Akka would report a conflict only in its log.</summary>

@@ -2,12 +2,14 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Akka.Actor;
+using Aurigraph.Runs.Hosts.Serving;
+using Aurigraph.Runs.Hosts.Wire;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Workers;
 
-/// <summary>Runs the jobs of one coordinator after another at the same address. It writes no files.</summary>
+/// <summary>Serves one coordinator after another at the same address. It writes no files, unless it is a host of live runs.</summary>
 /// <param name="coordinator">Address of the coordinator.</param>
 /// <param name="runner">Runs the jobs.</param>
 /// <param name="settings">The settings.</param>
@@ -16,11 +18,20 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
 
+    private HostPorts? _ports;
+
     /// <summary>Name of the worker in messages; by default the machine and the process.</summary>
     public string Name { get; init; } = $"{Environment.MachineName}/{Environment.ProcessId}";
 
-    /// <summary>Where other members reach it; null for a free port of the address that leads to the coordinator.</summary>
+    /// <summary>Where other members reach it; null for a free port of the address that leads to the coordinator. The nodes of a
+    /// host use this port and the following ones.</summary>
     public IPEndPoint? Listen { get; init; }
+
+    /// <summary>Its offer for live runs; null if it only simulates.</summary>
+    public HostOffer? Host { get; init; }
+
+    /// <summary>How many live runs it took part in, in the sessions that have ended.</summary>
+    public int Runs { get; private set; }
 
     /// <summary>How many jobs it completed in the sessions that have ended.</summary>
     public int Completed { get; private set; }
@@ -69,18 +80,51 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
         IPAddress own;
         try
         {
-            using var socket = new Socket(coordinator.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+            using var socket = new Socket(coordinator.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
             await socket.ConnectAsync(coordinator, cancellation).AsTask().WaitAsync(ConnectTimeout, cancellation).ConfigureAwait(false);
             own = ((IPEndPoint)socket.LocalEndPoint!).Address;
+            if (Host is not null && await HostAsync(Host, socket, systems, cancellation).ConfigureAwait(false) is { } end)
+                return (end, "");
         }
-        catch (Exception failure) when (failure is SocketException or TimeoutException)
+        catch (Exception failure) when (failure is SocketException or TimeoutException or IOException)
         {
             return (SessionEnd.Unanswered, $"No coordinator answers at {coordinator}: {failure.Message.TrimEnd('.')}. "
-                + $"Start one with `aurigraph-sim sweep FILE --cluster --listen {coordinator}`.");
+                + $"Start one with `aurigraph-sim {(Host is null ? "sweep FILE" : "run FILE --live")} --cluster --listen {coordinator}`.");
         }
         return (await ServeAsync(systems, Listen ?? new IPEndPoint(own, 0), cancellation).ConfigureAwait(false),
             $"{coordinator} accepts connections, but does not admit this worker. Check that it is the --listen address of a coordinator, "
-            + "and that both have the same secret or certificates of the same authority.");
+            + "and that both have the same secret or certificates of the same authority."
+            + (Host is null ? " A live run takes only workers with --as-host." : ""));
+    }
+
+    /// <summary>Serves a coordinator of live runs. Returns null if the other side is none.</summary>
+    private async Task<SessionEnd?> HostAsync(HostOffer offer, Socket socket, MemberSystems systems, CancellationToken cancellation)
+    {
+        IPAddress own = ((IPEndPoint)socket.LocalEndPoint!).Address;
+        if (await JoinAsync(offer, socket, systems, cancellation).WaitAsync(HostHandshake.Timeout, cancellation).ConfigureAwait(false)
+            is not { } stream)
+            return null;
+        settings.Log($"Joined {coordinator} as host {offer.Id}, {(systems.IsSecure ? "with" : "without")} TLS.");
+        using var link = new HostLink(socket, stream);
+        var session = new HostSession(offer, _ports ??= new HostPorts(Listen), own, link, settings.Log);
+        try
+        {
+            return await session.ServeAsync(cancellation).ConfigureAwait(false);
+        }
+        finally
+        {
+            Runs += session.Runs;
+        }
+    }
+
+    private async Task<Stream?> JoinAsync(HostOffer offer, Socket socket, MemberSystems systems, CancellationToken cancellation)
+    {
+        if (await HostHandshake.ConnectAsync(socket, systems.Security, cancellation).ConfigureAwait(false) is not { } stream)
+            return null;
+        await HostHandshake.WriteAsync(stream, settings.Build, cancellation).ConfigureAwait(false);
+        await HostHandshake.WriteAsync(stream, offer.Id, cancellation).ConfigureAwait(false);
+        return await HostHandshake.ReadAsync(stream, cancellation).ConfigureAwait(false) is { Length: > 0 } refusal
+            ? throw new ClusterException($"The coordinator at {coordinator} refuses this worker. {refusal}") : stream;
     }
 
     private async Task<SessionEnd> ServeAsync(MemberSystems systems, IPEndPoint listen, CancellationToken cancellation)

@@ -23,10 +23,11 @@ public readonly record struct JournalRecord(ReadOnlyMemory<byte> Bytes)
 
     /// <summary>Reads the event.</summary>
     /// <param name="start">Start of the run by the clock of the journal; times in the event count from there.</param>
+    /// <param name="drift">How much that clock gains on the clock of the run per unit of time.</param>
     /// <exception cref="FormatException">The record is damaged.</exception>
-    public NodeEvent Event(VirtualTime start)
+    public NodeEvent Event(VirtualTime start, double drift = 0)
     {
-        var fields = new EventReader(Bytes.Span[HeaderSize..], At, start);
+        var fields = new EventReader(Bytes.Span[HeaderSize..], At, start, drift);
         return EventRegistry.ReadEvent(Bytes.Span[0], Node, ref fields);
     }
 }

@@ -10,7 +10,7 @@ namespace Aurigraph.Worlds.Journal;
 /// passes the records of all journals in order of time.</summary>
 /// <param name="recorder">Receives the events; must use <paramref name="clock"/>.</param>
 /// <param name="clock">Set to the time of each record, relative to <paramref name="start"/>.</param>
-/// <param name="start">The start of the run by the clock of the journals. Earlier records count as of the start.</param>
+/// <param name="start">The start of the run by its own clock. Earlier records count as of the start.</param>
 public sealed class JournalReplay(Recorder recorder, ReplayClock clock, VirtualTime start)
 {
     private readonly Dictionary<(NodeId Node, long Incarnation, long Number), OriginBatch> _batches = [];
@@ -19,13 +19,10 @@ public sealed class JournalReplay(Recorder recorder, ReplayClock clock, VirtualT
     // Transactions that were submitted to a node, which it neither admitted nor rejected yet.
     private readonly SortedDictionary<NodeId, long> _unanswered = [];
 
-    /// <summary>Raised before a record is replayed.</summary>
-    public event Action<JournalRecord>? Replaying;
-
     /// <summary>Raised for each sample of resource usage, with its time since the start of the run.</summary>
     public event Action<NodeId, VirtualTime, UsageSample>? Used;
 
-    /// <summary>Converts a time of the journals to the time since the start of the run.</summary>
+    /// <summary>Converts a time of the clock of the run to the time since the start of the run.</summary>
     public VirtualTime FromStart(VirtualTime at) => new(Math.Max(0, at.Nanoseconds - start.Nanoseconds));
 
     /// <summary>Records an event that is in no journal, at a time since the start of the run.</summary>
@@ -53,13 +50,14 @@ public sealed class JournalReplay(Recorder recorder, ReplayClock clock, VirtualT
             RejectUnanswered(node);
     }
 
-    /// <summary>Replays one record.</summary>
-    /// <exception cref="FormatException">The record is damaged.</exception>
-    public void Replay(JournalRecord record)
+    /// <summary>Replays the event of one record.</summary>
+    /// <param name="nodeEvent">The event, whose times count from the start of the run.</param>
+    /// <param name="at">When it happened, by the clock of the run.</param>
+    /// <exception cref="FormatException">An earlier record is missing.</exception>
+    public void Replay(NodeEvent nodeEvent, VirtualTime at)
     {
-        clock.Now = FromStart(record.At);
-        Replaying?.Invoke(record);
-        switch (record.Event(start))
+        clock.Now = FromStart(at);
+        switch (nodeEvent)
         {
             case ResourcesUsed used:
                 Used?.Invoke(used.Node, clock.Now, used.Sample);

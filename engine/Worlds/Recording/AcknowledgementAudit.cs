@@ -57,7 +57,13 @@ public sealed class AcknowledgementAudit
     /// <summary>Counts the transactions in the committed log.</summary>
     /// <param name="compacted">The index up to which the log is compacted.</param>
     /// <param name="log">The committed entries after that index, in order.</param>
-    public AuditResult Audit(LogIndex compacted, IEnumerable<LogEntry> log)
+    public AuditResult Audit(LogIndex compacted, IEnumerable<LogEntry> log) =>
+        AuditBatches(compacted, log.Select(e => e.Payload).OfType<BatchPayload>().Select(b => (b.Reference.Id, b.Reference.Count)));
+
+    /// <summary>Counts the transactions in the committed log.</summary>
+    /// <param name="compacted">The index up to which the log is compacted.</param>
+    /// <param name="log">The batches of the committed entries after that index, in order.</param>
+    public AuditResult AuditBatches(LogIndex compacted, IEnumerable<(BatchId Id, int Count)> log)
     {
         var seen = new SortedDictionary<(NodeId Origin, long Incarnation), (long Sequence, long Acknowledged, long Beyond)>();
         // A log that was never compacted has to show all entries itself.
@@ -66,7 +72,7 @@ public sealed class AcknowledgementAudit
             seen = new(_folded);
             Count(_untold.Concat(_committed.Take((int)Math.Max(0, compacted.Value - _foldedEntries)).Where(b => b.Count > 0)), seen);
         }
-        Count(log.Select(e => e.Payload).OfType<BatchPayload>().Select(b => (b.Reference.Id, b.Reference.Count)), seen);
+        Count(log, seen);
         long lost = 0;
         foreach (((NodeId Origin, long Incarnation) key, (long _, long transactions)) in _acknowledged)
             lost += transactions - seen.GetValueOrDefault(key).Acknowledged;

@@ -55,6 +55,17 @@ public sealed class SafetyProbe(SafetyMonitor monitor) : INodeProbe
         }
     }
 
+    /// <summary>Whether an event needs an earlier one of another node that a monitor has not seen.</summary>
+    public static bool LacksCause(SafetyMonitor monitor, NodeEvent nodeEvent) => nodeEvent switch
+    {
+        Committed { Entries: [.., var last] } => !monitor.MayCommit(nodeEvent.Node, last),
+        Applied applied => !monitor.IsCommitted(applied.Index),
+        BatchFinal { Batch.Reference.Id: var id } => !monitor.IsApplied(id.Origin, id.Incarnation, id.Sequence),
+        LeaderChanged view => view.Leader == view.Node && !monitor.MayLead(view.Node, view.Term),
+        LogAppended appended => appended.Entries.Any(e => e.Payload is ConfigurationChange) && !monitor.MayAppendChange(appended.Node),
+        _ => false,
+    };
+
     private void OnRareEvent(NodeEvent nodeEvent)
     {
         switch (nodeEvent)

@@ -192,8 +192,11 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     {
         foreach (TransactionGroup group in batch.Groups)
         {
-            if (DueTimes.Within(group.Scheduled, window) is { IsEmpty: false } counted)
-                SubmitToApplied.Record(at - new VirtualTime(DueTimes.Sum(counted) / counted.Length), counted.Length);
+            if (DueTimes.Within(group.Scheduled, window) is not { IsEmpty: false } counted)
+                continue;
+            // On several hosts, the two times come from different clocks.
+            var due = new VirtualTime(DueTimes.Sum(counted) / counted.Length);
+            SubmitToApplied.Record(VirtualTime.Max(at, due) - due, counted.Length);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Aurigraph.Runs.Hosts;
 using Aurigraph.Runs.Live;
 
 namespace Aurigraph.CommandLine.Arguments;
@@ -21,7 +22,8 @@ internal sealed class RunArguments
 
     private readonly Option<bool> _force = new("--force")
     {
-        Description = "Runs without a question, even if the run will take more than 10 minutes or more memory than there is.",
+        Description = "Runs without a question, even if the run will take more than 10 minutes or more memory than there is. "
+            + "With --cluster, also takes hosts that are smaller than their containers.",
     };
 
     private readonly Option<bool> _live = new("--live")
@@ -60,6 +62,7 @@ internal sealed class RunArguments
     };
 
     private readonly SlowdownOption _slowdown = new(takesAuto: true);
+    private HostOptions? _hosts;
 
     /// <summary>Adds the options to the command.</summary>
     public void AddTo(Command command)
@@ -69,6 +72,7 @@ internal sealed class RunArguments
             _costs, _noPilot, _emulateNetwork])
             command.Add(option);
         _slowdown.AddTo(command);
+        _hosts = new HostOptions(command, "With --live: runs the containers on the hosts that the scenario names", _live);
         command.Validators.Add(Validate);
     }
 
@@ -85,6 +89,7 @@ internal sealed class RunArguments
             Stream = parsed.GetValue(_stream),
             JUnit = parsed.GetValue(_junit),
             Force = parsed.GetValue(_force),
+            Listen = parsed.GetValue(_hosts!.Cluster) ? () => _hosts.Listen(parsed, takesSmallHosts: parsed.GetValue(_force)) : null,
             Live = parsed.GetValue(_live)
                 ? new LiveArguments(parsed.GetValue(_inProcess), parsed.GetValue(_keep), compared) { Pilot = !parsed.GetValue(_noPilot) }
                 : null,
@@ -100,6 +105,8 @@ internal sealed class RunArguments
         if (!parsed.GetValue(_live) && _slowdown.IsAuto(parsed))
             parsed.AddError("--slowdown auto needs --live, because a simulation does not depend on this machine; " +
                 "add --live, or name a factor such as --slowdown 10.");
+        if (parsed.GetValue(_hosts!.Cluster) && _slowdown.IsAuto(parsed))
+            parsed.AddError("--slowdown auto measures this machine, not a cluster; name a factor such as --slowdown 10.");
         if (!parsed.GetValue(_compare) && parsed.GetValue(_costs) is not null)
             parsed.AddError("--costs needs --compare; add it or remove --costs.");
         if (!parsed.GetValue(_compare) && parsed.GetValue(_noPilot))
@@ -129,6 +136,9 @@ internal sealed record RunRequest(string File, string Output, IReadOnlyList<stri
 
     /// <summary>Whether to take the smallest slowdown at which this machine carries the run.</summary>
     public bool ChoosesSlowdown { get; init; }
+
+    /// <summary>Starts the coordinator of a live run on a cluster; null for other runs.</summary>
+    public Func<HostCluster>? Listen { get; init; }
 
     /// <summary>Options of a live run; null for a simulation.</summary>
     public LiveArguments? Live { get; init; }

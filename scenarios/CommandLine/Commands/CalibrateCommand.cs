@@ -1,13 +1,17 @@
 using System.CommandLine;
 using Aurigraph.Calibration;
 using Aurigraph.Calibration.CostTables;
+using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Live.Runs;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Calibrating;
+using Aurigraph.Runs.Hosts;
+using Aurigraph.Runs.Hosts.Serving;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios.Costs;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -18,8 +22,6 @@ internal static class CalibrateCommand
         Measures the cost of a node's operations on this machine, in up to 10 minutes. It runs small reference networks on loopback.
         --out writes a cost table that scenarios use as `costs: FILE`. --quick prints the `machine` factors, in 20 seconds.
         """;
-
-    private static readonly TimeSpan QuickTime = TimeSpan.FromSeconds(15);
 
     /// <summary>Creates the command.</summary>
     public static Command Create()
@@ -39,15 +41,28 @@ internal static class CalibrateCommand
             Description = "Prints only the `machine` factors, for scenarios that use the reference table.",
         };
         var json = new Option<bool>("--json") { Description = "Prints the measurements as JSON." };
-        var command = new Command("calibrate", Description) { output, folder, quick, json };
+        var ids = new Option<string>("--hosts")
+        {
+            Description = "With --cluster: the hosts to wait for, such as h1,h2,h3. Default: those that join within 5 s of each other.",
+            HelpName = "IDS",
+        };
+        var command = new Command("calibrate", Description) { output, folder, quick, json, ids };
+        var hosts = new HostOptions(command, "Measures the machines of workers instead, and the latency and bandwidth between them", null);
         command.Validators.Add(parsed =>
         {
             if (parsed.GetValue(quick) && parsed.GetResult(output) is not null)
                 parsed.AddError("--out: --quick measures no cost table; remove one of the two.");
             if (parsed.GetValue(quick) && parsed.GetResult(folder) is not null)
                 parsed.AddError("--dir: --quick does not measure the disk; remove one of the two.");
+            if (parsed.GetValue(hosts.Cluster) && parsed.GetResult(folder) is not null)
+                parsed.AddError("--dir: each host measures the disk of its own folder; give --dir to `aurigraph-sim worker`.");
+            if (parsed.GetValue(ids) is { } named && (!parsed.GetValue(hosts.Cluster) || !named.Split(',').All(HostOffer.IsId)))
+                parsed.AddError("--hosts: it needs --cluster, and IDs of hosts with commas between them, such as h1,h2,h3.");
         });
-        command.SetAction(parsed => parsed.GetValue(quick)
+        command.SetAction(parsed => parsed.GetValue(hosts.Cluster)
+            ? Guarded(interrupt => OfCluster(() => hosts.Listen(parsed), parsed.GetValue(ids)?.Split(',').Distinct().ToArray(),
+                parsed.GetValue(output), parsed.GetValue(quick), parsed.GetValue(json), interrupt))
+            : parsed.GetValue(quick)
             ? Guarded(interrupt => Quick(parsed.GetValue(json), interrupt))
             : Guarded(interrupt => Full(parsed.GetValue(output), parsed.GetValue(folder) ?? ".", parsed.GetValue(json), interrupt)));
         return command;
@@ -77,8 +92,7 @@ internal static class CalibrateCommand
         CostTableTarget.EnsureFolder(folder);
         var calibration = MachineCalibration.Run(ReferenceNetwork.All, CalibrationEffort.Full, folder, new ProgressDisplay(), interrupt);
         CalibrationResult result = calibration.Result;
-        CostTableContent table = CalibratedTable.Of(result, CostTableFile.Reference, target?.TableName ?? CalibratedTable.DefaultName,
-            DateTime.UtcNow, ThisMachine.Environment);
+        CostTableContent table = calibration.Table(target?.TableName ?? CalibratedTable.DefaultName, ThisMachine.Environment);
         if (json)
             Console.Out.Write(CalibrationDocument.Text(result, table, folder, calibration.Notes, calibration.Warnings));
         else
@@ -95,12 +109,31 @@ internal static class CalibrateCommand
         return ExitCode.Done;
     }
 
+    private static int OfCluster(
+        Func<HostCluster> listen, string[]? ids, string? output, bool quick, bool json, CancellationToken interrupt)
+    {
+        CostTableTarget? target = output is null ? null : CostTableTarget.Checked(output);
+        using HostCluster cluster = listen();
+        ClusterCalibration measured = ClusterCalibration.RunAsync(cluster, ids, quick, interrupt).GetAwaiter().GetResult();
+        if (json)
+            Console.Out.Write(JsonText.Of(ClusterCalibrationText.Document(measured)));
+        else
+            Terminal.Print([.. ClusterCalibrationText.Keys(measured, target?.AsPart)]);
+        Terminal.Warn([.. ClusterCalibrationText.Warnings(measured)]);
+        if (target is not null && measured.Slowest is { Costs: { } costs, Machine: var slowest })
+        {
+            target.Write(CalibratedTable.Text(costs.Table(target.TableName, slowest.Environment)));
+            Terminal.Warn($"Written: {target.Path}, the costs of host {slowest.Id}.");
+        }
+        return ExitCode.Done;
+    }
+
     private static int Quick(bool json, CancellationToken interrupt)
     {
         MeasuredMachine factors;
         CostTableContent reference = CostTableFile.Reference;
         using (var progress = new CalibrationProgressLine(new ProgressDisplay()))
-            factors = MachineComparison.Run(reference.Kernel, QuickTime, progress.Show, interrupt);
+            factors = MachineComparison.Run(reference.Kernel, MachineComparison.UsualTime, progress.Show, interrupt);
         if (json)
             Console.Out.Write(CalibrationDocument.Text(factors, reference));
         else

@@ -6,6 +6,7 @@ using Aurigraph.Rehearsal;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Rehearsal;
 using Aurigraph.Runs;
+using Aurigraph.Runs.Hosts;
 using Aurigraph.Runs.Live;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -39,19 +40,22 @@ internal static class RehearseCommand
         Option<ulong?> seed = CommonArguments.Seed();
         Option<bool> json = CommonArguments.Json("Prints only rehearsal.json to standard output.");
         var command = new Command("rehearse", Description) { file, output, live, then, set, seed, json };
+        var hosts = new HostOptions(command, "With --live: runs the containers on the hosts that the scenario names", live);
         command.SetAction(parsed => Run(parsed.GetValue(file)!, parsed.GetValue(then), parsed.GetValue(output)!, parsed.GetValue(live),
-            CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed)), parsed.GetValue(json)));
+            CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed)), parsed.GetValue(json),
+            parsed.GetValue(hosts.Cluster) ? () => hosts.Listen(parsed) : null));
         return command;
     }
 
-    private static int Run(string file, string? then, string output, bool live, IReadOnlyList<string> overrides, bool json)
+    private static int Run(
+        string file, string? then, string output, bool live, IReadOnlyList<string> overrides, bool json, Func<HostCluster>? listen)
     {
         LoadedScenario? scenario = ScenarioLoading.LoadAtFullSpeed(file, overrides);
         LoadedScenario? next = then is null ? null : ScenarioLoading.LoadAtFullSpeed(then, []);
         if (scenario is null || (then is not null && next is null))
             return ExitCode.Usage;
-        if (live
-            && (string[])[.. LiveSession.Refusals(scenario), .. next is null ? [] : LiveSession.Refusals(next)] is { Length: > 0 } refusals)
+        if (live && new[] { scenario, next }.OfType<LoadedScenario>()
+            .SelectMany(s => LiveSession.Refusals(s, onCluster: listen is not null)).ToArray() is { Length: > 0 } refusals)
             return Terminal.Refuse(refusals);
         GrowthPlan? growth = null;
         if (next is not null)
@@ -66,8 +70,9 @@ internal static class RehearseCommand
             RehearsalReport.EnsureWritable(folder);
             using var interrupt = new Interrupt();
             var display = new ProgressDisplay();
+            using HostCluster? cluster = listen?.Invoke();
             RehearsalResult result = new Rehearser(
-                scenario, live ? new LiveTarget(scenario, output, display) : new SimulatedTarget(display),
+                scenario, live ? new LiveTarget(scenario, output, display) { Cluster = cluster } : new SimulatedTarget(display),
                 name => display.Say($"{scenario.Experiment.Name}: {name}"), interrupt.Token).Run(growth);
             if (json)
                 Console.Out.Write(RehearsalDocument.Text(result));

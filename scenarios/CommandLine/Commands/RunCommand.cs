@@ -13,6 +13,7 @@ using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Runs;
+using Aurigraph.Runs.Hosts;
 using Aurigraph.Runs.Live;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -45,7 +46,8 @@ internal static class RunCommand
     {
         if (ScenarioLoading.Load(request.File, request.Overrides) is not { } scenario)
             return ExitCode.Usage;
-        if (request.Live is { } live && LiveSession.Refusals(scenario, live.InProcess) is { Count: > 0 } refusals)
+        if (request.Live is { } live
+            && LiveSession.Refusals(scenario, live.InProcess, onCluster: request.Listen is not null) is { Count: > 0 } refusals)
             return Terminal.Refuse(refusals);
         string folder = Path.Combine(request.Output, scenario.Experiment.Name);
         try
@@ -57,6 +59,8 @@ internal static class RunCommand
             if (RunPlanning.Plan(scenario, request, interrupt.Token) is not { } planned)
                 return ExitCode.Usage;
             scenario = planned;
+            using HostCluster? cluster = request.Listen?.Invoke();
+            request = cluster is null ? request : request with { Live = request.Live! with { Cluster = cluster } };
             // Only now, because this empties an earlier log.
             (EventLogFile? opened, string? problemOfLog) = openLog(scenario.Experiment);
             if (problemOfLog is not null)

@@ -3,6 +3,8 @@ using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Reports.Output;
+using Aurigraph.Runs.Hosts.Serving;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Workers;
 using Aurigraph.Units;
@@ -18,17 +20,33 @@ internal static class WorkerCommand
         var join = new Option<string>("--join") { Description = "Address of the coordinator.", HelpName = "HOST:PORT", Required = true };
         var listen = new Option<string>("--listen")
         {
-            Description = "Where the other members reach this worker. Default: a free port of the address that leads to the coordinator.",
+            Description = "Where the other members reach this worker. Default: a free port of the address that leads to the coordinator. "
+                + "With --as-host, its nodes use this port and the following ones.",
             HelpName = "HOST:PORT",
+        };
+        var host = new Option<string>("--as-host")
+        {
+            Description = "Also offers this machine to live runs, as this host of their scenarios. It then starts nodes and writes files.",
+            HelpName = "ID",
+        };
+        var folder = new Option<string>("--dir")
+        {
+            Description = "With --as-host: folder for the files of the nodes, on the disk to measure. Default: the current folder.",
+            HelpName = "DIR",
         };
         Option<string> jobs = JobOptions.Jobs();
         Option<bool> json = CommonArguments.Json();
         var member = new ClusterOptions("a coordinator", Duration.FromSeconds(60));
-        var command = new Command("worker", "Simulates for commands that run with --cluster, such as `sweep`, `capacity` and `plan`.");
-        ArgumentReading.Declare(command, [join, jobs, listen, .. member.All, json], reading =>
+        var command = new Command("worker", "Simulates for commands that run with --cluster, such as `sweep`, `capacity` and `plan`. "
+            + "With --as-host, also runs nodes for `run --live`.");
+        ArgumentReading.Declare(command, [join, host, folder, jobs, listen, .. member.All, json], reading =>
         {
             JobOptions.Slots(reading, jobs);
             member.Check(reading);
+            if (reading.Text(host) is { } id && !HostOffer.IsId(id))
+                reading.Add(host, "the `id` of a host was expected: lower-case letters, digits and hyphens, such as h1");
+            if (reading.Text(host) is null && reading.Text(folder) is not null)
+                reading.Add(folder, "only a host writes files; add --as-host, or remove it");
         });
         command.SetAction(parsed =>
         {
@@ -37,12 +55,19 @@ internal static class WorkerCommand
                 member.Read(reading, new ProgressDisplay()))
             {
                 Listen = reading.Text(listen) is { } own ? ClusterAddress.Read(listen.Name, own) : null,
+                Host = reading.Text(host) is { } id ? new HostOffer(id, reading.Text(folder) ?? ".") : null,
             };
+            if (worker.Host is not null)
+                AtomicFile.CreateWritableFolder(worker.Host.Folder);
             int code = Run(worker);
             if (reading.Flag(json))
-                Console.Out.Write(JsonText.Of(new JsonObject { ["worker"] = worker.Name, ["jobs"] = worker.Completed }));
-            else
-                Terminal.Print($"Worker {worker.Name} completed {Counted.Of(worker.Completed, "job")}.");
+            {
+                Console.Out.Write(JsonText.Of(
+                    new JsonObject { ["worker"] = worker.Name, ["jobs"] = worker.Completed, ["liveRuns"] = worker.Runs }));
+                return code;
+            }
+            Terminal.Print($"Worker {worker.Name} completed {Counted.Of(worker.Completed, "job")}"
+                + (worker.Host is null ? "." : $", and was host {worker.Host.Id} in {Counted.Of(worker.Runs, "live run")}."));
             return code;
         });
         return command;

@@ -24,7 +24,8 @@ internal static class RunPlanning
             return false;
         }
 
-        if (request.Live is not { } live)
+        // The machines of a cluster are not known yet.
+        if (request.Live is not { } live || request.Listen is not null)
             return Accepts(scenario) ? scenario : null;
         if (!request.ChoosesSlowdown)
             return Accepts(scenario) ? WithOverload(scenario, request.Output) : null;

@@ -31,6 +31,7 @@ internal static class WholeResults
             MemoryShortages = [new("validator-container-1", 2, 1)],
             Warnings = [new("run.not-drained", "Text.")],
             Thresholds = [new("finality.p95 < 1ms", 2, false, false) { IsAtLeast = true, Remark = "Text.", ScaledLimit = 2 }],
+            Cluster = [new("host", "10.0.0.1", "cpu", 1, 2, 3) { LostAtMs = 4 }],
             Hosts =
             [
                 new()

@@ -105,8 +105,7 @@ public sealed class JournalReplayTests
         At(1);
         _probe.On(new LeaderChanged(Leader, new Term(1), Leader));
         var cut = new JournalRecord(_file.Records[0].Bytes[..^2]);
-        var clock = new ReplayClock();
-        Assert.Throws<FormatException>(() => new JournalReplay(NewRecorder(clock), clock, VirtualTime.Zero).Replay(cut));
+        Assert.Throws<FormatException>(() => cut.Event(VirtualTime.Zero));
     }
 
     private OriginBatch Closed(double scheduled, int count)
@@ -131,11 +130,11 @@ public sealed class JournalReplayTests
         var replay = new JournalReplay(recorder, clock, VirtualTime.Zero);
         JournalRecord[] before = [.. _file.Records.TakeWhile(r => r.At.Nanoseconds < at * 1e9)];
         foreach (JournalRecord record in before)
-            replay.Replay(record);
+            replay.Replay(record.Event(VirtualTime.Zero), record.At);
         if (!died.IsNone)
             replay.Died(died, new VirtualTime(Ns(Math.Min(at, end))));
         foreach (JournalRecord record in _file.Records.Skip(before.Length))
-            replay.Replay(record);
+            replay.Replay(record.Event(VirtualTime.Zero), record.At);
         replay.End(new VirtualTime(Ns(end)));
         return recorder;
     }

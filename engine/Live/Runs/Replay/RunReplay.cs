@@ -1,13 +1,12 @@
 using Aurigraph.Checkers;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Journal;
 using Aurigraph.Node.Events;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Events;
 using Aurigraph.Worlds.Journal;
 using Aurigraph.Worlds.Recording;
 
-namespace Aurigraph.Live.Runs;
+namespace Aurigraph.Live.Runs.Replay;
 
 /// <summary>Replays the journals of a run to a recorder in the order of time. Also takes the samples that a simulation takes: transactions
 /// in flight and health.</summary>
@@ -33,7 +32,7 @@ internal sealed class RunReplay
 
     /// <summary>Prepares the replay of a run.</summary>
     /// <param name="experiment">The scenario that was run.</param>
-    /// <param name="start">Start of the run, by the clock of the journals.</param>
+    /// <param name="start">Start of the run, by its own clock.</param>
     /// <param name="faults">The events of injected faults, ordered by the time since the start of the run.</param>
     /// <param name="log">Receives all events; null for none.</param>
     public RunReplay(
@@ -53,7 +52,6 @@ internal sealed class RunReplay
         Resources = new ResourceRecorder(Recorder, experiment.Deployment.Containers);
         _replay = new JournalReplay(Recorder, _clock, start);
         _replay.Used += OnUsed;
-        _replay.Replaying += record => _replayedAt = record.At;
         _start = start;
         foreach (NodeId node in experiment.Deployment.AllNodes.Except(experiment.Joining))
             _up.Add(node);
@@ -84,61 +82,50 @@ internal sealed class RunReplay
     /// <summary>Nodes that were up at the end.</summary>
     public IReadOnlySet<NodeId> Up => _up;
 
+    /// <summary>Steps whose cause could only be in the journals of a lost host.</summary>
+    public long Unproven { get; private set; }
+
     /// <summary>Replays all journals.</summary>
-    /// <param name="journals">Folders of the journals.</param>
-    /// <param name="turns">When nodes died and when they were started again, in order.</param>
-    /// <param name="end">End of the run, by the clock of the journals. Later records were written while the nodes stopped and are
-    /// ignored.</param>
+    /// <param name="hosts">The journals of each host.</param>
+    /// <param name="end">End of the run, by its own clock. Later records were written while the nodes stopped and are ignored.</param>
     /// <exception cref="LiveRunException">A journal cannot be read.</exception>
-    public void Replay(IEnumerable<string> journals, IReadOnlyList<(NodeId Node, VirtualTime At, bool Died)> turns, VirtualTime end)
+    public void Replay(IReadOnlyList<HostJournals> hosts, VirtualTime end)
     {
-        var heads = new PriorityQueue<IEnumerator<JournalRecord>, (long At, int Order)>();
-        int order = 0;
-        foreach (string folder in journals)
-            Advance(heads, MappedJournal.Read(folder).GetEnumerator(), order++);
-        int turn = 0;
+        var merge = new JournalMerge(hosts, _start, e => _experiment.SafetyChecks && SafetyProbe.LacksCause(Recorder.Safety, e));
         try
         {
-            while (heads.TryDequeue(out IEnumerator<JournalRecord>? head, out (long At, int Order) key) && key.At <= end.Nanoseconds)
-            {
-                for (; turn < turns.Count && turns[turn].At.Nanoseconds <= key.At; turn++)
-                    Turn(turns[turn]);
-                AdvanceTo(_replay.FromStart(new VirtualTime(key.At)));
-                _replay.Replay(head.Current);
-                Advance(heads, head, key.Order);
-            }
+            foreach (RunStep step in merge.Until(end))
+                Take(step);
         }
         catch (Exception problem) when (problem is FormatException or InvalidDataException or ArgumentException)
         {
             throw new LiveRunException($"A journal of the run cannot be read: {problem.Message}", problem);
         }
-        for (; turn < turns.Count && turns[turn].At <= end; turn++)
-            Turn(turns[turn]);
         End = _replay.FromStart(end);
         AdvanceTo(End);
         _replay.End(end);
         Resources.Add(End);
     }
 
-    private void Turn((NodeId Node, VirtualTime At, bool Died) turn)
+    private void Take(RunStep step)
     {
-        AdvanceTo(_replay.FromStart(turn.At));
-        if (!turn.Died)
+        AdvanceTo(_replay.FromStart(step.At));
+        _replayedAt = step.At;
+        Recorder.Safety.IsCauseUnknown = step.IsCauseUnknown;
+        Unproven += step.IsCauseUnknown ? 1 : 0;
+        if (step.Event is null)
         {
-            _up.Add(turn.Node);
-            return;
+            _up.Add(step.Node);
         }
-        _up.Remove(turn.Node);
-        _replay.Died(turn.Node, turn.At);
-    }
-
-    private static void Advance(
-        PriorityQueue<IEnumerator<JournalRecord>, (long At, int Order)> heads, IEnumerator<JournalRecord> head, int order)
-    {
-        if (head.MoveNext())
-            heads.Enqueue(head, (head.Current.At.Nanoseconds, order));
+        else if (step.Event is NodeDied)
+        {
+            _up.Remove(step.Node);
+            _replay.Died(step.Node, step.At);
+        }
         else
-            head.Dispose();
+        {
+            _replay.Replay(step.Event, step.At);
+        }
     }
 
     private void AdvanceTo(VirtualTime time)

@@ -1,0 +1,50 @@
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Runs.Hosts;
+
+/// <summary>Says what a run lacks because hosts were silent or lost.</summary>
+/// <param name="hosts">The hosts of the run.</param>
+/// <param name="start">Start of the run, by its own clock.</param>
+internal sealed class HostLosses(IReadOnlyList<IRunHost> hosts, VirtualTime start)
+{
+    /// <summary>The hosts of a cluster with their clocks; empty for a run on its own machine.</summary>
+    public IReadOnlyList<ClusterHost> Figures =>
+    [
+        .. hosts.Where(h => h.Machine.Id is not null).Select(h => (h.Machine, h.Clock, h.State, Host: h)).Select(h =>
+            new ClusterHost(h.Machine.Id!, h.Machine.Address, h.Machine.Environment.Cpu,
+                new Duration(h.Clock.ToHost(start).Nanoseconds - start.Nanoseconds).Milliseconds, h.Clock.Drift * 1e6,
+                h.Clock.Bound.Milliseconds)
+            {
+                LostAtMs = h.State.Loss is null ? null : LostAfter(h.Host).Milliseconds,
+            }),
+    ];
+
+    /// <summary>The warnings.</summary>
+    /// <param name="unproven">Steps whose cause could only be in the journals of a lost host.</param>
+    public IEnumerable<Warning> Warnings(long unproven)
+    {
+        foreach (IRunHost host in hosts)
+        {
+            if (host.State.Loss is { } cause)
+            {
+                yield return new Warning("live.host-lost",
+                    $"Host {host.Machine.Id} was lost after {NumberFormat.Seconds(LostAfter(host).Seconds)}: {cause}. From then on its "
+                    + "nodes count as down, and the load of its driver is missing from all figures.");
+            }
+            else if (host.State.LongestSilence > HostState.SilentAfter)
+            {
+                yield return new Warning("live.host-silent",
+                    $"Host {host.Machine.Id} did not answer for {NumberFormat.Seconds(host.State.LongestSilence.Seconds)}. Its nodes and "
+                    + "its driver went on, and its journals are complete. Faults that were due meanwhile may have come late.");
+            }
+        }
+        if (unproven > 0)
+        {
+            yield return new Warning("live.steps-unproven", $"{Counted.With(unproven, "step", "was", "were")} not checked for a quorum, "
+                + "because only the journals of a lost host could show it.");
+        }
+    }
+
+    private Duration LostAfter(IRunHost host) => new(Math.Max(0, host.Clock.ToRun(host.State.Now).Nanoseconds - start.Nanoseconds));
+}

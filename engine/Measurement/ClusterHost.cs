@@ -1,0 +1,14 @@
+namespace Aurigraph.Measurement;
+
+/// <summary>A host of a live run on a cluster, and how its monotonic clock related to that of the coordinator.</summary>
+/// <param name="Id">ID of the host.</param>
+/// <param name="Address">The address of its nodes.</param>
+/// <param name="Cpu">Its processor.</param>
+/// <param name="ClockOffsetMs">How far its clock was ahead at the start of the run, in milliseconds; negative if it was behind.</param>
+/// <param name="ClockDriftPpm">Microseconds that its clock gained per second.</param>
+/// <param name="ClockBoundMs">The largest error that is left when its times are converted, in milliseconds.</param>
+public sealed record ClusterHost(string Id, string Address, string Cpu, double ClockOffsetMs, double ClockDriftPpm, double ClockBoundMs)
+{
+    /// <summary>When the run last heard from it, in milliseconds from the start of the run; null if it was not lost.</summary>
+    public double? LostAtMs { get; init; }
+}
