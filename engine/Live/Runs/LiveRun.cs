@@ -25,6 +25,7 @@ public sealed class LiveRun : IAsyncDisposable
     private readonly ExperimentDefinition _experiment;
     private readonly ProcessGroup<IRunHost> _hosts;
     private readonly HashSet<IRunHost> _lost = [];
+    private readonly HashSet<IRunHost> _silent = [];
     private readonly RunRecords _records;
     private readonly Janitor? _janitor;
     private readonly LiveFaults _faults;
@@ -238,17 +239,23 @@ public sealed class LiveRun : IAsyncDisposable
     private async Task StopAsync()
     {
         await _hosts.StopAsync().ConfigureAwait(false);
-        NoticeLosses();
+        NoticeHosts();
         _view.Update();
         ThrowIfFailed();
     }
 
-    private void NoticeLosses()
+    private void NoticeHosts()
     {
         foreach (IRunHost host in _hosts.All.Where(h => h.State.Loss is not null && _lost.Add(h)))
         {
             _options.Log($"Host {host.Machine.Id} is lost: {host.State.Loss}. Its nodes count as down, and the run ends early.");
             _faults.Lose(host.Nodes);
+        }
+        foreach (IRunHost host in _hosts.All.Except(_lost))
+        {
+            bool isSilent = host.State.IsSilent;
+            if (isSilent ? _silent.Add(host) : _silent.Remove(host))
+                _options.Log($"Host {host.Machine.Id} " + (isSilent ? "does not answer. The run goes on." : "answers again."));
         }
     }
 
@@ -274,7 +281,7 @@ public sealed class LiveRun : IAsyncDisposable
     private void ThrowIfBroken()
     {
         ThrowIfFailed();
-        NoticeLosses();
+        NoticeHosts();
         foreach (NodeId node in _hosts.Nodes)
         {
             if (_faults.Down.Contains(node) || _hosts.IsUp(node) || _hosts.Of(node).State.Loss is not null || _faults.Explain(node))

@@ -52,7 +52,9 @@ internal sealed class TwoHosts : IDisposable
 
     public void Dispose() => _made.ForEach(host => Run("ip", "netns", "delete", NameOf(host)));
 
-    private static string Run(params string[] command)
+    /// <summary>Runs a program and returns its output.</summary>
+    /// <exception cref="IOException">It is missing, or it failed.</exception>
+    public static string Run(params string[] command)
     {
         try
         {

@@ -1,4 +1,4 @@
-using Aurigraph.Live.Runs;
+using Aurigraph.Live.Runs.Audits;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Recording;
 
