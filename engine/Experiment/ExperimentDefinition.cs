@@ -102,6 +102,9 @@ public sealed record ExperimentDefinition
     /// <summary>Validators that join during the run. At the start they are neither running nor members.</summary>
     public IEnumerable<NodeId> Joining => Faults.OfType<JoinFault>().Select(f => f.Node);
 
+    /// <summary>Whether faults add or remove validators.</summary>
+    public bool ChangesMembers => Faults.Any(f => f is JoinFault or LeaveFault);
+
     /// <summary>Validators that are members from the start, in order.</summary>
     public IEnumerable<NodeId> FirstMembers => Deployment.Nodes(NodeRole.Validator).Except(Joining);
 

@@ -49,6 +49,10 @@ public sealed record LiveSettings
     /// <summary>File with the token that HTTP clients need to submit transactions; null if none is needed.</summary>
     public string? Token { get; init; }
 
+    /// <summary>The newest protocol version that the nodes speak, within <see cref="ProtocolVersions"/>; null for the newest of the
+    /// release.</summary>
+    public int? ProtocolVersion { get; init; }
+
     /// <summary>The programs beside the nodes that they use.</summary>
     public LiveServices Services { get; init; } = LiveServices.None;
 

@@ -56,7 +56,13 @@ internal sealed class NodeActor : UntypedActor
     private void StartValidator(DiskGeneration diskGeneration)
     {
         NodeSettings settings = _settings with { DiskGeneration = diskGeneration };
-        if (diskGeneration.IsFounded)
+        if (settings.MayGrow && diskGeneration.Founders is [])
+        {
+            // The oldest folders name no founders. Record them now, before a scenario with more validators can change the quorum.
+            DiskGeneration named = diskGeneration with { Founders = [.. settings.Configuration.Voters.Select(v => new Founder(v, 0))] };
+            _ports.Log.SaveDiskGeneration(named, Self, named);
+        }
+        else if (diskGeneration.IsFounded)
             _link.Open(Context.ActorOf(Actors.Of(() => new ReplicaActor(settings, _ports, _link)), "replica"));
         else
             _link.Founding = Context.ActorOf(Actors.Of(() => new FoundingActor(settings, _ports, _link, diskGeneration)), "founding");

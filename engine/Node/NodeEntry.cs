@@ -55,6 +55,10 @@ public sealed class NodeEntry
     /// <param name="voters">The voters; at least one.</param>
     public void SetVoters(IReadOnlyList<NodeId> voters) => _link.SetVoters(voters);
 
+    /// <summary>Reports that all nodes know the first <paramref name="count"/> validators. A leader adds those that run and are not
+    /// members, first as learners. It has no effect without <see cref="NodeSettings.MayGrow"/>, or once voters were requested.</summary>
+    public void AdmitValidators(int count) => _link.AdmitValidators(count);
+
     /// <summary>Asks the node to hand over leadership to another validator. It does nothing if it does not lead.</summary>
     public void HandOver(NodeId to) => _link.Replica.Tell(new HandOver(to));
 

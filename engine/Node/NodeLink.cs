@@ -18,6 +18,7 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     private readonly NodeList _subscribers = settings.Subscribers;
 
     private IReadOnlyList<NodeId>? _requestedVoters;
+    private AdmitValidators? _admitted;
 
     /// <summary>How many messages were ignored because of their sender.</summary>
     public long IgnoredCount { get; private set; }
@@ -53,6 +54,18 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
         }
     }
 
+    /// <summary>Tells the validator how many validators all nodes know, now or once it has started.</summary>
+    public void AdmitValidators(int count)
+    {
+        if (!settings.MayGrow || !settings.IsValidator)
+            return;
+        lock (_gate)
+        {
+            _admitted = new AdmitValidators(count);
+            Replica.Tell(_admitted);
+        }
+    }
+
     /// <summary>Connects the validator after it was created.</summary>
     public void Open(IActorRef replica)
     {
@@ -61,6 +74,8 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
             Replica = replica;
             if (_requestedVoters is { } voters)
                 replica.Tell(new SetVoters(voters));
+            if (_admitted is { } admitted)
+                replica.Tell(admitted);
         }
     }
 
@@ -135,7 +150,8 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
         ConsensusMessage consensus => consensus.Message.From == from && _validators.Contains(from),
         BodyPush push => IsOriginOf(from, push.Body.Reference.Id) || (push.Pulled && _validators.Contains(from)),
         BodySkipped skipped => IsOriginOf(from, skipped.Id),
-        Proposal proposal => IsOfOneOrigin(proposal) && (IsOriginOf(from, proposal.References[0].Id) || _validators.Contains(from)),
+        Proposal proposal => IsOfOneOrigin(proposal) && proposal.References[0].Id.Origin is var origin && _origins.Contains(origin)
+            && (from == origin || _validators.Contains(from)),
         StreamSubscribe or StreamCredit => (settings.IsValidator ? _subscribers : settings.Children).Contains(from),
         StreamBatch or StreamRefused => (from == settings.Parent && !from.IsNone) || _validators.Contains(from),
         SnapshotProgress => _subscribers.Contains(from) || _validators.Contains(from),

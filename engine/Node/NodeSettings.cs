@@ -95,14 +95,21 @@ public sealed record NodeSettings
     /// all nodes; 0 where no log can hold such batches, as in a simulation.</summary>
     public long IncarnationFloor { get; init; }
 
-    /// <summary>The initial members.</summary>
+    /// <summary>Whether <see cref="Validators"/> may be longer than at the last start, and name validators that are not members although
+    /// <see cref="Joining"/> does not say so. True for nodes that an operator starts.</summary>
+    public bool MayGrow { get; init; }
+
+    /// <summary>The initial members. Once the founders are known they are the voters, whatever the scenario lists by now.</summary>
     public MemberConfiguration Configuration
     {
         get
         {
             NodeId[] members = [.. Validators.Except(Joining)];
             NodeId[] voters = [.. Replica.Protocol.Voters(members)];
-            return new MemberConfiguration(voters, members.Except(voters), Replica.Quorum, DiskGeneration.NumberOf);
+            NodeId[] learners = [.. members.Except(voters)];
+            if (DiskGeneration.Founders is [_, ..] founders)
+                voters = [.. founders.Select(f => f.Node)];
+            return new MemberConfiguration(voters, learners, Replica.Quorum, DiskGeneration.NumberOf);
         }
     }
 

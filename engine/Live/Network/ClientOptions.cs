@@ -8,7 +8,7 @@ public sealed record ClientOptions
     /// <summary>Name of the cluster. The node must belong to it.</summary>
     public required string Cluster { get; init; }
 
-    /// <summary>SHA-256 of the resolved scenario. The node must run the same one.</summary>
+    /// <summary>Digest of the <see cref="Agreement.NetworkTerms"/>. The node must have the same one.</summary>
     public required ReadOnlyMemory<byte> ScenarioDigest { get; init; }
 
     /// <summary>Maximum bytes passed to the socket at once.</summary>

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Node.Ports;
@@ -142,16 +143,17 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         byte[] challenge = Handshake.WriteChallenge();
         await Handshake.SendAsync(transport, challenge).ConfigureAwait(false);
         challenge = Handshake.ContentOf(challenge);
-        (RefusalKind outcome, string text) = greeting.Version != Handshake.Version
-            ? (RefusalKind.Version, $"it uses version {greeting.Version} of the transport; expected {Handshake.Version}")
+        bool isTooOld = greeting.Version < Handshake.FirstVersion;
+        (RefusalKind outcome, string text) = isTooOld
+            ? (RefusalKind.Version, $"it {Handshake.TooOld(greeting.Version)}")
             : options.Secret.IsProven(
                 await Handshake.ReceiveAsync(transport).ConfigureAwait(false), ProvingSide.Dialling, received, challenge)
                 ? Judge(greeting, certificate)
                 : (RefusalKind.Secret, "it does not prove that it knows the secret of the cluster; expected the same `live.secret`");
         certificate?.Dispose();
-        if (outcome != RefusalKind.Version)
+        if (!isTooOld)
         {
-            byte[] answer = Handshake.Write(AnswerOf(outcome, text));
+            byte[] answer = Handshake.Write(AnswerOf(outcome, text, VersionsFor(greeting)));
             await Handshake.SendAsync(transport, answer).ConfigureAwait(false);
             if (outcome == RefusalKind.None)
             {
@@ -161,15 +163,23 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             }
         }
         await DrainAsync(transport, socket).ConfigureAwait(false);
-        throw new ConnectionException(outcome, text + Handshake.ReleaseNote(greeting.Release));
+        throw new ConnectionException(outcome, isTooOld ? text : text + Handshake.ReleaseNote(greeting.Release));
     }
 
-    private GreetingAnswer AnswerOf(RefusalKind outcome, string text) => outcome == RefusalKind.Secret
+    private GreetingAnswer AnswerOf(RefusalKind outcome, string text, VersionRange versions) => outcome == RefusalKind.Secret
         ? new GreetingAnswer(
             Handshake.Version, outcome, NodeId.None, 0, 1, new byte[SocketNetworkOptions.DigestSize], "", "") { Release = "" }
         : new GreetingAnswer(
-            Handshake.Version, outcome, options.Self, options.Incarnation, options.Window.Bytes,
-            options.ScenarioDigest, options.Cluster, text);
+            (ushort)versions.Newest, outcome, options.Self, options.Incarnation, options.Window.Bytes,
+            options.ScenarioDigest, options.Cluster, text)
+        {
+            Oldest = (ushort)versions.Oldest,
+        };
+
+    /// <summary>Clients read neither log nor state, so what the network has promised does not bind them.</summary>
+    private VersionRange VersionsFor(in Greeting greeting) => greeting.Kind == ConnectionKind.Client
+        ? options.Versions with { Oldest = VersionRange.OfRelease.Oldest }
+        : options.Versions;
 
     /// <summary>Stops sending and waits until the other side closes. Closing while data of the other side is unread would reset the
     /// connection, and the answer could be lost.</summary>
@@ -192,10 +202,10 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             return (RefusalKind.Certificate, $"the certificate of {who} is not accepted: {error}");
         if (greeting.Cluster != options.Cluster)
             return (RefusalKind.Cluster, $"{who} belongs to cluster '{greeting.Cluster}'; expected '{options.Cluster}'");
+        if (VersionsFor(greeting) is var versions && versions.SharedWith(greeting.Versions) is null)
+            return (RefusalKind.Version, $"{who} {versions.Against(greeting.Versions)}");
         if (!greeting.Digest.Span.SequenceEqual(options.ScenarioDigest.Span))
-            return (RefusalKind.Scenario,
-                $"{who} runs another scenario (digest {Convert.ToHexStringLower(options.ScenarioDigest.Span[..4])}.. here, "
-                + $"{Convert.ToHexStringLower(greeting.Digest.Span[..4])}.. there): start both with the same file and slowdown");
+            return (RefusalKind.Scenario, $"{who} {NetworkTerms.Difference(options.ScenarioDigest, greeting.Digest)}");
         if (greeting.Receiver != options.Self && !(greeting.Kind == ConnectionKind.Client && greeting.Receiver.IsNone))
             return (RefusalKind.WrongNode, $"{who} expects {greeting.Receiver} here; this is {options.Self}");
         if (greeting.Kind == ConnectionKind.Client)
@@ -226,7 +236,8 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         else
         {
             var trafficClass = (TrafficClass)greeting.Lane;
-            using FramedConnection connection = network.Incoming(transport, greeting.Sender, trafficClass, window);
+            int version = Math.Min(options.Versions.Newest, greeting.Version);
+            using FramedConnection connection = network.Incoming(transport, greeting.Sender, trafficClass, window, version);
             network.Reached(greeting.Sender);
             why = await _known.RunAsync(connection, (greeting.Sender, trafficClass), connection.RunAsync).ConfigureAwait(false);
             // The peer may wait for credit on a lane that no longer exists here. A new connection makes it check its lanes.

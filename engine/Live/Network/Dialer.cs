@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Recovery;
 
 namespace Aurigraph.Live.Network;
@@ -65,10 +66,8 @@ internal static class Dialer
         await Handshake.SendAsync(transport, sent).ConfigureAwait(false);
         sent = Handshake.ContentOf(sent);
         byte[] challenge = await Handshake.ReceiveAsync(transport).ConfigureAwait(false);
-        if (Handshake.VersionOf(challenge) is var version and not Handshake.Version)
-            throw new ConnectionException(RefusalKind.Version,
-                $"{Name(address, greeting)} uses another version of the transport ({greeting.Version} here, {version} there): "
-                + "install the same release on both");
+        if (Handshake.VersionOf(challenge) is var version and < Handshake.FirstVersion)
+            throw new ConnectionException(RefusalKind.Version, $"{Name(address, greeting)} {Handshake.TooOld(version)}");
         byte[] proof = secret.Prove(ProvingSide.Dialling, sent, challenge);
         await Handshake.SendAsync(transport, Handshake.WriteProof(proof)).ConfigureAwait(false);
         byte[] received = await Handshake.ReceiveAsync(transport).ConfigureAwait(false);
@@ -94,13 +93,12 @@ internal static class Dialer
         return answer.Outcome switch
         {
             RefusalKind.Secret => $"{who} has another secret of the cluster, or this side has none: give both the same `live.secret`",
-            RefusalKind.UnknownNode => $"{who} does not know {greeting.Sender}: start both with the same file",
+            RefusalKind.UnknownNode => $"{who} does not know {greeting.Sender}: restart it with a file that has this node",
+            RefusalKind.Version => $"{who} {greeting.Versions.Against(answer.Versions)}",
             RefusalKind.Cluster =>
                 $"{who} belongs to another cluster ('{greeting.Cluster}' here, '{answer.Cluster}' there): "
                 + "correct the address or the name of the cluster",
-            RefusalKind.Scenario =>
-                $"{who} runs another scenario (digest {Short(greeting.Digest)} here, {Short(answer.Digest)} there): "
-                + "start both with the same file and slowdown",
+            RefusalKind.Scenario => $"{who} {NetworkTerms.Difference(greeting.Digest, answer.Digest)}",
             RefusalKind.WrongNode => $"{who} is {answer.Node}: correct the address of {greeting.Receiver}",
             RefusalKind.Certificate => $"{who} does not accept this side's certificate: {answer.Text}",
             RefusalKind.TooMany => $"{who} has no room for more connections: close some, or raise its limit",
@@ -108,6 +106,4 @@ internal static class Dialer
             _ => $"{who} refuses the connection ({answer.Outcome}): {answer.Text}",
         };
     }
-
-    private static string Short(ReadOnlyMemory<byte> digest) => $"{Convert.ToHexStringLower(digest.Span[..4])}..";
 }

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
+using Aurigraph.Experiment;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Network;
@@ -10,17 +11,19 @@ namespace Aurigraph.Live.Network;
 /// side proves that it knows the secret of the cluster. Only then does the listening side answer who it is and whether it accepts the
 /// connection, and proves that it knows the secret too.</para>
 /// <para>Greeting: magic (4 bytes), length of the rest (2), version (2), kind (1), lane (1), sender (4), expected node (4), incarnation
-/// (8), window (8), scenario digest (32), cluster name with its length (1), challenge (32).</para>
+/// (8), window (8), scenario digest (32), cluster name with its length (1), challenge (32), oldest version (2).</para>
 /// <para>Challenge: magic (4), length of the rest (2), version (2), random bytes (32). Proof: magic (4), length of the rest (2), HMAC
 /// (32).</para>
 /// <para>Answer: magic (4), length of the rest (2), version (2), outcome (1), node (4), incarnation (8), window (8), scenario digest (32),
-/// cluster name with its length (1), text with its length (2).</para>
+/// cluster name with its length (1), text with its length (2), oldest version (2).</para>
+/// <para>The first version is the newest that a side speaks. A connection uses the newest that both speak. This layout must never change,
+/// so that any two releases can name each other in a refusal.</para>
 /// <para>Greeting and answer may end with the release and its length (1). Readers ignore what follows the fields that they know, and the
 /// proofs cover all bytes, so a field at the end needs no new version.</para></summary>
 internal static class Handshake
 {
-    /// <summary>Version of the transport.</summary>
-    public const ushort Version = 2;
+    /// <summary>The first version with this layout. Of an earlier one, only the number can be read.</summary>
+    public const ushort FirstVersion = 3;
 
     public const int MaxClusterBytes = 64;
     public const int HeaderSize = 6;
@@ -32,6 +35,9 @@ internal static class Handshake
 
     /// <summary>Maximum characters of a text. Each has at most three bytes.</summary>
     private const int MaxText = 400;
+
+    /// <summary>The newest protocol version of this release.</summary>
+    public static ushort Version => (ushort)ProtocolVersions.Newest;
 
     public static byte[] Write(in Greeting greeting)
     {
@@ -47,6 +53,7 @@ internal static class Handshake
         at.Bytes(greeting.Digest.Span);
         at.Text8(greeting.Cluster);
         at.Bytes(greeting.Challenge.Span);
+        at.UInt16(greeting.Oldest);
         at.Text8(greeting.Release);
         return Finish(bytes, at.Position);
     }
@@ -63,6 +70,7 @@ internal static class Handshake
         at.Bytes(answer.Digest.Span);
         at.Text8(answer.Cluster);
         at.Text16(answer.Text.Length > MaxText ? answer.Text[..MaxText] : answer.Text);
+        at.UInt16(answer.Oldest);
         at.Text8(answer.Release);
         return Finish(bytes, at.Position);
     }
@@ -90,29 +98,38 @@ internal static class Handshake
     /// <summary>Returns the content of a message that <c>Write</c> made, as the other side receives it.</summary>
     public static byte[] ContentOf(byte[] message) => message[HeaderSize..];
 
-    /// <summary>Returns the version of a challenge or answer, which is all that is known of those of other versions.</summary>
+    /// <summary>Returns the version of a challenge.</summary>
     public static ushort VersionOf(ReadOnlySpan<byte> rest) => new Reader(rest).UInt16();
 
     public static Greeting ReadGreeting(ReadOnlySpan<byte> rest)
     {
         var at = new Reader(rest);
         ushort version = at.UInt16();
-        if (version != Version)
+        if (version < FirstVersion)
             return new Greeting(version, default, default, default, default, default, default, default, "", default);
         return new Greeting(version, (ConnectionKind)at.Byte(), at.Byte(), at.Node(), at.Node(), at.Int64(), at.Window(),
-            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Bytes(ClusterSecret.Size)) { Release = at.Release() };
+            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Bytes(ClusterSecret.Size))
+        {
+            Oldest = at.UInt16(),
+            Release = at.Release(),
+        };
     }
 
     public static GreetingAnswer ReadAnswer(ReadOnlySpan<byte> rest)
     {
         var at = new Reader(rest);
         return new GreetingAnswer(at.UInt16(), (RefusalKind)at.Byte(), at.Node(), at.Int64(), at.Window(),
-            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Text16()) { Release = at.Release() };
+            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Text16()) { Oldest = at.UInt16(), Release = at.Release() };
     }
 
     /// <summary>Returns the end of a message that names the release of the other side; empty if it is this one, or not known.</summary>
     public static string ReleaseNote(string other) =>
         other.Length == 0 || other == ProgramRelease.Text ? "" : $"; the release is {ProgramRelease.Text} here, {other} there";
+
+    /// <summary>Describes a side below <see cref="FirstVersion"/>, as a clause with a remedy. Such a side tells no release.</summary>
+    public static string TooOld(ushort version) =>
+        $"speaks protocol version {version}, as releases up to 0.1.0 do, and cannot work with release {ProgramRelease.Text}: "
+        + "stop all nodes, then start all with the newer release";
 
     /// <summary>Receives a greeting or answer and returns it without its header.</summary>
     /// <exception cref="ConnectionException">The other side sent something else, or closed the connection.</exception>

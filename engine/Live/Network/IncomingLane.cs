@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
@@ -9,10 +10,15 @@ namespace Aurigraph.Live.Network;
 internal sealed class IncomingLane(
     NodeId peer, NodeId self, TrafficClass trafficClass, int maxFrame, LaneTally tally, IArrivals arrivals) : IFrameSink
 {
+    /// <summary>Receives notices; null if the version of the lane has none, so that they are invalid frames.</summary>
+    public Action<PeerNotice>? Noticed { get; init; }
+
     /// <inheritdoc/>
     public int LengthOf(ReadOnlySpan<byte> start)
     {
         int announced = BinaryPrimitives.ReadInt32LittleEndian(start);
+        if (IsNotice(start))
+            return PeerNotice.Checked(announced);
         if (announced > maxFrame)
             throw new ConnectionException(RefusalKind.Oversize,
                 $"a frame of {announced} bytes was announced; expected at most {maxFrame}: run the same scenario on both nodes");
@@ -29,6 +35,13 @@ internal sealed class IncomingLane(
     /// <inheritdoc/>
     public void Take(ReadOnlyMemory<byte> frame, bool isOwned, CreditLedger ledger, long early)
     {
+        if (IsNotice(frame.Span))
+        {
+            Noticed!(PeerNotice.Read(frame.Span[ClientConnection.FrameHeader..]));
+            tally.Received(frame.Length);
+            ledger.Delivered(frame.Length, early);
+            return;
+        }
         WireEnvelope envelope = Decode(frame, !isOwned);
         if (envelope.From != peer || envelope.To != self)
             throw new ConnectionException(RefusalKind.Frame,
@@ -36,6 +49,8 @@ internal sealed class IncomingLane(
         tally.Received(frame.Length);
         arrivals.Arrived(new Arrival(peer, envelope.Message, trafficClass, ledger, frame.Length, early));
     }
+
+    private bool IsNotice(ReadOnlySpan<byte> frame) => Noticed is not null && frame[4] == PeerNotice.FrameType;
 
     private static WireEnvelope Decode(ReadOnlyMemory<byte> frame, bool copyBodies)
     {

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -64,6 +65,9 @@ internal sealed class PeerLane
         return result;
     }
 
+    /// <summary>Sends a notice. The lane must be up, with a version that has notices.</summary>
+    public SendResult Send(PeerNotice notice) => _queue.Add(PeerNotice.FrameType, notice.ToPayload());
+
     /// <summary>Starts to connect. Further calls have no effect.</summary>
     public void Start()
     {
@@ -125,9 +129,13 @@ internal sealed class PeerLane
     private async Task ConnectAndRunAsync(CancellationToken stop)
     {
         EndPoint address = _network.AddressOf(_peer);
+        VersionRange versions = _options.Versions;
         var greeting = new Greeting(
-            Handshake.Version, ConnectionKind.Peer, (byte)_class, _options.Self, _peer, _options.Incarnation,
-            _options.Window.Bytes, _options.ScenarioDigest, _options.Cluster, Handshake.NewChallenge());
+            (ushort)versions.Newest, ConnectionKind.Peer, (byte)_class, _options.Self, _peer, _options.Incarnation,
+            _options.Window.Bytes, _options.ScenarioDigest, _options.Cluster, Handshake.NewChallenge())
+        {
+            Oldest = (ushort)versions.Oldest,
+        };
         (ITransport transport, GreetingAnswer answer) = await Dialer.ConnectAsync(
             address, greeting, _options.Secret, _options.Security, _options.HandshakeTimeout, _options.ElectionTimeout, _redial,
             _options.Time, stop).ConfigureAwait(false);
@@ -142,8 +150,11 @@ internal sealed class PeerLane
         Volatile.Write(ref _connection, connection);
         _lastReport = null;
         _backOff.Reset();
-        _network.Log(new PeerConnected(
-            _peer, _class, $"the {_class} lane to {_peer} at {address} is up{Handshake.ReleaseNote(answer.Release)}"));
+        int version = Math.Min(versions.Newest, answer.Version);
+        NetworkAgreement? agreement = _class == TrafficClass.Control ? _options.Agreement : null;
+        agreement?.LaneUp(_peer, version);
+        _network.Log(new PeerConnected(_peer, _class, $"the {_class} lane to {_peer} at {address} is up"
+            + $"{(version < Handshake.Version ? $" with protocol version {version}" : "")}{Handshake.ReleaseNote(answer.Release)}"));
         Exception? why = null;
         try
         {
@@ -152,6 +163,7 @@ internal sealed class PeerLane
         finally
         {
             Volatile.Write(ref _connection, null);
+            agreement?.LaneDown(_peer);
         }
         string reason = transport is StallGuard { HasGivenUp: true } || StallGuard.IsSilence(why)
             ? "its packets get no answer"

@@ -6,7 +6,7 @@ public enum RefusalKind
     /// <summary>Not refused.</summary>
     None = 0,
 
-    /// <summary>The other side uses another version of the transport.</summary>
+    /// <summary>The other side shares no protocol version with this one.</summary>
     Version = 1,
 
     /// <summary>The other side belongs to another cluster.</summary>

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -20,7 +22,9 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly ConcurrentDictionary<NodeId, PeerLane[]> _lanes = new();
     private readonly ConcurrentDictionary<NodeId, EndPoint> _addresses;
+    private readonly ConcurrentDictionary<NodeId, bool> _strangers = new();
     private Task _accepting = Task.CompletedTask;
+    private Task _agreeing = Task.CompletedTask;
 
     /// <summary>Configures a node's network. <see cref="Start"/> opens it.</summary>
     /// <param name="options">The node, its address and its limits.</param>
@@ -47,6 +51,9 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
         [.. _lanes.OrderBy(l => l.Key).SelectMany(l => l.Value).Select(l => l.Count())],
         _listener.Refusals, _listener.UnknownCount, _listener.KnownCount);
 
+    /// <summary>The protocol versions of the node; null if it agrees on none with its peers.</summary>
+    public ProtocolStatus? Protocol => _options.Agreement?.Status;
+
     /// <summary>The pace of the lanes whose peers do not answer.</summary>
     internal RedialPace SilencePace { get; }
 
@@ -59,6 +66,8 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     {
         _listener.Listen();
         _accepting = WatchAsync(_listener.AcceptAsync, "Accepting connections");
+        if (_options.Agreement is { } agreement)
+            _agreeing = WatchAsync(stop => agreement.RunAsync(Tell, _options.Time, stop), "Agreeing on versions");
     }
 
     /// <summary>Sets the address of a peer, from the next connection on.</summary>
@@ -85,7 +94,13 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass)
     {
         ArgumentNullException.ThrowIfNull(message);
-        return LanesTo(to)[(int)trafficClass].Send(message);
+        if (_options.Agreement is null || IsKnown(to) || to == _options.Self || to.IsNone)
+            return LanesTo(to)[(int)trafficClass].Send(message);
+        // The network has grown, and this node was started with a file from before. It learns of the new nodes from the log.
+        if (_strangers.TryAdd(to, true))
+            Log(new PeerRefused(to, trafficClass, RefusalKind.UnknownNode,
+                $"the network has a node {to}, but the scenario of this node has not: restart this node with the current file"));
+        return SendResult.Accepted;
     }
 
     /// <summary>Closes all connections. Messages in progress are lost.</summary>
@@ -94,6 +109,7 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
         await _stop.CancelAsync().ConfigureAwait(false);
         await _listener.DisposeAsync().ConfigureAwait(false);
         await _accepting.ConfigureAwait(false);
+        await _agreeing.ConfigureAwait(false);
         await Task.WhenAll(_lanes.Values.SelectMany(l => l).Select(l => l.Completion)).ConfigureAwait(false);
         _stop.Dispose();
     }
@@ -122,11 +138,14 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     internal void Drained(NodeId peer, TrafficClass trafficClass) => _arrivals.Drained(peer, trafficClass);
 
     /// <summary>Creates the receiving end of a peer's lane.</summary>
-    internal FramedConnection Incoming(ITransport transport, NodeId peer, TrafficClass trafficClass, long window)
+    internal FramedConnection Incoming(ITransport transport, NodeId peer, TrafficClass trafficClass, long window, int version)
     {
         var limits = new LaneLimits(_options.Chunk.Bytes, window, _options.PeerBuffer.Bytes, (int)_options.MaxFrameOf(trafficClass).Bytes);
         LaneTally tally = _lanes.GetOrAdd(peer, NewLanes)[(int)trafficClass].Tally;
-        var sink = new IncomingLane(peer, _options.Self, trafficClass, limits.MaxFrame, tally, _arrivals);
+        var sink = new IncomingLane(peer, _options.Self, trafficClass, limits.MaxFrame, tally, _arrivals)
+        {
+            Noticed = version >= ProtocolVersions.WithNotices ? notice => _options.Agreement?.Heard(peer, notice) : null,
+        };
         // Only credits go back, and they do not wait behind bodies.
         ITransport shaped = _options.Shaped(transport, peer, TrafficClass.Control);
         return new FramedConnection(shaped, new SendQueue(0), sink, limits, ControlBuffer, null);
@@ -151,6 +170,8 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
             Log(new NetworkFailed(failure, $"{what} failed in {_options.Self}: {failure}"));
         }
     }
+
+    private SendResult Tell(NodeId peer, PeerNotice notice) => LanesTo(peer)[(int)TrafficClass.Control].Send(notice);
 
     private PeerLane[] LanesTo(NodeId to)
     {

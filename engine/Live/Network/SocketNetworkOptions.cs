@@ -1,4 +1,5 @@
 using System.Net;
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Threads;
 using Aurigraph.NetworkModels;
@@ -25,7 +26,7 @@ public sealed record SocketNetworkOptions
     /// <summary>Name of the cluster, 1 to 64 bytes in UTF-8. Nodes and clients of other clusters are refused.</summary>
     public required string Cluster { get; init; }
 
-    /// <summary>SHA-256 of the resolved scenario. Nodes and clients with another scenario are refused.</summary>
+    /// <summary>Digest of the <see cref="NetworkTerms"/>. Nodes and clients with another one are refused.</summary>
     public required ReadOnlyMemory<byte> ScenarioDigest { get; init; }
 
     /// <summary>Tells this start of the node from others.</summary>
@@ -76,6 +77,12 @@ public sealed record SocketNetworkOptions
 
     /// <summary>Rules that slow down connections to peers; null if no faults are injected.</summary>
     public PathRules? Rules { get; init; }
+
+    /// <summary>Agrees on versions and validators with the peers; null for a network that only carries messages.</summary>
+    internal NetworkAgreement? Agreement { get; init; }
+
+    /// <summary>The protocol versions that the node speaks with peers now.</summary>
+    internal VersionRange Versions => Agreement?.Range ?? VersionRange.OfRelease;
 
     /// <summary>The loop that reads incoming connections; null to read them on the thread pool.</summary>
     internal EventLoop? Loop { get; init; }

@@ -1,3 +1,4 @@
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
@@ -149,6 +150,9 @@ public sealed record NodeReading
 
     /// <summary>Members that are up, according to the cluster.</summary>
     public required IReadOnlyList<NodeId> Up { get; init; }
+
+    /// <summary>The protocol versions that it speaks, and that its network uses.</summary>
+    public ProtocolStatus? Protocol { get; init; }
 
     /// <summary>Whether the node can serve: it knows a leader, has applied what it knew to be committed a second ago and, if it is a
     /// validator, is a voter.</summary>

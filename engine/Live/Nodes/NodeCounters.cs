@@ -31,6 +31,7 @@ internal sealed class NodeCounters(
             Store = StoreUsed(),
             Unreachable = membership.Unreachable,
             Up = membership.Up,
+            Protocol = network.Protocol,
         };
     }
 

@@ -9,8 +9,7 @@ public sealed record NodeHostOptions
     /// <summary>The scenario.</summary>
     public required ExperimentDefinition Experiment { get; init; }
 
-    /// <summary>SHA-256 of the resolved scenario without its section <c>live</c>. Nodes only connect to nodes with the same
-    /// digest.</summary>
+    /// <summary>Digest of the settings that must be equal in a network. Nodes only connect to nodes with the same digest.</summary>
     public required ReadOnlyMemory<byte> Digest { get; init; }
 
     /// <summary>The nodes that may run in the process; at least one.</summary>

@@ -131,6 +131,9 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
             case SetVoters wanted:
                 _members.SetTargetVoters(wanted.Voters);
                 break;
+            case AdmitValidators admitted:
+                _members.Admit([.. _settings.Validators.Take(admitted.Count)]);
+                break;
             case HandOver order when _core.IsLeading:
                 _core.HandOver(order.To);
                 break;

@@ -51,6 +51,7 @@ internal sealed class OriginActor : UntypedActor
         {
             CreditDelay = settings.Origin.CreditDelay,
             Slowdown = settings.Slowdown,
+            RuleAmongCreditors = settings.MayGrow ? settings.Replica.Quorum : null,
         };
         _retransmission = new RetransmissionTimer(
             Duration.Min(Duration.FromSeconds(1) * settings.Slowdown, settings.Replica.ElectionTimeoutMin), settings.Slowdown);

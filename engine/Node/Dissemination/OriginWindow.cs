@@ -51,6 +51,10 @@ internal sealed class OriginWindow
     /// <summary>The factor of a scale model, which stretches the time-outs; at least 1.</summary>
     public double Slowdown { get; init; } = 1;
 
+    /// <summary>If set, the quorum follows by this rule from the validators that have ever credited. Validators that wait to be added
+    /// credit nothing, and must not stop the node. This only paces the node: the consensus core decides what is committed.</summary>
+    public QuorumRule? RuleAmongCreditors { get; init; }
+
     /// <summary>Bytes not yet released by a quorum.</summary>
     public long InFlight => _total - _released;
 
@@ -131,10 +135,13 @@ internal sealed class OriginWindow
 
     private bool IsCreditedByQuorum(long sequence)
     {
-        int validators = 0;
+        int validators = 0, creditors = 0;
         foreach (long credited in _creditedSequences)
+        {
             validators += credited >= sequence ? 1 : 0;
-        return validators >= _quorum;
+            creditors += credited > 0 ? 1 : 0;
+        }
+        return validators >= (RuleAmongCreditors?.Size(creditors) ?? _quorum);
     }
 
     /// <summary>Drops cumulative sums that are no longer needed: those before the last sequence that all validators except laggards have

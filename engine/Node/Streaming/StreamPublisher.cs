@@ -75,7 +75,10 @@ internal sealed class StreamPublisher(
             _subscribers.Remove(node);
             return;
         }
-        if (core.IsLeading && settings.Validators.Count > 1)
+        // A validator that waits to be added gets no entries. Without an answer, the subscriber tries the next one.
+        if (settings.MayGrow && !core.Configuration.Contains(settings.Self))
+            return;
+        if (core.IsLeading && (settings.MayGrow ? core.Configuration.Members.Count : settings.Validators.Count) > 1)
         {
             link.Send(node, new StreamRefused(core.Term, settings.Self), TrafficClass.Control);
             return;
@@ -89,7 +92,7 @@ internal sealed class StreamPublisher(
     /// <summary>Sends all subscribers away, because this validator now leads.</summary>
     public void Close(Term term, NodeId leader)
     {
-        if (settings.Validators.Count == 1)
+        if ((settings.MayGrow ? core.Configuration.Members.Count : settings.Validators.Count) == 1)
             return;
         foreach (Subscriber subscriber in _subscribers.Values)
             link.Send(subscriber.Node, new StreamRefused(term, leader), TrafficClass.Control);

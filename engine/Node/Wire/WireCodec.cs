@@ -18,7 +18,8 @@ namespace Aurigraph.Node.Wire;
 /// only on request. The state of a snapshot and its configuration of members are part of the snapshot's own bytes.</para></summary>
 public static partial class WireCodec
 {
-    /// <summary>The version that this codec writes, and the only one that it reads.</summary>
+    /// <summary>The version of the layout of frames. What a node may send in them follows from the protocol version, on which the two
+    /// sides of a connection agree in their handshake.</summary>
     public const byte Version = 2;
 
     internal const int ChecksumAt = 14;

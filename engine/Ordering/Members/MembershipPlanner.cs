@@ -28,6 +28,7 @@ public sealed class MembershipPlanner(
 
     // The disk generations that validators announced, and when.
     private readonly SortedDictionary<NodeId, (long Generation, VirtualTime At)> _announced = [];
+    private IReadOnlyList<NodeId> _admitted = [];
     private MembershipStatus? _membershipStatus;
     private bool _isRenewing;
     private int _transferTarget;
@@ -44,6 +45,14 @@ public sealed class MembershipPlanner(
     public void SetTargetVoters(IReadOnlyList<NodeId> voters)
     {
         TargetVoters = voters;
+        ProposeNext();
+    }
+
+    /// <summary>Allows validators to become members once they announce themselves, unless a set of voters is requested. Removes
+    /// nobody.</summary>
+    public void Admit(IReadOnlyList<NodeId> validators)
+    {
+        _admitted = validators;
         ProposeNext();
     }
 
@@ -156,14 +165,14 @@ public sealed class MembershipPlanner(
     }
 
     /// <summary>Returns the changes that are needed, the next one first. Validators with a new disk generation come first, because until
-    /// they vote the cluster tolerates fewer failures. Then come the requested voters; if none were requested, all members become
-    /// voters.</summary>
+    /// they vote the cluster tolerates fewer failures. Then come the requested voters; if none were requested, all members and then the
+    /// admitted validators become voters.</summary>
     private IEnumerable<MemberChange> Changes()
     {
         MemberConfiguration members = core.Configuration;
         if (NextRejoin(members) is { } back)
             yield return back;
-        foreach (NodeId node in TargetVoters.Count > 0 ? TargetVoters : members.Learners)
+        foreach (NodeId node in TargetVoters.Count > 0 ? TargetVoters : members.Learners.Union(_admitted))
         {
             if (members.IsLearner(node))
                 yield return new MemberChange(MemberChangeKind.AddVoter, node, members.DiskGenerationOf(node));

@@ -1,3 +1,4 @@
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Runs;
@@ -67,7 +68,7 @@ public sealed record NodeProcess
     {
         // Without a parent process, no validator joins later.
         Experiment = Parent is null ? Scenario.Experiment with { Faults = [] } : Scenario.Experiment,
-        Digest = ScenarioDigest.Of(Scenario.Reading.ResolvedYaml),
+        Digest = NetworkTerms.DigestOf(Scenario.Experiment),
         Nodes = Nodes,
         DataFolder = node => FolderOf(DataFolder, node),
         JournalFolder = JournalFolder is { } journals ? node => FolderOf(journals, node) : null,

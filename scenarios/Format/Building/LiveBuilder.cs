@@ -28,6 +28,7 @@ internal static class LiveBuilder
                 : null,
             Secret = live.GetOr(LiveKeys.Secret, null),
             Token = live.GetOr(LiveKeys.Token, null),
+            ProtocolVersion = live.TryGet(LiveKeys.ProtocolVersion, out int version) ? version : null,
             Services = Services(live),
         };
     }

@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Shapes;
 
 namespace Aurigraph.Scenarios.Keys;
@@ -39,6 +40,11 @@ internal static class LiveKeys
     public static readonly Key<string> Token = new("token", TextShape.File,
         "File with the token that HTTP clients need to submit transactions.") { DefaultNote = "none: everybody who can connect" };
 
+    public static readonly Key<int> ProtocolVersion = new("protocolVersion",
+        Quantities.Integer.Between(ProtocolVersions.Oldest, ProtocolVersions.Newest),
+        "Newest protocol version that a node speaks. While one node is held at a version, its network uses nothing newer, so that an " +
+        "upgrade can be taken back.") { DefaultNote = "the newest of the release" };
+
     // These two have no fixed default, so that a resolved scenario holds them only if they are set.
     public static readonly Key<bool> EmulateNetwork = new("emulateNetwork", new SwitchShape(),
         "Whether the connections of a live run get the latency, bandwidth and loss of `network`.") { DefaultNote = "`false`" };
@@ -50,10 +56,10 @@ internal static class LiveKeys
     public static readonly IReadOnlyList<Key> OfConnections = [Cluster, Listen, BasePort, Addresses, Tls, Secret, Token];
 
     public static readonly GroupShape Group = new("the live group", Cluster, Listen, BasePort, CoreShare, EmulateNetwork, Slowdown,
-        Addresses, Tls, Secret, Token, ServiceKeys.Postgres, ServiceKeys.Redis, ServiceKeys.Jaeger, ServiceKeys.GrpcPort)
+        Addresses, Tls, Secret, Token, ProtocolVersion, ServiceKeys.Postgres, ServiceKeys.Redis, ServiceKeys.Jaeger, ServiceKeys.GrpcPort)
     {
         // Written defaults would fix the ports of a resolved scenario that leaves them open.
-        Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown) || ServiceKeys.All.Any(live.IsWritten))
-            || OfConnections.Any(live.IsWritten),
+        Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown) || live.Has(ProtocolVersion)
+            || ServiceKeys.All.Any(live.IsWritten)) || OfConnections.Any(live.IsWritten),
     };
 }

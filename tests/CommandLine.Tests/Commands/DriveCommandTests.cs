@@ -51,8 +51,9 @@ public sealed class DriveCommandTests : IDisposable
         await using (node)
         {
             CommandOutcome outcome = (await _folder.RunAsync("drive", "alone.yaml", "--target", $"127.0.0.1:{port}", "--set",
-                "batching.maxDelay=20ms")).Exits(ExitCode.Usage);
+                "workload.transactionSize=300B")).Exits(ExitCode.Usage);
 
+            Assert.Contains("which differs in the size of transactions", outcome.Error, StringComparison.Ordinal);
             Assert.Contains($"--target: validator-1 at 127.0.0.1:{port} runs another scenario", outcome.Error, StringComparison.Ordinal);
             Assert.DoesNotContain("results/alone-drive", _folder.Entries);
         }

@@ -92,6 +92,9 @@ internal sealed partial class CommandProcess : IDisposable
     /// <summary>Whether a line on standard error has contained a text so far.</summary>
     public bool HasSaid(string text) => _errorLines.Any(line => line.Contains(text, StringComparison.Ordinal));
 
+    /// <summary>The last lines on standard error so far.</summary>
+    public string LastSaid => string.Join('\n', _errorLines.TakeLast(8));
+
     /// <summary>Sends a signal by its short name.</summary>
     public Task SignalAsync(string name) => SendAsync("kill", $"-{name}", _process.Id.ToString());
 

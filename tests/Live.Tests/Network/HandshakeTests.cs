@@ -41,15 +41,39 @@ public sealed class HandshakeTests
     }
 
     [Fact]
-    public async Task A_peer_with_another_version_is_rejected()
+    public async Task A_peer_from_before_ranges_of_versions_is_rejected_with_the_remedy()
     {
         await using var pair = new Pair();
         using (Socket socket = RawSocket.Connect(pair.NetworkB))
         {
-            await socket.SendAsync(Handshake.Write(RawSocket.Greeting(pair.OptionsA, Pair.B) with { Version = 9 }));
+            await socket.SendAsync(Handshake.Write(RawSocket.Greeting(pair.OptionsA, Pair.B) with { Version = 2 }));
             Assert.True(await RawSocket.EndsAsync(socket));
         }
         await Wait.UntilAsync(() => pair.NetworkB.Counts.Refusals.GetValueOrDefault(RefusalKind.Version) == 1, "it is counted");
+        await Wait.UntilAsync(() => pair.Events.OfType<ConnectionRefused>().Any(), "it is logged");
+        Assert.EndsWith($"cannot work with release {ProgramRelease.Text}: stop all nodes, then start all with the newer release",
+            pair.Events.OfType<ConnectionRefused>().First().Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(0, RefusalKind.None)]
+    [InlineData(1, RefusalKind.Version)]
+    public async Task A_newer_peer_is_accepted_if_it_still_speaks_a_version_of_this_release(int gap, RefusalKind outcome)
+    {
+        await using var pair = new Pair();
+        ushort oldest = (ushort)(Handshake.Version + gap);
+        Greeting greeting = RawSocket.Greeting(pair.OptionsA, Pair.B) with { Oldest = oldest, Version = 99, Release = "9.0.0" };
+        using (Socket socket = RawSocket.Connect(pair.NetworkB))
+        {
+            GreetingAnswer answer = await RawSocket.GreetAsync(socket, greeting);
+            Assert.Equal((outcome, Handshake.Version), (answer.Outcome, answer.Version));
+        }
+        if (outcome == RefusalKind.None)
+            return;
+        await Wait.UntilAsync(() => pair.Events.OfType<ConnectionRefused>().Any(), "it is logged");
+        Assert.EndsWith($"{oldest} to 99 there): run this side with a release that speaks version {oldest}, and without a lower "
+            + $"`live.protocolVersion`; the release is {ProgramRelease.Text} here, 9.0.0 there",
+            pair.Events.OfType<ConnectionRefused>().First().Text, StringComparison.Ordinal);
     }
 
     [Fact]

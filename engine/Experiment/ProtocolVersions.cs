@@ -1,0 +1,16 @@
+namespace Aurigraph.Experiment;
+
+/// <summary>The versions of the protocol between nodes that this release speaks. A version names both what may be sent on a connection and
+/// what may enter the log and the state. Each release speaks the newest version of the release before it. docs/guide/upgrades.md lists
+/// what each version adds.</summary>
+public static class ProtocolVersions
+{
+    /// <summary>The first version in which nodes tell each other what they have agreed on.</summary>
+    public const int WithNotices = 4;
+
+    /// <summary>The oldest version that this release speaks.</summary>
+    public static int Oldest => 3;
+
+    /// <summary>The newest version that this release speaks.</summary>
+    public static int Newest => 4;
+}

@@ -1,0 +1,159 @@
+using System.Threading.Channels;
+using Aurigraph.Experiment;
+using Aurigraph.Node.Ports;
+using Aurigraph.Storage.Folders;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Network.Agreement;
+
+/// <summary>Carries out the <see cref="AgreementRules"/> for one node: stores its versions, and tells its peers. Thread-safe.</summary>
+internal sealed class NetworkAgreement
+{
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _gate = new();
+    private readonly Channel<bool> _changes =
+        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly HashSet<NodeId> _told = [];
+    private readonly AgreementRules _rules;
+    private readonly NodeId _self;
+    private readonly string _folder;
+    private readonly int _newest;
+    private readonly int _validators;
+    private readonly Action<int> _admit;
+    private readonly Action<string> _log;
+    private StoredVersions _stored;
+    private int _admitted;
+    private string? _lastFailure;
+
+    /// <summary>Reads what a node has agreed on so far.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="self">The node.</param>
+    /// <param name="folder">Its data folder, which must be open.</param>
+    /// <param name="admit">Learns how many validators all nodes know, whenever that changes.</param>
+    /// <param name="log">Receives log lines.</param>
+    /// <exception cref="DataFolderException">The node has promised a version that it would not speak now.</exception>
+    public NetworkAgreement(ExperimentDefinition experiment, NodeId self, string folder, Action<int> admit, Action<string> log)
+    {
+        (_self, _folder, _admit, _log) = (self, folder, admit, log);
+        _newest = experiment.Live.ProtocolVersion ?? ProtocolVersions.Newest;
+        _validators = experiment.Deployment.Nodes(NodeRole.Validator).Count();
+        _rules = new AgreementRules([.. experiment.Deployment.AllNodes.Where(n => n != self)], _newest, _validators);
+        _stored = StoredVersions.Read(folder) ?? new StoredVersions(ProtocolVersions.Oldest, ProtocolVersions.Oldest);
+        if (_stored.Promised > _newest)
+            throw new DataFolderException(FolderError.NewerFormat, folder,
+                $"the network has moved on to protocol version {_stored.Promised}, but this node would speak at most version {_newest}",
+                _stored.Promised > ProtocolVersions.Newest
+                    ? $"Use a newer release than {ProgramRelease.Text}"
+                    : "Remove `live.protocolVersion`; a network cannot go back");
+        _changes.Writer.TryWrite(true);
+    }
+
+    /// <summary>The versions that the node speaks with peers now.</summary>
+    public VersionRange Range
+    {
+        get
+        {
+            lock (_gate)
+                return new VersionRange(Math.Max(ProtocolVersions.Oldest, _stored.Promised), _newest);
+        }
+    }
+
+    /// <summary>The versions now, and who is waited for.</summary>
+    public ProtocolStatus Status
+    {
+        get
+        {
+            lock (_gate)
+                return new(Range.Oldest, _newest, _stored.State, _self.Role == NodeRole.Validator ? [.. _rules.Awaited(_stored)] : []);
+        }
+    }
+
+    /// <inheritdoc cref="AgreementRules.LaneUp"/>
+    public void LaneUp(NodeId peer, int version) => Change(() =>
+    {
+        _rules.LaneUp(peer, version);
+        _told.Remove(peer);
+    });
+
+    /// <inheritdoc cref="AgreementRules.LaneDown"/>
+    public void LaneDown(NodeId peer) => Change(() => _rules.LaneDown(peer));
+
+    /// <inheritdoc cref="AgreementRules.Heard"/>
+    public void Heard(NodeId peer, PeerNotice notice) => Change(() => _rules.Heard(peer, notice));
+
+    /// <summary>Acts on changes until it is stopped. It waits for the disk, so it must not run on the node's loop.</summary>
+    /// <param name="send">Sends a notice to a peer.</param>
+    /// <param name="time">Clock for the pause before another attempt.</param>
+    /// <param name="stop">Stops it.</param>
+    public async Task RunAsync(Func<NodeId, PeerNotice, SendResult> send, TimeProvider time, CancellationToken stop)
+    {
+        while (await _changes.Reader.ReadAsync(stop).ConfigureAwait(false))
+        {
+            while (!TryAdvance() || !TryTell(send))
+                await Task.Delay(RetryAfter, time, stop).ConfigureAwait(false);
+            Admit();
+        }
+    }
+
+    private void Change(Action change)
+    {
+        lock (_gate)
+            change();
+        _changes.Writer.TryWrite(true);
+    }
+
+    private bool TryAdvance()
+    {
+        StoredVersions next;
+        lock (_gate)
+            next = _rules.Next(_stored);
+        if (next == _stored)
+            return true;
+        try
+        {
+            next.Write(_folder);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            if (failure.Message != _lastFailure)
+                _log($"cannot record protocol version {next.Promised} in {_folder}, and keeps trying: {failure.Message}");
+            _lastFailure = failure.Message;
+            return false;
+        }
+        if (next.State > _stored.State)
+            _log($"all nodes speak protocol version {next.State}; the network uses it from now on, and cannot go back");
+        lock (_gate)
+        {
+            _stored = next;
+            _told.Clear();
+        }
+        return true;
+    }
+
+    private bool TryTell(Func<NodeId, PeerNotice, SendResult> send)
+    {
+        NodeId[] untold;
+        lock (_gate)
+        {
+            untold = [.. _rules.Connected.Where(c => c.Value >= ProtocolVersions.WithNotices).Select(c => c.Key).Except(_told)];
+            _told.UnionWith(untold);
+        }
+        var notice = new PeerNotice(_stored.Promised, _stored.State, _validators);
+        NodeId[] full = [.. untold.Where(peer => send(peer, notice) == SendResult.Full)];
+        lock (_gate)
+            _told.ExceptWith(full);
+        return full.Length == 0;
+    }
+
+    private void Admit()
+    {
+        int? known;
+        lock (_gate)
+            known = _rules.KnownValidators;
+        if (known is not { } count || count == _admitted)
+            return;
+        _admitted = count;
+        _admit(count);
+    }
+}

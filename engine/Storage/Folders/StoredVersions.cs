@@ -1,0 +1,40 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using Aurigraph.Storage.Segments;
+
+namespace Aurigraph.Storage.Folders;
+
+/// <summary>The protocol versions that a node has agreed on with its network, as its data folder keeps them. Neither ever falls.</summary>
+/// <param name="Promised">The node never again speaks a version below this one.</param>
+/// <param name="State">All nodes have promised this version, so log and state may hold what it adds. At most
+/// <paramref name="Promised"/>.</param>
+public readonly partial record struct StoredVersions(int Promised, int State)
+{
+    private const string FileName = "protocol";
+
+    /// <summary>Reads the versions of a data folder; null if the node has agreed on none.</summary>
+    /// <exception cref="DataFolderException">The file cannot be read.</exception>
+    public static StoredVersions? Read(string folder)
+    {
+        string file = Path.Combine(folder, FileName);
+        if (!File.Exists(file))
+            return null;
+        Match lines = Lines().Match(File.ReadAllText(file));
+        return lines.Success
+            ? new StoredVersions(Number(lines.Groups["promised"]), Number(lines.Groups["state"]))
+            : throw new DataFolderException(
+                FolderError.Unrecognised, file, "the protocol versions of the node cannot be read",
+                "Copy this file from the data folder of another node of the network");
+    }
+
+    /// <summary>Writes the versions into a data folder, durably.</summary>
+    /// <exception cref="IOException">The file cannot be written.</exception>
+    public void Write(string folder) => Durable.Replace(
+        Path.Combine(folder, FileName), Encoding.UTF8.GetBytes(FormattableString.Invariant($"promised: {Promised}\nstate: {State}\n")));
+
+    private static int Number(Group digits) => int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
+
+    [GeneratedRegex(@"\Apromised: (?<promised>[0-9]{1,4})\nstate: (?<state>[0-9]{1,4})\n")]
+    private static partial Regex Lines();
+}

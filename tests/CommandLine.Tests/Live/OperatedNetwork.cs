@@ -1,0 +1,195 @@
+using System.Diagnostics;
+using System.Net.Http;
+using System.Text.Json.Nodes;
+using Aurigraph.CommandLine.Tests.Running;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Load;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Time;
+using Aurigraph.Node.Transactions;
+using Aurigraph.Runs.Live;
+using Aurigraph.Runs.Tests;
+using Aurigraph.Scenarios;
+using Aurigraph.Storage.Audits;
+using Aurigraph.Units;
+
+namespace Aurigraph.CommandLine.Tests.Live;
+
+/// <summary>A network as an operator runs it: one process of <c>node</c> for each container, from changing files, under load.</summary>
+internal sealed class OperatedNetwork : IAsyncDisposable
+{
+    private const string Secret = "cluster.secret";
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
+
+    private readonly ScenarioFolder _folder = ScenarioFolder.With(Secret, string.Concat(Enumerable.Repeat("5a", 32)));
+    private readonly HttpClient _client = new(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.Zero });
+    private readonly Dictionary<string, CommandProcess> _running = [];
+    private readonly Dictionary<NodeId, int> _ports = [];
+    private readonly Dictionary<string, ScenarioReading> _files = [];
+    private readonly List<LoadDriver> _drivers = [];
+    private readonly int _firstPort;
+
+    /// <summary>Reserves the ports of at most this many nodes.</summary>
+    public OperatedNetwork(int nodes) => _firstPort = FreePorts.Find(nodes * LiveSettings.PortsPerNode)!.Value;
+
+    /// <summary>Transactions that were acknowledged so far.</summary>
+    public long Acknowledged => _drivers.Sum(d => d.Acknowledged.Count);
+
+    /// <summary>Writes a scenario in which nodes of earlier files keep their addresses, and returns its containers.</summary>
+    public IReadOnlyList<Container> Write(string file, string scenario, params string[] overrides)
+    {
+        ScenarioReading plain = ScenarioReader.ReadText(scenario, file, overrides);
+        Assert.True(plain.IsValid, string.Join('\n', plain.Errors));
+        NodeId[] nodes = [.. plain.Experiment.Deployment.AllNodes];
+        foreach (NodeId node in nodes)
+            _ports.TryAdd(node, _firstPort + (_ports.Count * LiveSettings.PortsPerNode));
+        string addresses = string.Join(", ", nodes.Select(n => $"{{ node: {n}, at: \"127.0.0.1:{_ports[n]}\" }}"));
+        _files[file] =
+            ScenarioReader.ReadText(scenario, file, [.. overrides, $"live.addresses=[{addresses}]", $"live.secret={_folder[Secret]}"]);
+        File.WriteAllText(_folder[file], _files[file].ResolvedYaml);
+        return plain.Experiment.Deployment.Containers;
+    }
+
+    /// <summary>Starts the process of a container.</summary>
+    /// <param name="container">The container.</param>
+    /// <param name="file">Its scenario.</param>
+    /// <param name="program">The aurigraph-sim.dll of another build; null for this one.</param>
+    /// <param name="options">Further arguments.</param>
+    public CommandProcess Start(Container container, string file, string? program = null, params string[] options)
+    {
+        string[] launcher = program is null ? [] : ["sh", "-c", "dotnet=$1; shift 3; exec \"$dotnet\" exec \"$0\" \"$@\"", program];
+        string data = container.Nodes.Count == 1 ? $"data/{container.Nodes[0]}" : "data";
+        return _running[container.Id] = CommandProcess.StartThrough(launcher, _folder.Path,
+            ["node", "--config", file, "--data", data, .. options, "--id", .. container.Nodes.Select(n => n.ToString())]);
+    }
+
+    /// <summary>Stops the processes of containers, which must not have failed.</summary>
+    public async Task StopAsync(IReadOnlyList<Container> containers)
+    {
+        await Task.WhenAll(containers.Select(c => _running[c.Id].SignalAsync("TERM")));
+        foreach (Container container in containers)
+        {
+            (await _running[container.Id].EndAsync()).Exits(0);
+            _running[container.Id].Dispose();
+            _running.Remove(container.Id);
+        }
+    }
+
+    /// <summary>Restarts containers at once, and requires that transactions become final while they are away.</summary>
+    public async Task RestartAsync(IReadOnlyList<Container> containers, string file, string? program = null, params string[] options)
+    {
+        await StopAsync(containers);
+        await ServesAsync($"{containers[0].Id} is down");
+        foreach (Container container in containers)
+            Start(container, file, program, options);
+        await UntilReadyAsync(containers);
+    }
+
+    /// <summary>Sends the load of a file to the business nodes among some containers, until the audit.</summary>
+    public async Task LoadAsync(string file, IEnumerable<Container> containers)
+    {
+        ScenarioReading reading = _files[file];
+        var addresses = new AddressBook(reading.Experiment!);
+        var targets = containers.Where(c => c.Role == NodeRole.Business).SelectMany(c => c.Nodes).ToDictionary(n => n, addresses.Peers);
+        var driver = new LoadDriver(
+            reading.Experiment!, ScenarioDigest.Of(reading.ResolvedYaml), targets, null, (uint)_drivers.Count, _ => { });
+        _drivers.Add(driver);
+        await driver.ConnectAsync(CancellationToken.None);
+        driver.Start(MonotonicClock.Instance.Now);
+        await UntilAsync(() => Task.FromResult(driver.Acknowledged.Count > 0), "the first transaction is final");
+    }
+
+    /// <summary>Waits until 150 more transactions are acknowledged. That is more than were under way.</summary>
+    public Task ServesAsync(string when)
+    {
+        long due = Acknowledged + 150;
+        return UntilAsync(() => Task.FromResult(Acknowledged >= due), $"transactions become final while {when}");
+    }
+
+    /// <summary>The reply of an endpoint, whatever its status; null if the node does not answer.</summary>
+    public async Task<JsonNode?> GetAsync(NodeId node, string path)
+    {
+        try
+        {
+            using HttpResponseMessage reply = await _client.GetAsync(new Uri($"http://127.0.0.1:{_ports[node] + 2}{path}"));
+            return JsonNode.Parse(await reply.Content.ReadAsStringAsync());
+        }
+        catch (HttpRequestException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The protocol versions of a node.</summary>
+    public async Task<JsonNode?> ProtocolAsync(NodeId node) => (await GetAsync(node, "/api/v11/info"))?["protocol"];
+
+    /// <summary>Whether a node is ready. A validator is only if it votes.</summary>
+    public async Task<bool> IsReadyAsync(NodeId node) => (string?)(await GetAsync(node, "/q/health/ready"))?["status"] == "UP";
+
+    public async Task UntilReadyAsync(IEnumerable<Container> containers)
+    {
+        foreach (NodeId node in containers.SelectMany(c => c.Nodes))
+            await UntilAsync(() => IsReadyAsync(node), $"{node} is ready");
+    }
+
+    /// <summary>Waits for a condition. If it does not come true, the failure has the ends of the logs.</summary>
+    public async Task UntilAsync(Func<Task<bool>> condition, string what)
+    {
+        var waited = Stopwatch.StartNew();
+        using PeriodicTimer pause = new(TimeSpan.FromMilliseconds(100));
+        while (!await condition())
+        {
+            if (waited.Elapsed > Limit)
+                Assert.Fail($"This did not happen within {Limit}: {what}.\n{string.Join('\n', _running.Values.Select(p => p.LastSaid))}");
+            await pause.WaitForNextTickAsync();
+        }
+    }
+
+    /// <summary>Ends the load, waits until the containers have one state, and stops them. Then requires every acknowledged transaction in
+    /// the log of each of their validators.</summary>
+    /// <returns>The figures of the load.</returns>
+    public async Task<string> AuditAsync(IReadOnlyList<Container> containers)
+    {
+        _drivers.ForEach(d => d.Stop());
+        await UntilAsync(() => Task.FromResult(_drivers.All(d => d.Open == 0)), "nothing is under way");
+        await Task.WhenAll(_drivers.Select(d => d.DisconnectAsync()));
+        NodeId[] nodes = [.. containers.SelectMany(c => c.Nodes)];
+        await UntilAsync(
+            async () => (await Task.WhenAll(nodes.Select(n => GetAsync(n, "/api/v11/state/hash"))))
+                .Select(s => ((long?)s?["lastApplied"], (string?)s?["stateHash"])).Distinct().ToArray() is [(not null, _)],
+            "all nodes have the same state");
+        await StopAsync(containers);
+        ulong[] acknowledged = [.. _drivers.SelectMany(d => d.Acknowledged.Ranges)
+            .SelectMany(r => Enumerable.Range(0, r.Count).Select(i => r.First + (ulong)i))];
+        Assert.NotEmpty(acknowledged);
+        foreach (NodeId validator in nodes.Where(n => n.Role == NodeRole.Validator))
+            Assert.Empty(acknowledged.Except(NoncesIn(validator)));
+        return string.Join('\n', _drivers.Select(d => d.Figures()).Select(f => $"submitted {f.Submitted}, acknowledged {f.Acknowledged}, "
+            + $"refused {f.Refused.Values.Sum()}, in {f.WindowSeconds:0} s; finality p50 {f.Finality.P50:0} ms, max {f.Finality.Max:0} ms"));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (LoadDriver driver in _drivers)
+            await driver.DisposeAsync();
+        foreach (CommandProcess process in _running.Values)
+            process.Dispose();
+        _client.Dispose();
+        _folder.Dispose();
+    }
+
+    private List<ulong> NoncesIn(NodeId validator)
+    {
+        ExperimentDefinition experiment = _files.Values.First().Experiment!;
+        int size = (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        using var disk = StoppedNode.Open(_folder[$"data/{validator}"], TimeProvider.System);
+        List<ulong> nonces = [];
+        foreach (CommittedEntry entry in disk.CommittedLog(disk.Entries.Last().Index))
+        {
+            ReadOnlySpan<byte> content = entry.Body is { } body ? body.Payload.Content.Span : [];
+            for (int at = 0; at < content.Length; at += size)
+                nonces.Add(Transfer.Read(content[at..]).Nonce);
+        }
+        return nonces;
+    }
+}

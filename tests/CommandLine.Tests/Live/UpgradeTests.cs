@@ -1,0 +1,102 @@
+using Aurigraph.CommandLine.Tests.Running;
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+using Xunit.Abstractions;
+
+namespace Aurigraph.CommandLine.Tests.Live;
+
+/// <summary>A network under load is upgraded node by node, or grows. AURIGRAPH_OLD_PROGRAM names the aurigraph-sim.dll of a build to
+/// upgrade from; without it, this build is held at its oldest protocol version.</summary>
+[Trait("Category", "live")]
+[Collection(SerialCollection.Name)]
+public sealed class UpgradeTests(ITestOutputHelper output)
+{
+    // The window is small, so that a business node that waited for validators that are not members would soon stand still.
+    private const string Scenario = """
+        schema: aurigraph.sim/1
+        name: operated
+        warmup: 0s
+        duration: 30m
+        deployment:
+          containers:
+            - { role: validator, count: 3, cores: 2, memory: 1GB }
+            - { role: business, count: 2, cores: 2, memory: 1GB }
+        consensus: { electionTimeout: 800ms, heartbeat: 150ms }
+        batching: { maxDelay: 50ms, maxBytes: 8KB, window: 8KB }
+        crypto: { scheme: none }
+        storage: { cache: 16MB, writeBuffer: 8MB, dataSize: 1MB }
+        runtime: { base: 50MB }
+        node: { threads: 16 }
+        workload: { accounts: { count: 1K, skew: none }, stages: [ { rate: 300/s, for: rest } ] }
+        """;
+
+    private static readonly string[] Held = ["--set", $"live.protocolVersion={ProtocolVersions.Oldest}"];
+
+    [Fact]
+    public async Task An_upgrade_node_by_node_loses_nothing_and_can_be_taken_back_until_the_last_node()
+    {
+        string? old = Environment.GetEnvironmentVariable("AURIGRAPH_OLD_PROGRAM");
+        string[] asOld = old is null ? Held : [];
+        await using var network = new OperatedNetwork(5);
+        IReadOnlyList<Container> all = network.Write("a.yaml", Scenario);
+        foreach (Container container in all)
+            network.Start(container, "a.yaml", old, asOld);
+        await network.UntilReadyAsync(all);
+        await network.LoadAsync("a.yaml", all);
+
+        await network.RestartAsync([all[0]], "a.yaml");
+        await network.RestartAsync([all[0]], "a.yaml", old, asOld);
+        foreach (Container container in all.SkipLast(1))
+            await network.RestartAsync([container], "a.yaml");
+        await network.UntilAsync(
+            async () => (await network.ProtocolAsync(NodeId.Validator(1)))?["waitingFor"]?.ToJsonString() == """["business-2"]""",
+            "only the last node is waited for");
+        foreach (Container container in all)
+            Assert.Equal(ProtocolVersions.Oldest, (int?)(await network.ProtocolAsync(container.Nodes[0]))?["stateVersion"]);
+
+        await network.RestartAsync([all[^1]], "a.yaml");
+        foreach (NodeId node in all.Select(c => c.Nodes[0]))
+        {
+            await network.UntilAsync(async () => (int?)(await network.ProtocolAsync(node))?["stateVersion"] == ProtocolVersions.Newest,
+                $"{node} uses the newest version");
+        }
+        await network.ServesAsync("all nodes are upgraded");
+        output.WriteLine(await network.AuditAsync(all));
+
+        CommandOutcome back = (await network.Start(all[0], "a.yaml", old, asOld).EndAsync()).Exits(ExitCode.Usage);
+        Assert.Contains($"the network has moved on to protocol version {ProtocolVersions.Newest}", back.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_network_grows_under_load_once_all_nodes_have_the_new_file()
+    {
+        await using var network = new OperatedNetwork(8);
+        IReadOnlyList<Container> small = network.Write("small.yaml", Scenario);
+        IReadOnlyList<Container> large = network.Write("large.yaml", Scenario, "name=larger", "batching.maxDelay=40ms",
+            "deployment.containers[0].count=5", "deployment.containers[1].count=3");
+        foreach (Container container in small)
+            network.Start(container, "small.yaml");
+        await network.UntilReadyAsync(small);
+        await network.LoadAsync("small.yaml", small);
+
+        // Too early on purpose: they must neither found a network nor count for a quorum.
+        Container[] joining = [large[3], large[4]];
+        foreach (Container container in joining)
+            network.Start(container, "large.yaml");
+        foreach (Container container in small)
+            await network.RestartAsync([container], "large.yaml");
+        await network.UntilAsync(
+            async () => (await network.ProtocolAsync(NodeId.Validator(1)))?["waitingFor"]?.ToJsonString() == """["business-3"]""",
+            "only the last node is waited for");
+        Assert.False(await network.IsReadyAsync(NodeId.Validator(4)));
+
+        network.Start(large[^1], "large.yaml");
+        await network.UntilReadyAsync(large);
+        await network.LoadAsync("large.yaml", [large[^1]]);
+
+        // One founder is left, so this needs the votes of both new validators.
+        await network.StopAsync([large[0], large[1]]);
+        await network.ServesAsync("two of the three founders are down");
+        output.WriteLine(await network.AuditAsync([.. large.Skip(2)]));
+    }
+}
