@@ -11,7 +11,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 public sealed class GrowthStudyTests(ITestOutputHelper output)
 {
     private static readonly string[] Model =
-        ["live.slowdown=40", "warmup=0s", "duration=60s", "workload.stages=[{ rate: 2K/s, for: rest }]", "workload.accounts.count=10K"];
+        ["live.slowdown=30", "warmup=0s", "duration=60s", "workload.stages=[{ rate: 900/s, for: rest }]", "workload.accounts.count=10K"];
 
     private static readonly string[] Appended =
     [

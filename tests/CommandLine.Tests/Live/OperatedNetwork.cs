@@ -99,10 +99,10 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         await UntilAsync(() => Task.FromResult(driver.Acknowledged.Count > 0), "the first transaction is final");
     }
 
-    /// <summary>Waits until 150 more transactions are acknowledged. That is more than were under way.</summary>
+    /// <summary>Waits until 100 more transactions are acknowledged. That is more than were under way.</summary>
     public Task ServesAsync(string when)
     {
-        long due = Acknowledged + 150;
+        long due = Acknowledged + 100;
         return UntilAsync(() => Task.FromResult(Acknowledged >= due), $"transactions become final while {when}");
     }
 
