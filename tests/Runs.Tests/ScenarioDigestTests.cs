@@ -23,7 +23,7 @@ public sealed class ScenarioDigestTests
     [InlineData("seed=7", "`seed`")]
     [InlineData("workload.transactionSize=300B", "the size of transactions")]
     [InlineData("workload.accounts.count=2M", "`workload.accounts.count`")]
-    [InlineData("storage.nonces=ordered", "`storage.nonces`")]
+    [InlineData("storage.state=memory", "`storage.state`, `storage.engine` or whole checkpoints")]
     [InlineData("live.slowdown=2", "the slowdown")]
     public void A_setting_that_must_be_equal_is_named(string change, string name) => Assert.Contains(
         $"which differs in {name}: ", NetworkTerms.Difference(Of("option-b"), Of("option-b", change)), StringComparison.Ordinal);
