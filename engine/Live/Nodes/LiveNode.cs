@@ -5,6 +5,7 @@ using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Journal;
 using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Threads;
@@ -169,8 +170,9 @@ internal sealed class LiveNode : IAsyncDisposable
         });
         var arrivals = new NodeArrivals();
         arrivals.Bind(entry.Receiver, meter);
+        var agreement = new NetworkAgreement(experiment, Id, _options.DataFolder(Id), entry.AdmitValidators, Log);
         SocketNetwork network = OpenNetwork(
-            NetworkOptions(experiment, addresses, credentials) with { Loop = loop }, arrivals,
+            NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, arrivals,
             settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, Log) : null);
 
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
@@ -271,6 +273,7 @@ internal sealed class LiveNode : IAsyncDisposable
             {
                 HasNonces = experiment.Storage.Nonces == NonceRule.Ordered,
             },
+            MayGrow = !experiment.ChangesMembers,
             IncarnationFloor = Storage.Folders.NodeIdentity.IncarnationFloor,
         };
     }

@@ -35,6 +35,8 @@ internal static class NodeMetrics
             s => s.Node.CommitIndex),
         One("aurigraph_consensus_applied_index", Gauge, "Last log index that this node applied.", s => s.Node.AppliedIndex),
         One("aurigraph_consensus_elections_total", Counter, "Leaders that this node has seen elected.", s => s.Node.Elections),
+        Known("aurigraph_protocol_version", "Newest protocol version that this node speaks.", s => s.Node.Protocol?.Newest),
+        Known("aurigraph_protocol_state_version", "Protocol version that the whole network uses.", s => s.Node.Protocol?.StateVersion),
         Many("aurigraph_memory_bytes", Gauge, "Bytes held, by memory account.", "account", s => s.Node.Memory),
         Many("aurigraph_network_sent_bytes_total", Counter, "Bytes sent to other nodes, by class of traffic.", "class",
             s => s.Node.SentBytes),

@@ -55,6 +55,7 @@ internal static class InfoEndpoint
                 ["signature_bytes"] = identity.SignatureSize,
             },
             ["build"] = new JsonObject { ["version"] = identity.Version, ["commit"] = ProgramRelease.Commit },
+            ["protocol"] = context.View.Read().Protocol?.ToJson(),
             ["timestamp"] = JsonReply.Text(now),
         };
     }
