@@ -4,6 +4,7 @@ using Aurigraph.Rollout.Addresses;
 using Aurigraph.Rollout.Compose;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Hosts;
+using Aurigraph.Rollout.Services;
 using Aurigraph.Rollout.Text;
 using Aurigraph.Units;
 
@@ -16,7 +17,8 @@ internal static class RolloutGuide
     public const string Path = "README.md";
 
     /// <summary>The content of the file.</summary>
-    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, IReadOnlyList<HostPlan> hosts)
+    public static string Text(
+        ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, IReadOnlyList<HostPlan> hosts, ServicePlan servers)
     {
         Deployment deployment = experiment.Deployment;
         StringBuilder text = new();
@@ -26,16 +28,20 @@ internal static class RolloutGuide
             text.Append(QuotedText.Markdown(experiment.Description)).Append("\n\n");
         text.Append("Generated from a scenario. Do not edit these files; generate them again. ")
             .Append($"{SecretFiles.Path} and .env hold the secret that nodes and drivers prove to each other: keep them to yourself.\n\n");
-        Commands(text, Targets(experiment, addresses.Select(a => a with { Host = "127.0.0.1" })));
+        string grpc = experiment.Live.Services.GrpcPort is null ? "" : FormattableString.Invariant(
+            $"\n| 127.0.0.1:{GatewayPorts.Grpc} | gRPC, by round robin over the admitting nodes; a connection stays with its node |") +
+            "\n| 127.0.0.1:G | one admitting node over gRPC; G is its `grpcPort` there |";
+        Commands(text, Targets(experiment, addresses.Select(a => a with { Host = "127.0.0.1" })), grpc);
         if (hosts.Count > 0)
             text.Append(HostGuide.Text(hosts, Targets(experiment, hosts[0].AllNodes)));
+        text.Append(CredentialsGuide.Text(experiment, hosts)).Append(ServiceGuide.Text(servers, hosts.Count > 0));
         Files(text);
         Needs(text, deployment);
         Notes(text, experiment);
         return text.ToString();
     }
 
-    private static void Commands(StringBuilder text, string targets) => text.Append(FormattableString.Invariant($$"""
+    private static void Commands(StringBuilder text, string targets, string grpc) => text.Append(FormattableString.Invariant($$"""
         ## Start, watch, stop
 
         You need Compose 2.6 or later. `HOST` is a registry with the official .NET images: that of Microsoft, or your mirror of it.
@@ -53,12 +59,12 @@ internal static class RolloutGuide
         | address on the host | what answers |
         | --- | --- |
         | http://127.0.0.1:{{GatewayPorts.Http}} | business nodes over HTTP, by round robin |
-        | 127.0.0.1:{{GatewayPorts.Clients}} | transactions from clients over TCP, by round robin over the admitting nodes |
+        | 127.0.0.1:{{GatewayPorts.Clients}} | the first admitting node, for `aurigraph-sim drive` with this one target |
         | http://127.0.0.1:{{GatewayPorts.Statistics}} | HAProxy statistics |
         | http://127.0.0.1:{{GatewayPorts.Prometheus}} | Prometheus |
         | http://127.0.0.1:{{GatewayPorts.Grafana}} | Grafana, read-only for everyone on this machine |
         | http://127.0.0.1:P | one node over HTTP; P is its `httpPort` in {{RolloutManifest.Path}} |
-        | 127.0.0.1:D | one admitting node for `aurigraph-sim drive`; D is its `driverPort` there |
+        | 127.0.0.1:D | one admitting node for `aurigraph-sim drive`; D is its `driverPort` there |{{grpc}}
 
         All ports are published on loopback only.
 
@@ -138,13 +144,12 @@ internal static class RolloutGuide
         (double Cores, ByteCount Memory) grafana = InfrastructureServices.Limits(deployment, "grafana");
         if (deployment.Infrastructure.Any(r => r.Name == "grafana" && (r.Cores < grafana.Cores || r.Memory < grafana.Memory)))
             text.Append("- Grafana may use more than is reserved for it, because it needs at least a core and 512 MB.\n");
-        List<Reservation> absent = [.. deployment.Infrastructure.Where(r => !InfrastructureServices.IsStarted(r.Name))];
+        List<Reservation> absent = [.. deployment.Infrastructure.Where(r => !InfrastructureServices.IsStarted(deployment, r))];
         if (absent.Count > 0)
             text.Append("- Reserved but not started: ")
                 .Append(QuotedText.Markdown(string.Join(", ", absent.Select(r => r.Name)))).Append(".\n");
-        if (experiment.Live.Certificates is not null)
-            text.Append("- Certificates are not included, because their keys are secrets. Nodes talk without encryption in the rollout's ")
-                .Append("network until you mount certificates and name them under `live.certificates` in scenario.yaml.\n");
+        foreach (string warning in RolloutWarnings.Of(experiment))
+            text.Append("- ").Append(QuotedText.Markdown(warning)).Append('\n');
         text.Append("- The containers generate no load. `aurigraph-sim drive` sends it and measures finality by its own clock. ")
             .Append("The finality that nodes report (`aurigraph_finality_seconds`) is right only if they share the driver's clock, ")
             .Append("as on this machine.\n");

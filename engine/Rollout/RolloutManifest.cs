@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Aurigraph.Rollout.Addresses;
+using Aurigraph.Rollout.Services;
 using Aurigraph.Rollout.Text;
 
 namespace Aurigraph.Rollout;
@@ -16,7 +17,8 @@ public static class RolloutManifest
         new() { Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, NewLine = "\n" };
 
     /// <summary>The content of the file.</summary>
-    internal static string Text(string scenario, IReadOnlyList<PlannedAddress> addresses, IEnumerable<string> files)
+    internal static string Text(
+        string scenario, IReadOnlyList<PlannedAddress> addresses, IEnumerable<StartedService> services, IEnumerable<string> files)
     {
         using MemoryStream bytes = new();
         using (Utf8JsonWriter json = new(bytes, Options))
@@ -38,6 +40,18 @@ public static class RolloutManifest
                 json.WriteNumber("port", address.Port);
                 json.WriteNumber("driverPort", address.PeerPort);
                 json.WriteNumber("httpPort", address.HttpPort);
+                if (address.GrpcPort is { } grpc)
+                    json.WriteNumber("grpcPort", grpc);
+                json.WriteEndObject();
+            }
+            json.WriteEndArray();
+            json.WriteStartArray("services");
+            foreach (StartedService service in services)
+            {
+                json.WriteStartObject();
+                json.WriteString("name", service.Name);
+                json.WriteString("host", service.Host);
+                json.WriteNumber("port", service.Port);
                 json.WriteEndObject();
             }
             json.WriteEndArray();

@@ -1,28 +1,52 @@
+using Aurigraph.Rollout.Services;
+
 namespace Aurigraph.Rollout;
 
-/// <summary>The secret of the cluster. Containers run as another user and cannot read files of the owner, so Compose hands them the secret
-/// from its own file of variables.</summary>
+/// <summary>The secret of the cluster and the passwords of servers. Containers run as another user and cannot read files of the owner, so
+/// Compose hands them these from its own file of variables.</summary>
 public static class SecretFiles
 {
     /// <summary>Path of the secret within the rollout, for drivers on this machine.</summary>
     public const string Path = "cluster.secret";
 
     /// <summary>Path where nodes find the secret in their container.</summary>
-    internal const string InContainer = "/run/secrets/" + Name;
+    private const string InContainer = "/run/secrets/" + Name;
 
     /// <summary>Name of the secret in the Compose file.</summary>
-    internal const string Name = "cluster";
+    private const string Name = "cluster";
 
     /// <summary>Variable that Compose reads the secret from.</summary>
-    internal const string Variable = "AURIGRAPH_CLUSTER";
+    private const string Variable = "AURIGRAPH_CLUSTER";
 
     /// <summary>File that Compose reads variables from.</summary>
     private const string VariablesPath = ".env";
 
-    /// <summary>The files with the secret.</summary>
-    internal static IEnumerable<RolloutFile> Of(string secret) =>
+    /// <summary>The files with the secret and with some passwords.</summary>
+    /// <param name="secret">The secret of the cluster.</param>
+    /// <param name="passwords">The passwords to write.</param>
+    /// <param name="values">All passwords, by the name of their server.</param>
+    internal static IEnumerable<RolloutFile> Of(
+        string secret, IReadOnlyList<PasswordFile> passwords, IReadOnlyDictionary<string, string> values) =>
     [
         new(Path, secret + "\n", IsSecret: true),
-        new(VariablesPath, $"{Variable}={secret}\n", IsSecret: true),
+        .. passwords.Select(p => new RolloutFile(p.Path, values[p.Service] + "\n", IsSecret: true)),
+        new(VariablesPath, $"{Variable}={secret}\n" + string.Concat(passwords.Select(p => $"{p.Variable}={Quoted(values[p.Service])}\n")),
+            IsSecret: true),
     ];
+
+    /// <summary>The section <c>secrets</c> of a Compose file.</summary>
+    internal static string Section(IEnumerable<PasswordFile> passwords) => $"\nsecrets:\n  {Name}:\n    environment: {Variable}\n" +
+        string.Concat(passwords.Select(p => $"  {p.Service}:\n    environment: {p.Variable}\n"));
+
+    /// <summary>The list of secrets of a container with nodes, in Compose syntax.</summary>
+    internal static string Names(IEnumerable<PasswordFile> passwords) =>
+        $"[{string.Join(", ", passwords.Select(p => p.Service).Prepend(Name))}]";
+
+    /// <summary>The options that tell the nodes of a container where their secrets are.</summary>
+    internal static IEnumerable<string> Options(IEnumerable<PasswordFile> passwords) =>
+        ["--set", $"live.secret={InContainer}", .. passwords.SelectMany(p => (string[])["--set", $"{p.Key}={p.InContainer}"])];
+
+    /// <summary>The password of a user's own server may hold any character, and Compose would expand <c>$</c> in it.</summary>
+    private static string Quoted(string password) =>
+        $"\"{string.Concat(password.Select(c => c is '\\' or '"' or '$' ? $"\\{c}" : $"{c}"))}\"";
 }

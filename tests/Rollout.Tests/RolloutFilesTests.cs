@@ -24,7 +24,7 @@ public sealed partial class RolloutFilesTests
 
         Assert.Equal([".env", "cluster.secret"], rollout.Files
             .Where(f => f.Value.Contains(SampleRollout.Secret, StringComparison.Ordinal)).Select(f => f.Key).Order(StringComparer.Ordinal));
-        Assert.All(rollout.Files, f => Assert.DoesNotMatch("(?i)passw|token|api[_-]?key", f.Value));
+        Assert.All(SampleRollout.Of("option-b").Files, f => Assert.DoesNotMatch("(?i)passw|token|api[_-]?key", f.Value));
         Assert.All(PublishedPorts().Matches(rollout.Files["docker-compose.yml"]),
             m => Assert.StartsWith("127.0.0.1:", m.Groups["address"].Value, StringComparison.Ordinal));
     }

@@ -1,4 +1,6 @@
 using Aurigraph.Experiment;
+using Aurigraph.Rollout.Gateway;
+using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
 
 namespace Aurigraph.Rollout.Addresses;
@@ -23,5 +25,28 @@ public static class AddressPlan
                 $"{nodes.Count} nodes need {nodes.Count * PlannedAddress.PortsPerNode} ports from {BasePort} on, " +
                 $"but there are only enough ports for {most} nodes. Roll out a smaller deployment.");
         return [.. nodes.Select((n, i) => new PlannedAddress(n.Node, n.Container, BasePort + (i * PlannedAddress.PortsPerNode)))];
+    }
+
+    /// <summary>The same, with the gRPC ports of the admitting nodes if the experiment has gRPC.</summary>
+    /// <exception cref="RolloutException">There are more nodes than ports, or the rollout needs a gRPC port for something else.</exception>
+    internal static IReadOnlyList<PlannedAddress> WithGrpc(ExperimentDefinition experiment)
+    {
+        List<PlannedAddress> addresses = [.. Of(experiment.Deployment)];
+        if (experiment.Live.Services.GrpcPort is not { } first)
+            return addresses;
+        int last = first - 1;
+        for (int i = 0; i < addresses.Count; i++)
+        {
+            if (addresses[i].Node.Role == experiment.Workload.SubmitTo)
+                addresses[i] = addresses[i] with { GrpcPort = ++last };
+        }
+        int taken = addresses[^1].HttpPort;
+        bool hasJaeger = StartedService.Of(experiment.Deployment).Any(s => s.IsJaeger);
+        string? problem = last > PortMax ? $"ports end at {PortMax}"
+            : first <= taken && last >= GatewayPorts.Http ? $"a rollout keeps {GatewayPorts.Http} to {taken} for its gateway and nodes"
+            : hasJaeger && JaegerVariables.Ports.FirstOrDefault(p => p >= first && p <= last) is > 0 and int port ? $"Jaeger uses {port}"
+            : null;
+        return problem is null ? addresses : throw new RolloutException(
+            $"live.grpcPort: the admitting nodes need the ports {first} to {last}, but {problem}. Choose another first port.");
     }
 }

@@ -22,6 +22,9 @@ public sealed record PlannedAddress(NodeId Node, Container Container, int Port)
     /// <summary>The port for HTTP: health, metrics and the interface for readers.</summary>
     public int HttpPort => Port + 2;
 
+    /// <summary>The port for gRPC; null if the node has none.</summary>
+    public int? GrpcPort { get; init; }
+
     /// <summary>Host and first port, as in <c>live.addresses</c> of a scenario.</summary>
     public string Text => FormattableString.Invariant($"{Host}:{Port}");
 }

@@ -24,15 +24,19 @@ internal static class HealthProbe
         $"[\"CMD\", \"bash\", \"{InContainer}\", {string.Join(", ", nodes.Select(n => FormattableString.Invariant($"\"{n.HttpPort}\"")))}]";
 
     /// <summary>The script.</summary>
-    public static string Script => """
+    /// <param name="address">Where the nodes listen.</param>
+    public static string Script(string address = "127.0.0.1") => $$"""
         #!/usr/bin/env bash
-        # Asks the nodes behind the given HTTP ports of this container whether they are ready. Exits with 0 if all are.
+        # usage: bash probe.sh [live|ready] PORT...
+        # Asks the nodes behind these HTTP ports whether they are ready, or live. Exits with 0 if all say yes.
+        check=ready
+        if [[ $1 == live || $1 == ready ]]; then check=$1; shift; fi
         for port in "$@"; do
-          exec 3<>"/dev/tcp/127.0.0.1/$port" || exit 1
-          printf 'GET /q/health/ready HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' >&3
-          IFS=' ' read -r -t 4 _ status _ <&3 || exit 1
+          exec 3<>"/dev/tcp/{{address}}/$port" || { echo "{{address}}:$port does not answer"; exit 1; }
+          printf 'GET /q/health/%s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' "$check" >&3
+          IFS=' ' read -r -t 4 _ status _ <&3 || status=nothing
           exec 3>&-
-          [ "$status" = 200 ] || { echo "port $port: $status"; exit 1; }
+          [ "$status" = 200 ] || { echo "{{address}}:$port answers $status"; exit 1; }
         done
 
         """.ReplaceLineEndings("\n");

@@ -2,6 +2,7 @@ using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Monitoring;
+using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
 
 namespace Aurigraph.Rollout.Compose;
@@ -30,15 +31,16 @@ internal static class InfrastructureServices
         ("haproxy", 1, new ByteCount(256_000_000)),
     ];
 
-    /// <summary>Whether a reservation has the name of one of these services. Its limits then follow the reservation.</summary>
-    public static bool IsStarted(string name) => Known.Any(s => s.Name == name);
+    /// <summary>Whether something is started for a reservation: one of these services, or a server that the nodes use.</summary>
+    public static bool IsStarted(Deployment deployment, Reservation reservation) => Known.Any(s => s.Name == reservation.Name)
+        || StartedService.Of(deployment).Any(s => s.Name == reservation.Name && s.Host == reservation.Host);
 
     /// <summary>The limits of the three services together.</summary>
     public static (double Cores, ByteCount Memory) Needs(Deployment deployment) =>
         (Known.Sum(s => Limits(deployment, s.Name).Cores), new ByteCount(Known.Sum(s => Limits(deployment, s.Name).Memory.Bytes)));
 
     /// <summary>Adds the services to the file.</summary>
-    public static void Append(StringBuilder text, Deployment deployment)
+    public static void Append(StringBuilder text, Deployment deployment, bool hasGrpc)
     {
         Begin(text, deployment, "prometheus", PrometheusImage, GatewayPorts.Prometheus, 9_090);
         text.Append(
@@ -48,8 +50,8 @@ internal static class InfrastructureServices
         Begin(text, deployment, "grafana", GrafanaImage, GatewayPorts.Grafana, 3_000);
         text.Append("    environment: { " + GrafanaVariables + " }\n").Append(Volumes("grafana"));
         Begin(
-            text, deployment, "haproxy", GatewayImage, GatewayPorts.Http, GatewayPorts.Http, GatewayPorts.Clients,
-            GatewayPorts.Statistics);
+            text, deployment, "haproxy", GatewayImage, GatewayPorts.Http, GatewayPorts.Http,
+            [GatewayPorts.Clients, GatewayPorts.Statistics, .. hasGrpc ? (int[])[GatewayPorts.Grpc] : []]);
         text.Append(Volumes("haproxy"));
     }
 

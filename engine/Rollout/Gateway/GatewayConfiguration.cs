@@ -5,9 +5,9 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Rollout.Gateway;
 
-/// <summary>HAProxy in front of the nodes, with round robin over those that are ready: HTTP from readers goes to business nodes, and TCP
-/// from clients that do not choose a node goes to the admitting nodes. So do transactions over HTTP, and the question for the status of one
-/// goes to the node that admitted it.</summary>
+/// <summary>HAProxy in front of the nodes, with round robin over those that are ready: HTTP from readers goes to business nodes, and
+/// gRPC and transactions over HTTP go to the admitting nodes. The question for the status of a transaction goes to the node that admitted
+/// it.</summary>
 internal static class GatewayConfiguration
 {
     /// <summary>Path within the rollout.</summary>
@@ -25,8 +25,11 @@ internal static class GatewayConfiguration
         """;
 
     /// <summary>The content of the file.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="addresses">All nodes.</param>
+    /// <param name="listen">The address that the gateway listens on; <c>*</c> for all.</param>
     /// <exception cref="RolloutException">No node admits transactions.</exception>
-    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses)
+    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, string listen = "*")
     {
         List<PlannedAddress> admitting = [.. addresses.Where(a => a.Node.Role == experiment.Workload.SubmitTo)];
         if (admitting.Count == 0)
@@ -37,7 +40,7 @@ internal static class GatewayConfiguration
         bool readersAdmit = business.Count == 0 || experiment.Workload.SubmitTo == NodeRole.Business;
         string routing = readersAdmit ? "" : $"use_backend transactions if {{ path_beg {Transactions} }}\n    ";
         StringBuilder text = new(FormattableString.Invariant($"""
-            # Round robin over the nodes that are ready: HTTP from readers, TCP from clients.
+            # Round robin over the nodes that are ready.
             global
                 log stdout format raw local0
                 maxconn 8192
@@ -58,17 +61,17 @@ internal static class GatewayConfiguration
 
             frontend readers
                 mode http
-                bind *:{GatewayPorts.Http}
+                bind {listen}:{GatewayPorts.Http}
                 {routing}default_backend business
 
             frontend clients
                 mode tcp
-                bind *:{GatewayPorts.Clients}
+                bind {listen}:{GatewayPorts.Clients}
                 default_backend admission
 
             frontend statistics
                 mode http
-                bind *:{GatewayPorts.Statistics}
+                bind {listen}:{GatewayPorts.Statistics}
                 http-request use-service prometheus-exporter if {"{ path /metrics }"}
                 stats enable
                 stats uri /
@@ -80,9 +83,28 @@ internal static class GatewayConfiguration
         if (!readersAdmit)
             Backend(text.Append('\n'), "transactions", "http", admitting, a => a.HttpPort);
         text.Append(StatusRouting.ReplaceLineEndings("\n"));
-        text.Append('\n');
-        Backend(text, "admission", "tcp", admitting, a => a.PeerPort);
+        text.Append("\n# A driver names the node that it expects, and every other node refuses it. So there is only one.\n");
+        Backend(text, "admission", "tcp", [admitting[0]], a => a.PeerPort);
+        if (experiment.Live.Services.GrpcPort is not null)
+            Grpc(text, admitting, listen);
         return text.ToString();
+    }
+
+    private static void Grpc(StringBuilder text, List<PlannedAddress> admitting, string listen)
+    {
+        text.Append(FormattableString.Invariant($"""
+
+            # A connection stays with one node, which therefore knows the status of what was submitted over it. Streams may be silent.
+            frontend grpc
+                mode tcp
+                bind {listen}:{GatewayPorts.Grpc}
+                timeout client 1h
+                default_backend grpc-nodes
+
+
+            """).ReplaceLineEndings("\n"));
+        Backend(text, "grpc-nodes", "tcp", admitting, a => a.GrpcPort!.Value);
+        text.Append("    timeout server 1h\n");
     }
 
     private static void Backend(

@@ -2,6 +2,7 @@ using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Compose;
 using Aurigraph.Rollout.Gateway;
+using Aurigraph.Rollout.Services;
 using Aurigraph.Rollout.Text;
 using Aurigraph.Units;
 using static System.FormattableString;
@@ -32,21 +33,20 @@ internal static class HostComposeFile
             """);
         foreach (PlacedContainer placed in host.Containers)
             Nodes(text, host, placed);
-        if (host.HasServices)
+        if (host.HasMonitoring)
             Services(text, host.Experiment.Deployment);
-        text.Append("\nsecrets:\n  " + SecretFiles.Name + ":\n    environment: " + SecretFiles.Variable + "\n\nvolumes:\n");
-        foreach (PlacedContainer placed in host.Containers)
-            text.Append("  ").Append(placed.Container.Id).Append("-data: {}\n");
-        if (host.HasServices)
-            text.Append("  prometheus-data: {}\n");
+        foreach (StartedService service in host.Started)
+            ServiceContainers.Append(text, host.Servers, service, host.Address);
+        string volumes = string.Concat(host.Containers.Select(c => $"  {c.Container.Id}-data: {{}}\n")) +
+            (host.HasMonitoring ? "  prometheus-data: {}\n" : "") + ServiceContainers.Volumes(host.Started);
+        text.Append(SecretFiles.Section(host.Passwords)).Append(volumes.Length > 0 ? "\nvolumes:\n" + volumes : "");
         return text.ToString().ReplaceLineEndings("\n");
     }
 
     private static void Nodes(StringBuilder text, HostPlan host, PlacedContainer placed)
     {
         Container container = placed.Container;
-        string command = List(["node", "--config", Scenario, "--data", ComposeFile.DataFolder, "--set",
-            $"live.secret={SecretFiles.InContainer}", .. placed.Nodes.SelectMany(n => (string[])["--id", n.Node.ToString()])]);
+        List<PasswordFile> passwords = [.. host.Servers.PasswordsOf(container)];
         string probe = List(["CMD", "bash", HealthProbe.InContainer, "ready", .. placed.Nodes.Select(n => Invariant($"{n.HttpPort}"))]);
         text.Append(Invariant($$"""
               {{container.Id}}:
@@ -54,10 +54,10 @@ internal static class HostComposeFile
                 image: {{ImageFile.Tag}}
                 pull_policy: never
                 stop_grace_period: 20s
-                secrets: [{{SecretFiles.Name}}]
+                secrets: {{SecretFiles.Names(passwords)}}
                 cap_drop: [ALL]
                 ulimits: { nofile: { soft: 65536, hard: 65536 } }
-                command: {{command}}
+                command: {{ComposeFile.Command(placed.Nodes, passwords)}}
                 healthcheck:
                   test: {{probe}}
                   interval: {{HealthProbe.IntervalSeconds(container.Role)}}s
@@ -75,7 +75,7 @@ internal static class HostComposeFile
                 .Append(List(["bash", Listen, "dotnet", ImageFile.Program])).Append('\n');
         if (placed.PinnedCores is { } cores)
             text.Append("    cpuset: ").Append(QuotedText.Yaml(cores)).Append('\n');
-        ComposeFile.Limits(text, container);
+        ComposeFile.Limits(text, container.Cores, container.Memory);
     }
 
     private static void Services(StringBuilder text, Deployment deployment)
@@ -95,5 +95,5 @@ internal static class HostComposeFile
             .Append(Invariant($"    deploy:\n      resources:\n        limits: {{ cpus: \"{cores}\", memory: {memory.Bytes}b }}\n"));
     }
 
-    private static string List(string[] words) => $"[{string.Join(", ", words.Select(QuotedText.Compose))}]";
+    private static string List(string[] words) => QuotedText.ComposeList(words);
 }

@@ -3,11 +3,12 @@ using Aurigraph.Rollout.Addresses;
 using Aurigraph.Rollout.Compose;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Monitoring;
+using Aurigraph.Rollout.Services;
 
 namespace Aurigraph.Rollout.Hosts;
 
 /// <summary>The folder of one host, which needs nothing from the rest of the rollout but the image. Everything in it uses the network of
-/// the host itself: nodes listen on the host's address, monitoring and the gateway on loopback.</summary>
+/// the host itself: nodes and their servers listen on the host's address, monitoring and the gateway on loopback.</summary>
 internal static class HostFiles
 {
     /// <summary>Where monitoring and the gateway listen.</summary>
@@ -17,19 +18,22 @@ internal static class HostFiles
     public static string PrometheusAddress { get; } = FormattableString.Invariant($"{Loopback}:{GatewayPorts.Prometheus}");
 
     /// <summary>The files, with their paths within the rollout.</summary>
-    public static IEnumerable<RolloutFile> Of(HostPlan host, string resolvedYaml, string secret)
+    public static IEnumerable<RolloutFile> Of(
+        HostPlan host, string resolvedYaml, string secret, IReadOnlyDictionary<string, string> passwords)
     {
         ExperimentDefinition experiment = host.Experiment;
+        LiveServices services = host.Servers.Settings(s => experiment.Deployment.Hosts.First(h => h.Id == s.Host).Address!);
         List<RolloutFile> files =
         [
             new(ComposeFile.Path, HostComposeFile.Text(host)),
             new("scenario.yaml",
-                LiveSection.Put(resolvedYaml, experiment.Live.Cluster, host.AllNodes, host.IsNamed ? Loopback : host.Address)),
+                LiveSection.Put(resolvedYaml, experiment.Live.Cluster, host.AllNodes, services, host.IsNamed ? Loopback : host.Address)),
             .. SystemdUnits.Of(host).Select(u => new RolloutFile($"{SystemdUnits.Folder}/{u.Name}", u.Content)),
             .. HostScripts.Of(host),
-            .. SecretFiles.Of(secret),
+            .. ServiceScripts.Of(host.Servers, host.Started),
+            .. SecretFiles.Of(secret, host.Passwords, passwords),
         ];
-        if (host.HasServices)
+        if (host.HasMonitoring)
         {
             files.AddRange(
                 new RolloutFile(PrometheusConfiguration.Path, PrometheusConfiguration.Text(experiment.Name, host.AllNodes, Loopback)),
@@ -38,8 +42,7 @@ internal static class HostFiles
                 new RolloutFile(GrafanaProvisioning.DashboardsPath, GrafanaProvisioning.DashboardsText),
                 new RolloutFile(DashboardDocument.Path, DashboardDocument.Text(experiment.Name)),
                 // No container network stands between the gateway and the interfaces of the host.
-                new RolloutFile(GatewayConfiguration.Path, GatewayConfiguration.Text(experiment, host.AllNodes)
-                    .Replace("bind *:", $"bind {Loopback}:", StringComparison.Ordinal)));
+                new RolloutFile(GatewayConfiguration.Path, GatewayConfiguration.Text(experiment, host.AllNodes, Loopback)));
         }
         return files.Select(f => f with { Path = $"{host.Folder}/{f.Path}" });
     }

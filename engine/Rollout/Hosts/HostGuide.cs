@@ -13,14 +13,14 @@ internal static class HostGuide
         ## Start on the real hosts
 
         The commands above run everything on one machine. To use the hosts of the scenario, copy each folder to its host, with its
-        permissions (`rsync -a`), because it holds the secret.
+        permissions (`rsync -a`), because it holds secrets.
 
         | folder | address | runs |
         | --- | --- | --- |
         {string.Join('\n', hosts.Select(Row))}
 
         On each host, in any order, use either Compose with the image from above, or systemd 247 or later. The units need `aurigraph-sim`
-        in /usr/local/bin, and `prometheus` and `haproxy` on the host that runs them. Grafana starts only with Compose.
+        in /usr/local/bin, and `prometheus` and `haproxy` on the host that runs them. Grafana starts only with Compose.{Programs(hosts)}
 
         ```
         bash start.sh compose        # or: sudo bash start.sh systemd. Waits up to {HostScripts.WaitSeconds} s until the nodes are live
@@ -28,19 +28,23 @@ internal static class HostGuide
         bash stop.sh compose         # or: sudo bash stop.sh systemd. Keeps the data
         ```
 
-        Prometheus, Grafana and the gateway listen on loopback of their host, on the ports {GatewayPorts.Http} to {GatewayPorts.Grafana}.
+        Prometheus, Grafana and the gateway listen on loopback of their host, on the ports {GatewayPorts.Http} to {GatewayPorts.Grpc}.
 
         **Nodes listen on the address of their host.** Whoever reaches it can read their state and submit transactions over HTTP, and
-        transactions travel between hosts without encryption. Use a private network or a firewall, or add `live.token` and
-        `live.certificates` to each scenario.yaml, with files that the nodes can read. Those of the scenario are not copied.
+        transactions travel between hosts without encryption. Use a private network or a firewall, or add a token and certificates as below.
 
 
         """).ReplaceLineEndings("\n");
 
+    private static string Programs(IReadOnlyList<HostPlan> hosts) => string.Concat(hosts.SelectMany(h => h.Started).Select(s =>
+        $"\nThe units of {s.Host} need " +
+        (s.IsJaeger ? "`jaeger-all-in-one` 1.35 or later." : s.IsPostgres ? "the server of PostgreSQL." : "`redis-server`.")));
+
     private static string Row(HostPlan host)
     {
-        IEnumerable<string> runs = host.Containers.Select(c => c.Container.Id + (c.PinnedCores is { } cores ? $" (cores {cores})" : ""));
+        IEnumerable<string> runs = host.Containers.Select(c => c.Container.Id + (c.PinnedCores is { } cores ? $" (cores {cores})" : ""))
+            .Concat(host.Started.Select(s => s.Title));
         return $"| {host.Folder} | {host.Address} | " +
-            $"{string.Join(", ", host.HasServices ? runs.Append("Prometheus, Grafana, HAProxy") : runs)} |";
+            $"{string.Join(", ", host.HasMonitoring ? runs.Append("Prometheus, Grafana, HAProxy") : runs)} |";
     }
 }

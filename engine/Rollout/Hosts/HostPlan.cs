@@ -1,6 +1,7 @@
 using System.Net;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Addresses;
+using Aurigraph.Rollout.Services;
 using static System.FormattableString;
 
 namespace Aurigraph.Rollout.Hosts;
@@ -11,11 +12,19 @@ namespace Aurigraph.Rollout.Hosts;
 /// <param name="Address">Its IPv4 address or DNS name.</param>
 /// <param name="Containers">Its containers, in deployment order.</param>
 /// <param name="AllNodes">The nodes of all hosts, each at the address of its host.</param>
-/// <param name="HasServices">Whether it runs monitoring and the gateway; exactly one host does.</param>
+/// <param name="HasMonitoring">Whether it runs monitoring and the gateway; exactly one host does.</param>
+/// <param name="Servers">The servers that the nodes of all hosts use.</param>
 internal sealed record HostPlan(
     ExperimentDefinition Experiment, string Id, string Address, IReadOnlyList<PlacedContainer> Containers,
-    IReadOnlyList<PlannedAddress> AllNodes, bool HasServices)
+    IReadOnlyList<PlannedAddress> AllNodes, bool HasMonitoring, ServicePlan Servers)
 {
+    /// <summary>The servers that it runs.</summary>
+    public IReadOnlyList<StartedService> Started => [.. Servers.Started.Where(s => s.Host == Id)];
+
+    /// <summary>The passwords that its nodes and its servers need. It gets no others.</summary>
+    public IReadOnlyList<PasswordFile> Passwords => [.. Servers.Passwords.Where(
+        p => Started.Any(s => s.Name == p.Service) || Containers.Any(c => p.Containers.Contains(c.Container.Id)))];
+
     /// <summary>Its folder within the rollout.</summary>
     public string Folder => $"hosts/{Id}";
 
@@ -27,7 +36,7 @@ internal sealed record HostPlan(
 
     /// <summary>The plans of all hosts that run something; empty if the hosts have no addresses.</summary>
     /// <exception cref="RolloutException">A container has no host, or a host has fewer cores than its containers pin.</exception>
-    public static IReadOnlyList<HostPlan> Of(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses)
+    public static IReadOnlyList<HostPlan> Of(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, ServicePlan servers)
     {
         Deployment deployment = experiment.Deployment;
         var real = deployment.Hosts.Where(h => h.Address is not null).ToDictionary(h => h.Id, h => h.Address!);
@@ -37,9 +46,10 @@ internal sealed record HostPlan(
             throw new RolloutException(
                 $"{homeless.Id} has no host, so it has no address. Set `host` in every entry of `deployment.containers`.");
         List<PlannedAddress> nodes = [.. addresses.Select(a => a with { Host = real[a.Container.Host!] })];
-        string services = ReservedFor(deployment, "prometheus") ?? ReservedFor(deployment, "haproxy") ?? deployment.Hosts[0].Id;
-        return [.. deployment.Hosts.Select(h => new HostPlan(experiment, h.Id, real[h.Id], Place(h, nodes), nodes, h.Id == services))
-            .Where(p => p.HasServices || p.Containers.Count > 0)];
+        string monitor = ReservedFor(deployment, "prometheus") ?? ReservedFor(deployment, "haproxy") ?? deployment.Hosts[0].Id;
+        return [.. deployment.Hosts
+            .Select(h => new HostPlan(experiment, h.Id, real[h.Id], Place(h, nodes), nodes, h.Id == monitor, servers))
+            .Where(p => p.HasMonitoring || p.Containers.Count > 0 || p.Started.Count > 0)];
     }
 
     private static string? ReservedFor(Deployment deployment, string service) =>

@@ -1,6 +1,7 @@
 using Aurigraph.Rollout.Compose;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Monitoring;
+using Aurigraph.Rollout.Services;
 using static System.FormattableString;
 
 namespace Aurigraph.Rollout.Hosts;
@@ -14,12 +15,14 @@ internal static class HostScripts
     /// <summary>Seconds that the start script waits for the nodes unless it is told otherwise.</summary>
     public const int WaitSeconds = 120;
 
+    private const string SystemdPath = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin";
+
     /// <summary>The scripts, with their paths within the folder of the host.</summary>
     public static IEnumerable<RolloutFile> Of(HostPlan host)
     {
         string units = string.Join(' ', SystemdUnits.Of(host).Select(u => u.Name));
         List<RolloutFile> scripts = [new("start.sh", Start(host, units)), new("stop.sh", Stop(host, units))];
-        scripts.Add(new RolloutFile(HealthProbe.Path, Probe(host)));
+        scripts.Add(new RolloutFile(HealthProbe.Path, HealthProbe.Script(host.Address)));
         if (host.IsNamed)
             scripts.Add(new RolloutFile(ListenPath, Listen(host)));
         return scripts.Select(s => s with { Content = s.Content.ReplaceLineEndings("\n") });
@@ -31,11 +34,15 @@ internal static class HostScripts
         List<string> files = ["scenario.yaml"];
         if (host.IsNamed)
             files.Add(ListenPath);
-        if (host.HasServices)
+        if (host.HasMonitoring)
         {
             programs.AddRange("prometheus", "haproxy");
             files.AddRange(PrometheusConfiguration.Path, AlertRules.Path, GatewayConfiguration.Path);
         }
+        programs.AddRange(host.Started.Where(s => !s.IsPostgres).Select(s => s.IsJaeger ? JaegerVariables.Program : "redis-server"));
+        files.AddRange(host.Started.Where(s => !s.IsJaeger).Select(s => s.ScriptPath));
+        // A name that is a loopback address on its own host would hide the servers from the other hosts.
+        string checkName = host.IsNamed && host.Started.Count > 0 ? $"\nbash {ListenPath} true" : "";
         string ports = string.Join(' ', host.Containers.SelectMany(c => c.Nodes).Select(n => n.HttpPort));
         return Invariant($$"""
             #!/usr/bin/env bash
@@ -47,7 +54,7 @@ internal static class HostScripts
             seconds=${2:-{{WaitSeconds}}}
             refuse() { echo "$1" >&2; exit 2; }
             [[ ${1:-} =~ ^(compose|systemd)$ && $seconds =~ ^[1-9][0-9]{0,5}$ ]] \
-              || refuse "usage: bash start.sh compose|systemd [SECONDS to wait, {{WaitSeconds}} by default]"
+              || refuse "usage: bash start.sh compose|systemd [SECONDS to wait, {{WaitSeconds}} by default]"{{checkName}}
 
             if [[ $1 == compose ]]; then
               docker compose up -d
@@ -55,12 +62,12 @@ internal static class HostScripts
             else
               [[ $(id -u) == 0 ]] || refuse "Only root can install units. Run: sudo bash start.sh systemd"
               for program in {{string.Join(' ', programs)}}; do
-                PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin command -v "$program" > /dev/null \
+                {{SystemdPath}} command -v "$program" > /dev/null \
                   || refuse "systemd would not find $program. Install it in /usr/local/bin, for all users."
-              done
+              done{{(host.Started.Any(s => s.IsPostgres) ? FindPostgres : "")}}
               install -d -m 755 {{host.InstalledFolder}}
               install -m 644 {{string.Join(' ', files)}} {{host.InstalledFolder}}
-              install -m 600 {{SecretFiles.Path}} {{host.InstalledFolder}}
+              install -m 600 {{string.Join(' ', host.Passwords.Select(p => p.Path).Prepend(SecretFiles.Path))}} {{host.InstalledFolder}}
               install -m 644 "${units[@]/#/{{SystemdUnits.Folder}}/}" /etc/systemd/system
               systemctl daemon-reload
               systemctl enable --now "${units[@]}"
@@ -77,7 +84,7 @@ internal static class HostScripts
             done
             echo "{{host.Id}}: ${#ports[@]} of ${#ports[@]} nodes are live."
 
-            """);
+            """) + string.Concat(host.Started.Select(s => WaitForServer(host, s)));
     }
 
     private static string Stop(HostPlan host, string units) => $$"""
@@ -93,21 +100,26 @@ internal static class HostScripts
 
         """;
 
-    private static string Probe(HostPlan host) => $$"""
-        #!/usr/bin/env bash
-        # usage: bash probe.sh live|ready PORT...
-        # Asks the nodes behind these HTTP ports of {{host.Id}}. Exits with 0 if all say yes.
-        check=$1
-        shift
-        for port in "$@"; do
-          exec 3<>"/dev/tcp/{{host.Address}}/$port" || { echo "{{host.Address}}:$port does not answer"; exit 1; }
-          printf 'GET /q/health/%s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' "$check" >&3
-          IFS=' ' read -r -t 4 _ status _ <&3 || status=nothing
-          exec 3>&-
-          [ "$status" = 200 ] || { echo "{{host.Address}}:$port answers $status"; exit 1; }
-        done
+    /// <summary>Debian keeps the programs of PostgreSQL off the path.</summary>
+    private static string FindPostgres => $"""
 
+          {SystemdPath} command -v initdb > /dev/null \
+            || compgen -G '{ServiceScripts.DebianFolder}/*/bin/initdb' > /dev/null \
+            || refuse "systemd would not find initdb. Install the server of PostgreSQL."
         """;
+
+    /// <summary>The nodes already run, so they are not held up by this.</summary>
+    private static string WaitForServer(HostPlan host, StartedService service) => Invariant($$"""
+        until timeout 5 bash -c ': <> /dev/tcp/{{host.Address}}/{{service.Port}}' 2> /dev/null; do
+          if (( SECONDS >= deadline )); then
+            echo "{{host.Id}}: {{service.Title}} does not answer on {{host.Address}}:{{service.Port}}. Nothing was stopped. See: $logs" >&2
+            exit 1
+          fi
+          sleep 0.5
+        done
+        echo "{{host.Id}}: {{service.Title}} answers."
+
+        """);
 
     private static string Listen(HostPlan host) => $$"""
         #!/usr/bin/env bash

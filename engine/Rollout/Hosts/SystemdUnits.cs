@@ -1,12 +1,13 @@
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Compose;
+using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
 using static System.FormattableString;
 
 namespace Aurigraph.Rollout.Hosts;
 
-/// <summary>The systemd units of a host: one for each container, and those of Prometheus and HAProxy. Names and addresses have only
-/// letters, digits, dots and hyphens, so nothing needs quotes.</summary>
+/// <summary>The systemd units of a host: one for each container and server, and those of Prometheus and HAProxy. Names and addresses have
+/// only letters, digits, dots and hyphens, so nothing needs quotes.</summary>
 internal static class SystemdUnits
 {
     /// <summary>Their folder within that of the host.</summary>
@@ -21,7 +22,9 @@ internal static class SystemdUnits
     {
         foreach (PlacedContainer placed in host.Containers)
             yield return Nodes(host, placed);
-        if (!host.HasServices)
+        foreach (StartedService service in host.Started)
+            yield return Server(host, service);
+        if (!host.HasMonitoring)
             yield break;
         yield return Service(host, "prometheus", $"--config.file={host.InstalledFolder}/prometheus.yml " +
             $"--storage.tsdb.path=${{STATE_DIRECTORY}} {string.Join(' ', PrometheusOptions)}");
@@ -30,20 +33,38 @@ internal static class SystemdUnits
 
     private static (string, string) Nodes(HostPlan host, PlacedContainer placed)
     {
+        List<PasswordFile> passwords = [.. host.Servers.PasswordsOf(placed.Container)];
         string command = (host.IsNamed ? $"bash {host.InstalledFolder}/{HostScripts.ListenPath} " : "") +
             $"aurigraph-sim node --config {host.InstalledFolder}/scenario.yaml --data ${{STATE_DIRECTORY}} " +
             $"--set live.secret=${{CREDENTIALS_DIRECTORY}}/{SecretFiles.Path} " +
+            string.Concat(passwords.Select(p => $"--set {p.Key}={p.InUnit} ")) +
             string.Join(' ', placed.Nodes.Select(n => $"--id {n.Node}"));
         List<string> settings = [Invariant($"CPUQuotaPeriodSec={host.Experiment.Deployment.QuotaPeriod.Seconds * 1e6:0}us")];
         if (placed.PinnedCores is { } cores)
             settings.Add($"AllowedCPUs={cores}");
-        // Only root can read the secret; systemd hands the user of the unit a copy.
-        settings.Add($"LoadCredential={SecretFiles.Path}:{host.InstalledFolder}/{SecretFiles.Path}");
+        settings.AddRange(passwords.Select(p => p.Path).Prepend(SecretFiles.Path).Select(path => Credential(host, path)));
         // The program as a single file unpacks its libraries, and the user has no home. The folder is private to the unit.
         settings.Add("Environment=DOTNET_BUNDLE_EXTRACT_BASE_DIR=/var/tmp");
         settings.AddRange(NodeVariables.All.Select(v => $"Environment={v.Key}={v.Value}"));
         return Unit(host, placed.Container.Id, command, (placed.Container.Cores, placed.Container.Memory), settings);
     }
+
+    private static (string, string) Server(HostPlan host, StartedService service)
+    {
+        (double, ByteCount) limits = (service.Cores, service.Memory);
+        if (host.Servers.PasswordOf(service) is not { } password)
+            return Unit(host, service.Name, JaegerVariables.Program, limits,
+                [.. JaegerVariables.Of(service, host.Address, HostFiles.Loopback).Select(v => $"Environment={v.Name}={v.Value}")]);
+        string command = $"bash {host.InstalledFolder}/{service.ScriptPath} {host.Address} {password.InUnit}";
+        string credential = Credential(host, password.Path);
+        // After SIGTERM, PostgreSQL would wait for its clients to leave. It stops its other processes itself.
+        return service.IsPostgres
+            ? Unit(host, service.Name, command + " ${STATE_DIRECTORY}", limits, [credential, "KillSignal=SIGINT", "KillMode=mixed"])
+            : Unit(host, service.Name, command, limits, [credential]);
+    }
+
+    /// <summary>Only root can read a secret; systemd hands the user of the unit a copy.</summary>
+    private static string Credential(HostPlan host, string path) => $"LoadCredential={path}:{host.InstalledFolder}/{path}";
 
     private static (string, string) Service(HostPlan host, string program, string arguments) =>
         Unit(host, program, $"{program} {arguments}", InfrastructureServices.Limits(host.Experiment.Deployment, program), []);

@@ -25,6 +25,9 @@ internal static class QuotedText
     /// <summary>The same for files that Compose reads, where a dollar sign begins a variable.</summary>
     public static string Compose(string text) => Yaml(text.Replace("$", "$$", StringComparison.Ordinal));
 
+    /// <summary>Words as a list on one line, for files that Compose reads.</summary>
+    public static string ComposeList(IEnumerable<string> words) => $"[{string.Join(", ", words.Select(Compose))}]";
+
     /// <summary>The text on a single line, for a comment or a sentence.</summary>
     public static string OneLine(string text) => string.Concat(text.Select(c => char.IsControl(c) || IsSeparator(c) ? ' ' : c)).Trim();
 

@@ -7,6 +7,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Reports.Output;
 using Aurigraph.Rollout;
 using Aurigraph.Rollout.Hosts;
+using Aurigraph.Rollout.Services;
 using Aurigraph.Runs;
 using Aurigraph.Units;
 
@@ -40,7 +41,8 @@ internal static class RolloutCommand
         try
         {
             string secret = SecretOf(Path.Combine(folder, SecretFiles.Path));
-            IReadOnlyList<RolloutFile> files = RolloutFiles.Of(scenario.Experiment, scenario.Reading.ResolvedYaml, secret);
+            IReadOnlyList<RolloutFile> files = RolloutFiles.Of(
+                scenario.Experiment, scenario.Reading.ResolvedYaml, secret, ServicePasswords.Of(scenario.Experiment, folder));
             ResultFolder.Write(folder, RolloutManifest.Path, [.. files.Select(f => (f.Path, f.Content))],
                 [.. files.Where(f => f.IsSecret).Select(f => f.Path)]);
             if (json)
@@ -73,6 +75,7 @@ internal static class RolloutCommand
             ["host"] = n.Host, ["containers"] = n.Containers, ["cores"] = n.CoreLimits, ["memory"] = n.MemoryLimits.Bytes,
             ["warnings"] = new JsonArray([.. n.Warnings().Select(w => JsonValue.Create(w))]),
         })]),
+        ["warnings"] = new JsonArray([.. RolloutWarnings.Of(scenario.Experiment).Select(w => JsonValue.Create(w))]),
     };
 
     private static void Print(LoadedScenario scenario, string folder, int files)
@@ -88,6 +91,8 @@ internal static class RolloutCommand
                 [$"  {need.Host ?? "hosts (not stated)"}: {Counted.Of(need.Containers, "container")}, {limits}",
                     .. need.Warnings().Select(w => $"  warning: {w}")]);
         }
+        foreach (string warning in RolloutWarnings.Of(scenario.Experiment))
+            Terminal.Print($"  warning: {warning}");
         if (scenario.Experiment.Deployment.Hosts.Any(h => h.Address is not null))
             Terminal.Print($"The files of each host are in {Path.Combine(folder, "hosts")}");
         Terminal.Print($"Read {Path.Combine(folder, "README.md")}");

@@ -58,6 +58,31 @@ public sealed class RolloutCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Passwords_are_for_their_owner_only_and_are_kept_and_what_is_left_out_is_named()
+    {
+        await File.WriteAllTextAsync(_folder["one.yaml"], """
+            schema: aurigraph.sim/1
+            name: one
+            deployment:
+              hosts: [ { id: a, cores: 8, memory: 8GB, disk: { size: 100GB } } ]
+              infrastructure: [ { name: redis, host: a } ]
+              containers: [ { role: validator, cores: 1, memory: 1GB, host: a }, { role: business, cores: 1, memory: 1GB, host: a } ]
+            workload: { stages: [ { rate: 100/s, for: rest } ] }
+            """);
+        string path = _folder["results/one-rollout/redis.password"];
+        (await _folder.RunAsync("rollout", "one.yaml")).Exits(0);
+        string password = (await File.ReadAllTextAsync(path)).Trim();
+
+        string said = (await _folder.RunAsync("rollout", "one.yaml")).Exits(0).Output;
+
+        Assert.Equal(password + "\n", await File.ReadAllTextAsync(path));
+        Assert.DoesNotContain(password, said, StringComparison.Ordinal);
+        Assert.Contains("warning: disk.size is not enforced: the nodes of host a", said, StringComparison.Ordinal);
+        if (!OperatingSystem.IsWindows())
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(path));
+    }
+
+    [Fact]
     public async Task A_folder_that_is_not_a_rollout_is_not_replaced()
     {
         Directory.CreateDirectory(_folder["results/small-rollout"]);

@@ -28,7 +28,7 @@ public sealed class LiveSectionTests
     {
         var rollout = SampleRollout.Of("option-b");
         string again = LiveSection.Put(ScenarioReader.ReadText(rollout.Files["scenario.yaml"], "scenario.yaml").ResolvedYaml, "aurigraph",
-            AddressPlan.Of(rollout.Experiment.Deployment));
+            AddressPlan.Of(rollout.Experiment.Deployment), LiveServices.None);
 
         Assert.Equal(rollout.Files["scenario.yaml"], again);
     }
@@ -37,7 +37,7 @@ public sealed class LiveSectionTests
     public void An_existing_section_is_replaced()
     {
         string text = LiveSection.Put("name: x\nlive:\n  basePort: 1\n  addresses:\n  - { node: validator-1, at: \"a:1\" }\nseed: 1\n",
-            "mine", []);
+            "mine", [], LiveServices.None);
 
         Assert.Equal(
             "name: x\nseed: 1\nlive:\n  cluster: \"mine\"\n  listen: 0.0.0.0\n  basePort: 7600\n  secret: cluster.secret\n  addresses:\n", text);

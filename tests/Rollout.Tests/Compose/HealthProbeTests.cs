@@ -38,21 +38,30 @@ public sealed class HealthProbeTests : IDisposable
         Assert.NotEqual(0, await ProbeAsync(port));
     }
 
+    [ToolFact("bash")]
+    public async Task The_first_word_can_name_the_check()
+    {
+        using TcpListener live = Answering("200 OK", "live"), ready = Answering("200 OK");
+
+        Assert.Equal(0, await ProbeAsync("live", PortOf(live)));
+        Assert.Equal(0, await ProbeAsync("ready", PortOf(ready)));
+    }
+
     private static int PortOf(TcpListener listener) => ((IPEndPoint)listener.LocalEndpoint).Port;
 
-    private static TcpListener Answering(string status)
+    private static TcpListener Answering(string status, string check = "ready")
     {
         var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        _ = AnswerAsync(listener, status);
+        _ = AnswerAsync(listener, status, check);
         return listener;
     }
 
-    private static async Task AnswerAsync(TcpListener listener, string status)
+    private static async Task AnswerAsync(TcpListener listener, string status, string check)
     {
         using TcpClient client = await listener.AcceptTcpClientAsync();
         using var reader = new StreamReader(client.GetStream(), Encoding.ASCII);
-        Assert.Equal("GET /q/health/ready HTTP/1.1", await reader.ReadLineAsync());
+        Assert.Equal($"GET /q/health/{check} HTTP/1.1", await reader.ReadLineAsync());
         while (await reader.ReadLineAsync() is { Length: > 0 })
         {
             // Reads the remaining request headers.
@@ -60,10 +69,10 @@ public sealed class HealthProbeTests : IDisposable
         await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {status}\r\nContent-Length: 0\r\n\r\n"));
     }
 
-    private async Task<int> ProbeAsync(params int[] ports)
+    private async Task<int> ProbeAsync(params object[] words)
     {
         string script = Path.Combine(_folder.FullName, "probe.sh");
-        await File.WriteAllTextAsync(script, HealthProbe.Script);
-        return (await Tool.RunAsync("bash", _folder.FullName, [script, .. ports.Select(p => $"{p}")])).ExitCode;
+        await File.WriteAllTextAsync(script, HealthProbe.Script());
+        return (await Tool.RunAsync("bash", _folder.FullName, [script, .. words.Select(w => $"{w}")])).ExitCode;
     }
 }

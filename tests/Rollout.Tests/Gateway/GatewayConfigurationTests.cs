@@ -16,13 +16,18 @@ public sealed partial class GatewayConfigurationTests
         string configuration = rollout.Files[ConfigurationPath];
         IEnumerable<string> business = rollout.Experiment.Deployment.Nodes(NodeRole.Business).Select(n => n.ToString());
 
-        foreach (string backend in (string[])["business", "admission"])
-        {
-            string section = configuration[configuration.IndexOf($"\nbackend {backend}\n", StringComparison.Ordinal)..]
-                .Trim().Split("\n\n")[0];
-            Assert.Equal(business, Servers().Matches(section).Select(m => m.Groups["node"].Value));
-            Assert.Contains("balance roundrobin", section, StringComparison.Ordinal);
-        }
+        Assert.Equal(business, Servers().Matches(Backend(configuration, "business")).Select(m => m.Groups["node"].Value));
+        Assert.Contains("balance roundrobin", Backend(configuration, "business"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_port_for_drivers_leads_to_the_one_node_that_a_driver_with_one_target_expects()
+    {
+        string configuration = SampleRollout.Of("option-b").Files[ConfigurationPath];
+
+        Assert.Contains("bind *:7501\n    default_backend admission\n", configuration, StringComparison.Ordinal);
+        Assert.Equal(["business-1"], Servers().Matches(Backend(configuration, "admission")).Select(m => m.Groups["node"].Value));
+        Assert.DoesNotContain("grpc", configuration, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -36,7 +41,7 @@ public sealed partial class GatewayConfigurationTests
 
             """);
 
-        Assert.Equal(6, Servers().Count(rollout.Files[ConfigurationPath]));
+        Assert.Equal(4, Servers().Count(rollout.Files[ConfigurationPath]));
         Assert.Contains("server validator-1 validator-container-1:7601 port 7602\n", rollout.Files[ConfigurationPath],
             StringComparison.Ordinal);
     }
@@ -59,6 +64,9 @@ public sealed partial class GatewayConfigurationTests
             folder.Delete(recursive: true);
         }
     }
+
+    private static string Backend(string configuration, string name) =>
+        configuration[configuration.IndexOf($"\nbackend {name}\n", StringComparison.Ordinal)..].Trim().Split("\n\n")[0];
 
     [GeneratedRegex("[a-z]+-container-[0-9]+:", RegexOptions.CultureInvariant, 1000)]
     private static partial Regex Containers();

@@ -108,26 +108,42 @@ public sealed class HostFilesTests
     [ToolFact("docker-compose")]
     public async Task Compose_accepts_every_file()
     {
-        using var written = new WrittenRollout(TwoHosts.Text);
-        foreach (string file in written.Find("docker-compose.yml"))
-            await written.PassesAsync("docker-compose", "-f", file, "config", "--quiet");
+        foreach (string scenario in (string[])[TwoHosts.Text, WithServers.Text])
+        {
+            using var written = new WrittenRollout(scenario);
+            foreach (string file in written.Find("docker-compose.yml"))
+                Assert.Empty(await written.PassesAsync("docker-compose", "-f", file, "config", "--quiet"));
+        }
     }
 
     [ToolFact("systemd-analyze")]
     public async Task Systemd_accepts_every_unit_without_a_warning()
     {
-        using var written = new WrittenRollout(TwoHosts.Text);
+        foreach (string scenario in (string[])[TwoHosts.Text, WithServers.Text])
+        {
+            using var written = new WrittenRollout(scenario);
 
-        // Settings that systemd cannot read are only warnings. It also reports on units of this machine.
-        Assert.DoesNotContain("aurigraph-two", await written.PassesAsync("systemd-analyze", ["verify", .. written.Find("*.service")]),
-            StringComparison.Ordinal);
+            // Settings that systemd cannot read are only warnings. It also reports on units of this machine.
+            Assert.DoesNotContain("aurigraph-", await written.PassesAsync("systemd-analyze", ["verify", .. written.Find("*.service")]),
+                StringComparison.Ordinal);
+        }
     }
 
     [ToolFact("haproxy")]
     public async Task Haproxy_accepts_the_configuration_with_real_addresses()
     {
-        using var written = new WrittenRollout(TwoHosts.Text);
-        await written.PassesAsync("haproxy", "-c", "-f", "hosts/b/haproxy/haproxy.cfg");
+        using WrittenRollout plain = new(TwoHosts.Text), withGrpc = new(WithServers.Text);
+
+        await plain.PassesAsync("haproxy", "-c", "-f", "hosts/b/haproxy/haproxy.cfg");
+        await withGrpc.PassesAsync("haproxy", "-c", "-f", "hosts/a/haproxy/haproxy.cfg");
+    }
+
+    [Fact]
+    public void The_guide_names_the_token_and_certificate_files_of_each_host()
+    {
+        Assert.Contains("| a | token | authority.pem, nodes.pem, nodes.key | validator-1, validator-2, business-1, business-2 |",
+            Lines("README.md"));
+        Assert.Contains("| b | nothing | authority.pem, nodes.pem, nodes.key | validator-3 |", Lines("README.md"));
     }
 
     private string[] Lines(string path) => _rollout.Files[path].Split('\n', StringSplitOptions.TrimEntries);

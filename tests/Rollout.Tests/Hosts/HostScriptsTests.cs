@@ -6,7 +6,9 @@ public sealed class HostScriptsTests : IDisposable
 {
     /// <summary>Functions that print their call take the place of every program that would change this machine.</summary>
     private const string Stubs = """
-        for name in docker systemctl install aurigraph-sim prometheus haproxy; do eval "$name() { echo $name \"\$@\"; }"; done
+        for name in docker systemctl install aurigraph-sim prometheus haproxy initdb redis-server jaeger-all-in-one; do
+          eval "$name() { echo $name \"\$@\"; }"
+        done
         id() { echo "${user:-0}"; }
 
         """;
@@ -18,7 +20,8 @@ public sealed class HostScriptsTests : IDisposable
     [ToolFact("bash")]
     public async Task Bash_accepts_every_script()
     {
-        foreach (string script in _written.Find("*.sh"))
+        using var withServers = new WrittenRollout(WithServers.Text);
+        foreach (string script in _written.Find("*.sh").Concat(withServers.Find("*.sh")))
             await _written.PassesAsync("bash", "-n", script);
     }
 
@@ -42,6 +45,26 @@ public sealed class HostScriptsTests : IDisposable
         Assert.Equal(
             (1, "docker compose up -d\na: not all nodes are live after 1 s: silent. Nothing was stopped. See: docker compose logs\n"),
             await RunAsync(". hosts/a/start.sh compose 1"));
+    }
+
+    [ToolFact("bash")]
+    public async Task Start_installs_passwords_for_root_only_and_names_a_server_that_does_not_answer()
+    {
+        using var written = new WrittenRollout(WithServers.Text);
+        Task<(int, string)> WithoutRedis(string call) =>
+            Tool.RunAsync("bash", written["."], "-c", Stubs + "timeout() { [[ $* != */7507* ]]; }; " + call);
+
+        (int exit, string said) = await WithoutRedis(". hosts/b/start.sh systemd 1");
+
+        Assert.Equal(0, exit);
+        Assert.Contains("install -m 644 scenario.yaml postgres.sh /etc/aurigraph/full/b\n", said, StringComparison.Ordinal);
+        Assert.Contains("install -m 600 cluster.secret postgres.password /etc/aurigraph/full/b\n", said, StringComparison.Ordinal);
+        Assert.EndsWith("b: PostgreSQL answers.\nb: Jaeger answers.\n", said, StringComparison.Ordinal);
+
+        (exit, said) = await WithoutRedis(". hosts/c/start.sh compose 1");
+
+        Assert.Equal(1, exit);
+        Assert.Contains("c: Redis does not answer on 127.0.0.4:7507. Nothing was stopped.", said, StringComparison.Ordinal);
     }
 
     [ToolFact("bash")]

@@ -48,6 +48,9 @@ public sealed class AlertRulesTests
 
         await written.PassesAsync("promtool", ["check", "rules", .. written.Find("alerts.yml")]);
         await written.PassesAsync("promtool", "check", "config", "prometheus/prometheus.yml", "hosts/b/prometheus/prometheus.yml");
+        using var withServers = new WrittenRollout(WithServers.Text);
+        await withServers.PassesAsync("promtool", ["check", "config", .. withServers.Find("prometheus.yml")
+            .Where(f => !f.Contains("datasources", StringComparison.Ordinal))]);
     }
 
     [ToolFact("promtool")]

@@ -24,6 +24,9 @@ internal sealed class SampleRollout
 
     public static string Secret { get; } = new('a', 64);
 
+    public static IReadOnlyDictionary<string, string> Passwords { get; } =
+        new Dictionary<string, string>(StringComparer.Ordinal) { ["postgres"] = new('b', 64), ["redis"] = new('c', 64) };
+
     public static SampleRollout Of(string deployment) => Read($"""
         schema: aurigraph.sim/1
         name: sample
@@ -33,11 +36,11 @@ internal sealed class SampleRollout
 
         """);
 
-    public static SampleRollout Read(string text)
+    public static SampleRollout Read(string text, IReadOnlyDictionary<string, string>? passwords = null)
     {
         ScenarioReading reading = ScenarioReader.ReadText(text, "sample.yaml");
         Assert.True(reading.IsValid, string.Join('\n', reading.Errors));
-        IReadOnlyList<RolloutFile> files = RolloutFiles.Of(reading.Experiment, reading.ResolvedYaml, Secret);
+        IReadOnlyList<RolloutFile> files = RolloutFiles.Of(reading.Experiment, reading.ResolvedYaml, Secret, passwords ?? Passwords);
         return new SampleRollout
         {
             Experiment = reading.Experiment,

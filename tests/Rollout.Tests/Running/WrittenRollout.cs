@@ -5,7 +5,8 @@ internal sealed class WrittenRollout : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("aurigraph-rollout-");
 
-    public WrittenRollout(string scenario) => SampleRollout.Read(scenario).WriteTo(_folder.FullName);
+    public WrittenRollout(string scenario, IReadOnlyDictionary<string, string>? passwords = null) =>
+        SampleRollout.Read(scenario, passwords).WriteTo(_folder.FullName);
 
     public string this[string path] => Path.Combine(_folder.FullName, path);
 

@@ -1,0 +1,59 @@
+using System.Net;
+using Aurigraph.Experiment;
+using Aurigraph.Rollout.Services;
+using Aurigraph.Units;
+
+namespace Aurigraph.Rollout;
+
+/// <summary>What a scenario asks for and its rollout does not give.</summary>
+public static class RolloutWarnings
+{
+    /// <summary>One text with cause and remedy for each such setting.</summary>
+    /// <exception cref="RolloutException">The experiment cannot be rolled out.</exception>
+    public static IReadOnlyList<string> Of(ExperimentDefinition experiment)
+    {
+        ArgumentNullException.ThrowIfNull(experiment);
+        return [.. Dropped(experiment), .. OfServers(new ServicePlan(experiment), experiment.Live.Services)];
+    }
+
+    private static IEnumerable<string> Dropped(ExperimentDefinition experiment)
+    {
+        List<DiskRoom> sized = [.. DiskFootprint.Disks(experiment.Deployment).Where(d => d.Size is not null)];
+        if (sized.Count > 0)
+            yield return $"disk.size is not enforced: the nodes of {sized[0].Owner}" +
+                (sized.Count > 1 ? $" and {Counted.Of(sized.Count - 1, "other")}" : "") +
+                " may fill the whole disk. For a limit, put their data on a file system of that size.";
+        if (experiment.Live.Token is not null)
+            yield return "live.token is not included: whoever reaches a node can submit transactions until you add it, as README.md says.";
+        if (experiment.Live.Certificates is not null)
+            yield return "live.certificates are not included: nodes talk without encryption until you add them, as README.md says.";
+    }
+
+    private static IEnumerable<string> OfServers(ServicePlan plan, LiveServices stated)
+    {
+        if (plan.Exporter is null && (stated.Postgres is not null || plan.Started.Any(s => s.IsPostgres)))
+            yield return "No node exports to PostgreSQL. Add a slim node that receives bodies (follow: full).";
+        foreach (StartedService small in plan.Started.Where(s => s.Memory < s.LeastMemory))
+            yield return $"{small.Title} will probably be killed at its limit of {NumberFormat.Bytes(small.Memory.Bytes)}. " +
+                $"Reserve at least {NumberFormat.Megabytes(small.LeastMemory.Bytes)} in deployment.infrastructure.";
+        (StartedService Kind, NodeAddress? At)[] named =
+        [
+            (StartedService.Postgres, stated.Postgres?.Address), (StartedService.Redis, stated.Redis?.Address),
+            (StartedService.Jaeger, stated.Jaeger),
+        ];
+        foreach ((StartedService kind, NodeAddress? at) in named)
+        {
+            if (at is null)
+                continue;
+            if (plan.Started.Any(s => s.Name == kind.Name))
+                yield return $"live.{kind.Name}.at is replaced, because the rollout starts {kind.Title} for its reservation. " +
+                    "To use your own server, rename or remove the reservation in deployment.infrastructure.";
+            else if (IsLoopback(at.Host))
+                yield return $"live.{kind.Name}.at is a loopback address, so each node looks for {kind.Title} in its own container or " +
+                    "on its own host. Write an address that all nodes reach.";
+        }
+    }
+
+    private static bool IsLoopback(string host) => IPAddress.TryParse(host, out IPAddress? address)
+        ? IPAddress.IsLoopback(address) : host.Equals("localhost", StringComparison.OrdinalIgnoreCase);
+}

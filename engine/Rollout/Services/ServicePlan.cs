@@ -1,0 +1,95 @@
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Rollout.Services;
+
+/// <summary>The servers that the nodes of a rollout use: those that it starts, and the user's own.</summary>
+internal sealed class ServicePlan
+{
+    private const string DefaultName = "aurigraph";
+    private const int NameLengthMax = 63;
+
+    private static readonly string[] ReservedNames = ["public", "none", "template0", "template1", ServiceScripts.Superuser];
+
+    private readonly ExperimentDefinition _experiment;
+
+    /// <summary>Plans the servers of an experiment.</summary>
+    /// <exception cref="RolloutException">The database or its user cannot be created under the name that the scenario gives.</exception>
+    public ServicePlan(ExperimentDefinition experiment)
+    {
+        _experiment = experiment;
+        LiveServices stated = experiment.Live.Services;
+        Started = StartedService.Of(experiment.Deployment);
+        (Database, User) = (stated.Postgres?.Database ?? DefaultName, stated.Postgres?.User ?? DefaultName);
+        Exporter = experiment.Deployment.Containers.FirstOrDefault(
+            c => stated.Postgres is { Node.IsNone: false } named ? c.Nodes.Contains(named.Node) : DiskFootprint.Archives(c));
+        if (Find(StartedService.Postgres) is not null)
+        {
+            RequireName("database", Database);
+            RequireName("user", User);
+        }
+        Passwords =
+        [
+            .. Password(StartedService.Postgres, stated.Postgres?.PasswordFile, c => c.Id == Exporter?.Id),
+            .. Password(StartedService.Redis, stated.Redis?.PasswordFile, c => c.Role == experiment.Workload.SubmitTo),
+        ];
+    }
+
+    /// <summary>The servers that the rollout starts.</summary>
+    public IReadOnlyList<StartedService> Started { get; }
+
+    /// <summary>The passwords of all servers that have one.</summary>
+    public IReadOnlyList<PasswordFile> Passwords { get; }
+
+    /// <summary>The container of the node that exports; null if no node can.</summary>
+    public Container? Exporter { get; }
+
+    /// <summary>Name of the database.</summary>
+    public string Database { get; }
+
+    /// <summary>Name of the user who owns it.</summary>
+    public string User { get; }
+
+    /// <summary>The passwords that the nodes of a container need.</summary>
+    public IEnumerable<PasswordFile> PasswordsOf(Container container) => Passwords.Where(p => p.Containers.Contains(container.Id));
+
+    /// <summary>The password of a server; null if it has none.</summary>
+    public PasswordFile? PasswordOf(StartedService service) => Passwords.FirstOrDefault(p => p.Service == service.Name);
+
+    /// <summary>What the scenario of the rollout says under <c>live</c>.</summary>
+    /// <param name="hostOf">The name or address by which nodes reach a server that the rollout starts.</param>
+    public LiveServices Settings(Func<StartedService, string> hostOf)
+    {
+        LiveServices stated = _experiment.Live.Services;
+        NodeAddress? At(StartedService kind) => Find(kind) is { } started ? new NodeAddress(hostOf(started), started.Port) : null;
+        return stated with
+        {
+            Postgres = Exporter is not null && (At(StartedService.Postgres) ?? stated.Postgres?.Address) is { } postgres
+                ? new PostgresSettings(
+                    postgres, Database, User, PasswordOf(StartedService.Postgres)?.Path, stated.Postgres?.Node ?? NodeId.None)
+                : null,
+            Redis = (At(StartedService.Redis) ?? stated.Redis?.Address) is { } redis
+                ? new RedisSettings(redis, PasswordOf(StartedService.Redis)?.Path) : null,
+            Jaeger = At(StartedService.Jaeger) ?? stated.Jaeger,
+        };
+    }
+
+    private StartedService? Find(StartedService kind) => Started.FirstOrDefault(s => s.Name == kind.Name);
+
+    private PasswordFile[] Password(StartedService kind, string? stated, Func<Container, bool> needs)
+    {
+        bool isStarted = Find(kind) is not null;
+        List<string> containers = [.. _experiment.Deployment.Containers.Where(needs).Select(c => c.Id)];
+        return isStarted || stated is not null ? [new PasswordFile(kind.Name, isStarted ? null : stated, containers)] : [];
+    }
+
+    /// <summary>These names go into a script and into SQL, so only those pass that need no escapes.</summary>
+    private static void RequireName(string key, string name)
+    {
+        if (name.Length > NameLengthMax || !name.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '-')
+            || name.StartsWith("pg_", StringComparison.Ordinal) || ReservedNames.Contains(name, StringComparer.Ordinal))
+            throw new RolloutException(
+                $"live.postgres.{key}: the rollout cannot create a {key} of this name. Use at most {NameLengthMax} letters, digits, " +
+                $"`_` and `-`, without `pg_` at the start, and none of {string.Join(", ", ReservedNames)}.");
+    }
+}
