@@ -8,6 +8,7 @@ namespace Aurigraph.Rollout.Addresses;
 internal static class LiveSection
 {
     private const string Head = "live:";
+    private const string HeldVersion = "  protocolVersion: ";
 
     // In the combined file, nodes listen on all interfaces of their container, which only the network of the rollout can reach.
     private const string Everywhere = "0.0.0.0";
@@ -23,6 +24,9 @@ internal static class LiveSection
             .Append(FormattableString.Invariant($"  basePort: {AddressPlan.BasePort}\n"))
             .Append("  secret: ").Append(SecretFiles.Path).Append('\n')
             .Append(string.Concat(Lines(services).Select(line => $"  {line}\n")))
+            // Nodes that are not held at their version move on, and an upgrade could not be taken back.
+            .Append(string.Concat(resolvedYaml.ReplaceLineEndings("\n").Split('\n')
+                .Where(line => line.StartsWith(HeldVersion, StringComparison.Ordinal)).Select(line => line + "\n")))
             .Append("  addresses:\n");
         foreach (PlannedAddress address in addresses)
             text.Append("    - { node: ").Append(address.Node).Append(", at: ").Append(QuotedText.Yaml(address.Text)).Append(" }\n");

@@ -38,7 +38,7 @@ internal static class HostGuide
 
     private static string Programs(IReadOnlyList<HostPlan> hosts) => string.Concat(hosts.SelectMany(h => h.Started).Select(s =>
         $"\nThe units of {s.Host} need " +
-        (s.IsJaeger ? "`jaeger-all-in-one` 1.35 or later." : s.IsPostgres ? "the server of PostgreSQL." : "`redis-server`.")));
+        (s.IsJaeger ? "`jaeger-all-in-one` 1.35 or a later 1.x." : s.IsPostgres ? "the server of PostgreSQL." : "`redis-server`.")));
 
     private static string Row(HostPlan host)
     {

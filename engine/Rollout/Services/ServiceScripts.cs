@@ -44,6 +44,8 @@ internal static class ServiceScripts
           sync "$3"
         fi
 
+        # In a container this script has the process ID of the server that was killed, whose lock would otherwise count as held.
+        export PG_GRANDPARENT_PID=$$
         # A statement that fails is not logged, because it may hold the password.
         sql() {
           printf '%s\n' "$@" | postgres --single -D "$data" -c exit_on_error=on -c log_min_error_statement=panic \

@@ -34,6 +34,10 @@ public sealed class LiveSectionTests
     }
 
     [Fact]
+    public void Nodes_stay_held_at_their_protocol_version() => Assert.Contains("\n  protocolVersion: 3\n",
+        LiveSection.Put("name: x\nlive:\n  protocolVersion: 3\n", "mine", [], LiveServices.None), StringComparison.Ordinal);
+
+    [Fact]
     public void An_existing_section_is_replaced()
     {
         string text = LiveSection.Put("name: x\nlive:\n  basePort: 1\n  addresses:\n  - { node: validator-1, at: \"a:1\" }\nseed: 1\n",

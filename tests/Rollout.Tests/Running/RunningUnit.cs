@@ -33,7 +33,11 @@ internal sealed class RunningUnit : IAsyncDisposable
     public static string NewAddress() => $"127.{Random.Shared.Next(2, 255)}.{Random.Shared.Next(256)}.{Random.Shared.Next(1, 255)}";
 
     /// <summary>Starts a unit of <see cref="WithServers"/>. Its data stays in the folder of its host.</summary>
-    public static async Task<RunningUnit> StartAsync(WrittenRollout written, string host, string name)
+    /// <param name="written">The rollout.</param>
+    /// <param name="host">The host of the unit.</param>
+    /// <param name="name">The server.</param>
+    /// <param name="before">A Bash command that runs first, in the same process.</param>
+    public static async Task<RunningUnit> StartAsync(WrittenRollout written, string host, string name, string before = ":")
     {
         string folder = written[$"hosts/{host}"], credentials = $"{folder}/credentials", state = $"{folder}/state";
         Directory.CreateDirectory(credentials);
@@ -45,7 +49,7 @@ internal sealed class RunningUnit : IAsyncDisposable
             File.Copy(credential[1], $"{credentials}/{credential[0]}", overwrite: true);
         string[] command = unit["ExecStart"].Single().Replace("${CREDENTIALS_DIRECTORY}", credentials, StringComparison.Ordinal)
             .Replace("${STATE_DIRECTORY}", state, StringComparison.Ordinal).Split(' ');
-        var start = new ProcessStartInfo(command[0], command[1..])
+        var start = new ProcessStartInfo("bash", ["-c", before + "; exec \"$@\"", "unit", .. command])
         {
             WorkingDirectory = folder, UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true,
             Environment = { ["LC_ALL"] = "C" },

@@ -18,7 +18,7 @@ public sealed partial class RealServersTests
     private const string Ready = "ready to accept connections";
 
     [PostgresFact]
-    public async Task The_user_of_the_scenario_owns_its_database_and_keeps_the_data_when_the_password_changes()
+    public async Task The_user_of_the_scenario_owns_its_database_and_keeps_the_data_after_a_stale_lock_and_a_new_password()
     {
         using WrittenRollout written = Write("grpcPort: 9100", "postgres: { at: 'x:1', database: My-Ledger, user: select }");
         PostgresSettings settings = Settings(written, "b").Postgres!;
@@ -36,7 +36,8 @@ public sealed partial class RealServersTests
         string second = ServicePasswords.Draw();
         await File.WriteAllTextAsync(file, second + "\n");
 
-        await using RunningUnit again = await RunningUnit.StartAsync(written, "b", "postgres");
+        // A container that was killed finds a lock with its own process ID.
+        await using RunningUnit again = await RunningUnit.StartAsync(written, "b", "postgres", "echo $$ > state/cluster/postmaster.pid");
         await again.UntilItSaysAsync(Ready);
 
         Assert.Equal(7, await AskAsync(settings, second, "SELECT n FROM t"));

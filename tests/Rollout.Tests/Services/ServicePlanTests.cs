@@ -69,6 +69,18 @@ public sealed class ServicePlanTests
     }
 
     [Fact]
+    public void The_options_of_a_container_change_only_the_path_of_the_password()
+    {
+        IReadOnlyList<string> command = _rollout.Yaml("docker-compose.yml").List("services", "slim-container-2", "command");
+        using var written = new WrittenRollout(WithServers.Text);
+
+        ScenarioReading reading = ScenarioReader.Read(written["scenario.yaml"], [.. command.Where(word => word.Contains('='))]);
+
+        Assert.Equal(
+            Settings(_rollout, "").Postgres! with { PasswordFile = "/run/secrets/postgres" }, reading.Experiment?.Live.Services.Postgres);
+    }
+
+    [Fact]
     public void Servers_are_published_on_loopback_and_no_node_waits_for_them()
     {
         YamlNode services = _rollout.Yaml("docker-compose.yml").At("services");
