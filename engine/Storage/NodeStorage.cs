@@ -1,3 +1,4 @@
+using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
@@ -53,11 +54,15 @@ public sealed class NodeStorage : IAsyncDisposable
     /// <summary>Reads the memory that the state store holds; null with LevelDB, which does not tell. Thread-safe.</summary>
     public StoreMemory? StateMemory() => State is DatabaseStateStore database ? database.Memory : new StoreMemory(0, 0);
 
+    /// <summary>Returns what a slim node that receives bodies uses in place of <see cref="Archive"/> and <see cref="State"/>.</summary>
+    /// <param name="recovered">The state that the node starts from.</param>
+    public ArchiveFeed FeedArchive(LedgerState recovered) => new(_archive, State, recovered);
+
     private void Close()
     {
         _log.Dispose();
+        _archive.Dispose(); // A checkpoint may wait for it.
         (State as IDisposable)?.Dispose();
-        _archive.Dispose();
         _folder.Dispose();
     }
 

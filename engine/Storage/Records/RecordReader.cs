@@ -20,6 +20,9 @@ internal ref struct RecordReader(ReadOnlySpan<byte> bytes)
     private readonly ReadOnlySpan<byte> _bytes = bytes;
     private int _at;
 
+    /// <summary>Whether the whole payload has been read.</summary>
+    public readonly bool IsAtEnd => _at == _bytes.Length;
+
     public byte Byte() => Take(1)[0];
 
     public bool Flag() => Byte() != 0;

@@ -48,6 +48,9 @@ internal sealed partial class SegmentLog : IDisposable
     /// <summary>Number of the segment that takes new records.</summary>
     public long LastSegment => _last.Number;
 
+    /// <summary>Where the written records end. After <see cref="Commit"/>, these are all records.</summary>
+    public (long Segment, long Offset) End => (_last.Number, _writtenTo);
+
     /// <summary>Stages a record. Starts a new segment first if the last one has no room for it.</summary>
     /// <param name="kind">What the record contains.</param>
     /// <param name="payload">Its payload.</param>
