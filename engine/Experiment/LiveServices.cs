@@ -28,7 +28,15 @@ public sealed record LiveServices
 /// <param name="User">Name of the user.</param>
 /// <param name="PasswordFile">File with the user's password; null for none.</param>
 /// <param name="Node">The slim node that exports; none for the first one that receives bodies.</param>
-public sealed record PostgresSettings(NodeAddress Address, string Database, string User, string? PasswordFile, NodeId Node);
+public sealed record PostgresSettings(NodeAddress Address, string Database, string User, string? PasswordFile, NodeId Node)
+{
+    /// <summary>The node that exports in a deployment; none if it has no slim node that receives bodies.</summary>
+    public NodeId ExporterIn(Deployment deployment) => Node.IsNone ? Archivists(deployment).FirstOrDefault(NodeId.None) : Node;
+
+    /// <summary>The nodes that can export: the slim nodes that receive bodies, in order.</summary>
+    public static IEnumerable<NodeId> Archivists(Deployment deployment) =>
+        deployment.Containers.Where(c => c is { Role: NodeRole.Slim, Follow: StreamContent.Full }).SelectMany(c => c.Nodes);
+}
 
 /// <summary>A Redis server.</summary>
 /// <param name="Address">Its host and port.</param>

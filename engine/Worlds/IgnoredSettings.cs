@@ -33,6 +33,10 @@ public static class IgnoredSettings
     [
         new("live.certificates", e => e.Live.Certificates is not null, "encryption takes no CPU time"),
         new("live.coreShare", e => e.Live.CoreShare < 1, "containers have all their cores"),
+        new("live.grpcPort", e => e.Live.Services.GrpcPort is not null, "serving gRPC takes no CPU time or memory"),
+        new("live.jaeger", e => e.Live.Services.Jaeger is not null, "spans cost the nodes no CPU time, memory or traffic"),
+        new("live.postgres", e => e.Live.Services.Postgres is not null, "the export costs its node no CPU time, memory, reads or traffic"),
+        new("live.redis", e => e.Live.Services.Redis is not null, "statuses cost the nodes no CPU time, memory or traffic"),
         new("storage.engine", e => e.Storage.Engine == StateEngine.LevelDb, "LevelDB has the costs of RocksDB"),
     ];
 

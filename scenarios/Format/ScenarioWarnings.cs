@@ -14,6 +14,7 @@ internal static class ScenarioWarnings
         MemoryAdvice.Give(experiment, warnings);
         CostAdvice.Give(experiment, root, warnings);
         HostAdvice.Give(experiment, warnings);
+        ServiceAdvice.Give(experiment, warnings);
         TimingAdvice.Give(experiment, warnings);
         NetworkAdvice.Give(experiment, warnings);
         ObserverAdvice.Give(root, warnings);

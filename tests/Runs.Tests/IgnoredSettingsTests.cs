@@ -67,6 +67,14 @@ public sealed class IgnoredSettingsTests
         Assert.Empty(IgnoredSettings.OfLiveRun(experiment));
     }
 
+    [Theory]
+    [InlineData("live.grpcPort", "live.grpcPort=9000")]
+    [InlineData("live.jaeger", "live.jaeger.at=127.0.0.1:4318")]
+    [InlineData("live.redis", "live.redis.at=127.0.0.1:6379")]
+    [InlineData("live.postgres", "live.postgres.at=127.0.0.1:5432", "deployment.containers[2]={ role: slim, cores: 1, memory: 1GB }")]
+    public void A_simulation_names_the_services_whose_work_it_does_not_charge(string key, params string[] changes) =>
+        Assert.Contains($"`{key}`", Assert.Single(IgnoredSettings.OfSimulation(With(changes))).Text, StringComparison.Ordinal);
+
     [Fact]
     public void The_manual_lists_each_with_its_world_and_only_keys_that_exist()
     {

@@ -27,6 +27,8 @@ public sealed class ScenarioWarningsTests
     [InlineData("consensus.narrow-timeout-range", "consensus.electionTimeout={ min: 120ms, max: 121ms }", "network.default.latency=1ms")]
     [InlineData("consensus.timeout-within-disk-sync", "costs.diskSyncLatency=60ms")]
     [InlineData("storage.not-durable", "storage.sync=none")]
+    [InlineData("host.service-not-reserved", "deployment.hosts=[ { id: h1, cores: 16, memory: 8GB } ]", "deployment.containers[0].host=h1",
+        "live.redis.at=127.0.0.1:6379")]
     [InlineData("host.unused", "deployment.hosts=[ { id: h1, cores: 16, memory: 8GB } ]")]
     [InlineData("host.cores-over-commit", "deployment.hosts=[ { id: h1, cores: 8, memory: 8GB } ]", "deployment.containers[0].host=h1")]
     [InlineData("host.cores-over-commit", "deployment.hosts=[ { id: h1, cores: 12, memory: 8GB } ]", "deployment.containers[0].host=h1",
@@ -70,6 +72,9 @@ public sealed class ScenarioWarningsTests
     [InlineData("deployment.hosts=[ { id: h1, cores: 12, memory: 8GB } ]", "deployment.containers[0].host=h1")]
     [InlineData("deployment.hosts=[ { id: h1, cores: 14, memory: 8GB } ]", "deployment.containers[0].host=h1",
         "deployment.containers[0].cpuLimit=quota", "deployment.quotaPeriod=20ms")]
+    [InlineData("live.redis.at=127.0.0.1:6379")]
+    [InlineData("deployment.hosts=[ { id: h1, cores: 16, memory: 8GB } ]", "deployment.containers[0].host=h1",
+        "live.redis.at=127.0.0.1:6379", "deployment.infrastructure=[ { name: redis, host: h1, cores: 0.5 } ]")]
     [InlineData("runtime.pauses={ every: 2s, length: 20ms }")]
     [InlineData("batching.maxTransactions=1K")]
     [InlineData("batching={}")]

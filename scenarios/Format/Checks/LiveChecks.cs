@@ -18,6 +18,7 @@ internal static class LiveChecks
         if (!root.TryGet(ScenarioKeys.Live, out KeyValues? live))
             return;
         RunTime(root, live, context);
+        ServiceSettingChecks.Run(root, live, deployment, context);
         NodeId[] nodes = [.. deployment.AllNodes];
         if (live.TryGet(LiveKeys.BasePort, out int first) && first + (nodes.Length * LiveSettings.PortsPerNode) - 1 > LastPort)
             context.Errors.Add(live.At(LiveKeys.BasePort), live.PathOf(LiveKeys.BasePort),
