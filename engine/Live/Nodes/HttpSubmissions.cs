@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Aurigraph.Live.Statuses;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
@@ -23,6 +24,9 @@ internal sealed class HttpSubmissions(
     private readonly Dictionary<string, Entry> _byId = [];
     private readonly Queue<string> _order = new();
 
+    /// <summary>Is told of each change of a status; null if statuses are not shared.</summary>
+    public SharedStatuses? Shared { get; init; }
+
     /// <summary>Passes a transaction to the node once. If it is already known and was not rejected, only its ID is returned.</summary>
     public SubmissionOutcome Submit(ReadOnlyMemory<byte> transaction)
     {
@@ -34,7 +38,7 @@ internal sealed class HttpSubmissions(
         }
         if (verifier is not null && !verifier.Verify(transaction.Span))
             return new SubmissionOutcome(null, "invalid");
-        var made = new Entry(id, transaction, time);
+        var made = new Entry(id, transaction, time) { Shared = Shared };
         lock (_gate)
         {
             // Check again: the signature was verified outside the lock, and the same transaction may have arrived meanwhile. Checking and
@@ -44,6 +48,7 @@ internal sealed class HttpSubmissions(
             Remember(made);
             submit(new TransactionGroup([MonotonicClock.Instance.Now.Nanoseconds], transaction, made));
         }
+        Shared?.Share(made);
         return made.Rejection is { } refused ? new SubmissionOutcome(null, refused) : new SubmissionOutcome(id, null);
     }
 
@@ -52,6 +57,13 @@ internal sealed class HttpSubmissions(
     {
         lock (_gate)
             return _byId.TryGetValue(id, out Entry? found) ? found.Status : null;
+    }
+
+    /// <summary>Returns all remembered transactions.</summary>
+    public IReadOnlyList<IStatusSource> Remembered()
+    {
+        lock (_gate)
+            return [.. _byId.Values];
     }
 
     private bool IsUnderWay(string id) => _byId.TryGetValue(id, out Entry? known) && known.Rejection is null;
@@ -74,7 +86,7 @@ internal sealed class HttpSubmissions(
         return true;
     }
 
-    private sealed class Entry(string id, ReadOnlyMemory<byte> bytes, TimeProvider time) : ISubmitter
+    private sealed class Entry(string id, ReadOnlyMemory<byte> bytes, TimeProvider time) : ISubmitter, IStatusSource
     {
         private readonly DateTimeOffset _admitted = time.GetUtcNow();
         private volatile string? _rejection;
@@ -84,6 +96,8 @@ internal sealed class HttpSubmissions(
         public Transfer Transfer => Transfer.Read(bytes.Span);
 
         public string Id { get; } = id;
+
+        public SharedStatuses? Shared { get; init; }
 
         public string? Rejection => _rejection;
 
@@ -100,15 +114,27 @@ internal sealed class HttpSubmissions(
             }
         }
 
-        public void OnNonce(NonceStatus status) => _nonceStatus = status switch
+        public void OnNonce(NonceStatus status)
         {
-            NonceStatus.New => "NEW",
-            NonceStatus.Used => "USED",
-            _ => "TOO_OLD",
-        };
+            _nonceStatus = status switch
+            {
+                NonceStatus.New => "NEW",
+                NonceStatus.Used => "USED",
+                _ => "TOO_OLD",
+            };
+            Shared?.Share(this);
+        }
 
-        public void OnFinal(int first, int count) => Interlocked.Exchange(ref _finalTicks, time.GetUtcNow().UtcTicks);
+        public void OnFinal(int first, int count)
+        {
+            Interlocked.Exchange(ref _finalTicks, time.GetUtcNow().UtcTicks);
+            Shared?.Share(this);
+        }
 
-        public void OnRejected(int first, int count, RejectionReason reason) => _rejection = reason.ToString().ToLowerInvariant();
+        public void OnRejected(int first, int count, RejectionReason reason)
+        {
+            _rejection = reason.ToString().ToLowerInvariant();
+            Shared?.Share(this);
+        }
     }
 }

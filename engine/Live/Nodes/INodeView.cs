@@ -1,3 +1,5 @@
+using Aurigraph.Live.Services;
+using Aurigraph.Live.Statuses;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
@@ -28,6 +30,12 @@ public interface INodeView
     /// 100,000 are remembered, or fewer where memory is short.</summary>
     /// <param name="id">The ID: 32 hex digits, the first 128 bits of the transaction's SHA-256 digest.</param>
     TransactionStatus? Find(string id);
+
+    /// <summary>Returns the status of a transaction that was submitted here or, with <c>live.redis</c>, to any admitting node. Waits for
+    /// Redis about two seconds at most; if it does not answer, the result is what this node knows.</summary>
+    /// <param name="id">The ID, as for <see cref="Find"/>.</param>
+    /// <param name="cancellation">Cancels waiting for Redis.</param>
+    Task<StatusLookup> LookUpAsync(string id, CancellationToken cancellation) => Task.FromResult(new StatusLookup(Find(id)));
 }
 
 /// <summary>Properties of a node that do not change while it runs.</summary>
@@ -156,6 +164,9 @@ public sealed record NodeReading
 
     /// <summary>Why it is not ready; null when it is.</summary>
     public string? NotReady { get; init; }
+
+    /// <summary>The services that this node uses; empty if it uses none.</summary>
+    public IReadOnlyList<ServiceReading> Services { get; init; } = [];
 }
 
 /// <summary>Result of a submission.</summary>

@@ -7,6 +7,7 @@ using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Nodes.Orders;
+using Aurigraph.Live.Services;
 using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
 using Aurigraph.Node;
@@ -17,6 +18,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage;
+using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -128,6 +130,7 @@ internal sealed class LiveNode : IAsyncDisposable
     {
         ExperimentDefinition experiment = _options.Experiment;
         NodeCredentials credentials = _opened.Add(NodeCredentials.Load(experiment.Live, Id));
+        var services = new NodeServices(experiment, Id, Log);
         var addresses = new AddressBook(experiment);
         Container container = experiment.Deployment.ContainerOf(Id);
         NodeSettings settings = SettingsOf(experiment, container);
@@ -141,6 +144,7 @@ internal sealed class LiveNode : IAsyncDisposable
         NodeStorage storage = OpenStorage(container, settings);
         LedgerState state = storage.State.Recover() ?? LedgerState.Empty;
         meter.StartFrom(state);
+        ArchiveFeed? feed = settings is { Executes: false, Follow: StreamContent.Full } ? storage.FeedArchive(state) : null;
         JournalProbe? journal = file is null ? null : OpenJournal(file, storage, state);
 
         ActorSystem system = NodeActorSystem.Create();
@@ -149,6 +153,8 @@ internal sealed class LiveNode : IAsyncDisposable
         _pause = new LoopPause(loop);
         NonceReports? nonces = settings is { IsOrigin: true, KeepsAccounts: true, Accounts.HasNonces: true } ? new NonceReports(Id) : null;
         INodeProbe probe = new ProbeChain(nonces is null ? meter : new ProbeChain(meter, nonces), new SubmitterProbe());
+        if (feed is not null)
+            probe = new ProbeChain(probe, feed);
         var gate = new AdmissionGate(
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
             journal is null ? probe : new ProbeChain(journal, probe));
@@ -158,8 +164,8 @@ internal sealed class LiveNode : IAsyncDisposable
         {
             Network = _port,
             Log = journal is null ? storage.Log : new JournalingLogStore(storage.Log, Id, journal, ((ExtendedActorSystem)system).Provider),
-            State = storage.State,
-            Archive = storage.Archive,
+            State = feed ?? storage.State,
+            Archive = feed ?? storage.Archive,
             Compute = _shared.Compute,
             Memory = memory,
             Clock = MonotonicClock.Instance,
@@ -181,8 +187,15 @@ internal sealed class LiveNode : IAsyncDisposable
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         HttpSubmissions? submissions = settings.IsOrigin
             ? new HttpSubmissions(Submit, _shared.Verifier, _shared.Budget.RememberedSubmissions, TimeProvider.System, nonces)
+            {
+                Shared = services.Statuses,
+            }
             : null;
-        var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id));
+        _opened.Add(services).Start(feed, settings, submissions);
+        var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id))
+        {
+            Services = services,
+        };
         await OpenEndpointsAsync(view, addresses, credentials).ConfigureAwait(false);
 
         void Submit(TransactionGroup group)

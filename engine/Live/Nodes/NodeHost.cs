@@ -7,6 +7,7 @@ using Aurigraph.Live.Membership;
 using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes.Orders;
+using Aurigraph.Live.Services;
 using Aurigraph.Live.Transactions;
 using Aurigraph.Storage;
 using Aurigraph.Storage.States;
@@ -32,7 +33,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
     /// <summary>Whether an exception of <see cref="StartAsync"/> means that the settings, the data or the machine do not let the node
     /// start. Its message then says what to do.</summary>
     public static bool IsRefusal(Exception problem) => problem is StorageException or ListenException or CertificateException
-        or ClusterSecretException or EndpointsUnavailableException or MemoryLimitException;
+        or ClusterSecretException or EndpointsUnavailableException or MemoryLimitException or ServiceException;
 
     /// <summary>Whether a node runs and can continue.</summary>
     public bool IsUp(NodeId node) => _running.TryGetValue(node, out LiveNode? running) && !running.IsBroken;
@@ -44,6 +45,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
     /// <exception cref="CertificateException">The certificates cannot be used.</exception>
     /// <exception cref="ClusterSecretException">The secret of the cluster cannot be used, or is missing.</exception>
     /// <exception cref="EndpointsUnavailableException">The HTTP endpoints cannot listen on their address.</exception>
+    /// <exception cref="ServiceException">The password file of a service that the node uses cannot be read.</exception>
     public async Task StartAsync(NodeId node)
     {
         await _starting.WaitAsync().ConfigureAwait(false);
@@ -95,6 +97,8 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
         NodeCredentials credentials = _opened.Add(NodeCredentials.Load(experiment.Live, nodes[0]));
         var addresses = new AddressBook(experiment);
         ClusterMembership.RequirePort(experiment, nodes[0], addresses);
+        if (experiment.Live.Services.Jaeger is { } jaeger)
+            _opened.Add(new BackgroundWork(stop => WarnOfJaegerAsync(jaeger, nodes, stop)));
         int threads = Math.Min(Environment.ProcessorCount, containers.Sum(c => Math.Min(c.WholeCores, c.Threads)));
         return new SharedParts(
             budget,
@@ -103,6 +107,13 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
             Verifier(nodes),
             _opened.Add(new ClusterMembership(experiment, nodes, addresses, credentials, options.Log)),
             options.JournalFolder is null ? null : _opened.Add(new UsageSampler()));
+    }
+
+    /// <summary>Spans that do not arrive are dropped without a word, so a process looks once whether Jaeger is there.</summary>
+    private async Task WarnOfJaegerAsync(NodeAddress jaeger, NodeId[] nodes, CancellationToken stop)
+    {
+        if (await ServiceChecks.JaegerAsync(jaeger, stop).ConfigureAwait(false) is { } problem)
+            options.Log($"{string.Join(", ", nodes)}: {problem}");
     }
 
     private ProcessBudget Budget(NodeId[] nodes, Container[] containers)

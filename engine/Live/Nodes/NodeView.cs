@@ -1,3 +1,5 @@
+using Aurigraph.Live.Services;
+using Aurigraph.Live.Statuses;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Nodes;
@@ -6,6 +8,9 @@ namespace Aurigraph.Live.Nodes;
 internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, NodeId node, HttpSubmissions? submissions, string dataFolder)
     : INodeView
 {
+    /// <summary>The node's use of PostgreSQL and Redis.</summary>
+    public required NodeServices Services { get; init; }
+
     /// <inheritdoc/>
     public NodeId Id => node;
 
@@ -13,15 +18,19 @@ internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, Nod
     public NodeIdentity Identity => identity;
 
     /// <inheritdoc/>
-    public NodeReading Read() => counters.Read();
+    public NodeReading Read() => counters.Read() with { Services = Services.Read() };
 
     /// <inheritdoc/>
     public NodeResources ReadResources() => NodeResources.Read(dataFolder);
 
     /// <inheritdoc/>
     public Task<SubmissionOutcome> SubmitAsync(ReadOnlyMemory<byte> transaction, CancellationToken cancellation) =>
-        Task.FromResult(submissions?.Submit(transaction) ?? new SubmissionOutcome(null, "unreachable"));
+        Services.OnceSharedAsync(submissions?.Submit(transaction) ?? new SubmissionOutcome(null, "unreachable"));
 
     /// <inheritdoc/>
     public TransactionStatus? Find(string id) => submissions?.Find(id);
+
+    /// <inheritdoc/>
+    public Task<StatusLookup> LookUpAsync(string id, CancellationToken cancellation) =>
+        Services.Statuses?.LookUpAsync(id, Find(id), cancellation) ?? Task.FromResult(new StatusLookup(Find(id)));
 }

@@ -92,6 +92,9 @@ internal sealed partial class CommandProcess : IDisposable
     /// <summary>Whether a line on standard error has contained a text so far.</summary>
     public bool HasSaid(string text) => _errorLines.Any(line => line.Contains(text, StringComparison.Ordinal));
 
+    /// <summary>Whether the process has mapped a file with this name. Only on Linux.</summary>
+    public bool HasLoaded(string file) => File.ReadLines($"/proc/{_process.Id}/maps").Any(l => l.EndsWith(file, StringComparison.Ordinal));
+
     /// <summary>Sends a signal by its short name.</summary>
     public Task SignalAsync(string name) => SendAsync("kill", $"-{name}", _process.Id.ToString());
 

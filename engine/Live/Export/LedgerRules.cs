@@ -1,0 +1,14 @@
+using Aurigraph.Node.Ledger;
+
+namespace Aurigraph.Live.Export;
+
+/// <summary>The settings that decide what a batch means. Rows that were made by other ones cannot be continued.</summary>
+/// <param name="Cluster">Name of the cluster.</param>
+/// <param name="Accounts">The accounts.</param>
+/// <param name="TransactionBytes">Size of a transaction with its signature, in bytes.</param>
+internal sealed record LedgerRules(string Cluster, AccountSettings Accounts, int TransactionBytes)
+{
+    /// <inheritdoc/>
+    public override string ToString() => $"cluster {Cluster}, {Accounts.Count} accounts that begin with {Accounts.InitialBalance}, "
+        + $"transactions of {TransactionBytes} bytes, {(Accounts.HasNonces ? "ordered" : "unordered")} nonces";
+}

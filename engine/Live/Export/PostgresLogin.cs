@@ -1,0 +1,72 @@
+using Aurigraph.Experiment;
+using Aurigraph.Live.Services;
+using Npgsql;
+
+namespace Aurigraph.Live.Export;
+
+/// <summary>Connects to the database of <c>live.postgres</c>, and explains what it refuses.</summary>
+internal static class PostgresLogin
+{
+    /// <summary>Logs in and out.</summary>
+    /// <exception cref="ServiceException">The password file cannot be used, or the server refuses.</exception>
+    /// <exception cref="NpgsqlException">The server does not answer.</exception>
+    public static async Task CheckAsync(PostgresSettings settings, CancellationToken stop)
+    {
+        string? password = Service.Of(settings).ReadPassword(settings.PasswordFile);
+        await using NpgsqlConnection connection = await OpenAsync(settings, password, stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Opens a connection, with TLS if the server offers it.</summary>
+    /// <exception cref="ServiceException">The server refuses.</exception>
+    /// <exception cref="NpgsqlException">The server does not answer.</exception>
+    public static async Task<NpgsqlConnection> OpenAsync(PostgresSettings settings, string? password, CancellationToken stop)
+    {
+        var connection = new NpgsqlConnection(new NpgsqlConnectionStringBuilder
+        {
+            Host = settings.Address.Host,
+            Port = settings.Address.Port,
+            Database = settings.Database,
+            Username = settings.User,
+            Password = password,
+            ApplicationName = "aurigraph-sim",
+            Pooling = false,
+            CancellationTimeout = -1, // A server that hangs would not confirm a cancellation either.
+            GssEncryptionMode = GssEncryptionMode.Disable, // Without Kerberos on the machine, trying it prints an error.
+        }.ToString());
+        try
+        {
+            await connection.OpenAsync(stop).ConfigureAwait(false);
+            return connection;
+        }
+        catch (Exception failure)
+        {
+            await connection.DisposeAsync().ConfigureAwait(false);
+            if (RefusalOf(failure, settings) is { } refusal)
+                throw refusal;
+            throw;
+        }
+    }
+
+    /// <summary>Explains a failure that waiting does not mend; null for any other.</summary>
+    public static ServiceException? RefusalOf(Exception failure, PostgresSettings settings)
+    {
+        string? what = failure switch
+        {
+            PostgresException { SqlState: PostgresErrorCodes.InvalidPassword } =>
+                $"refuses the password of the user {settings.User}; correct `live.postgres.user` or the file `live.postgres.password`",
+            PostgresException { SqlState: PostgresErrorCodes.InvalidAuthorizationSpecification } server =>
+                $"refuses the user {settings.User} ({server.MessageText}); correct `live.postgres.user`, or allow it in pg_hba.conf",
+            PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } =>
+                $"has no database {settings.Database}; create it, or correct `live.postgres.database`",
+            PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } server =>
+                $"refuses the export ({server.MessageText}); make {settings.User} the owner of the database",
+            PostgresException { IsTransient: false } server =>
+                $"refuses the export ({server.MessageText}); repair the database, or name an empty one",
+            // Npgsql has no type for this, and writes "No password has been provided but the backend requires one".
+            NpgsqlException { InnerException: null } when failure.Message.StartsWith("No password", StringComparison.Ordinal) =>
+                "wants a password; put it into a file, and name that as `live.postgres.password`",
+            _ => null,
+        };
+        return what is null ? null : new ServiceException(Service.Of(settings).Says(what), failure);
+    }
+}

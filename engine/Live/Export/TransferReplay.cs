@@ -1,0 +1,95 @@
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
+using Aurigraph.Storage.Folders;
+
+namespace Aurigraph.Live.Export;
+
+/// <summary>Finds the outcome of transfers by the rules of the ledger. A slim node executes nothing, so the balances are those of the
+/// database, and only the accounts of one round are in memory. Pure.</summary>
+/// <param name="settings">The accounts.</param>
+/// <param name="remembered">The transfers that the ledger remembers at the cursor, oldest first.</param>
+internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Transfer> remembered)
+{
+    /// <summary>The outcome of a transfer that the ledger skipped because it remembered an equal one.</summary>
+    public const string Repeated = "repeated";
+
+    private readonly RecentTransfers _recent = new(remembered);
+    private int _remembered = remembered.Count;
+
+    /// <summary>The accounts that a round may read or change.</summary>
+    public long[] AccountsOf(ExportRound round) => round.To.BalancesHash is null ? [] :
+    [
+        .. round.Batches.SelectMany(b => Enumerable.Range(0, b.Outcomes.Length).Select(b.TransferAt))
+            .SelectMany(t => (long[])[t.From, t.To]).Where(Exists).Distinct(),
+    ];
+
+    /// <summary>Fills in the outcomes of a round's batches.</summary>
+    /// <param name="round">The round after the last one.</param>
+    /// <param name="accounts">Those of <see cref="AccountsOf"/> that have a row. They are changed, and others are added.</param>
+    /// <returns>The round with its complete cursor.</returns>
+    public ExportRound Apply(ExportRound round, Dictionary<long, ExportedAccount> accounts)
+    {
+        if (round.To.BalancesHash is not { } hash)
+        {
+            foreach (ExportedBatch batch in round.Batches)
+                Array.Fill(batch.Outcomes, "unknown");
+            return round;
+        }
+        foreach (ExportedBatch batch in round.Batches)
+        {
+            // Batches of ledger version 1 execute repeated transfers again: see LedgerBook.Prepare.
+            bool remembers = batch.Reference.Id.Incarnation >= NodeIdentity.IncarnationFloor || !_recent.IsEmpty;
+            for (int i = 0; i < batch.Outcomes.Length; i++)
+            {
+                Transfer transfer = batch.TransferAt(i);
+                batch.Outcomes[i] = (settings.HasNonces ? UseNonce(transfer, accounts) : remembers ? Remember(transfer) : null)
+                    ?? Move(transfer, accounts, ref hash);
+            }
+            _recent.Commit();
+        }
+        return round with { To = round.To with { BalancesHash = hash, Remembered = _remembered } };
+    }
+
+    private bool Exists(long account) => (ulong)account < (ulong)settings.Count;
+
+    private ExportedAccount Get(long account, Dictionary<long, ExportedAccount> accounts) =>
+        accounts.GetValueOrDefault(account, new ExportedAccount(settings.InitialBalance, default));
+
+    private string? Remember(in Transfer transfer)
+    {
+        if (!_recent.TryAdd(transfer))
+            return Repeated;
+        _remembered = Math.Min(_remembered + 1, RecentTransfers.Capacity);
+        return null;
+    }
+
+    private string? UseNonce(in Transfer transfer, Dictionary<long, ExportedAccount> accounts)
+    {
+        if (!Exists(transfer.From))
+            return null;
+        ExportedAccount payer = Get(transfer.From, accounts);
+        NonceStatus status = payer.Nonces.StatusOf(transfer.Nonce);
+        if (status != NonceStatus.New)
+            return status == NonceStatus.Used ? "nonce-used" : "nonce-too-old";
+        accounts[transfer.From] = payer with { Nonces = payer.Nonces.With(transfer.Nonce) };
+        return null;
+    }
+
+    private string Move(in Transfer transfer, Dictionary<long, ExportedAccount> accounts, ref ulong hash)
+    {
+        if (!transfer.IsWithin(settings))
+            return transfer.To < 0 ? "no-transfer" : "invalid"; // A negative payee marks another kind of transaction.
+        if (!transfer.IsCovered(Get(transfer.From, accounts).Balance, Get(transfer.To, accounts).Balance))
+            return "uncovered";
+        hash += Add(transfer.From, -transfer.Amount, accounts) + Add(transfer.To, transfer.Amount, accounts);
+        return "applied";
+    }
+
+    /// <summary>Changes a balance, and returns what the hash of the balances changes by.</summary>
+    private ulong Add(long account, long amount, Dictionary<long, ExportedAccount> accounts)
+    {
+        ExportedAccount before = Get(account, accounts);
+        accounts[account] = before with { Balance = before.Balance + amount };
+        return BalanceHash.Of(settings, account, before.Balance + amount) - BalanceHash.Of(settings, account, before.Balance);
+    }
+}

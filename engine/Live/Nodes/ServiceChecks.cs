@@ -1,0 +1,59 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Net.Sockets;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Export;
+using Aurigraph.Live.Services;
+using Aurigraph.Live.Statuses;
+
+namespace Aurigraph.Live.Nodes;
+
+/// <summary>Asks the services of a scenario whether they are there, before any node starts.</summary>
+public static class ServiceChecks
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    /// <summary>Asks PostgreSQL, Redis and Jaeger at once, each only if the scenario names it. Takes about 5 s at most.</summary>
+    /// <returns>A sentence with key, address, cause and remedy for each that does not answer, refuses the password or lacks its password
+    /// file, in that order of services. No sentence holds a password.</returns>
+    /// <exception cref="OperationCanceledException">The caller cancelled.</exception>
+    public static async Task<IReadOnlyList<string>> UnansweredAsync(ExperimentDefinition experiment, CancellationToken cancellation)
+    {
+        LiveServices services = experiment.Live.Services;
+        List<Task<string?>> checks = [];
+        if (services.Postgres is { } postgres)
+            checks.Add(AskAsync(Service.Of(postgres), stop => PostgresLogin.CheckAsync(postgres, stop), cancellation));
+        if (services.Redis is { } redis)
+            checks.Add(AskAsync(Service.Of(redis), _ => RedisStatuses.CheckAsync(redis, experiment.Live.Cluster), cancellation));
+        if (services.Jaeger is { } jaeger)
+            checks.Add(JaegerAsync(jaeger, cancellation));
+        return [.. (await Task.WhenAll(checks).ConfigureAwait(false)).OfType<string>()];
+    }
+
+    /// <summary>The sentence for a Jaeger that takes no connection; null if it takes one.</summary>
+    internal static Task<string?> JaegerAsync(NodeAddress address, CancellationToken cancellation) =>
+        AskAsync(new Service("jaeger", "Jaeger", address), async stop =>
+        {
+            using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+            await socket.ConnectAsync(LiveNode.EndPointOf(address), stop).ConfigureAwait(false);
+        }, cancellation);
+
+    [SuppressMessage("Design", "CA1031", Justification = "Whatever a client library throws is the cause that the sentence names.")]
+    private static async Task<string?> AskAsync(Service service, Func<CancellationToken, Task> ask, CancellationToken cancellation)
+    {
+        using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        CancellationToken end = ends.Token;
+        ends.CancelAfter(Patience);
+        try
+        {
+            await Task.Run(() => ask(end), end).WaitAsync(end).ConfigureAwait(false);
+            return null;
+        }
+        catch (Exception failure)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return failure is ServiceException ? failure.Message
+                : service.IsSilent(end.IsCancellationRequested ? $"no reply within {Patience.TotalSeconds} s"
+                    : failure.GetBaseException().Message);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using Aurigraph.Experiment;
+using Aurigraph.Live.Export;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Statuses;
+using Aurigraph.Node;
+using Aurigraph.Storage.Archives;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Services;
+
+/// <summary>What one node does with PostgreSQL and Redis. Nothing here mentions a type of their client libraries, so that a node which
+/// uses neither does not load them.</summary>
+internal sealed class NodeServices : IAsyncDisposable
+{
+    private readonly string _cluster;
+    private readonly LedgerExport? _export;
+    private readonly OpenParts _running = new();
+
+    /// <summary>Reads the passwords that this node needs, and connects to nothing yet.</summary>
+    /// <exception cref="ServiceException">A password file cannot be used.</exception>
+    public NodeServices(ExperimentDefinition experiment, NodeId node, Action<string> log)
+    {
+        _cluster = experiment.Live.Cluster;
+        if (experiment.Live.Services.Postgres is { } postgres && postgres.ExporterIn(experiment.Deployment) == node)
+            _export = new LedgerExport(postgres, log);
+        if (experiment.Live.Services.Redis is { } redis && node.Role == experiment.Workload.SubmitTo)
+            Statuses = new SharedStatuses(redis, _cluster, node, log);
+    }
+
+    /// <summary>The statuses in Redis; null if this node does not share any.</summary>
+    public SharedStatuses? Statuses { get; }
+
+    /// <summary>Begins the work in the background. A service that is down is tried until it answers.</summary>
+    /// <param name="archive">The node's archive; null if it keeps none.</param>
+    /// <param name="settings">The node's settings.</param>
+    /// <param name="submissions">The transactions of its clients; null if it admits none.</param>
+    public void Start(ArchiveFeed? archive, NodeSettings settings, HttpSubmissions? submissions)
+    {
+        if (_export is { } export && archive is not null)
+        {
+            var rules = new LedgerRules(_cluster, settings.Accounts!, (int)settings.Origin.TransactionBytes);
+            _running.Add(new BackgroundWork(stop => export.RunAsync(archive, rules, stop)));
+        }
+        if (Statuses is { } statuses && submissions is not null)
+            _running.Add(new BackgroundWork(stop => statuses.RunAsync(submissions.Remembered, stop)));
+    }
+
+    /// <summary>Returns the outcome of a submission once other nodes can answer for it, or Redis has had its time.</summary>
+    public async Task<SubmissionOutcome> OnceSharedAsync(SubmissionOutcome outcome)
+    {
+        if (Statuses is not null && outcome.Id is { } id)
+            await Statuses.UntilWrittenAsync(id).ConfigureAwait(false);
+        return outcome;
+    }
+
+    /// <summary>The figures of each service that the node uses.</summary>
+    public IReadOnlyList<ServiceReading> Read() => [.. new[] { _export?.Read(), Statuses?.Read() }.OfType<ServiceReading>()];
+
+    /// <inheritdoc/>
+    public ValueTask DisposeAsync() => _running.DisposeAsync();
+}

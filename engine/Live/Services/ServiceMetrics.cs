@@ -1,0 +1,22 @@
+using Aurigraph.Live.Endpoints.Metrics;
+
+namespace Aurigraph.Live.Services;
+
+/// <summary>The metrics of PostgreSQL and Redis. A node has values only for the services that it uses.</summary>
+internal static class ServiceMetrics
+{
+    /// <summary>All of them, in output order.</summary>
+    public static IReadOnlyList<MetricFamily> All { get; } =
+    [
+        new("aurigraph_service_up", MetricKind.Gauge, "1 if the node's last attempt to use a service succeeded, else 0.",
+            s => s.Node.Services.Select(r => new MetricSample("", "service", r.Name, r.IsUp ? 1 : 0))),
+        new("aurigraph_service_errors_total", MetricKind.Counter, "Attempts to use a service that failed.",
+            s => s.Node.Services.Select(r => new MetricSample("", "service", r.Name, r.Errors))),
+        Backlog("aurigraph_export_lag_entries", "Log entries that this node applied and that PostgreSQL lacks.", Service.PostgresName),
+        Backlog("aurigraph_statuses_waiting", "Statuses of transactions that wait to be written to Redis.", Service.RedisName),
+    ];
+
+    private static MetricFamily Backlog(string name, string help, string service) => new(name, MetricKind.Gauge, help,
+        s => s.Node.Services.Where(r => r.Name == service && r.Backlog is not null)
+            .Select(r => new MetricSample("", null, "", r.Backlog!.Value)));
+}

@@ -1,0 +1,73 @@
+using System.Buffers.Text;
+using System.Globalization;
+using System.Security.Cryptography;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Node.Transactions;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Statuses;
+
+/// <summary>A status as a value in Redis: rank, node, ticks of admission, ticks of finality or 0, nonce status or a dash, and the
+/// transaction in Base64, separated by spaces.</summary>
+internal static class StatusText
+{
+    /// <summary>Writes each value that is ahead of the stored one, and returns what the last key then holds. The last argument is the
+    /// lifetime in seconds.
+    /// <para>A final status gives way only to one that says more. A rejected transaction may be submitted again, so among the others a
+    /// node's later admission wins, and a rejection never replaces what another node has pending. Times of two nodes are never
+    /// compared.</para></summary>
+    public const string Merge = """
+        local kept
+        for i, key in ipairs(KEYS) do
+          kept = redis.call('GET', key)
+          local rank, node, at = string.match(ARGV[i], '^(%d) (%S+) (%d+) ')
+          local oldRank, oldNode, oldAt = string.match(kept or '', '^(%d) (%S+) (%d+) ')
+          local isAhead
+          if not oldRank then isAhead = true
+          elseif tonumber(rank) >= 2 or tonumber(oldRank) >= 2 or (node == oldNode and at == oldAt) then
+            isAhead = tonumber(rank) > tonumber(oldRank)
+          elseif node == oldNode then isAhead = tonumber(at) > tonumber(oldAt)
+          else isAhead = rank == '0' end
+          if isAhead then
+            kept = ARGV[i]
+            redis.call('SET', key, kept, 'EX', ARGV[#KEYS + 1])
+          end
+        end
+        return kept
+        """;
+
+    /// <summary>Writes the status that a node knows.</summary>
+    public static string Write(TransactionStatus status, NodeId node)
+    {
+        // Of two copies of a transaction that became final, the one that was executed tells the client most.
+        int rank = status.Status switch
+        {
+            "PENDING" => 0,
+            "REJECTED" => 1,
+            _ => status.NonceStatus is null ? 2 : status.NonceStatus == "NEW" ? 4 : 3,
+        };
+        return string.Create(CultureInfo.InvariantCulture, $"{rank} {node} {status.AdmittedAt.UtcTicks} "
+            + $"{status.FinalizedAt?.UtcTicks ?? 0} {status.NonceStatus ?? "-"} {Convert.ToBase64String(status.Bytes.Span)}");
+    }
+
+    /// <summary>Reads a value; null if it is not the status of the transaction with this ID.</summary>
+    public static TransactionStatus? Read(string id, string text)
+    {
+        if (text.Split(' ') is not [[>= '0' and <= '4' and var rank], _, var admitted, var final, var nonce, var content]
+            || TimeOf(admitted) is not { } admittedAt || TimeOf(final) is not { } finalAt
+            || nonce is not ("-" or "NEW" or "USED" or "TOO_OLD") || !Base64.IsValid(content))
+            return null;
+        byte[] bytes = Convert.FromBase64String(content);
+        if (bytes.Length < Transfer.MinSize || !Convert.ToHexStringLower(SHA256.HashData(bytes)).StartsWith(id, StringComparison.Ordinal))
+            return null;
+        string status = rank == '0' ? "PENDING" : rank == '1' ? "REJECTED" : "FINALIZED";
+        return new TransactionStatus(id, status, admittedAt, finalAt.UtcTicks > 0 ? finalAt : null, bytes)
+        {
+            NonceStatus = nonce == "-" ? null : nonce,
+        };
+    }
+
+    private static DateTimeOffset? TimeOf(string text) =>
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long ticks) && ticks <= DateTimeOffset.MaxValue.UtcTicks
+            ? new DateTimeOffset(ticks, TimeSpan.Zero) : null;
+}

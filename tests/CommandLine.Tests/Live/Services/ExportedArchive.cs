@@ -1,0 +1,100 @@
+using System.Collections.Concurrent;
+using Akka.Actor;
+using Aurigraph.Consensus.Log;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Export;
+using Aurigraph.Live.Services;
+using Aurigraph.Node.Events;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
+using Aurigraph.Ordering.Batches;
+using Aurigraph.Storage;
+using Aurigraph.Storage.Archives;
+using Aurigraph.Storage.Folders;
+using Aurigraph.Units;
+
+namespace Aurigraph.CommandLine.Tests.Live.Services;
+
+/// <summary>A real archive that a test fills, and its export. The ledger's hash after an entry is its index.</summary>
+internal sealed class ExportedArchive : IAsyncDisposable
+{
+    public static readonly AccountSettings Accounts = new(10, 100);
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("aurigraph-archive-");
+    private readonly ConcurrentQueue<string> _log = new();
+    private readonly NodeStorage _storage;
+    private readonly ArchiveFeed _feed;
+    private LedgerExport? _export;
+    private BackgroundWork? _work;
+
+    public ExportedArchive()
+    {
+        _storage = StorageProvider.Open(_folder.FullName, new NodeStorageSettings
+        {
+            Cluster = "net", Node = NodeId.Slim(1), Engine = StateEngine.Memory, Sync = SyncMode.None, SegmentSize = new ByteCount(65_536),
+        }, failure => throw failure, TimeProvider.System);
+        _feed = _storage.FeedArchive(LedgerState.Empty);
+    }
+
+    /// <summary>When the origin started, which differs between ledgers.</summary>
+    public long Incarnation { get; set; } = NodeIdentity.IncarnationFloor + 1;
+
+    /// <summary>False for entries as earlier releases wrote them.</summary>
+    public bool HasLinks { get; init; } = true;
+
+    public IReadOnlyCollection<string> Log => _log;
+
+    public ServiceReading Reading => _export!.Read();
+
+    /// <summary>Adds the entries up to an index, each with one transfer of its own.</summary>
+    public void Fill(int first, int last)
+    {
+        for (int index = first; index <= last; index++)
+            Add(index, index, new Transfer(index % 10, (index + 1) % 10, index % 7, (ulong)index));
+    }
+
+    /// <summary>Adds a batch. Without transfers, it is one that the ledger skips as a copy.</summary>
+    public void Add(long index, long sequence, params Transfer[] transfers)
+    {
+        byte[] content = new byte[Math.Max(1, transfers.Length) * Transfer.MinSize];
+        for (int i = 0; i < transfers.Length; i++)
+            transfers[i].Write(content.AsSpan(i * Transfer.MinSize, Transfer.MinSize));
+        var reference = new BatchReference(new BatchId(NodeId.Business(1), Incarnation, sequence), BatchDigest.Of(content),
+            content.Length / Transfer.MinSize, content.Length);
+        var entry = new LogEntry(new Term(1), new LogIndex(index),
+            new BatchPayload(reference, new BatchBody(reference, new Payload(content.Length, content))));
+        bool isCopy = transfers is [];
+        if (HasLinks)
+            _feed.On(new Applied(NodeId.Slim(1), entry.Index, reference, isCopy, isCopy ? _feed.Head.Hash : (ulong)index));
+        (HasLinks ? _feed : _storage.Archive).Store([entry], content.Length, ActorRefs.Nobody, "stored");
+    }
+
+    /// <summary>Goes on after an index, as after a snapshot or a restart.</summary>
+    public void JumpTo(long index) =>
+        _feed.On(new SnapshotRestored(NodeId.Slim(1), new LedgerState(new LogIndex(index), (ulong)index, [])));
+
+    /// <summary>Starts the export anew.</summary>
+    public async Task ExportAsync(PostgresSettings database, AccountSettings? accounts = null)
+    {
+        await StopAsync();
+        LedgerExport export = _export = new LedgerExport(database, _log.Enqueue);
+        _work = new BackgroundWork(stop => export.RunAsync(_feed, new LedgerRules("net", accounts ?? Accounts, Transfer.MinSize), stop));
+    }
+
+    public async Task StopAsync()
+    {
+        if (_work is not null)
+            await _work.DisposeAsync();
+        _work = null;
+    }
+
+    public Task SaysAsync(string text) => Eventually.HoldsAsync(
+        () => _log.Any(l => l.Contains(text, StringComparison.Ordinal)), () => $"the log says '{text}': {string.Join('\n', _log)}");
+
+    public async ValueTask DisposeAsync()
+    {
+        await StopAsync();
+        await _storage.DisposeAsync();
+        _folder.Delete(recursive: true);
+    }
+}

@@ -1,0 +1,131 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
+using Aurigraph.CommandLine.Tests.Running;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Scenarios;
+using Aurigraph.Units;
+
+namespace Aurigraph.CommandLine.Tests.Live.Services;
+
+/// <summary>What users are told about services that cannot be used.</summary>
+[Trait("Category", "live")]
+[Collection(LiveCollection.Name)]
+public sealed class ServiceChecksTests
+{
+    private const string Wrong = "not-the-password";
+
+    [Fact]
+    public async Task Each_service_that_is_not_there_is_named_with_key_address_and_remedy()
+    {
+        using Socket postgres = Closed(), redis = Closed(), jaeger = Closed();
+
+        IReadOnlyList<string> problems = await CheckAsync($"live.postgres.at={postgres.LocalEndPoint}",
+            $"live.redis.at={redis.LocalEndPoint}", $"live.jaeger.at={jaeger.LocalEndPoint}");
+
+        Assert.Collection(problems,
+            p => Assert.Matches($@"^live.postgres: PostgreSQL at {postgres.LocalEndPoint} does not answer \(.+\); start it, or", p),
+            p => Assert.Matches($@"^live.redis: Redis at {redis.LocalEndPoint} does not answer \(.+\); start it, or", p),
+            p => Assert.Matches($@"^live.jaeger: Jaeger at {jaeger.LocalEndPoint} does not answer \(.+\); start it, or", p));
+        Assert.Empty(await CheckAsync());
+    }
+
+    [Fact]
+    public async Task Servers_that_hang_do_not_hold_up_the_check()
+    {
+        using Socket postgres = Closed(), redis = Closed(), jaeger = Closed();
+        Array.ForEach([postgres, redis, jaeger], s => s.Listen());
+        var waited = Stopwatch.StartNew();
+
+        IReadOnlyList<string> problems = await CheckAsync($"live.postgres.at={postgres.LocalEndPoint}",
+            $"live.redis.at={redis.LocalEndPoint}", $"live.jaeger.at={jaeger.LocalEndPoint}");
+
+        Assert.Equal(["live.postgres", "live.redis"], problems.Select(p => p.Split(':')[0]));
+        Assert.InRange(waited.Elapsed.TotalSeconds, 0, 14);
+    }
+
+    [PostgresFact]
+    public async Task What_PostgreSQL_refuses_is_named()
+    {
+        using var server = new TestPostgres();
+        PostgresSettings database = await server.NewDatabaseAsync();
+
+        await NamesPasswordProblemsAsync(server, "postgres", $"live.postgres.database={database.Database}");
+        Assert.Contains("has no database aurigraph; create it", Assert.Single(
+            await CheckAsync($"live.postgres.at={server.At}", $"live.postgres.password={server.PasswordFile}")), StringComparison.Ordinal);
+    }
+
+    [RedisFact]
+    public async Task What_Redis_refuses_is_named()
+    {
+        using var server = new TestRedis();
+        await server.StartAsync();
+
+        await NamesPasswordProblemsAsync(server, "redis");
+    }
+
+    [Fact]
+    public async Task A_node_starts_while_services_are_down_and_loads_only_the_libraries_that_it_uses()
+    {
+        using Socket postgres = Closed(), redis = Closed(), jaeger = Closed();
+        await using var network = new ServedNetwork($"live.postgres={{ at: '{postgres.LocalEndPoint}', password: relative.txt }}",
+            $"live.redis.at={redis.LocalEndPoint}", $"live.jaeger.at={jaeger.LocalEndPoint}");
+        await File.WriteAllTextAsync(Path.Combine(network.Folder, "relative.txt"), Wrong);
+
+        foreach ((NodeId node, string product, string[] libraries) in ((NodeId, string, string[])[])
+            [(NodeId.Slim(1), "PostgreSQL", ["Npgsql"]), (ServedNetwork.First, "Redis", ["StackExchange.Redis"]),
+                (ServedNetwork.Validator, "Jaeger", [])])
+        {
+            using CommandProcess process = network.StartProcess(node);
+            await network.AnswersAsync(node);
+            await Eventually.HoldsAsync(() => process.HasSaid($"{product} at 127.0.0.1:"), () => $"{node} misses {product}");
+            if (OperatingSystem.IsLinux())
+                Assert.Equal(libraries, ((string[])["Npgsql", "StackExchange.Redis"]).Where(l => process.HasLoaded($"/{l}.dll")));
+            await process.SignalAsync("TERM");
+            Assert.DoesNotContain(Wrong, (await process.EndAsync()).Exits(ExitCode.Done).Error, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task A_node_refuses_to_start_without_its_password_file()
+    {
+        using Socket redis = Closed();
+        await using var network = new ServedNetwork($"live.redis={{ at: '{redis.LocalEndPoint}', password: missing.txt }}");
+        using CommandProcess process = network.StartProcess(ServedNetwork.First);
+
+        Assert.Matches("live.redis: Redis at .* cannot read missing.txt .*correct `live.redis.password`",
+            (await process.EndAsync()).Exits(ExitCode.Usage).Error);
+    }
+
+    private static async Task NamesPasswordProblemsAsync(TestServer server, string name, params string[] more)
+    {
+        string[] settings = [$"live.{name}.at={server.At}", .. more];
+        await File.WriteAllTextAsync(Path.Combine(server.Folder, "wrong"), Wrong);
+        await File.WriteAllTextAsync(Path.Combine(server.Folder, "lines"), $"{Wrong}\n{Wrong}\n");
+        Assert.Empty(await CheckAsync([.. settings, $"live.{name}.password={server.PasswordFile}"]));
+        Assert.Contains("wants a password", Assert.Single(await CheckAsync(settings)), StringComparison.Ordinal);
+        foreach ((string file, string cause) in ((string, string)[])
+            [("wrong", "refuses the password"), ("lines", "is not one line"), ("missing", "cannot read")])
+        {
+            string problem = Assert.Single(await CheckAsync([.. settings, $"live.{name}.password={Path.Combine(server.Folder, file)}"]));
+            Assert.Matches($"^live.{name}: .* at {server.At} .*{cause}.*`live.{name}.password`", problem);
+            Assert.DoesNotContain(Wrong, problem, StringComparison.Ordinal);
+        }
+    }
+
+    private static Task<IReadOnlyList<string>> CheckAsync(params string[] settings)
+    {
+        ScenarioReading reading = ScenarioReader.ReadText(ServedNetwork.Scenario, "served.yaml", settings);
+        Assert.Empty(reading.Errors);
+        return ServiceChecks.UnansweredAsync(reading.Experiment!, CancellationToken.None);
+    }
+
+    /// <summary>A port of this test, on which nothing listens.</summary>
+    private static Socket Closed()
+    {
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        return socket;
+    }
+}
