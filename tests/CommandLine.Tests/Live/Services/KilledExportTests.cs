@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
@@ -25,7 +26,8 @@ public sealed class KilledExportTests(ITestOutputHelper output)
         await using var network = new ServedNetwork(SettingOf(database));
         await network.StartAsync();
         using var enough = new CancellationTokenSource();
-        Task<List<string>> load = LoadAsync(network, enough.Token);
+        ConcurrentQueue<string> accepted = new();
+        Task load = LoadAsync(network, accepted, enough.Token);
         SeededGenerator draws = new SeededGenerator(1).Derive("kills");
         for (int round = 0; round < kills; round++)
         {
@@ -38,7 +40,7 @@ public sealed class KilledExportTests(ITestOutputHelper output)
             Assert.DoesNotContain(server.Password, (await slim.EndAsync()).Error, StringComparison.Ordinal);
         }
         await enough.CancelAsync();
-        List<string> accepted = await load;
+        await load;
 
         using CommandProcess last = network.StartProcess(Slim);
         RunningNodes nodes = network.Nodes;
@@ -76,15 +78,15 @@ public sealed class KilledExportTests(ITestOutputHelper output)
         {
             long before = await server.ExportedAsync(database.Database);
             await Eventually.HoldsAsync(async () => await server.ExportedAsync(database.Database) > before, () => "the export goes on");
-            await Task.WhenAny(load, Task.Delay(TimeSpan.FromMilliseconds(draws.NextInt64(250)), CancellationToken.None));
+            long due = accepted.Count + draws.NextInt64(100);
+            await Eventually.HoldsAsync(() => accepted.Count >= due, () => $"the load goes on: {load.Exception}");
         }
     }
 
     /// <summary>Submits up to 400 transfers a second. Some exceed their payer's balance, and some go to both nodes.</summary>
-    private static async Task<List<string>> LoadAsync(ServedNetwork network, CancellationToken enough)
+    private static async Task LoadAsync(ServedNetwork network, ConcurrentQueue<string> accepted, CancellationToken enough)
     {
         SeededGenerator draws = new SeededGenerator(1).Derive("load");
-        List<string> accepted = [];
         using PeriodicTimer pace = new(TimeSpan.FromMilliseconds(20));
         for (long nonce = 0; !enough.IsCancellationRequested; await pace.WaitForNextTickAsync(CancellationToken.None))
         {
@@ -96,8 +98,8 @@ public sealed class KilledExportTests(ITestOutputHelper output)
                 if (i == 0)
                     sent.Add(network.SubmitAsync(Second, from, to, amount, nonce));
             }
-            accepted.AddRange((await Task.WhenAll(sent)).OfType<string>());
+            foreach (string id in (await Task.WhenAll(sent)).OfType<string>())
+                accepted.Enqueue(id);
         }
-        return accepted;
     }
 }

@@ -75,6 +75,7 @@ public abstract class TestServer : IDisposable
         {
             UserName = user,
             WorkingDirectory = Folder,
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             Environment = { ["LC_ALL"] = "C" },
