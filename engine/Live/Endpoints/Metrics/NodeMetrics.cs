@@ -63,6 +63,7 @@ internal static class NodeMetrics
         Known("aurigraph_disk_free_bytes", "Free space on the disk of the data folder.", s => s.Resources.FreeDiskBytes),
         Known("aurigraph_container_memory_bytes", "Memory that the limit of the container counts, without inactive pages of files.",
             s => s.Resources.ContainerMemoryBytes),
+        .. Services.ServiceMetrics.All,
     ];
 
     /// <summary>Formats a number for the Prometheus text format.</summary>

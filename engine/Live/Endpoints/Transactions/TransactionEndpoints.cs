@@ -84,16 +84,20 @@ internal sealed class TransactionEndpoints(EndpointContext context)
         }
     }
 
-    private Task FindAsync(HttpContext http)
+    private async Task FindAsync(HttpContext http)
     {
         string id = ((string)http.Request.RouteValues["id"]!).ToLowerInvariant();
         if (id.Length != IdLength || !id.All(char.IsAsciiHexDigitLower))
             throw new RequestRefusedException(new Refusal(StatusCodes.Status400BadRequest,
                 "this is not the ID of a transaction", "32 hexadecimal digits, as in the reply to the submission", "id"));
-        TransactionStatus status = context.View.Find(id) ?? throw new RequestRefusedException(new Refusal(StatusCodes.Status404NotFound,
+        (TransactionStatus? found, bool couldNotAsk) = await context.View.LookUpAsync(id, http.RequestAborted).ConfigureAwait(false);
+        if (found is null && couldNotAsk)
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status503ServiceUnavailable,
+                "this node does not know the transaction, and cannot ask Redis", "ask again later, or ask the node that admitted it"));
+        TransactionStatus status = found ?? throw new RequestRefusedException(new Refusal(StatusCodes.Status404NotFound,
             "no transaction with this ID is known here",
             "the ID of a transaction submitted to this node; a node remembers the last 100,000 until it restarts", "id"));
-        return JsonReply.SendAsync(http, StatusCodes.Status200OK, TransactionReply.Of(status));
+        await JsonReply.SendAsync(http, StatusCodes.Status200OK, TransactionReply.Of(status)).ConfigureAwait(false);
     }
 
     private static async Task<byte[]> ReadAsync(HttpContext http, NodeIdentity identity)

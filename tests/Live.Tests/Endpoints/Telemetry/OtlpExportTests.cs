@@ -43,5 +43,6 @@ public sealed class OtlpExportTests
         SentBytes = new Dictionary<string, long> { ["bulk"] = 1 },
         ReceivedBytes = new Dictionary<string, long> { ["bulk"] = 1 },
         RefusedConnections = new Dictionary<string, long> { ["handshake"] = 1 },
+        Services = [new("postgres", true, 0, 1), new("redis", true, 0, 1)],
     };
 }
