@@ -95,6 +95,9 @@ internal sealed partial class CommandProcess : IDisposable
     /// <summary>The last lines on standard error so far.</summary>
     public string LastSaid => string.Join('\n', _errorLines.TakeLast(8));
 
+    /// <summary>Whether the process has mapped a file with this name. Only on Linux.</summary>
+    public bool HasLoaded(string file) => File.ReadLines($"/proc/{_process.Id}/maps").Any(l => l.EndsWith(file, StringComparison.Ordinal));
+
     /// <summary>Sends a signal by its short name.</summary>
     public Task SignalAsync(string name) => SendAsync("kill", $"-{name}", _process.Id.ToString());
 

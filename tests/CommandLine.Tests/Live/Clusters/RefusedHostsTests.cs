@@ -38,7 +38,7 @@ public sealed class RefusedHostsTests : IDisposable
     }
 
     [Theory]
-    [InlineData("deployment.hosts[0].memory=90000GB", "deployment.containers[0].memory=80000GB", "of memory, and it has")]
+    [InlineData("deployment.hosts[0].memory=1000GB", "deployment.containers[0].memory=999GB", "of memory, and it has")]
     [InlineData("deployment.hosts[0].cores=1024", "deployment.containers[0].cores=1000", "they need 1004 cores")]
     public async Task A_host_that_is_smaller_than_its_containers_is_refused(string host, string container, string cause)
     {
