@@ -18,6 +18,9 @@ public sealed record Executed(NodeId Node, LogIndex Index, ReadOnlyMemory<byte> 
     /// <summary>The status of the nonce of each transaction in <see cref="Batch"/>; empty unless nonces are ordered.</summary>
     public ReadOnlyMemory<NonceStatus> Nonces { get; init; }
 
+    /// <summary>All contracts after the batch; null if it deploys none.</summary>
+    public ContractStore? Contracts { get; init; }
+
     /// <inheritdoc/>
     public override string Text => Repeated == 0
         ? $"executes entry {Index}" : $"executes entry {Index} and skips {EventText.Transactions(Repeated)} that it has executed before";

@@ -26,6 +26,22 @@ internal sealed class Execution(BatchBody body, int size)
     /// <summary>The status of the nonce of each transaction in <see cref="Body"/>; empty unless nonces are ordered.</summary>
     public ReadOnlyMemory<NonceStatus> Nonces { get; private set; }
 
+    /// <summary>The code of the deployments in <see cref="Content"/>, in order; empty before <see cref="FindDeployments"/>.</summary>
+    public ReadOnlyMemory<byte>[] Deployed { get; private set; } = [];
+
+    /// <summary>Finds the deployments among the transactions that are not left out.</summary>
+    public void FindDeployments()
+    {
+        List<ReadOnlyMemory<byte>>? found = null;
+        ReadOnlySpan<byte> all = Content.Span;
+        for (int at = 0; Size > Transfer.MinSize && at + Size <= all.Length; at += Size)
+        {
+            if (ContractDeployment.IsMarked(all[at..]) && ContractDeployment.CodeOf(all.Slice(at, Size)).Length is > 0 and var length)
+                (found ??= []).Add(Content.Slice(at + Transfer.MinSize, length));
+        }
+        Deployed = found?.ToArray() ?? [];
+    }
+
     /// <summary>Leaves out transactions that were already executed, and remembers the others as executed.</summary>
     public void SkipRepeated(RecentTransfers recent) => Skip(recent, null);
 

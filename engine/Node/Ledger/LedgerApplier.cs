@@ -152,18 +152,22 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _applyingBody = null;
         _computing = false;
         if (applied.Execution is { } execution)
-            ReportExecution(applied.Index, execution);
+            CompleteExecution(applied.Index, execution);
         Finish(_backlog.Dequeue().Carrying(applied.Body));
         SendState();
         Work();
     }
 
-    private void ReportExecution(LogIndex index, Execution execution) =>
+    private void CompleteExecution(LogIndex index, Execution execution)
+    {
+        _book.Deploy(execution);
         ports.Probe.On(new Executed(settings.Self, index, execution.Content, execution.Size, execution.Repeated)
         {
             Batch = execution.Nonces.IsEmpty ? null : execution.Body,
             Nonces = execution.Nonces,
+            Contracts = execution.Deployed.Length == 0 ? null : _book.Contracts,
         });
+    }
 
     private void Work()
     {
@@ -214,7 +218,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             var execution = new Execution(body, (int)settings.Origin.TransactionBytes);
             Prepare(execution);
             ApplyTo(balances, next.Entry.Index, execution);
-            ReportExecution(next.Entry.Index, execution);
+            CompleteExecution(next.Entry.Index, execution);
             (group ??= []).Add(Record(_backlog.Dequeue()));
         }
         if (group is null)
@@ -277,6 +281,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         if (balances is BalancesInMemory { Accounts: { Settings.HasNonces: true } accounts })
             execution.SkipUsedNonces(accounts);
         balances.Apply(index, execution.New);
+        execution.FindDeployments(); // Here, the transactions are still in the processor's cache.
     }
 
     /// <summary>Looks up the balances of the next batches while the current one is applied.</summary>

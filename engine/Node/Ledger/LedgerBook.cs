@@ -29,6 +29,7 @@ internal sealed class LedgerBook
         _term = state.Term;
         _configuration = state.Configuration;
         Hash = state.Hash;
+        Contracts = state.Contracts;
         _store = new KeyValueStore(state.Store);
         _recent = new RecentTransfers(state.Recent);
         foreach (OriginMark mark in state.Marks)
@@ -40,6 +41,9 @@ internal sealed class LedgerBook
 
     /// <summary>The chained hash of everything applied.</summary>
     public ulong Hash { get; private set; }
+
+    /// <summary>The deployed code.</summary>
+    public ContractStore Contracts { get; private set; }
 
     /// <summary>Opens the book of a node at a state.</summary>
     public static LedgerBook Of(NodeSettings settings, LedgerState state) =>
@@ -60,6 +64,13 @@ internal sealed class LedgerBook
         if (BeginsVersion2(id))
             _recent = new RecentTransfers([]);
         execution.SkipRepeated(_recent);
+    }
+
+    /// <summary>Stores the code that a batch deploys. Call it right before the batch is applied, so that no state lies between.</summary>
+    public void Deploy(Execution execution)
+    {
+        foreach (ReadOnlyMemory<byte> code in execution.Deployed)
+            Contracts = Contracts.With(code.Span);
     }
 
     /// <summary>Returns the value of a key in the store.</summary>
@@ -129,6 +140,7 @@ internal sealed class LedgerBook
         Configuration = _configuration,
         Store = _store.State,
         Recent = _recent.OldestFirst,
+        Contracts = Contracts,
     };
 
     private bool IsOfVersion1(long incarnation) => incarnation < _incarnationFloor;

@@ -26,6 +26,9 @@ public sealed record LedgerState(LogIndex Applied, ulong Hash, IReadOnlyList<Ori
     /// <see cref="RecentTransfers.Capacity"/>; empty if transactions are not materialised.</summary>
     public IReadOnlyList<Transfer> Recent { get; init; } = [];
 
+    /// <summary>The deployed code. <see cref="Hash"/> does not include it, because slim nodes compute that without executing.</summary>
+    public ContractStore Contracts { get; init; } = ContractStore.Empty;
+
     /// <summary>The last applied batch of each origin, by ID.</summary>
     internal IEnumerable<BatchId> LastBatches => Marks.Select(m => new BatchId(m.Origin, m.Incarnation, m.Sequence));
 

@@ -12,7 +12,10 @@ namespace Aurigraph.Node.Ledger;
 /// version.</summary>
 public static class LedgerStateCodec
 {
-    private const byte Version = 2;
+    private const byte Version = 3;
+
+    /// <summary>The version without contracts. A state that has none is still written in it, so that earlier releases read it.</summary>
+    private const byte VersionWithoutContracts = 2;
 
     /// <summary>The version without recent transfers.</summary>
     private const byte FirstVersion = 1;
@@ -76,13 +79,21 @@ public static class LedgerStateCodec
         MemberConfiguration? configuration = reader.Byte() == 0 ? null : Configuration(ref reader);
         StoreState store = Store(ref reader);
         IReadOnlyList<Transfer> recent = version == FirstVersion ? [] : Recent(ref reader);
+        ContractStore contracts = version <= VersionWithoutContracts ? ContractStore.Empty : Contracts(ref reader);
         end = reader.At;
-        return new LedgerState(applied, hash, marks) { Term = term, Configuration = configuration, Store = store, Recent = recent };
+        return new LedgerState(applied, hash, marks)
+        {
+            Term = term,
+            Configuration = configuration,
+            Store = store,
+            Recent = recent,
+            Contracts = contracts,
+        };
     }
 
     private static void Write(Writer writer, LedgerState state)
     {
-        writer.Byte(Version);
+        writer.Byte(state.Contracts.Count == 0 ? VersionWithoutContracts : Version);
         writer.Long(state.Applied.Value);
         writer.Long(state.Term.Value);
         writer.Long((long)state.Hash);
@@ -120,6 +131,25 @@ public static class LedgerStateCodec
             writer.Long(transfer.Amount);
             writer.Long((long)transfer.Nonce);
         }
+        if (state.Contracts.Count == 0)
+            return;
+        writer.Int(state.Contracts.Count);
+        foreach (byte[] code in state.Contracts.Codes)
+        {
+            writer.Int(code.Length);
+            writer.Bytes(code);
+        }
+    }
+
+    private static ContractStore Contracts(ref Reader reader)
+    {
+        ContractStore contracts = ContractStore.Empty;
+        int count = reader.Count(5);
+        for (int i = 0; i < count; i++)
+            contracts = contracts.With(reader.Bytes());
+        return contracts.Count == count
+            ? contracts
+            : throw new FormatException($"A state claims {count} contracts, but only {contracts.Count} are distinct and fit.");
     }
 
     private static Transfer[] Recent(ref Reader reader)
@@ -242,7 +272,9 @@ public static class LedgerStateCodec
         public NodeId Node() =>
             NodeId.TryFromKey(Int(), out NodeId id) ? id : throw new FormatException("A state contains an invalid node ID.");
 
-        public string Text() => Encoding.UTF8.GetString(Take(Count(1)));
+        public string Text() => Encoding.UTF8.GetString(Bytes());
+
+        public ReadOnlySpan<byte> Bytes() => Take(Count(1));
 
         /// <summary>Reads a number of items, and checks that enough bytes are left for items of this minimum size.</summary>
         public int Count(int size)
