@@ -2,16 +2,19 @@ using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Metrics;
 using Aurigraph.Live.Endpoints.Network;
 using Aurigraph.Live.Endpoints.Telemetry;
+using Aurigraph.Live.Endpoints.Transactions;
+using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 
 namespace Aurigraph.Live.Endpoints;
 
-/// <summary>State shared by the HTTP endpoints of one node.</summary>
+/// <summary>State shared by the HTTP and gRPC endpoints of one node.</summary>
 internal sealed class EndpointContext : IDisposable
 {
     private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(1);
 
     private readonly ITimer _sampling;
+    private readonly CancellationTokenSource _closing = new();
     private long _failures;
 
     public EndpointContext(INodeView view, EndpointSettings settings)
@@ -21,6 +24,9 @@ internal sealed class EndpointContext : IDisposable
         Rates = new RecentRates(settings.Clock, SampleInterval);
         Peers = new PeerSurvey(this);
         Traces = new SubmissionTraces(view.Id);
+        Gate = new ConnectionGate(settings.ConcurrentConnectionsMax, DescriptorReserve.OfProcess, Refusals);
+        Intake = new TransactionIntake(this);
+        Closing = _closing.Token;
         _sampling = settings.Clock.CreateTimer(_ => Sample(), null, TimeSpan.Zero, SampleInterval);
     }
 
@@ -36,6 +42,18 @@ internal sealed class EndpointContext : IDisposable
     public PeerSurvey Peers { get; }
 
     public SubmissionTraces Traces { get; }
+
+    /// <summary>Limits the connections of all ports together.</summary>
+    public ConnectionGate Gate { get; }
+
+    /// <summary>Submits transactions and finds their status.</summary>
+    public TransactionIntake Intake { get; }
+
+    /// <summary>Cancelled when the endpoints begin to close.</summary>
+    public CancellationToken Closing { get; }
+
+    /// <summary>The port that gRPC listens on; null while it does not.</summary>
+    public int? GrpcPort { get; set; }
 
     /// <summary>Counts connections and requests that were refused before a handler saw them.</summary>
     public EndpointRefusals Refusals { get; } = new();
@@ -64,8 +82,12 @@ internal sealed class EndpointContext : IDisposable
         Settings.Failed?.Invoke(failure);
     }
 
+    /// <summary>Ends the requests that would not end by themselves.</summary>
+    public Task BeginClosingAsync() => _closing.CancelAsync();
+
     public void Dispose()
     {
+        _closing.Dispose();
         _sampling.Dispose();
         Peers.Dispose();
         Traces.Dispose();

@@ -1,4 +1,5 @@
 using System.Net;
+using Aurigraph.Node.Ledger;
 
 namespace Aurigraph.Live.Endpoints;
 
@@ -11,6 +12,15 @@ public sealed record EndpointSettings
 
     /// <summary>Port to listen on, 0 to 65,535. With 0 the system chooses a port; see <see cref="NodeEndpoints.Port"/>.</summary>
     public int Port { get; init; }
+
+    /// <summary>Port for gRPC, 0 to 65,535; null for none. The limits below hold for both ports together.</summary>
+    public int? GrpcPort { get; init; }
+
+    /// <summary>Returns the contracts that the node has applied; null if it keeps none. Called from any thread.</summary>
+    public Func<ContractStore?> Contracts { get; init; } = () => null;
+
+    /// <summary>Returns the ID of a transaction's trace; null if there is none. Called from any thread.</summary>
+    public Func<string, string?> TraceOf { get; init; } = _ => null;
 
     /// <summary>Maximum number of open connections, at least 1. When one more arrives, the one that has been silent for longest is
     /// closed.</summary>

@@ -2,11 +2,11 @@ using System.Net;
 
 namespace Aurigraph.Live.Endpoints;
 
-/// <summary>The HTTP endpoints of a node cannot listen on their address. The message names the address, the cause and what to do.</summary>
+/// <summary>The HTTP or gRPC endpoints of a node cannot listen. The message names the address, the cause and what to do.</summary>
 public sealed class EndpointsUnavailableException : Exception
 {
-    internal EndpointsUnavailableException(IPAddress address, int port, string cause, string remedy, Exception inner)
-        : base($"The HTTP endpoints cannot listen on {new IPEndPoint(address, port)}: {cause}. {remedy}", inner)
+    internal EndpointsUnavailableException(string protocol, IPAddress address, int port, string cause, string remedy, Exception inner)
+        : base($"The {protocol} endpoints cannot listen on {new IPEndPoint(address, port)}: {cause}. {remedy}", inner)
     {
         Address = address;
         Port = port;

@@ -40,6 +40,13 @@ internal sealed class ConnectionGate(int bound, DescriptorReserve descriptors, E
     /// <summary>Request middleware that notes activity.</summary>
     public RequestDelegate Before(RequestDelegate next) => http =>
     {
+        NoteActivity(http);
+        return next(http);
+    };
+
+    /// <summary>Makes the connection of a request the latest active one.</summary>
+    public void NoteActivity(HttpContext http)
+    {
         if (http.Features.Get<LinkedListNode<GatedConnection>>() is { } entry)
         {
             lock (_gate)
@@ -51,8 +58,7 @@ internal sealed class ConnectionGate(int bound, DescriptorReserve descriptors, E
                 }
             }
         }
-        return next(http);
-    };
+    }
 
     private bool TryEnter(LinkedListNode<GatedConnection> entry)
     {

@@ -6,17 +6,20 @@ namespace Aurigraph.Live.Endpoints.Connections;
 /// <summary>An open connection of the HTTP endpoints.</summary>
 internal sealed class GatedConnection(ConnectionContext connection)
 {
-    private volatile bool _isHeld;
+    // A connection of gRPC has several calls at a time.
+    private int _holds;
 
     public ConnectionContext Connection => connection;
 
     /// <summary>Whether the node is deciding about a transaction of this connection, so that it must stay open for the answer.</summary>
-    public bool IsHeld => _isHeld;
+    public bool IsHeld => Volatile.Read(ref _holds) > 0;
 
-    /// <summary>Keeps the connection of a request open, or lets it go.</summary>
-    public static void Hold(HttpContext http, bool isHeld)
-    {
-        if (http.Features.Get<LinkedListNode<GatedConnection>>() is { } entry)
-            entry.Value._isHeld = isHeld;
-    }
+    /// <summary>Returns the connection of a request; null if it has not passed a gate.</summary>
+    public static GatedConnection? Of(HttpContext http) => http.Features.Get<LinkedListNode<GatedConnection>>()?.Value;
+
+    /// <summary>Keeps the connection open until <see cref="Release"/>.</summary>
+    public void Hold() => Interlocked.Increment(ref _holds);
+
+    /// <summary>Ends one <see cref="Hold"/>.</summary>
+    public void Release() => Interlocked.Decrement(ref _holds);
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 using Microsoft.AspNetCore.Http;
 
@@ -36,7 +37,7 @@ internal static class InfoEndpoint
                 ["consensus"] = "hyperraft",
                 ["cryptography"] = identity.Scheme,
                 ["api_version"] = "v11",
-                ["supported_protocols"] = new JsonArray("http/1.1"),
+                ["supported_protocols"] = context.GrpcPort is null ? new JsonArray("http/1.1") : new JsonArray("http/1.1", "grpc"),
             },
             ["network"] = new JsonObject
             {
@@ -45,7 +46,7 @@ internal static class InfoEndpoint
                 ["network_id"] = identity.Cluster,
                 ["cluster_size"] = identity.Nodes.Count,
                 ["api_endpoint"] = context.Address is null ? null : new Uri(context.Address, "/api/v11").ToString(),
-                ["ports"] = new JsonObject { ["http"] = context.Address?.Port },
+                ["ports"] = new JsonObject { ["http"] = context.Address?.Port }.WithKnown("grpc", context.GrpcPort),
                 ["admits_transactions"] = identity.Admits,
             },
             ["transactions"] = new JsonObject
@@ -53,6 +54,7 @@ internal static class InfoEndpoint
                 ["accounts"] = identity.Accounts,
                 ["transaction_bytes"] = identity.TransactionSize,
                 ["signature_bytes"] = identity.SignatureSize,
+                ["contract_bytes"] = ContractDeployment.Room(identity.TransactionSize),
             },
             ["build"] = new JsonObject { ["version"] = identity.Version, ["commit"] = ProgramRelease.Commit },
             ["timestamp"] = JsonReply.Text(now),

@@ -5,6 +5,10 @@ namespace Aurigraph.Live.Endpoints.Replies;
 /// <summary>Answers every failed request with a JSON error. Clients never see the text of an exception.</summary>
 internal sealed class ErrorReplies(RequestDelegate next, EndpointContext context)
 {
+    /// <summary>The reply after an internal failure.</summary>
+    public static Refusal Failure { get; } = new(StatusCodes.Status500InternalServerError, "the node failed to process the request",
+        "report it with the time of the request; the cause is in the node's log");
+
     public async Task InvokeAsync(HttpContext http)
     {
         Refusal? refusal;
@@ -29,8 +33,7 @@ internal sealed class ErrorReplies(RequestDelegate next, EndpointContext context
         catch (Exception e)
         {
             context.Report(e);
-            refusal = new Refusal(StatusCodes.Status500InternalServerError, "the node failed to process the request",
-                "report it with the time of the request; the cause is in the node's log");
+            refusal = Failure;
         }
         if (refusal is null)
             return;

@@ -44,7 +44,7 @@ internal static class JsonReply
     }
 
     /// <inheritdoc cref="WithMeasured(JsonObject, string, double?)"/>
-    public static JsonObject WithKnown(this JsonObject body, string name, string? value)
+    public static JsonObject WithKnown(this JsonObject body, string name, JsonNode? value)
     {
         if (value is not null)
             body[name] = value;

@@ -1,22 +1,24 @@
 using System.Buffers;
 using System.Buffers.Text;
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text.Json;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Nodes;
-using Aurigraph.Node.Transactions;
-using Microsoft.AspNetCore.Http;
+using static Aurigraph.Live.Endpoints.Transactions.TransactionBytes;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
 
-/// <summary>Converts the body of a request to the bytes of a transaction. The body has either the fields of a transfer, or all bytes in the
-/// field <c>raw</c>.</summary>
+/// <summary>Converts the body of a request to the bytes of a transaction. The body has the fields of a transfer or of a deployment, or all
+/// bytes in the field <c>raw</c>.</summary>
 internal static class SubmissionBody
 {
-    /// <summary>The only type of transaction.</summary>
+    /// <summary>The type of a transaction that names none.</summary>
     public const string TransferType = "TRANSFER";
 
+    /// <summary>The type of a transaction that deploys a contract.</summary>
+    public const string DeploymentType = "SMART_CONTRACT";
+
+    private static readonly string[] DeploymentMembers = ["fromAddress", "data", "nonce", "signature", "transactionType"];
     private static readonly string[] TransferMembers = ["fromAddress", "toAddress", "amount", "nonce", "signature", "transactionType"];
 
     /// <summary>Fields of the v11 interface that are accepted and ignored: there are no fees and no users.</summary>
@@ -42,47 +44,52 @@ internal static class SubmissionBody
         int size = identity.TransactionSize + identity.SignatureSize;
         string expected =
             $"{size} bytes in Base64: {identity.TransactionSize} of the transaction, {identity.SignatureSize} of its signature";
-        byte[] transaction = Base64Of(raw, size) ?? throw Wrong("raw", "it is not Base64 of the expected length", expected);
-        var transfer = Transfer.Read(transaction);
-        if (transfer.From < 0 || transfer.From >= identity.Accounts || transfer.To < 0 || transfer.To >= identity.Accounts)
-            throw Wrong("raw", "an account is out of range", $"accounts from 0 to {identity.Accounts - 1}");
-        if (transfer.Amount < 0)
-            throw Wrong("raw", "the amount is negative", "an amount of 0 or more");
-        return transaction;
+        return Checked(Base64Of(raw, size) ?? throw Wrong("raw", "it is not Base64 of the expected length", expected), identity);
     }
 
     private static byte[] OfMembers(JsonElement body, NodeIdentity identity)
     {
-        CheckMembers(body);
+        bool deploys = IsDeployment(body);
+        CheckMembers(body, deploys);
         ulong accountMax = (ulong)(identity.Accounts - 1);
-        long from = (long)Number(body, "fromAddress", accountMax);
-        long to = (long)Number(body, "toAddress", accountMax);
-        long amount = (long)Number(body, "amount", long.MaxValue);
-        bool isSigned = identity.SignatureSize > 0;
-        // A random nonce would make the later ones of the payer too old.
-        ulong nonce = isSigned || identity.OrdersNonces || body.TryGetProperty("nonce", out _)
-            ? Number(body, "nonce", ulong.MaxValue)
-            : BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
-
-        byte[] transaction = new byte[identity.TransactionSize + identity.SignatureSize];
-        new Transfer(from, to, amount, nonce).Write(transaction);
-        Signature(body, identity).CopyTo(transaction, identity.TransactionSize);
-        return transaction;
+        ulong from = Number(body, "fromAddress", accountMax);
+        return deploys
+            ? OfDeployment(from, Code(body), Nonce(body, identity), Signature(body, identity), identity, "data")
+            : OfTransfer(from, Number(body, "toAddress", accountMax), Number(body, "amount", long.MaxValue), Nonce(body, identity),
+                Signature(body, identity), identity);
     }
 
-    private static void CheckMembers(JsonElement body)
+    private static bool IsDeployment(JsonElement body)
     {
+        if (!body.TryGetProperty("transactionType", out JsonElement type))
+            return false;
+        return type.ValueKind == JsonValueKind.String && (type.ValueEquals(TransferType) || type.ValueEquals(DeploymentType))
+            ? type.ValueEquals(DeploymentType)
+            : throw Wrong("transactionType", "this type of transaction is not supported",
+                $"{TransferType} or {DeploymentType}, or leave the field out");
+    }
+
+    private static void CheckMembers(JsonElement body, bool deploys)
+    {
+        string[] allowed = deploys ? DeploymentMembers : TransferMembers;
         foreach (JsonProperty member in body.EnumerateObject())
         {
             bool isEmptyData = member.NameEquals("data") && member.Value.GetRawText() is "null" or "\"\"";
-            if (!isEmptyData && !TransferMembers.Contains(member.Name, StringComparer.Ordinal)
+            if (!isEmptyData && !allowed.Contains(member.Name, StringComparer.Ordinal)
                 && !WithoutEffect.Contains(member.Name, StringComparer.Ordinal))
-                throw Wrong(Named(member), "a transfer has no such field", $"one of: {string.Join(", ", TransferMembers)}; or only raw");
+                throw Wrong(Named(member), $"a {(deploys ? "deployment" : "transfer")} has no such field",
+                    $"one of: {string.Join(", ", allowed)}; or only raw");
         }
-        if (body.TryGetProperty("transactionType", out JsonElement type)
-            && !(type.ValueKind == JsonValueKind.String && type.ValueEquals(TransferType)))
-            throw Wrong("transactionType", "this type of transaction is not supported", $"{TransferType}, or leave the field out");
     }
+
+    private static ulong? Nonce(JsonElement body, NodeIdentity identity) =>
+        NeedsNonce(identity) || body.TryGetProperty("nonce", out _) ? Number(body, "nonce", ulong.MaxValue) : null;
+
+    private static byte[] Code(JsonElement body) =>
+        body.TryGetProperty("data", out JsonElement data) && data.ValueKind == JsonValueKind.String
+            && data.TryGetBytesFromBase64(out byte[]? code)
+            ? code
+            : throw Wrong("data", "it is missing, or is not Base64", "the code of the contract in Base64");
 
     private static ulong Number(JsonElement body, string field, ulong max)
     {
@@ -140,7 +147,4 @@ internal static class SubmissionBody
         JsonValueKind.Null => "null",
         _ => "true or false",
     };
-
-    private static RequestRefusedException Wrong(string? field, string error, string expected) =>
-        new(new Refusal(StatusCodes.Status400BadRequest, field is null ? error : $"{field}: {error}", expected, field));
 }

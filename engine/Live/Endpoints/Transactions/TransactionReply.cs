@@ -1,42 +1,34 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Aurigraph.Live.Endpoints.Replies;
-using Aurigraph.Live.Nodes;
-using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
 
 /// <summary>Describes transactions in replies.</summary>
 internal static class TransactionReply
 {
-    /// <summary>Describes a transaction that was just admitted.</summary>
-    public static JsonObject Pending(string id, ReadOnlySpan<byte> transaction, DateTimeOffset? admittedAt) =>
-        Of(id, "PENDING", transaction).WithKnown("createdAt", admittedAt is { } at ? JsonReply.Text(at) : null);
-
     /// <summary>Describes a transaction with its current status.</summary>
-    public static JsonObject Of(TransactionStatus status)
+    public static JsonObject Of(KnownTransaction known)
     {
-        JsonObject reply = Of(status.Id, status.Status, status.Bytes.Span).WithKnown("createdAt", JsonReply.Text(status.AdmittedAt))
-            .WithKnown("nonceStatus", status.NonceStatus);
-        return status.FinalizedAt is { } final
-            ? reply.WithKnown("finalizedAt", JsonReply.Text(final))
-                .WithMeasured("finalityTimeMs", (final - status.AdmittedAt).TotalMilliseconds)
-            : reply;
-    }
-
-    private static JsonObject Of(string id, string status, ReadOnlySpan<byte> transaction)
-    {
-        var transfer = Transfer.Read(transaction);
-        return new JsonObject
+        string? contract = known.ContractHash;
+        JsonObject reply = new()
         {
-            ["id"] = id,
-            ["txHash"] = Convert.ToHexStringLower(SHA256.HashData(transaction)),
-            ["status"] = status,
-            ["transactionType"] = SubmissionBody.TransferType,
-            ["fromAddress"] = transfer.From.ToString(),
-            ["toAddress"] = transfer.To.ToString(),
-            ["amount"] = transfer.Amount,
-            ["nonce"] = transfer.Nonce.ToString(),
+            ["id"] = known.Id,
+            ["txHash"] = Convert.ToHexStringLower(SHA256.HashData(known.Bytes.Span)),
+            ["status"] = known.Status,
+            ["transactionType"] = contract is null ? SubmissionBody.TransferType : SubmissionBody.DeploymentType,
+            ["fromAddress"] = known.Head.From.ToString(),
         };
+        if (contract is null)
+        {
+            reply["toAddress"] = known.Head.To.ToString();
+            reply["amount"] = known.Head.Amount;
+        }
+        return reply.WithKnown("contractHash", contract).WithKnown("nonce", known.Head.Nonce.ToString())
+            .WithKnown("createdAt", known.AdmittedAt is { } admitted ? JsonReply.Text(admitted) : null)
+            .WithKnown("nonceStatus", known.NonceStatus)
+            .WithKnown("finalizedAt", known.FinalizedAt is { } final ? JsonReply.Text(final) : null)
+            .WithMeasured("finalityTimeMs", (known.FinalizedAt - known.AdmittedAt)?.TotalMilliseconds)
+            .WithKnown("traceId", known.TraceId);
     }
 }

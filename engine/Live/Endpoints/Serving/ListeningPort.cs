@@ -1,0 +1,92 @@
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+
+namespace Aurigraph.Live.Endpoints.Serving;
+
+/// <summary>A port for clients, with the limits of the node's endpoints: HTTP/1.1, or HTTP/2 for gRPC.</summary>
+internal sealed class ListeningPort : IAsyncDisposable
+{
+    /// <summary>What a stream of HTTP/2 may send ahead, in bytes: the least that the protocol starts with.</summary>
+    private const int StreamWindowBytes = 65_535;
+
+    private readonly KestrelServer _server;
+    private readonly TimeSpan _closeTimeout;
+
+    private ListeningPort(KestrelServer server, TimeSpan closeTimeout) => (_server, _closeTimeout) = (server, closeTimeout);
+
+    /// <summary>Its address, for example <c>http://127.0.0.1:9003/</c>.</summary>
+    public Uri Address => new(_server.Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.Single());
+
+    /// <summary>Starts to listen.</summary>
+    /// <exception cref="EndpointsUnavailableException">The port is in use, the address does not belong to this machine, or the system
+    /// denies access.</exception>
+    public static async Task<ListeningPort> OpenAsync(
+        EndpointContext context, int port, bool isGrpc, RequestDelegate handler, CancellationToken cancellation)
+    {
+        KestrelServer server = new(
+            Options.Create(Bounded(context, port, isGrpc)),
+            new SocketTransportFactory(Options.Create(new SocketTransportOptions()), NullLoggerFactory.Instance),
+            new BadRequestLog(context.Refusals));
+        try
+        {
+            await server.StartAsync(new RequestPipeline(context.Gate.Before(handler)), cancellation).ConfigureAwait(false);
+            return new ListeningPort(server, context.Settings.CloseTimeout);
+        }
+        catch (Exception e)
+        {
+            server.Dispose();
+            if (WhyUnavailable(e, isGrpc ? "in `live.grpcPort`" : "(0 lets the system choose)") is not var (cause, remedy))
+                throw;
+            throw new EndpointsUnavailableException(isGrpc ? "gRPC" : "HTTP", context.Settings.Address, port, cause, remedy, e);
+        }
+    }
+
+    /// <summary>Ends requests in progress and closes the port.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        using (var patience = new CancellationTokenSource(_closeTimeout))
+            await _server.StopAsync(patience.Token).ConfigureAwait(false);
+        _server.Dispose();
+    }
+
+    private static KestrelServerOptions Bounded(EndpointContext context, int port, bool isGrpc)
+    {
+        EndpointSettings settings = context.Settings;
+        KestrelServerOptions server = new() { AddServerHeader = false };
+        server.Limits.MaxConcurrentUpgradedConnections = 0;
+        server.Limits.MaxRequestBodySize = isGrpc ? null : settings.BodyBytesMax; // gRPC limits each message itself.
+        server.Limits.MaxRequestBufferSize = Math.Max(settings.BodyBytesMax, settings.HeaderBytesMax);
+        server.Limits.MaxRequestLineSize = Math.Min(server.Limits.MaxRequestLineSize, settings.HeaderBytesMax);
+        server.Limits.MaxRequestHeadersTotalSize = settings.HeaderBytesMax;
+        server.Limits.MaxRequestHeaderCount = settings.HeadersMax;
+        server.Limits.RequestHeadersTimeout = settings.HeaderTimeout;
+        server.Limits.KeepAliveTimeout = settings.KeepAliveTimeout;
+        // The connection's window exceeds a stream's, so that a stream that is held back does not stop the other calls.
+        server.Limits.Http2.InitialStreamWindowSize = StreamWindowBytes;
+        server.Limits.Http2.InitialConnectionWindowSize = 16 * StreamWindowBytes;
+        server.Listen(settings.Address, port, listen =>
+        {
+            listen.Protocols = isGrpc ? HttpProtocols.Http2 : HttpProtocols.Http1;
+            listen.Use(context.Gate.Before);
+        });
+        return server;
+    }
+
+    private static (string Cause, string Remedy)? WhyUnavailable(Exception failure, string how) => failure switch
+    {
+        IOException { InnerException: AddressInUseException } or SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse } =>
+            ("the port is in use", $"Stop the process that uses it, or give another port {how}."),
+        SocketException { SocketErrorCode: SocketError.AddressNotAvailable } =>
+            ("this machine has no such address", "Give an address of this machine, for example 127.0.0.1."),
+        SocketException { SocketErrorCode: SocketError.AccessDenied } => ("access is denied", $"Give a port from 1,024 up {how}."),
+        SocketException socket => ($"the system reports {socket.SocketErrorCode}", "Give another address or port."),
+        _ => null,
+    };
+}

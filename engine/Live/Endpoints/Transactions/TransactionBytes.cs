@@ -1,0 +1,80 @@
+using System.Security.Cryptography;
+using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Node.Transactions;
+using Microsoft.AspNetCore.Http;
+
+namespace Aurigraph.Live.Endpoints.Transactions;
+
+/// <summary>Checks what a client has sent over HTTP or gRPC, and returns all bytes of the transaction, including the signature. Each
+/// method throws <see cref="RequestRefusedException"/> if a value is not valid.</summary>
+internal static class TransactionBytes
+{
+    /// <summary>Checks a transaction that was sent as bytes.</summary>
+    public static byte[] Checked(byte[] transaction, NodeIdentity identity)
+    {
+        int size = identity.TransactionSize + identity.SignatureSize;
+        if (transaction.Length != size)
+            throw Wrong("raw", $"it has {transaction.Length} bytes",
+                $"{size} bytes: {identity.TransactionSize} of the transaction, {identity.SignatureSize} of its signature");
+        var transfer = Transfer.Read(transaction);
+        bool deploys = ContractDeployment.IsMarked(transaction);
+        if ((ulong)transfer.From >= (ulong)identity.Accounts || (!deploys && (ulong)transfer.To >= (ulong)identity.Accounts))
+            throw Wrong("raw", "an account is out of range", $"accounts from 0 to {identity.Accounts - 1}");
+        if (deploys && ContractDeployment.CodeOf(transaction.AsSpan(0, identity.TransactionSize)).IsEmpty)
+            throw Wrong("raw", "the length or the digest of the code is wrong", "a deployment as docs/reference/contracts.md describes it");
+        if (!deploys && transfer.Amount < 0)
+            throw Wrong("raw", "the amount is negative", "an amount of 0 or more");
+        return transaction;
+    }
+
+    /// <summary>Assembles a transfer.</summary>
+    public static byte[] OfTransfer(ulong from, ulong to, ulong amount, ulong? nonce, ReadOnlySpan<byte> signature, NodeIdentity identity)
+    {
+        Transfer transfer = new(
+            Within("fromAddress", from, identity.Accounts - 1), Within("toAddress", to, identity.Accounts - 1),
+            Within("amount", amount, long.MaxValue), NonceOf(nonce, identity));
+        byte[] transaction = EndingWith(signature, identity);
+        transfer.Write(transaction.AsSpan(0, identity.TransactionSize));
+        return transaction;
+    }
+
+    /// <summary>Assembles the deployment of a contract.</summary>
+    public static byte[] OfDeployment(
+        ulong from, ReadOnlySpan<byte> code, ulong? nonce, ReadOnlySpan<byte> signature, NodeIdentity identity, string codeField = "code")
+    {
+        long deployer = Within("fromAddress", from, identity.Accounts - 1);
+        int room = ContractDeployment.Room(identity.TransactionSize);
+        if (code.IsEmpty || code.Length > room)
+            throw Wrong(codeField, $"the code has {code.Length} bytes", $"at least 1 byte and at most {room}: `workload.transactionSize` "
+                + $"less {Transfer.MinSize}, and never more than {ContractDeployment.CodeBytesMax}");
+        byte[] transaction = EndingWith(signature, identity);
+        ContractDeployment.Write(transaction.AsSpan(0, identity.TransactionSize), deployer, NonceOf(nonce, identity), code);
+        return transaction;
+    }
+
+    /// <summary>Whether the client must choose the nonce. A random one could not be signed, or would make later ones too old.</summary>
+    public static bool NeedsNonce(NodeIdentity identity) => identity.SignatureSize > 0 || identity.OrdersNonces;
+
+    /// <summary>Returns the refusal of a request, or of one of its fields.</summary>
+    public static RequestRefusedException Wrong(string? field, string error, string expected) =>
+        new(new Refusal(StatusCodes.Status400BadRequest, field is null ? error : $"{field}: {error}", expected, field));
+
+    private static long Within(string field, ulong value, long max) =>
+        value <= (ulong)max ? (long)value : throw Wrong(field, "it is not a number in this range", $"a whole number from 0 to {max}");
+
+    private static ulong NonceOf(ulong? nonce, NodeIdentity identity) => nonce ?? (NeedsNonce(identity)
+        ? throw Wrong("nonce", "it is missing", $"a whole number from 0 to {ulong.MaxValue}")
+        : BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
+
+    private static byte[] EndingWith(ReadOnlySpan<byte> signature, NodeIdentity identity)
+    {
+        if (signature.Length != identity.SignatureSize)
+            throw Wrong("signature", $"it has {signature.Length} bytes", identity.SignatureSize == 0
+                ? "leave the field out: transactions of this network are not signed"
+                : $"{identity.SignatureSize} bytes: the {identity.Scheme} signature of the {identity.TransactionSize} bytes before it");
+        byte[] transaction = new byte[identity.TransactionSize + identity.SignatureSize];
+        signature.CopyTo(transaction.AsSpan(identity.TransactionSize));
+        return transaction;
+    }
+}

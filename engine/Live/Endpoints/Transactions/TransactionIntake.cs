@@ -1,0 +1,120 @@
+using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Text;
+using Aurigraph.Live.Endpoints.Connections;
+using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Endpoints.Telemetry;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
+using Aurigraph.Units;
+using Microsoft.AspNetCore.Http;
+
+namespace Aurigraph.Live.Endpoints.Transactions;
+
+/// <summary>Submits the transactions of clients and finds their status, for HTTP and gRPC alike. Each method throws
+/// <see cref="RequestRefusedException"/> with the reply for a request that it cannot serve.</summary>
+internal sealed class TransactionIntake(EndpointContext context)
+{
+    /// <summary>The HTTP path of transactions.</summary>
+    public const string Path = "/api/v11/transactions";
+
+    private const int IdLength = 32;
+
+    /// <summary>Returns the ID of a transaction.</summary>
+    public static string IdOf(ReadOnlySpan<byte> transaction) => Convert.ToHexStringLower(SHA256.HashData(transaction))[..IdLength];
+
+    /// <summary>Checks that the node admits transactions, and that the request has its token.</summary>
+    public void RequirePermission(HttpContext http)
+    {
+        if (!context.View.Identity.Admits)
+            throw new RequestRefusedException(NotAdmitting(context.View.Identity));
+        if (!IsAuthorized(http.Request))
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status401Unauthorized,
+                "this node accepts transactions only with its token", "the header Authorization: Bearer TOKEN"));
+    }
+
+    /// <summary>Submits a transaction that <see cref="TransactionBytes"/> has checked.</summary>
+    public async Task<KnownTransaction> SubmitAsync(byte[] transaction, HttpContext http)
+    {
+        if (ContractDeployment.IsMarked(transaction))
+            RequireDeployable(ContractDeployment.CodeOf(transaction));
+        using Activity? span = context.Traces.Begin(http.Request);
+        string id = IdOf(transaction);
+        SubmissionOutcome outcome = await OfferAsync(transaction, id, http).ConfigureAwait(false);
+        SubmissionTraces.End(span, id, outcome.Rejection);
+        if (outcome.Rejection is { } reason)
+            throw new RequestRefusedException(RejectionReplies.Of(reason));
+        string admitted = outcome.Id ?? throw new InvariantException("A transaction was admitted without an ID.");
+        return new KnownTransaction(admitted, KnownTransaction.Pending, transaction, context.View.Find(admitted)?.AdmittedAt);
+    }
+
+    /// <summary>Returns the status of a transaction.</summary>
+    /// <param name="id">Its ID, as the client has sent it.</param>
+    /// <param name="cancellation">Tells that the client has gone.</param>
+    public Task<KnownTransaction> FindAsync(string id, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        id = id.ToLowerInvariant();
+        if (id.Length != IdLength || !id.All(char.IsAsciiHexDigitLower))
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status400BadRequest,
+                "this is not the ID of a transaction", "32 hexadecimal digits, as in the reply to the submission", "id"));
+        TransactionStatus status = context.View.Find(id) ?? throw new RequestRefusedException(new Refusal(StatusCodes.Status404NotFound,
+            "no transaction with this ID is known here",
+            "the ID of a transaction submitted to this node; a node remembers the last 100,000 until it restarts", "id"));
+        return Task.FromResult(new KnownTransaction(status.Id, status.Status, status.Bytes, status.AdmittedAt)
+        {
+            FinalizedAt = status.FinalizedAt,
+            NonceStatus = status.NonceStatus,
+            TraceId = context.Settings.TraceOf(id),
+        });
+    }
+
+    /// <summary>Returns whether a transaction that was submitted here still waits for its outcome.</summary>
+    public bool IsPending(string id) => context.View.Find(id)?.Status == KnownTransaction.Pending;
+
+    /// <summary>Every deployment of a client passes here before it is ordered.</summary>
+    private void RequireDeployable(ReadOnlySpan<byte> code)
+    {
+        if (context.Settings.Contracts() is { } stored && !stored.CanHold(code))
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status507InsufficientStorage,
+                $"the ledger has no room for this code: it holds {stored.Count} contracts with {stored.Bytes} bytes",
+                $"at most {ContractStore.CountMax} contracts and {ContractStore.BytesMax} bytes in all; none is ever removed",
+                Reason: "full"));
+    }
+
+    /// <summary>Compares the token of a request in constant time. Digests hide the length, too.</summary>
+    private bool IsAuthorized(HttpRequest request) => context.Settings.Token is not { } token || CryptographicOperations.FixedTimeEquals(
+        SHA256.HashData(Encoding.UTF8.GetBytes(request.Headers.Authorization.ToString())),
+        SHA256.HashData(Encoding.UTF8.GetBytes($"Bearer {token}")));
+
+    private async Task<SubmissionOutcome> OfferAsync(byte[] transaction, string id, HttpContext http)
+    {
+        CancellationToken aborted = http.RequestAborted;
+        using CancellationTokenSource timeout = new(context.Settings.SubmissionTimeout, context.Settings.Clock);
+        using var ends = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, aborted);
+        var held = GatedConnection.Of(http);
+        held?.Hold();
+        try
+        {
+            return await context.View.SubmitAsync(transaction, ends.Token).WaitAsync(ends.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested && !aborted.IsCancellationRequested)
+        {
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status504GatewayTimeout,
+                "the node neither admitted nor rejected the transaction in time",
+                $"it may still have been admitted: check {Path}/{id} before you send another one", Reason: "timeout"));
+        }
+        finally
+        {
+            held?.Release();
+        }
+    }
+
+    private static Refusal NotAdmitting(NodeIdentity identity)
+    {
+        string[] others = [.. identity.Nodes.Where(n => n.Node.Role == NodeRole.Business).Select(n => n.Address).Take(8)];
+        return new Refusal(StatusCodes.Status421MisdirectedRequest, "this node admits no transactions",
+            others.Length == 0 ? "a node whose /api/v11/info says admits_transactions" : $"a business node: {string.Join(", ", others)}");
+    }
+}

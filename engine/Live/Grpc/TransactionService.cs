@@ -1,0 +1,120 @@
+using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Endpoints.Transactions;
+using Aurigraph.Live.Network;
+using Aurigraph.V11;
+using Google.Protobuf;
+using Grpc.Core;
+using Microsoft.AspNetCore.Http;
+using Refusal = Aurigraph.Live.Endpoints.Replies.Refusal;
+
+namespace Aurigraph.Live.Grpc;
+
+/// <summary>Answers the calls of transactions.proto. Clients never see the text of an exception.</summary>
+/// <param name="node">What the endpoints of the node share.</param>
+internal sealed class TransactionService(EndpointContext node) : V11.Transactions.TransactionsBase
+{
+    /// <summary>Transactions of one stream that may be pending. Fewer than the 1,000 that every node remembers.</summary>
+    public const int Window = 500;
+
+    private static readonly TimeSpan WindowCheck = TimeSpan.FromMilliseconds(5);
+
+    /// <inheritdoc/>
+    public override Task<Transaction> Submit(SubmitRequest request, ServerCallContext context) => AnswerAsync(context, () =>
+    {
+        node.Intake.RequirePermission(context.GetHttpContext());
+        return SubmitAsync(request, context);
+    });
+
+    /// <inheritdoc/>
+    public override Task<Transaction> GetStatus(StatusRequest request, ServerCallContext context) => AnswerAsync(
+        context, async () => GrpcMessages.Of(await node.Intake.FindAsync(request.Id, context.CancellationToken).ConfigureAwait(false)));
+
+    /// <summary>Reads a request only when the last one is answered and the window has room. The flow control of HTTP/2 then stops the
+    /// client.</summary>
+    public override Task SubmitStream(
+        IAsyncStreamReader<SubmitRequest> requestStream, IServerStreamWriter<SubmitResult> responseStream, ServerCallContext context) =>
+        AnswerAsync(context, async () =>
+        {
+            HttpContext http = context.GetHttpContext();
+            node.Intake.RequirePermission(http);
+            using var ends = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken, node.Closing);
+            Queue<string> window = new();
+            while (await ReadAsync(requestStream, ends.Token).ConfigureAwait(false))
+            {
+                node.Gate.NoteActivity(http);
+                SubmitResult result = await ResultOfAsync(requestStream.Current, context).ConfigureAwait(false);
+                await responseStream.WriteAsync(result, ends.Token).ConfigureAwait(false);
+                if (result.Admitted is { } admitted)
+                    window.Enqueue(admitted.Id);
+                if (window.Count < Window)
+                    continue;
+                string oldest = window.Dequeue();
+                while (node.Intake.IsPending(oldest))
+                    await Task.Delay(WindowCheck, node.Settings.Clock, ends.Token).ConfigureAwait(false);
+            }
+            return true;
+        });
+
+    /// <summary>A silent stream must end: it takes the place of a call.</summary>
+    private async Task<bool> ReadAsync(IAsyncStreamReader<SubmitRequest> requests, CancellationToken cancellation)
+    {
+        TimeSpan patience = node.Settings.KeepAliveTimeout;
+        using CancellationTokenSource silence = new(patience, node.Settings.Clock);
+        using var ends = CancellationTokenSource.CreateLinkedTokenSource(silence.Token, cancellation);
+        try
+        {
+            return await requests.MoveNext(ends.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (silence.IsCancellationRequested)
+        {
+            node.Refusals.Add(RefusalKind.Silence);
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status408RequestTimeout,
+                $"the stream has been silent for {patience.TotalSeconds:0.###} s", "open a new stream when there is more to send"));
+        }
+        catch (InvalidProtocolBufferException)
+        {
+            node.Refusals.Add(RefusalKind.Garbage);
+            throw TransactionBytes.Wrong(null, "the message cannot be read", "a SubmitRequest of transactions.proto");
+        }
+    }
+
+    private async Task<SubmitResult> ResultOfAsync(SubmitRequest request, ServerCallContext context)
+    {
+        try
+        {
+            return new SubmitResult { Admitted = await SubmitAsync(request, context).ConfigureAwait(false) };
+        }
+        catch (RequestRefusedException e)
+        {
+            return new SubmitResult { Refused = GrpcMessages.Of(e.Refusal) };
+        }
+    }
+
+    private async Task<Transaction> SubmitAsync(SubmitRequest request, ServerCallContext context) => GrpcMessages.Of(
+        await node.Intake.SubmitAsync(GrpcMessages.BytesOf(request, node.View.Identity), context.GetHttpContext()).ConfigureAwait(false));
+
+    private async Task<T> AnswerAsync<T>(ServerCallContext context, Func<Task<T>> answer)
+    {
+        try
+        {
+            return await answer().ConfigureAwait(false);
+        }
+        catch (RequestRefusedException e)
+        {
+            throw GrpcMessages.Ending(e.Refusal);
+        }
+        catch (OperationCanceledException) when (node.Closing.IsCancellationRequested)
+        {
+            throw GrpcMessages.Ending(new Refusal(StatusCodes.Status503ServiceUnavailable, "the node stops",
+                "send the transactions that are not final to another node"));
+        }
+        // The library ends a call whose client has gone, or whose connection has failed.
+        catch (Exception e) when (e is not (RpcException or IOException or OperationCanceledException)
+            && !context.CancellationToken.IsCancellationRequested)
+        {
+            node.Report(e);
+            throw GrpcMessages.Ending(ErrorReplies.Failure);
+        }
+    }
+}
