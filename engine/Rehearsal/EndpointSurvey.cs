@@ -4,17 +4,21 @@ using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Transactions;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Rollout.Monitoring;
 using Aurigraph.Units;
 
 namespace Aurigraph.Rehearsal;
 
-/// <summary>Tests the HTTP endpoints of a running network: queries every node, including its metrics, and submits one transfer.</summary>
+/// <summary>Tests the HTTP endpoints of a running network: queries every node, including its metrics, submits one transfer, and deploys
+/// one contract.</summary>
 public sealed class EndpointSurvey(ExperimentDefinition experiment)
 {
     private const string Ready = "/q/health/ready";
     private const string Metrics = "/q/metrics";
     private const string Transactions = "/api/v11/transactions";
+    private const string Contracts = "/api/v11/contracts";
 
     // Driver number of the transfer. Load drivers have lower numbers, so their transfers differ.
     private const uint Driver = (1 << 24) - 1;
@@ -32,7 +36,10 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
     /// <summary>Names of the metrics that every node provides.</summary>
     public IReadOnlyList<string> Given => [.. MetricNames.All.Select(m => m.Name).Where(n => _given?.Contains(n) == true)];
 
-    /// <summary>Queries all nodes and submits the transfer.</summary>
+    /// <summary>The first bytes of every WebAssembly module. The ledger only stores them.</summary>
+    private static ReadOnlySpan<byte> Code => "\0asm\u0001\0\0\0"u8;
+
+    /// <summary>Queries all nodes and submits the transactions.</summary>
     public async Task AskAsync(AddressBook addresses, CancellationToken cancellation)
     {
         using var client = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false })
@@ -45,7 +52,7 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
                 cancellation);
             _answers.Add(new EndpointAnswer(node.ToString(), Ready, status));
         }
-        await TransferAsync(client, addresses, cancellation);
+        await TransactAsync(client, addresses, cancellation);
         foreach (NodeId node in addresses.All.Keys)
         {
             foreach (string path in Paths)
@@ -73,13 +80,38 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
             _given.IntersectWith(names);
     }
 
-    private async Task TransferAsync(HttpClient client, AddressBook addresses, CancellationToken cancellation)
+    private async Task TransactAsync(HttpClient client, AddressBook addresses, CancellationToken cancellation)
     {
-        NodeId node = experiment.Deployment.Nodes(experiment.Workload.SubmitTo).First();
         using AccountKeys? keys = experiment.Crypto.Scheme == SignatureScheme.None
             ? null : new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
-        byte[] transfer = new TransferSource(experiment, keys, Driver).Next(1);
-        using var body = new StringContent(new JsonObject { ["raw"] = Convert.ToBase64String(transfer) }.ToJsonString(),
+        var source = new TransferSource(experiment, keys, Driver);
+        await SubmitAsync(client, addresses, source.Next(1), "transfer", cancellation);
+        int size = (int)experiment.Workload.TransactionSize.Bytes;
+        byte[] code = Code[..Math.Min(Code.Length, ContractDeployment.Room(size))].ToArray();
+        if (code.Length == 0)
+            return; // Transactions of this size have no room for code.
+        byte[] deployment = source.Next(1);
+        var head = Transfer.Read(deployment);
+        ContractDeployment.Write(deployment.AsSpan(0, size), head.From, head.Nonce, code);
+        keys?.Sign(head.From, deployment);
+        await SubmitAsync(client, addresses, deployment, "deployment of a contract", cancellation);
+        string path = $"{Contracts}/{ContractStore.HashOf(code)}";
+        foreach (NodeId node in addresses.All.Keys.Where(n => n.Role != NodeRole.Slim))
+        {
+            (int status, string reply) = await UntilAsync(() => GetAsync(client, addresses, node, path, cancellation), a => a.Status == 200,
+                cancellation);
+            bool isOther = status == 200 && (string?)JsonNode.Parse(reply)!["data"] != Convert.ToBase64String(code);
+            _answers.Add(new EndpointAnswer(node.ToString(), path, status, Wrong: isOther ? "other code was deployed" : null));
+            if (status != 200)
+                return; // Each further node would take the whole timeout.
+        }
+    }
+
+    private async Task SubmitAsync(
+        HttpClient client, AddressBook addresses, byte[] transaction, string what, CancellationToken cancellation)
+    {
+        NodeId node = experiment.Deployment.Nodes(experiment.Workload.SubmitTo).First();
+        using var body = new StringContent(new JsonObject { ["raw"] = Convert.ToBase64String(transaction) }.ToJsonString(),
             System.Text.Encoding.UTF8, "application/json");
         (int status, string reply) = await AnswerAsync(() => client.PostAsync(At(addresses, node, Transactions), body, cancellation),
             cancellation);
@@ -91,7 +123,7 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
         (int found, _) = await UntilAsync(() => GetAsync(client, addresses, node, path, cancellation),
             a => a.Status == 200 && (seen = JsonNode.Parse(a.Text)!["status"]?.ToString()) == "FINALIZED", cancellation);
         _answers.Add(new EndpointAnswer(node.ToString(), path, found,
-            Wrong: seen == "FINALIZED" ? null : $"the transfer is {seen ?? "unknown"} after {Timeout.TotalSeconds:0} s"));
+            Wrong: seen == "FINALIZED" ? null : $"the {what} is {seen ?? "unknown"} after {Timeout.TotalSeconds:0} s"));
     }
 
     private static async Task<(int Status, string Text)> UntilAsync(Func<Task<(int Status, string Text)>> ask,
