@@ -26,6 +26,9 @@ internal sealed partial class CommandProcess : IDisposable
         _error = ReadErrorAsync();
     }
 
+    /// <summary>The ID of the process.</summary>
+    public int Id => _process.Id;
+
     /// <summary>Starts the command in a folder.</summary>
     public static CommandProcess Start(string folder, IReadOnlyList<string> arguments, params (string Name, string Value)[] environment) =>
         Start(folder, arguments, environment, listens: true, []);

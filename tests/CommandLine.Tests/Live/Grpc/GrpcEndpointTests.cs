@@ -1,0 +1,278 @@
+using System.Net;
+using System.Net.Http;
+using System.Net.Http.Json;
+using System.Net.Sockets;
+using System.Text.Json.Nodes;
+using Aurigraph.Architecture.Tests;
+using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Tests.Endpoints;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Units;
+using Aurigraph.V11;
+using Google.Protobuf;
+using Grpc.Core;
+using static Aurigraph.CommandLine.Tests.Live.Grpc.GrpcClient;
+
+namespace Aurigraph.CommandLine.Tests.Live.Grpc;
+
+/// <summary>The gRPC port of a node whose answers the test decides.</summary>
+public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
+{
+    private const string Token = "0123456789abcdef";
+
+    private readonly FakeNodeView _view = new(NodeId.Business(1));
+    private readonly HttpClient _http = new();
+    private NodeEndpoints? _node;
+    private GrpcClient? _client;
+
+    private Transactions.TransactionsClient Calls => _client!.Calls;
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        _client?.Dispose();
+        if (_node is not null)
+            await _node.DisposeAsync();
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    [Fact]
+    public async Task A_transfer_has_the_same_bytes_and_ID_as_over_HTTP()
+    {
+        await StartAsync();
+        Transaction reply = await Calls.SubmitAsync(Transfer(5));
+        using HttpResponseMessage other =
+            await _http.PostAsJsonAsync("/api/v11/transactions", new { fromAddress = 7, toAddress = 8, amount = 1, nonce = 5 });
+        Transaction raw = await Calls.SubmitAsync(new SubmitRequest { Raw = ByteString.CopyFrom(_view.Submitted.First()) });
+
+        Assert.Same(typeof(GrpcEndpointTests).Assembly, reply.GetType().Assembly);
+        Assert.Equal((TransactionState.Pending, 7UL, 8UL, 1UL, 5UL),
+            (reply.Status, reply.FromAddress, reply.ToAddress, reply.Amount, reply.Nonce));
+        Assert.Equal(reply.Id, (string?)JsonNode.Parse(await other.Content.ReadAsStringAsync())!["id"]);
+        Assert.Equal(reply, raw);
+    }
+
+    [Fact]
+    public async Task Submitting_needs_the_token_and_reading_a_status_does_not()
+    {
+        await StartAsync(new EndpointSettings { Token = Token });
+        using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
+
+        await FailsAsync(StatusCode.Unauthenticated, stream.ResponseStream.MoveNext());
+        await FailsAsync(StatusCode.Unauthenticated, Calls.SubmitAsync(Transfer(1)).ResponseAsync);
+        await FailsAsync(StatusCode.Unauthenticated, Calls.SubmitAsync(Transfer(1), Bearer("another")).ResponseAsync);
+        Assert.Empty(_view.Submitted);
+        Transaction admitted = await Calls.SubmitAsync(Transfer(1), Bearer(Token));
+        _view.Known[admitted.Id] = Status(admitted.Id, "FINALIZED", _view.Submitted.Single());
+        Transaction found = await Calls.GetStatusAsync(new StatusRequest { Id = admitted.Id });
+        Assert.Equal((TransactionState.Finalized, FakeNodeView.Admission), (found.Status, found.CreatedAt.ToDateTimeOffset()));
+
+        static Metadata Bearer(string token) => new() { { "authorization", $"Bearer {token}" } };
+    }
+
+    [Theory]
+    [InlineData("invalid", StatusCode.InvalidArgument)]
+    [InlineData("overloaded", StatusCode.ResourceExhausted)]
+    [InlineData("memory", StatusCode.Unavailable)]
+    [InlineData("unreachable", StatusCode.Unavailable)]
+    [InlineData("timeout", StatusCode.DeadlineExceeded)]
+    public async Task A_rejection_has_its_status_code_and_reason(string reason, StatusCode code)
+    {
+        _view.Submission = (_, _) =>
+            reason == "timeout" ? new TaskCompletionSource<SubmissionOutcome>().Task : Task.FromResult(new SubmissionOutcome(null, reason));
+        await StartAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.FromMilliseconds(50) });
+
+        RpcException refused = await FailsAsync(code, Calls.SubmitAsync(Transfer(1)).ResponseAsync);
+
+        Assert.Equal(reason, refused.Trailers.GetValue("aurigraph-reason"));
+        Assert.Equal(0, await CountAsync("kind=\"oversize\""));
+    }
+
+    [Fact]
+    public async Task Bad_input_is_refused_with_its_field()
+    {
+        await StartAsync();
+        (SubmitRequest Request, string? Field)[] cases =
+        [
+            (new(), null),
+            (Transfer(1, payer: 1_000), "fromAddress"),
+            (new() { Transfer = new() { ToAddress = ulong.MaxValue } }, "toAddress"),
+            (new() { Transfer = new() { Amount = 1UL << 63 } }, "amount"),
+            (new() { Transfer = new() { Signature = ByteString.CopyFromUtf8("x") } }, "signature"),
+            (new() { Raw = ByteString.Empty }, "raw"),
+            (new() { Raw = ByteString.CopyFrom([.. new byte[8], 9, 0, 0, .. "CODE"u8, 0x81, .. new byte[24]]) }, "raw"),
+            (new() { Deployment = new() }, "code"),
+            (new() { Deployment = new() { Code = ByteString.CopyFrom(new byte[9]) } }, "code"),
+        ];
+        foreach ((SubmitRequest request, string? field) in cases)
+        {
+            RpcException refused = await FailsAsync(StatusCode.InvalidArgument, Calls.SubmitAsync(request).ResponseAsync);
+            Assert.Equal(field, refused.Trailers.GetValue("aurigraph-field"));
+        }
+        await FailsAsync(StatusCode.InvalidArgument, Calls.GetStatusAsync(new StatusRequest { Id = "7" }).ResponseAsync);
+        await FailsAsync(StatusCode.NotFound, Calls.GetStatusAsync(new StatusRequest { Id = new string('a', 32) }).ResponseAsync);
+        _view.Identity = _view.Identity with { OrdersNonces = true };
+        await FailsAsync(StatusCode.InvalidArgument, Calls.SubmitAsync(new SubmitRequest { Transfer = new() }).ResponseAsync);
+        Assert.Empty(_view.Submitted);
+    }
+
+    [Fact]
+    public async Task A_full_ledger_refuses_new_code_on_both_ports()
+    {
+        ContractStore full = ContractStore.Empty.With(new byte[ContractStore.BytesMax]);
+        await StartAsync(new EndpointSettings { Contracts = () => full });
+
+        await FailsAsync(StatusCode.ResourceExhausted,
+            Calls.SubmitAsync(new SubmitRequest { Deployment = new() { Code = ByteString.CopyFromUtf8("abc") } }).ResponseAsync);
+        using HttpResponseMessage reply = await _http.PostAsJsonAsync(
+            "/api/v11/transactions", new { transactionType = "SMART_CONTRACT", fromAddress = 7, data = "YWJj" });
+
+        Assert.Equal(HttpStatusCode.InsufficientStorage, reply.StatusCode);
+        Assert.Empty(_view.Submitted);
+    }
+
+    [Fact]
+    public async Task A_message_that_is_too_large_is_refused_and_counted()
+    {
+        await StartAsync();
+        await FailsAsync(StatusCode.ResourceExhausted,
+            Calls.SubmitAsync(new SubmitRequest { Raw = ByteString.CopyFrom(new byte[64_000]) }).ResponseAsync);
+        await UntilAsync(async () => await CountAsync("kind=\"oversize\"") == 1);
+    }
+
+    [Fact]
+    public async Task An_internal_failure_is_counted_and_its_text_stays_in_the_node()
+    {
+        _view.Submission = (_, _) => throw new InvalidOperationException("inner words");
+        await StartAsync();
+
+        RpcException failed = await FailsAsync(StatusCode.Internal, Calls.SubmitAsync(Transfer(1)).ResponseAsync);
+
+        Assert.DoesNotContain("inner words", failed.Status.Detail);
+        Assert.Equal(1, await CountAsync("aurigraph_endpoint_failures_total{"));
+    }
+
+    [Fact]
+    public async Task A_stream_answers_in_order_and_goes_on_after_a_refusal()
+    {
+        await StartAsync();
+        using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
+        foreach (SubmitRequest request in (SubmitRequest[])[Transfer(1), Transfer(2, payer: 1_000), Transfer(3)])
+            await stream.RequestStream.WriteAsync(request);
+        await stream.RequestStream.CompleteAsync();
+
+        List<SubmitResult> results = await stream.ResponseStream.ReadAllAsync().ToListAsync();
+
+        Assert.Equal([1UL, null, 3UL], results.Select(r => r.Admitted?.Nonce));
+        Assert.Equal(((int)StatusCode.InvalidArgument, "fromAddress"), (results[1].Refused.Code, results[1].Refused.Field));
+    }
+
+    [Fact]
+    public async Task A_stream_is_read_only_while_fewer_than_500_of_its_transactions_are_pending()
+    {
+        int mostPending = 0;
+        _view.Submission = (bytes, _) =>
+        {
+            string id = FakeNodeView.NameOf(bytes.Span);
+            _view.Known[id] = Status(id, "PENDING", bytes);
+            mostPending = Math.Max(mostPending, _view.Known.Count(k => k.Value.Status == "PENDING"));
+            return Task.FromResult(new SubmissionOutcome(id, null));
+        };
+        await StartAsync();
+        using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
+        for (ulong nonce = 0; nonce < 520; nonce++)
+            await stream.RequestStream.WriteAsync(Transfer(nonce));
+        Queue<string> pending = new();
+        for (int read = 0; read < 520; read++)
+        {
+            if (read >= 500)
+            {
+                // Other calls of the connection go on meanwhile.
+                Transaction oldest = await Calls.GetStatusAsync(new StatusRequest { Id = pending.Dequeue() }, deadline: Deadline);
+                Assert.Equal(read, _view.Submitted.Count);
+                _view.Known[oldest.Id] = _view.Known[oldest.Id] with { Status = "FINALIZED" };
+            }
+            Assert.True(await stream.ResponseStream.MoveNext());
+            pending.Enqueue(stream.ResponseStream.Current.Admitted.Id);
+        }
+        Assert.Equal(500, mostPending);
+    }
+
+    [Fact]
+    public async Task Calls_beyond_the_limit_are_refused_and_a_node_that_stops_ends_its_streams()
+    {
+        await StartAsync(new EndpointSettings { ConcurrentConnectionsMax = 1, CloseTimeout = TimeSpan.FromSeconds(20) });
+        using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
+        await stream.RequestStream.WriteAsync(Transfer(1));
+        Assert.True(await stream.ResponseStream.MoveNext());
+
+        await FailsAsync(StatusCode.ResourceExhausted, Calls.SubmitAsync(Transfer(2)).ResponseAsync);
+        Task stopping = _node!.DisposeAsync().AsTask();
+
+        Assert.Contains("the node stops", (await FailsAsync(StatusCode.Unavailable, stream.ResponseStream.MoveNext())).Status.Detail);
+        await stopping;
+    }
+
+    [Fact]
+    public async Task A_silent_stream_is_ended()
+    {
+        await StartAsync(new EndpointSettings { KeepAliveTimeout = TimeSpan.FromSeconds(2) });
+        using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
+        Assert.Contains("silent for 2 s", (await FailsAsync(StatusCode.DeadlineExceeded, stream.ResponseStream.MoveNext())).Status.Detail);
+    }
+
+    [Fact]
+    public async Task A_node_serves_the_published_proto_and_names_its_port()
+    {
+        await StartAsync();
+        Assert.Equal(await File.ReadAllTextAsync(RepositoryFolder.PathOf("engine/Live/Grpc/transactions.proto")),
+            await _http.GetStringAsync("/api/v11/transactions.proto"));
+        Assert.Equal(_node!.GrpcPort, (int?)JsonNode.Parse(await _http.GetStringAsync("/api/v11/info"))!["network"]!["ports"]!["grpc"]);
+    }
+
+    [Fact]
+    public async Task A_port_in_use_is_named_with_its_key()
+    {
+        using TcpListener other = new(IPAddress.Loopback, 0);
+        other.Start();
+        int port = ((IPEndPoint)other.LocalEndpoint).Port;
+
+        EndpointsUnavailableException refused = await Assert.ThrowsAsync<EndpointsUnavailableException>(
+            () => NodeEndpoints.StartAsync(_view, new EndpointSettings { GrpcPort = port }));
+
+        Assert.Equal($"The gRPC endpoints cannot listen on 127.0.0.1:{port}: the port is in use. "
+            + "Stop the process that uses it, or give another port in `live.grpcPort`.", refused.Message);
+    }
+
+    private static TransactionStatus Status(string id, string status, ReadOnlyMemory<byte> bytes) =>
+        new(id, status, FakeNodeView.Admission, null, bytes);
+
+    private static async Task<RpcException> FailsAsync(StatusCode code, Task call)
+    {
+        RpcException failure = await Assert.ThrowsAsync<RpcException>(() => call);
+        Assert.True(code == failure.StatusCode, $"expected {code}: {failure.Status}");
+        return failure;
+    }
+
+    private static async Task UntilAsync(Func<Task<bool>> condition)
+    {
+        using CancellationTokenSource deadline = new(TimeSpan.FromMinutes(1));
+        using PeriodicTimer pause = new(TimeSpan.FromMilliseconds(20));
+        while (!await condition())
+            await pause.WaitForNextTickAsync(deadline.Token);
+    }
+
+    private async Task<int> CountAsync(string words) => (await _http.GetStringAsync("/q/metrics")).Split('\n')
+        .Where(l => l.StartsWith("aurigraph_endpoint_", StringComparison.Ordinal) && l.Contains(words, StringComparison.Ordinal))
+        .Sum(l => int.Parse(l[(l.LastIndexOf(' ') + 1)..]));
+
+    private async Task StartAsync(EndpointSettings? settings = null)
+    {
+        _node = await NodeEndpoints.StartAsync(_view, (settings ?? new EndpointSettings()) with { GrpcPort = 0 });
+        _client = new GrpcClient(_node.GrpcPort!.Value);
+        _http.BaseAddress = _node.Address;
+    }
+}
