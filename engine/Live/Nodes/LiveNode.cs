@@ -141,6 +141,7 @@ internal sealed class LiveNode : IAsyncDisposable
         NodeStorage storage = OpenStorage(container, settings);
         LedgerState state = storage.State.Recover() ?? LedgerState.Empty;
         meter.StartFrom(state);
+        NodeWatch watch = _opened.Add(new NodeWatch(Id, _options, state));
         JournalProbe? journal = file is null ? null : OpenJournal(file, storage, state);
 
         ActorSystem system = NodeActorSystem.Create();
@@ -149,6 +150,7 @@ internal sealed class LiveNode : IAsyncDisposable
         _pause = new LoopPause(loop);
         NonceReports? nonces = settings is { IsOrigin: true, KeepsAccounts: true, Accounts.HasNonces: true } ? new NonceReports(Id) : null;
         INodeProbe probe = new ProbeChain(nonces is null ? meter : new ProbeChain(meter, nonces), new SubmitterProbe());
+        probe = new ProbeChain(watch, probe); // First, so that a status that is final has its trace.
         var gate = new AdmissionGate(
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
             journal is null ? probe : new ProbeChain(journal, probe));
@@ -159,7 +161,7 @@ internal sealed class LiveNode : IAsyncDisposable
             Network = _port,
             Log = journal is null ? storage.Log : new JournalingLogStore(storage.Log, Id, journal, ((ExtendedActorSystem)system).Provider),
             State = storage.State,
-            Archive = storage.Archive,
+            Archive = watch.Around(storage.Archive),
             Compute = _shared.Compute,
             Memory = memory,
             Clock = MonotonicClock.Instance,
@@ -183,7 +185,7 @@ internal sealed class LiveNode : IAsyncDisposable
             ? new HttpSubmissions(Submit, _shared.Verifier, _shared.Budget.RememberedSubmissions, TimeProvider.System, nonces)
             : null;
         var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id));
-        await OpenEndpointsAsync(view, addresses, credentials).ConfigureAwait(false);
+        await OpenEndpointsAsync(view, addresses, credentials, watch).ConfigureAwait(false);
 
         void Submit(TransactionGroup group)
         {
@@ -225,8 +227,8 @@ internal sealed class LiveNode : IAsyncDisposable
         return network;
     }
 
-    private async Task OpenEndpointsAsync(NodeView view, AddressBook addresses, NodeCredentials credentials) =>
-        _opened.Add(await NodeEndpoints.StartAsync(view, new EndpointSettings
+    private async Task OpenEndpointsAsync(NodeView view, AddressBook addresses, NodeCredentials credentials, NodeWatch watch) =>
+        _opened.Add(await NodeEndpoints.StartAsync(view, watch.Complete(new EndpointSettings
         {
             Address = IPAddress.Parse(_options.Experiment.Live.Listen),
             Port = addresses.Http(Id).Port,
@@ -234,7 +236,7 @@ internal sealed class LiveNode : IAsyncDisposable
             SubmissionTimeout = EndpointSettings.UsualSubmissionTimeout * _options.Experiment.Live.Slowdown,
             OtlpEndpoint = _options.OtlpEndpoint,
             Failed = problem => Log($"an endpoint failed: {problem}"),
-        }).ConfigureAwait(false));
+        })).ConfigureAwait(false));
 
     private MemoryLimitException OutOfHeap() => new($"its process has filled the {ProcessBudget.Text(_shared.Budget.Heap)} that a limit of "
         + $"{ProcessBudget.Text(_shared.Budget.Limit)} leaves for the managed heap; give its container more `memory`.");
