@@ -146,6 +146,7 @@ internal sealed class LiveNode : IAsyncDisposable
         LedgerState state = storage.State.Recover() ?? LedgerState.Empty;
         meter.StartFrom(state);
         ArchiveFeed? feed = settings is { Executes: false, Follow: StreamContent.Full } ? storage.FeedArchive(state) : null;
+        NodeWatch watch = _opened.Add(new NodeWatch(Id, _options, state));
         JournalProbe? journal = file is null ? null : OpenJournal(file, storage, state);
 
         ActorSystem system = NodeActorSystem.Create();
@@ -156,6 +157,7 @@ internal sealed class LiveNode : IAsyncDisposable
         INodeProbe probe = new ProbeChain(nonces is null ? meter : new ProbeChain(meter, nonces), new SubmitterProbe());
         if (feed is not null)
             probe = new ProbeChain(probe, feed);
+        probe = new ProbeChain(watch, probe); // First, so that a status that is final has its trace.
         var gate = new AdmissionGate(
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
             journal is null ? probe : new ProbeChain(journal, probe));
@@ -166,7 +168,7 @@ internal sealed class LiveNode : IAsyncDisposable
             Network = _port,
             Log = journal is null ? storage.Log : new JournalingLogStore(storage.Log, Id, journal, ((ExtendedActorSystem)system).Provider),
             State = feed ?? storage.State,
-            Archive = feed ?? storage.Archive,
+            Archive = watch.Around(feed ?? storage.Archive),
             Compute = _shared.Compute,
             Memory = memory,
             Clock = MonotonicClock.Instance,
@@ -198,7 +200,7 @@ internal sealed class LiveNode : IAsyncDisposable
         {
             Services = services,
         };
-        await OpenEndpointsAsync(view, addresses, credentials).ConfigureAwait(false);
+        await OpenEndpointsAsync(view, addresses, credentials, watch).ConfigureAwait(false);
 
         void Submit(TransactionGroup group)
         {
@@ -240,8 +242,8 @@ internal sealed class LiveNode : IAsyncDisposable
         return network;
     }
 
-    private async Task OpenEndpointsAsync(NodeView view, AddressBook addresses, NodeCredentials credentials) =>
-        _opened.Add(await NodeEndpoints.StartAsync(view, new EndpointSettings
+    private async Task OpenEndpointsAsync(NodeView view, AddressBook addresses, NodeCredentials credentials, NodeWatch watch) =>
+        _opened.Add(await NodeEndpoints.StartAsync(view, watch.Complete(new EndpointSettings
         {
             Address = IPAddress.Parse(_options.Experiment.Live.Listen),
             Port = addresses.Http(Id).Port,
@@ -249,7 +251,7 @@ internal sealed class LiveNode : IAsyncDisposable
             SubmissionTimeout = EndpointSettings.UsualSubmissionTimeout * _options.Experiment.Live.Slowdown,
             OtlpEndpoint = _options.OtlpEndpoint,
             Failed = problem => Log($"an endpoint failed: {problem}"),
-        }).ConfigureAwait(false));
+        })).ConfigureAwait(false));
 
     private MemoryLimitException OutOfHeap() => new($"its process has filled the {ProcessBudget.Text(_shared.Budget.Heap)} that a limit of "
         + $"{ProcessBudget.Text(_shared.Budget.Limit)} leaves for the managed heap; give its container more `memory`.");
