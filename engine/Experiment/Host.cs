@@ -8,7 +8,7 @@ public sealed record Host
     /// <summary>ID of the host.</summary>
     public required string Id { get; init; }
 
-    /// <summary>IPv4 address or DNS name by which the other hosts of a rollout reach it; null if not stated. Runs do not use it.</summary>
+    /// <summary>IPv4 address or DNS name by which the other hosts of a rollout or a cluster reach it; null if not stated.</summary>
     public string? Address { get; init; }
 
     /// <summary>Hardware threads; at least 1.</summary>

@@ -16,7 +16,7 @@ public static class IgnoredSettings
         new("deployment.containers[].disk", e => e.Deployment.Containers.Any(c => c.DiskSize is not null),
             "nodes may fill the whole disk of this machine"),
         new("deployment.hosts", e => e.Deployment.Hosts.Count > 1 || e.Deployment.Hosts.Any(h => h.Disk is not null),
-            "all containers share the cores and the disk of this machine"),
+            "without --cluster, all containers share the cores and the disk of this machine"),
         new("deployment.infrastructure", e => e.Deployment.Infrastructure.Count > 0, "nothing takes cores or memory in its place"),
         new("deployment.quotaPeriod", e => e.Deployment.QuotaPeriod != Duration.FromMilliseconds(100), "the period is 100ms"),
         new("machine", e => e.Machine is not { CoreSpeed: 1, CryptoSpeed: 1 }, "the cores of this machine keep their speed"),

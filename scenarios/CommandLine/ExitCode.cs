@@ -12,7 +12,7 @@ internal static class ExitCode
     /// <summary>Error in a file or on the command line, such as a path that cannot be written.</summary>
     public const int Usage = 2;
 
-    /// <summary>A threshold failed, or a check found a difference.</summary>
+    /// <summary>A threshold failed, a check found a difference, or a live run lost a host.</summary>
     public const int Failed = 3;
 
     /// <summary>A safety property was violated.</summary>

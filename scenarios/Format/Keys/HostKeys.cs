@@ -32,8 +32,8 @@ internal static class HostKeys
         "Speed of a hardware thread while the other thread of its core is busy, relative to running alone: 1 without hyper-threading, " +
         "about 0.6 with it.") { Default = "1.0" };
     public static readonly Key<string> Address = new("address", TextShape.Machine,
-        "IPv4 address or DNS name by which the other hosts reach it. With it, `rollout` writes files for each host. " +
-        "All hosts have one, or none does.") { DefaultNote = "none" };
+        "IPv4 address or DNS name by which the other hosts reach it. With it, `rollout` writes files for each host, and the nodes " +
+        "of a run with `--cluster` listen there. All hosts have one, or none does.") { DefaultNote = "none" };
     public static readonly GroupShape Host = new("a host", Id, Cores, Memory, Nic, Disk, SmtYield, Address) { Flow = true };
 
     public static readonly Key<string> ReservationName = new("name", TextShape.Name, "Name of the software.") { IsRequired = true };
