@@ -30,7 +30,8 @@ internal static class ClusterTable
                     h.Host.LostAtMs is null ? h.Host.Id : $"{h.Host.Id}, lost", h.Host.Address, h.Host.Cpu,
                     $"{NumberFormat.Percent(h.Used.CpuUtilisation)} of {h.Used.Cores}",
                     FormattableString.Invariant($"{h.Host.ClockOffsetMs / 1e3:+#,0.000;−#,0.000;0.000} s"),
-                    FormattableString.Invariant($"{h.Host.ClockDriftPpm:+0.0;−0.0;0.0} ppm"), NumberFormat.Milliseconds(h.Host.ClockBoundMs),
+                    FormattableString.Invariant($"{h.Host.ClockDriftPpm:+0.0;−0.0;0.0} ppm"),
+                    NumberFormat.Milliseconds(h.Host.ClockBoundMs),
                 }),
             ])
         {

@@ -63,7 +63,8 @@ internal static class PageLists
                 + $"{NumberFormat.Short(costs.MessageConstantNs / 1e3)} µs, sync {costs.DiskSyncLatency}";
         StringBuilder html = new("<div>\n<h2>Environment</h2>\n<dl class=\"facts\">\n");
         Fact(html, result.Mode == Live ? "Measured" : "Projected", "Aurigraph.Sim’s own node; the original software was never measured");
-        Fact(html, result.Cluster.Count > 0 ? "First host" : "Machine", string.Join(", ", new[] { Counted.Of(result.Environment.Cores, "core"),
+        string machine = result.Cluster.Count > 0 ? "First host" : "Machine";
+        Fact(html, machine, string.Join(", ", new[] { Counted.Of(result.Environment.Cores, "core"),
             result.Environment.Cpu, result.Environment.Os,
             result.Environment.Runtime }.Where(s => s.Length > 0)));
         Fact(html, "Version", result.Version);

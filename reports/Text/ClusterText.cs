@@ -19,5 +19,6 @@ internal static class ClusterText
     public static string Losses(RunResult result) => string.Concat(result.Cluster.Where(h => h.LostAtMs is not null)
         .Select(h => $"Host {h.Id} was lost after {NumberFormat.Seconds(h.LostAtMs / 1e3)}. "));
 
-    private static string Lost(RunResult result) => string.Join(" and ", result.Cluster.Where(h => h.LostAtMs is not null).Select(h => h.Id));
+    private static string Lost(RunResult result) =>
+        string.Join(" and ", result.Cluster.Where(h => h.LostAtMs is not null).Select(h => h.Id));
 }

@@ -149,8 +149,9 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             return "The scenario sets no threshold.";
         bool isLost = ClusterText.Losses(result).Length > 0;
         if (result.Partial)
-            return $"{(all == 1 ? "Its one threshold is" : "Its thresholds are")} undecided, because {(isLost ? "a host was lost" : "the run was stopped")} "
-                + $"(exit code {(result.Safety.Violations.Count > 0 ? 4 : isLost ? 3 : 130)}).";
+            return $"{(all == 1 ? "Its one threshold is" : "Its thresholds are")} undecided, because "
+                + (isLost ? "a host was lost" : "the run was stopped")
+                + $" (exit code {(result.Safety.Violations.Count > 0 ? 4 : isLost ? 3 : 130)}).";
         var failed = result.Thresholds.Where(t => !t.Passed).ToList();
         if (failed.Count == 0)
             return AllPassed(all, "Its one threshold") + (RunJudgement.IsCarried(result) ? "."

@@ -24,8 +24,8 @@ public sealed class MembershipSecurity : IDisposable
     public Func<X509Certificate2, bool> IsAccepted { get; }
 
     /// <summary>Settings for Akka.Remote.</summary>
-    public DotNettySslSetup Setup =>
-        new(Own, suppressValidation: false, requireMutualAuthentication: true, (shown, _, _, _, _) => shown is not null && IsAccepted(shown));
+    public DotNettySslSetup Setup => new(Own, suppressValidation: false, requireMutualAuthentication: true,
+        (shown, _, _, _, _) => shown is not null && IsAccepted(shown));
 
     /// <summary>Chooses how to secure the port.</summary>
     /// <param name="credentials">Credentials of this node.</param>

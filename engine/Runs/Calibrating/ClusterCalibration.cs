@@ -29,7 +29,8 @@ public sealed record ClusterCalibration(IReadOnlyList<CalibratedHost> Hosts, Mea
         await using (sites.ConfigureAwait(false))
         {
             foreach (JoinedHost worker in await cluster.AwaitAsync(ids, cancellation).ConfigureAwait(false))
-                await sites.OpenAsync(worker, new HostRequest.Open(null, LiveSettings.PortsPerNode, []), cancellation).ConfigureAwait(false);
+                await sites.OpenAsync(worker, new HostRequest.Open(null, LiveSettings.PortsPerNode, []), cancellation)
+                    .ConfigureAwait(false);
             MeasuredLinks links = await sites.MeasureLinksAsync(withBandwidth: true, cancellation).ConfigureAwait(false);
             CalibratedHost[] machines = await Task.WhenAll(sites.All.DistinctBy(s => s.Machine.Hardware).Select(async site =>
                 new CalibratedHost(site.Machine,
@@ -37,7 +38,8 @@ public sealed record ClusterCalibration(IReadOnlyList<CalibratedHost> Hosts, Mea
                     isQuick ? null : await site.Worker.AskAsync<MachineCalibration>(new HostRequest.Calibrate(null), cancellation)
                         .ConfigureAwait(false)))).ConfigureAwait(false);
             return new ClusterCalibration(
-                [.. sites.All.Select(s => machines.First(m => m.Machine.Hardware == s.Machine.Hardware) with { Machine = s.Machine })], links);
+                [.. sites.All.Select(s => machines.First(m => m.Machine.Hardware == s.Machine.Hardware) with { Machine = s.Machine })],
+                links);
         }
     }
 }

@@ -62,7 +62,8 @@ internal sealed class ClusterRun(LoadedScenario scenario, ExperimentDefinition e
     /// <exception cref="LiveRunException">A host is too small, or its ports cannot be used.</exception>
     public async Task OpenAsync(HostCluster cluster, CancellationToken cancellation)
     {
-        string[] ids = [.. experiment.Deployment.Hosts.Select(h => h.Id).Where(id => experiment.Deployment.Containers.Any(c => c.Host == id))];
+        string[] ids =
+            [.. experiment.Deployment.Hosts.Select(h => h.Id).Where(id => experiment.Deployment.Containers.Any(c => c.Host == id))];
         IReadOnlyList<JoinedHost> workers = await cluster.AwaitAsync(ids.Length == 0 ? null : ids, cancellation).ConfigureAwait(false);
         if (ids.Length == 0 && workers.Count > 1)
             throw Refusal($"{scenario.File} places no container on a host, but {workers.Count} workers have joined. "

@@ -35,8 +35,9 @@ public sealed class HostCluster : IDisposable
     private readonly Socket _listener;
     private int _handshakes;
     private string? _stranger;
+    private bool _hasBegun;
 
-    // The latest worker that had the credentials and was refused.
+    // The latest worker that had the credentials and was refused. It ends the command only before the first run.
     private (string Id, string Why)? _refused;
 
     /// <summary>Starts to listen for workers.</summary>
@@ -100,10 +101,13 @@ public sealed class HostCluster : IDisposable
             string[] missing = [.. ids?.Except(joined.Select(h => h.Id)) ?? (joined.Length == 0 ? ["ID"] : [])];
             lock (_gate)
             {
-                if (_refused is var (id, why) && ids?.Contains(id) != false)
+                if (!_hasBegun && _refused is var (id, why) && ids?.Contains(id) != false)
                     throw new ClusterException($"{why} Nothing was started.");
                 if (missing.Length == 0 && _sinceJoin.Elapsed > (ids is null ? Gathering : Settling))
+                {
+                    _hasBegun = true;
                     return ids is null ? joined : [.. ids.Select(i => Array.Find(joined, h => h.Id == i)!)];
+                }
             }
             if (missing.Length == 0)
                 continue;
@@ -111,7 +115,8 @@ public sealed class HostCluster : IDisposable
             if (waited.Elapsed > _settings.Wait)
             {
                 string[] others = [.. joined.Select(h => h.Id).Except(ids ?? [])];
-                throw new ClusterException($"{lack} within {NumberFormat.Span(_settings.Wait.TotalSeconds)} (--wait). {Invitation(missing[0])}"
+                throw new ClusterException(
+                    $"{lack} within {NumberFormat.Span(_settings.Wait.TotalSeconds)} (--wait). {Invitation(missing[0])}"
                     + (others.Length > 0 ? $" The workers for {Named(others)} are not needed." : "") + _stranger);
             }
             if (waited.Elapsed > remind)

@@ -28,10 +28,14 @@ internal sealed class HostSites : IAsyncDisposable
         HostMachine machine = await worker.AskAsync<HostMachine>(new HostRequest.Describe(), cancellation).ConfigureAwait(false);
         _opened.Add(worker);
         HostPlace place = await worker.AskAsync<HostPlace>(request, cancellation).ConfigureAwait(false);
-        var site = new HostSite(worker, machine with { Address = place.Address }, place, request.Ports > 0 ? place.FirstPort : request.Stated[0]);
+        var site = new HostSite(
+            worker, machine with { Address = place.Address }, place, request.Ports > 0 ? place.FirstPort : request.Stated[0]);
         if (_sites.Find(s => s.IsLoopback != site.IsLoopback) is { } other)
             throw new LiveRunException($"Host {site.Id} at {place.Address} and host {other.Id} at {other.Place.Address} cannot reach each "
-                + "other, because only one of them is on loopback. Correct their `address`, or the workers' --listen.") { IsRefusal = true };
+                + "other, because only one of them is on loopback. Correct their `address`, or the workers' --listen.")
+            {
+                IsRefusal = true,
+            };
         _sites.Add(site);
         return site;
     }

@@ -35,7 +35,8 @@ public sealed record MeasuredCluster(IReadOnlyList<HostMachine> Hosts, MeasuredL
             return measured with
             {
                 Calibrated = (site.Machine,
-                    await site.Worker.AskAsync<MachineCalibration>(new HostRequest.Calibrate(experiment), cancellation).ConfigureAwait(false)),
+                    await site.Worker.AskAsync<MachineCalibration>(new HostRequest.Calibrate(experiment), cancellation)
+                        .ConfigureAwait(false)),
             };
         }
     }

@@ -110,14 +110,16 @@ public sealed class LiveProjection
         Directory.CreateDirectory(output);
         string name = cluster?.Calibrated is { } of ? $"host-{of.Host.Id}" : "this-machine";
         string path = Path.GetFullPath(Path.Combine(output, $".costs-of-{name}.yaml"));
-        MachineCalibration calibration = cluster?.Calibrated?.Calibration ?? MachineCalibration.For(experiment, output, display, cancellation);
+        MachineCalibration calibration =
+            cluster?.Calibrated?.Calibration ?? MachineCalibration.For(experiment, output, display, cancellation);
         foreach (string warning in calibration.Warnings)
             display.Say(warning);
-        File.WriteAllText(path, CalibratedTable.Text(calibration.Table(name, cluster?.Calibrated?.Host.Environment ?? ThisMachine.Environment)));
+        File.WriteAllText(path,
+            CalibratedTable.Text(calibration.Table(name, cluster?.Calibrated?.Host.Environment ?? ThisMachine.Environment)));
         return path;
     }
 
-    /// <summary>The part of finality that the latencies of the network account for. It depends on where the leader is, so it is unknown if the
+    /// <summary>The part of finality that the network accounts for. It depends on where the leader is, so it is unknown if the
     /// simulation without costs elects another one.</summary>
     private double? LatencyMs(ExperimentDefinition withoutCosts, CancellationToken cancellation)
     {

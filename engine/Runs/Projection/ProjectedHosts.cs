@@ -30,9 +30,11 @@ internal sealed class ProjectedHosts(LoadedScenario scenario, MeasuredCluster cl
             if (cluster.Hosts.FirstOrDefault(h => h.Id == stated.Id) is not { } real)
                 continue;
             string nic = !isEmulated ? $", nic: {cluster.Links.NicOf(stated.Id, Experiment.Live.Slowdown)}"
-                : stated.Nic is { IsUnlimited: false } own ? Invariant($", nic: {own.BitsPerSecond * Experiment.Live.Slowdown / 1e6:0.###}Mbps")
+                : stated.Nic is { IsUnlimited: false } own
+                    ? Invariant($", nic: {own.BitsPerSecond * Experiment.Live.Slowdown / 1e6:0.###}Mbps")
                 : stated.Nic is null ? "" : ", nic: unlimited";
-            yield return Invariant($"deployment.hosts[{i}]={{id: {stated.Id}, cores: {real.Environment.Cores}, memory: {real.Memory}B{nic}}}");
+            yield return Invariant(
+                $"deployment.hosts[{i}]={{id: {stated.Id}, cores: {real.Environment.Cores}, memory: {real.Memory}B{nic}}}");
         }
         // All hosts have an address, or none does.
         foreach ((int i, Host unused) in Experiment.Deployment.Hosts.Index().Where(h => cluster.Hosts.All(r => r.Id != h.Item.Id)))

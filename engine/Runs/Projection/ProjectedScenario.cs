@@ -82,12 +82,14 @@ public sealed class ProjectedScenario(LoadedScenario scenario, string costs, int
         IReadOnlyList<Host> hosts = Experiment.Deployment.Hosts;
         string address = KeepsHosts && hosts is [{ Address: { } first }, ..] ? $", address: {Beside(first)}" : "";
         string host = Invariant($"{{id: {HostId}, cores: {cores}, memory: {memory}B{address}}}");
-        yield return KeepsHosts ? Invariant($"deployment.hosts[{hosts.TakeWhile(h => h.Id != HostId).Count()}]={host}") : $"deployment.hosts=[{host}]";
+        yield return KeepsHosts ? Invariant($"deployment.hosts[{hosts.TakeWhile(h => h.Id != HostId).Count()}]={host}")
+            : $"deployment.hosts=[{host}]";
         for (int i = 0; KeepsHosts && !Experiment.Live.EmulateNetwork && i < hosts.Count; i++)
             yield return Invariant($"deployment.hosts[{i}].nic=unlimited");
 
         // All hosts have an address, or none does, and all or none are on loopback. A simulation does not use them.
-        static string Beside(string other) => other.StartsWith("127.", StringComparison.Ordinal) || other == "localhost" ? "127.255.255.254" : HostId;
+        static string Beside(string other) =>
+            other.StartsWith("127.", StringComparison.Ordinal) || other == "localhost" ? "127.255.255.254" : HostId;
     }
 
     private IEnumerable<string> Placement()
@@ -100,8 +102,8 @@ public sealed class ProjectedScenario(LoadedScenario scenario, string costs, int
             Container container = Experiment.Deployment.Containers[first];
             first += size;
             string path = Invariant($"deployment.containers[{group}]");
-            (string id, int hostCores, long hostMemory) =
-                Hosts?.MachineOf(container) is { } machine ? (machine.Id!, machine.Environment.Cores, machine.Memory) : (HostId, cores, memory);
+            (string id, int hostCores, long hostMemory) = Hosts?.MachineOf(container) is { } machine
+                ? (machine.Id!, machine.Environment.Cores, machine.Memory) : (HostId, cores, memory);
             yield return $"{path}.host={id}";
             yield return $"{path}.cpuLimit=quota";
             yield return Invariant($"{path}.cores={Math.Max(CoresMin, Experiment.Live.CoresOf(container, hostCores)):0.######}");

@@ -45,8 +45,8 @@ internal sealed class HostOptions
     public HostCluster Listen(ParseResult parsed, bool takesSmallHosts = false)
     {
         var reading = new ArgumentReading(parsed.CommandResult);
-        return new HostCluster(
-            ClusterAddress.Read(_listen.Name, reading.Text(_listen) ?? ClusterAddress.Default), _member.Read(reading, new ProgressDisplay()))
+        return new HostCluster(ClusterAddress.Read(_listen.Name, reading.Text(_listen) ?? ClusterAddress.Default),
+            _member.Read(reading, new ProgressDisplay()))
         {
             TakesSmallHosts = takesSmallHosts,
         };

@@ -23,7 +23,8 @@ public sealed class ContractNetworkTests
     [InlineData(true, "storage.state=disk")]
     public async Task Code_survives_restarts_checkpoints_and_snapshots(bool hasCheckpoints, params string[] storage)
     {
-        await using RunningNodes nodes = await SmallNetwork.StartAsync(hasCheckpoints ? [.. storage, "consensus.retainedEntries=4"] : storage);
+        await using RunningNodes nodes =
+            await SmallNetwork.StartAsync(hasCheckpoints ? [.. storage, "consensus.retainedEntries=4"] : storage);
         byte[] code = [.. Enumerable.Range(1, 218).Select(i => (byte)i)];
         string hash = Convert.ToHexStringLower(SHA256.HashData(code));
         string path = $"/api/v11/contracts/{hash}";

@@ -165,7 +165,8 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         foreach (NodeId validator in nodes.Where(n => n.Role == NodeRole.Validator))
             Assert.Empty(acknowledged.Except(NoncesIn(validator)));
         return string.Join('\n', _drivers.Select(d => d.Figures()).Select(f => $"submitted {f.Submitted}, acknowledged {f.Acknowledged}, "
-            + $"refused {f.Refused.Values.Sum()}, in {f.WindowSeconds:0} s; finality p50 {f.Finality.P50:0} ms, max {f.Finality.Max:0} ms"));
+            + $"refused {f.Refused.Values.Sum()}, in {f.WindowSeconds:0} s; "
+            + $"finality p50 {f.Finality.P50:0} ms, max {f.Finality.Max:0} ms"));
     }
 
     public async ValueTask DisposeAsync()

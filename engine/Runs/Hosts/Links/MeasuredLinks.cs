@@ -55,8 +55,9 @@ public sealed record MeasuredLinks(IReadOnlyList<(string From, string To, LinkSa
                 .OrderByDescending(p => Math.Abs(p.Real - p.Stated)),
         ];
         return differing is not [var worst, ..] ? [] : [new Warning("live.network-differs",
-            $"The real network is not that of the scenario: from {worst.From} to {worst.To} it takes {NumberFormat.Milliseconds(worst.Real)}"
-            + $", not {NumberFormat.Milliseconds(worst.Stated)}. The figures are those of the real one. `calibrate --cluster` measures it"
+            $"The real network is not that of the scenario: from {worst.From} to {worst.To} it takes "
+            + $"{NumberFormat.Milliseconds(worst.Real)}, not {NumberFormat.Milliseconds(worst.Stated)}. "
+            + "The figures are those of the real one. `calibrate --cluster` measures it"
             + (worst.Real < worst.Stated ? "; --emulate-network adds the scenario's." : "."))];
     }
 

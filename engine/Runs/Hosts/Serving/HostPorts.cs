@@ -24,7 +24,7 @@ internal sealed class HostPorts(IPEndPoint? listen)
         if (ErrorOf(address, 0) is { } foreign)
             throw Refusal($"nodes cannot listen on {address}: {foreign}. Correct the host's `address`, or the worker's --listen.");
         if (listen is null && count > 0 && (count > _found.Count || Enumerable.Range(_found.First, count).Any(IsTaken)))
-            _found = (FreePorts.Find(count) ?? throw Refusal($"{count} consecutive free ports were not found; set `live.basePort`."), count);
+            _found = (FreePorts.Find(count) ?? throw Refusal($"{count} free ports in a row were not found; set `live.basePort`."), count);
         int first = listen?.Port ?? _found.First;
         foreach (int port in Enumerable.Range(first, count).Concat(fixedPorts))
         {

@@ -119,7 +119,8 @@ internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress ow
                 await CloseAsync().ConfigureAwait(false);
                 return null;
             default:
-                return await (_run ?? throw new InvariantException("No run is prepared.")).DoAsync(request, cancellation).ConfigureAwait(false);
+                return await (_run ?? throw new InvariantException("No run is prepared.")).DoAsync(request, cancellation)
+                    .ConfigureAwait(false);
         }
     }
 
@@ -147,7 +148,7 @@ internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress ow
         if (run is not null)
         {
             await run.DisposeAsync().ConfigureAwait(false);
-            log($"All nodes have ended{(keeps ? $"; their files stay in {place!.Folder}" : "")}.");
+            log($"All nodes have ended{(keeps ? $"; their files stay in {place!.Folder}" : "")}.{run.Load}");
         }
         if (place is not null && !keeps)
             new RunFolder(place.Folder).ClearExcept([.. _evidence]);

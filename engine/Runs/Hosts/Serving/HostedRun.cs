@@ -65,6 +65,12 @@ internal sealed class HostedRun : IAsyncDisposable
     /// <summary>The nodes.</summary>
     public IReadOnlyList<NodeId> Nodes => _host.Nodes;
 
+    /// <summary>A sentence on what its driver did, which is all that is left of a run whose coordinator is killed; empty without any
+    /// load.</summary>
+    public string Load => _host.State.Submitted is > 0 and var submitted
+        ? $" Of {Counted.Of(submitted, "transaction")} from this host, {NumberFormat.Count(_host.Acknowledged.Count)} were acknowledged."
+        : "";
+
     /// <summary>Carries out a request, and then reports all that has happened so far.</summary>
     /// <returns>Its result; null if it has none.</returns>
     public async Task<object?> DoAsync(HostRequest request, CancellationToken cancellation)

@@ -82,8 +82,9 @@ internal sealed class DelayedHosts : IDisposable
         _made = host;
         using SafeFileHandle space = File.OpenHandle($"/run/netns/{NameOf(host)}");
         // A device belongs to the namespace of the thread that opens it, so a thread enters it and ends there.
-        _wires.Add(Task.Factory.StartNew(() => OpenWire(space), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
-            .GetAwaiter().GetResult());
+        Task<SafeFileHandle> opening =
+            Task.Factory.StartNew(() => OpenWire(space), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        _wires.Add(opening.GetAwaiter().GetResult());
         TwoHosts.Run("ip", "-n", NameOf(host), "address", "add", $"{AddressOf(host)}/24", "dev", "wire");
         TwoHosts.Run("ip", "-n", NameOf(host), "link", "set", "lo", "up");
         TwoHosts.Run("ip", "-n", NameOf(host), "link", "set", "wire", "mtu", $"{PacketMax}", "up");

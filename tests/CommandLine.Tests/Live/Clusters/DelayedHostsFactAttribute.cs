@@ -14,7 +14,7 @@ internal sealed class DelayedHostsFactAttribute : FactAttribute
         }
         catch (IOException problem)
         {
-            return $"Hosts with their own network and clock need Linux 5.6, root, TUN, util-linux, iproute2 and nftables: {problem.Message}";
+            return $"Such hosts need Linux 5.6, root, TUN, util-linux, iproute2 and nftables: {problem.Message}";
         }
     });
 

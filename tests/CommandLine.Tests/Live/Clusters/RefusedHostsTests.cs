@@ -74,7 +74,10 @@ public sealed class RefusedHostsTests : IDisposable
     {
         CommandProcess run = Run();
         var settings = new ClusterSettings([], TimeSpan.FromMinutes(1), _ => { }) { Build = "0.1.0+old", Secret = _folder.Files["secret"] };
-        var worker = new Worker(IPEndPoint.Parse(_address), new LocalRunner(1), settings) { Host = new HostOffer("h3", _folder.Files.Path) };
+        var worker = new Worker(IPEndPoint.Parse(_address), new LocalRunner(1), settings)
+        {
+            Host = new HostOffer("h3", _folder.Files.Path),
+        };
 
         ClusterException refusal = await Assert.ThrowsAsync<ClusterException>(() => worker.RunAsync(CancellationToken.None));
 

@@ -93,6 +93,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
 
         await ClusterFolder.UntilAsync(() => _workers[2].HasSaid("was lost") && _workers[3].HasSaid("was lost"), "the workers notice it");
         Assert.Equal(0, Hosts.Sum(NodesOn));
+        Assert.True(_workers[2].HasSaid("were acknowledged"));
         await ClusterFolder.UntilAsync(
             () => Hosts.All(host => Directory.GetFileSystemEntries(_folder.Files[$"h{host}"]).Length == 0), "their files are deleted");
     }
@@ -139,7 +140,8 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
             """, StringComparison.Ordinal));
         Scenarios.ScenarioReading reading = Scenarios.ScenarioReader.Read(_folder.Files["measured.yaml"]);
         Assert.Empty(reading.Errors);
-        Assert.InRange(reading.Experiment!.Network.Between("validator-1", "at-h1", "business-1", "at-h2").Latency.Mean.Milliseconds, 4.9, 50);
+        Units.Duration latency = reading.Experiment!.Network.Between("validator-1", "at-h1", "business-1", "at-h2").Latency.Mean;
+        Assert.InRange(latency.Milliseconds, 4.9, 50);
         Assert.All(reading.Experiment.Deployment.Hosts, host => Assert.False(host.Nic!.Value.IsUnlimited));
     }
 
@@ -166,6 +168,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
             _workers[host] = _folder.Start(_hosts.Launcher(host, SecondsAhead[host]),
                 "worker", "--join", Address, "--as-host", $"h{host}", "--dir", $"h{host}", "--secret", "secret");
         }
-        return _folder.Start(_hosts.Launcher(DelayedHosts.Coordinator), [.. command, "--cluster", "--listen", Address, "--secret", "secret"]);
+        return _folder.Start(_hosts.Launcher(DelayedHosts.Coordinator),
+            [.. command, "--cluster", "--listen", Address, "--secret", "secret"]);
     }
 }
