@@ -8,11 +8,14 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Hosts;
 
-/// <summary>A worker as its coordinator sees it. The coordinator asks for its clock ten times a second, which also tells both that the
+/// <summary>A worker as its coordinator sees it. The coordinator asks for its clock again and again, which also tells both that the
 /// other is there. Thread-safe.</summary>
 internal sealed class JoinedHost : IDisposable
 {
     private static readonly TimeSpan PingPause = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Outside of a run, so that a calibration is not disturbed.</summary>
+    private static readonly TimeSpan IdlePingPause = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentDictionary<long, TaskCompletionSource<(HostMessage Answer, VirtualTime Arrived)>> _calls = [];
     private readonly HostLink _link;
@@ -95,7 +98,7 @@ internal sealed class JoinedHost : IDisposable
     private async Task PingAlwaysAsync()
     {
         while (await PingAsync().ConfigureAwait(false))
-            await Task.Delay(PingPause).ConfigureAwait(false);
+            await Task.Delay(Heard is null ? IdlePingPause : PingPause).ConfigureAwait(false);
     }
 
     private void Take(Envelope envelope, VirtualTime arrived, Duration silence)

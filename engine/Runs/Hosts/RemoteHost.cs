@@ -166,7 +166,7 @@ internal sealed class RemoteHost : IRunHost
     {
         lock (_gate)
         {
-            _isClosed = true;
+            (_isClosed, _worker.Heard) = (true, null);
             foreach (MappedJournal journal in _journals.Values)
                 journal.Dispose();
         }

@@ -17,14 +17,14 @@ public sealed class ForeignLoad
     public const double ShareMax = 0.08;
 
     private readonly RemoteHost[] _hosts;
-    private (Duration At, ProcessorTicks Ticks)? _first;
-    private (Duration At, ProcessorTicks Ticks)? _last;
+    private (Duration At, ProcessorTicks Ticks, TimeSpan OwnCpu)? _first;
+    private (Duration At, ProcessorTicks Ticks, TimeSpan OwnCpu)? _last;
 
     private ForeignLoad(RemoteHost[] hosts) => _hosts = hosts;
 
     /// <summary>Watches each machine of a run.</summary>
     internal static ForeignLoad[] Of(LiveRunOptions run) => run.Hosts is not { } hosts ? [new ForeignLoad([])]
-        : [.. hosts.OfType<RemoteHost>().GroupBy(h => h.Machine.Hardware.Split('/')[0]).Select(machine => new ForeignLoad([.. machine]))];
+        : [.. hosts.OfType<RemoteHost>().GroupBy(h => KernelOf(h.Machine.Hardware)).Select(machine => new ForeignLoad([.. machine]))];
 
     /// <summary>Reads the counters of the system if a run is in its window, at most twice a second.</summary>
     internal void Sample(VirtualTime time, ExperimentDefinition experiment)
@@ -34,7 +34,7 @@ public sealed class ForeignLoad
         if (at < experiment.Warmup || (at - (_last?.At ?? Duration.Zero)).Seconds < 0.5 || _hosts.Any(h => h.State.Silence.Seconds > 0.5)
             || (_hosts.Length == 0 ? ProcessorTicks.Read() : _hosts[0].Ticks) is not { } ticks)
             return;
-        _last = (at, ticks);
+        _last = (at, ticks, Environment.CpuUsage.TotalTime);
         _first ??= _last;
     }
 
@@ -52,14 +52,20 @@ public sealed class ForeignLoad
         };
     }
 
+    /// <summary>The counters are those of a whole kernel, whichever of its processors a host may use.</summary>
+    private static string KernelOf(string hardware) => hardware.Split('/')[0];
+
     /// <summary>Time that the host stole is measured against the time that was wanted, since an idle core loses none. It is added apart,
     /// because the CPU time of a process can include it.</summary>
     private double Share(ProcessorUsage own)
     {
-        if (_first is not var (from, first) || _last is not var (until, last) || last.Used == first.Used)
+        if (_first is not var (from, first, ownFrom) || _last is not var (until, last, ownUntil) || last.Used == first.Used)
             return 0;
         (double used, double stolen) = (last.Used - first.Used, last.Stolen - first.Stolen);
         double cores = _hosts.Length == 0 ? own.Nodes(from, until) + own.Driver(from, until) : _hosts.Sum(h => own.On(h, from, until));
+        // The coordinator is part of the run, also where it shares the machine of a host.
+        if (_hosts.Length > 0 && KernelOf(_hosts[0].Machine.Hardware) == KernelOf(ThisMachine.Hardware))
+            cores += (ownUntil - ownFrom).TotalSeconds / (until - from).Seconds;
         return Math.Min(1, Math.Max(0, (used / (last.All - first.All)) - (cores / last.Processors)) + (stolen / (used + stolen)));
     }
 }

@@ -136,9 +136,13 @@ internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress ow
         return _place = new HostPlace($"{address}", first, folder);
     }
 
-    private object Measure(HostRequest request, CancellationToken cancellation) => request is HostRequest.Calibrate { For: var needed }
-        ? MachineCalibration.For(needed, Place.Folder, new Lines(link), cancellation)
-        : MachineComparison.Run(CostTableFile.Reference.Kernel, MachineComparison.UsualTime, _ => { }, cancellation);
+    private object Measure(HostRequest request, CancellationToken cancellation)
+    {
+        var lines = new Lines(link);
+        lines.Say(request is HostRequest.Compare ? "Measuring the speed of its cores." : "Measuring its costs, in up to 10 minutes.");
+        return request is HostRequest.Calibrate { For: var needed } ? MachineCalibration.For(needed, Place.Folder, lines, cancellation)
+            : MachineComparison.Run(CostTableFile.Reference.Kernel, MachineComparison.UsualTime, _ => { }, cancellation);
+    }
 
     private async Task CloseAsync()
     {
@@ -170,11 +174,7 @@ internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress ow
     /// <summary>Tells the coordinator's user what a calibration does, without its progress.</summary>
     private sealed class Lines(HostLink link) : IProgressDisplay, IProgressTask
     {
-        public IProgressTask Begin(string name)
-        {
-            Say(name);
-            return this;
-        }
+        public IProgressTask Begin(string name) => this;
 
         public void Say(string line) => link.Send(new HostMessage.Said(line));
 
