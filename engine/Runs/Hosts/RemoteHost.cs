@@ -180,14 +180,14 @@ internal sealed class RemoteHost : IRunHost
             if (_isClosed || _worker.Loss is not null)
                 return;
             _longestSilence = Duration.Max(_longestSilence, silence);
-            if (message is HostMessage.Journal journal)
-                Copy(journal);
-            else if (message is HostMessage.Report report)
+            foreach (JournalPart part in (message as HostMessage.Journals)?.Parts ?? (message as HostMessage.Report)?.Parts ?? [])
+                Copy(part);
+            if (message is HostMessage.Report report)
                 Note(report);
         }
     }
 
-    private void Copy(HostMessage.Journal sent)
+    private void Copy(JournalPart sent)
     {
         if (!_journals.TryGetValue(sent.Node, out MappedJournal? journal))
             _journals[sent.Node] = journal = new(sent.Node.IsNone ? _folder.DriverJournalOf(_worker.Id) : _folder.JournalOf(sent.Node));

@@ -53,14 +53,22 @@ internal sealed class HostReporter : IDisposable
                 return;
             // Both before the journals, which must hold all that led to them.
             (IReadOnlyList<(NodeId, int, HostFailure)> ended, HostState state) = (_ended(), _host.State);
-            foreach ((NodeId node, JournalTail tail) in _journals)
-                Send(node, tail.ReadToEnd());
+            // One frame for all journals, if they fit: each frame wakes the coordinator.
+            List<JournalPart> parts = [];
+            foreach (JournalPart part in _journals.SelectMany(j => PartsOf(j.Node, j.Tail.ReadToEnd())))
+            {
+                parts.Add(part);
+                if (parts.Sum(p => p.Records.Length) < FrameBytes)
+                    continue;
+                _link.Send(new HostMessage.Journals(parts));
+                parts.Clear();
+            }
             IReadOnlyList<(ulong, int)> acknowledged = _host.Acknowledged.After(_acknowledged);
             _acknowledged += acknowledged.Count;
             bool isFull = _reports++ % ReportsPerHistogram == 0;
             LatencyHistogram? finality = isFull ? _host.TakeRecentFinality() : null;
             _link.Send(new HostMessage.Report(
-                state, acknowledged, ended, finality is { Count: > 0 } ? finality : null, isFull ? ProcessorTicks.Read() : null));
+                parts, state, acknowledged, ended, finality is { Count: > 0 } ? finality : null, isFull ? ProcessorTicks.Read() : null));
         }
     }
 
@@ -88,7 +96,7 @@ internal sealed class HostReporter : IDisposable
         }
     }
 
-    private void Send(NodeId node, IReadOnlyList<JournalRecord> records)
+    private static IEnumerable<JournalPart> PartsOf(NodeId node, IReadOnlyList<JournalRecord> records)
     {
         using var frame = new MemoryStream();
         using var writer = new BinaryWriter(frame);
@@ -98,7 +106,7 @@ internal sealed class HostReporter : IDisposable
             writer.Write(record.Bytes.Span);
             if (frame.Length < FrameBytes && i < records.Count - 1)
                 continue;
-            _link.Send(new HostMessage.Journal(node, frame.ToArray()));
+            yield return new JournalPart(node, frame.ToArray());
             frame.SetLength(0);
         }
     }

@@ -32,9 +32,8 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
         _folder.Dispose();
         _folder = new ClusterFolder("faults: [ { at: 1s, crash: h3, restartAfter: 1s } ]");
         CommandProcess run = Run("--set", "duration=12s");
-        await run.UnderWayAsync();
-        await ClusterFolder.UntilAsync(() => NodesOn(3) == 0, "the node of h3 is killed");
-        await ClusterFolder.UntilAsync(() => NodesOn(3) == 1, "it is started again");
+        HashSet<string> lives = [];
+        await ClusterFolder.UntilAsync(() => NodeProcesses(3).Any(lives.Add) && lives.Count == 2, "the node of h3 is started again");
 
         _hosts.Cut(2);
         await ClusterFolder.UntilAsync(() => run.HasSaid("Host h2 does not answer"), "the run misses h2");
@@ -45,6 +44,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
         LiveScenario.AllIsThere(_folder.Summary);
         LiveScenario.AllAgree(_folder.Summary);
         Assert.Contains("Host h2 did not answer", string.Concat(_folder.Warnings("live.host-silent")), StringComparison.Ordinal);
+        Assert.Equal(1, _folder.Summary.GetProperty("health").GetProperty("restarts").GetInt32());
         Assert.Single(_folder.Warnings("live.network-differs"));
         Assert.All(_folder.Summary.GetProperty("cluster").EnumerateArray().Zip(SecondsAhead[1..]), host =>
         {
@@ -157,7 +157,10 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
         }
     }
 
-    private int NodesOn(int host) => _hosts.ProcessesOn(host).Count(p => CommandOf(p).Contains("--run-folder", StringComparison.Ordinal));
+    private IEnumerable<string> NodeProcesses(int host) =>
+        _hosts.ProcessesOn(host).Where(p => CommandOf(p).Contains("--run-folder", StringComparison.Ordinal));
+
+    private int NodesOn(int host) => NodeProcesses(host).Count();
 
     private CommandProcess Run(params string[] more) => Coordinate(["run", "live.yaml", "--live", .. more]);
 
