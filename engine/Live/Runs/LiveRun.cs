@@ -248,7 +248,7 @@ public sealed class LiveRun : IAsyncDisposable
     {
         foreach (IRunHost host in _hosts.All.Where(h => h.State.Loss is not null && _lost.Add(h)))
         {
-            _options.Log($"Host {host.Machine.Id} is lost: {host.State.Loss}. Its nodes count as down, and the run ends early.");
+            _options.Log($"Host {host.Machine.Id} is lost: {host.State.Loss}. Its nodes count as down, and the result will be partial.");
             _faults.Lose(host.Nodes);
         }
         foreach (IRunHost host in _hosts.All.Except(_lost))

@@ -68,7 +68,7 @@ internal sealed class RunRecords
             WallSeconds = seconds,
             Restarts = _faults.Restarts,
             StartupMs = _faults.StartupMs,
-            Faults = [.. _faults.Spans],
+            Faults = [.. _faults.Spans.Concat(losses.Faults(end)).OrderBy(f => f.StartMs)],
             Audit = findings.ByBatch,
             CommittedUnacknowledged = findings.CommittedUnacknowledged,
             Lost = findings.Lost,

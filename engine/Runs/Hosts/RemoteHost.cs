@@ -6,6 +6,7 @@ using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Runs;
 using Aurigraph.Live.Runs.Audits;
 using Aurigraph.Live.Runs.Hosts;
+using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Runs.Hosts.Wire;
 using Aurigraph.Runs.Live;
@@ -27,7 +28,7 @@ internal sealed class RemoteHost : IRunHost
     private readonly Dictionary<NodeId, int> _lives = [];
     private HostState _state = new(VirtualTime.Zero);
     private LatencyHistogram _recent = new();
-    private Duration _longestSilence;
+    private IReadOnlyList<(VirtualTime From, VirtualTime Until)> _silences = [];
     private int _number;
     private bool _isClosed;
 
@@ -50,7 +51,7 @@ internal sealed class RemoteHost : IRunHost
         get
         {
             lock (_gate)
-                return _state with { Silence = _worker.Silence, LongestSilence = _longestSilence, Loss = _worker.Loss };
+                return _state with { Silence = _worker.Silence, Silences = _silences, Loss = _worker.Loss };
         }
     }
 
@@ -179,7 +180,8 @@ internal sealed class RemoteHost : IRunHost
         {
             if (_isClosed || _worker.Loss is not null)
                 return;
-            _longestSilence = Duration.Max(_longestSilence, silence);
+            if (silence > HostState.SilentAfter)
+                _silences = [.. _silences, (MonotonicClock.Instance.Now - silence, MonotonicClock.Instance.Now)];
             foreach (JournalPart part in (message as HostMessage.Journals)?.Parts ?? (message as HostMessage.Report)?.Parts ?? [])
                 Copy(part);
             if (message is HostMessage.Report report)

@@ -38,6 +38,19 @@ public sealed class ClockComparisonsTests
         Assert.InRange(clock.Bound.Nanoseconds, Jump / 3, Jump);
     }
 
+    [Fact]
+    public void Slow_trips_do_not_widen_the_bound_while_there_are_fast_ones_at_both_ends()
+    {
+        var comparisons = new ClockComparisons();
+        for (long second = 0; second < 30; second++)
+        {
+            long asked = Start + (second * 1_000 * Ms), trip = (second is < 2 or > 27 ? 2 : 100) * Ms;
+            comparisons.Add(new VirtualTime(asked), new VirtualTime(asked + Ms), new VirtualTime(asked + trip));
+        }
+
+        Assert.InRange(comparisons.Fit().Bound.Milliseconds, 1, 1.5);
+    }
+
     private static long Start => 100_000_000 * Ms;
 
     /// <summary>Ten trips a second. Most are held up on one way, as on a busy machine.</summary>

@@ -36,8 +36,9 @@ public sealed class ClockComparisons
         }
     }
 
-    /// <summary>Fits a line, in which fast trips weigh most. Its bound covers the fast trips, and whatever a slow one proves against the
-    /// line, so a clock that jumps or changes its rate widens it.</summary>
+    /// <summary>Fits a line, in which fast trips weigh most. Any two trips limit how far a steady clock can be from it between the first
+    /// trip and the last, and the best pair gives the bound. A clock that jumps or changes its rate widens the bound by what a trip proves
+    /// against the line.</summary>
     /// <exception cref="InvalidOperationException">No trip was added.</exception>
     public HostClock Fit()
     {
@@ -54,8 +55,11 @@ public sealed class ClockComparisons
         double drift = trips.Length < 3 ? 0 : Mean(t => (t.At - best.At - at) * (t.Offset - best.Offset - offset)) / spread;
         double Miss(Trip t) => Math.Abs(t.Offset - best.Offset - offset - (drift * (t.At - best.At - at)));
 
-        long usual = trips.Select(t => t.Half).Order().ElementAt((trips.Length - 1) / 2);
-        double bound = trips.Max(t => t.Half <= usual ? Miss(t) + t.Half : Miss(t) - t.Half + usual);
+        double Through(Trip a, Trip b, long time) =>
+            (((Miss(a) + a.Half) * Math.Abs(time - b.At)) + ((Miss(b) + b.Half) * Math.Abs(time - a.At))) / (b.At - a.At);
+        double steady = trips.SelectMany((a, i) => trips[(i + 1)..].Select(b => (a, b)))
+            .Select(p => Math.Max(Through(p.a, p.b, trips[0].At), Through(p.a, p.b, trips[^1].At))).DefaultIfEmpty(best.Half).Min();
+        double bound = steady + Math.Max(0, trips.Max(t => Miss(t) - t.Half));
         return new HostClock(new VirtualTime(best.At + (long)at), new Duration(best.Offset + (long)offset), drift,
             new Duration((long)Math.Ceiling(bound)));
     }

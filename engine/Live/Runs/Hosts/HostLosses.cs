@@ -20,6 +20,20 @@ internal sealed class HostLosses(IReadOnlyList<IRunHost> hosts, VirtualTime star
             }),
     ];
 
+    /// <summary>Silences and losses as faults, so that the report shows them beside their effects.</summary>
+    /// <param name="end">End of the run, by its own clock.</param>
+    public IEnumerable<FaultSpan> Faults(VirtualTime end)
+    {
+        double At(VirtualTime time) => Math.Max(0, (time - start).Milliseconds);
+        foreach (IRunHost host in hosts)
+        {
+            foreach ((VirtualTime from, VirtualTime until) in host.State.Silences.Where(s => s.Until > start && s.From < end))
+                yield return new FaultSpan($"host {host.Machine.Id} did not answer", At(from), At(until));
+            if (host.State.Loss is not null && LostAfter(host).Milliseconds < At(end))
+                yield return new FaultSpan($"host {host.Machine.Id} was lost", LostAfter(host).Milliseconds, At(end));
+        }
+    }
+
     /// <summary>The warnings.</summary>
     /// <param name="unproven">Steps whose cause could only be in the journals of a lost host.</param>
     public IEnumerable<Warning> Warnings(long unproven)
@@ -32,11 +46,11 @@ internal sealed class HostLosses(IReadOnlyList<IRunHost> hosts, VirtualTime star
                     $"Host {host.Machine.Id} was lost after {NumberFormat.Seconds(LostAfter(host).Seconds)}: {cause}. From then on its "
                     + "nodes count as down, and the load of its driver is missing from all figures.");
             }
-            else if (host.State.LongestSilence > HostState.SilentAfter)
+            else if (host.State.Silences.Sum(s => (s.Until - s.From).Seconds) is > 0 and var seconds)
             {
                 yield return new Warning("live.host-silent",
-                    $"Host {host.Machine.Id} did not answer for {NumberFormat.Seconds(host.State.LongestSilence.Seconds)}. Its nodes and "
-                    + "its driver went on, and its journals are complete. Faults that were due meanwhile may have come late.");
+                    $"Host {host.Machine.Id} did not answer for {NumberFormat.Seconds(seconds)}. Its journals are complete all the same. "
+                    + "Faults that were due meanwhile may have come late.");
             }
         }
         if (unproven > 0)

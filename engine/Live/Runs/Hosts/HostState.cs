@@ -30,8 +30,8 @@ public sealed record HostState(VirtualTime Now)
     /// <summary>Time since the run last heard from the host.</summary>
     public Duration Silence { get; init; }
 
-    /// <summary>The longest silence that has ended.</summary>
-    public Duration LongestSilence { get; init; }
+    /// <summary>The silences that have ended, by the clock of the run.</summary>
+    public IReadOnlyList<(VirtualTime From, VirtualTime Until)> Silences { get; init; } = [];
 
     /// <summary>Why the host is lost for good, as a clause; null while it is not.</summary>
     public string? Loss { get; init; }
