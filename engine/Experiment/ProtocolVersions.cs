@@ -8,6 +8,9 @@ public static class ProtocolVersions
     /// <summary>The first version in which nodes tell each other what they have agreed on.</summary>
     public const int WithNotices = 4;
 
+    /// <summary>The first version in which deployments of contracts may enter the log.</summary>
+    public const int WithContracts = 4;
+
     /// <summary>The oldest version that this release speaks.</summary>
     public static int Oldest => 3;
 

@@ -12,17 +12,18 @@ using Aurigraph.Units;
 namespace Aurigraph.Rehearsal;
 
 /// <summary>Tests the HTTP endpoints of a running network: queries every node, including its metrics, submits one transfer, and deploys
-/// one contract.</summary>
+/// one contract. A network that is held at a version without contracts must refuse that.</summary>
 public sealed class EndpointSurvey(ExperimentDefinition experiment)
 {
     private const string Ready = "/q/health/ready";
     private const string Metrics = "/q/metrics";
+    private const string Info = "/api/v11/info";
     private const string Transactions = "/api/v11/transactions";
     private const string Contracts = "/api/v11/contracts";
 
     // Driver number of the transfer. Load drivers have lower numbers, so their transfers differ.
     private const uint Driver = (1 << 24) - 1;
-    private static readonly string[] Paths = ["/q/health/live", "/api/v11/info", "/api/v11/stats", "/api/v11/consensus/status",
+    private static readonly string[] Paths = ["/q/health/live", Info, "/api/v11/stats", "/api/v11/consensus/status",
         "/api/v11/consensus/nodes", "/api/v11/state/hash"];
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
@@ -38,6 +39,8 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
 
     /// <summary>The first bytes of every WebAssembly module. The ledger only stores them.</summary>
     private static ReadOnlySpan<byte> Code => "\0asm\u0001\0\0\0"u8;
+
+    private NodeId Admitting => experiment.Deployment.Nodes(experiment.Workload.SubmitTo).First();
 
     /// <summary>Queries all nodes and submits the transactions.</summary>
     public async Task AskAsync(AddressBook addresses, CancellationToken cancellation)
@@ -85,7 +88,7 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
         using AccountKeys? keys = experiment.Crypto.Scheme == SignatureScheme.None
             ? null : new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
         var source = new TransferSource(experiment, keys, Driver);
-        await SubmitAsync(client, addresses, source.Next(1), "transfer", cancellation);
+        await SubmitAsync(client, addresses, source.Next(1), "transfer", 202, cancellation);
         int size = (int)experiment.Workload.TransactionSize.Bytes;
         byte[] code = Code[..Math.Min(Code.Length, ContractDeployment.Room(size))].ToArray();
         if (code.Length == 0)
@@ -94,7 +97,15 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
         var head = Transfer.Read(deployment);
         ContractDeployment.Write(deployment.AsSpan(0, size), head.From, head.Nonce, code);
         keys?.Sign(head.From, deployment);
-        await SubmitAsync(client, addresses, deployment, "deployment of a contract", cancellation);
+        bool isHeld = experiment.Live.ProtocolVersion < ProtocolVersions.WithContracts;
+        // Nodes agree on their version a moment after they have all started. If they do not, the deployment is refused and counts as wrong.
+        if (!isHeld)
+            await UntilAsync(() => GetAsync(client, addresses, Admitting, Info, cancellation),
+                a => a.Status == 200 && (int?)JsonNode.Parse(a.Text)!["protocol"]?["stateVersion"] >= ProtocolVersions.WithContracts,
+                cancellation);
+        await SubmitAsync(client, addresses, deployment, "deployment of a contract", isHeld ? 503 : 202, cancellation);
+        if (isHeld)
+            return;
         string path = $"{Contracts}/{ContractStore.HashOf(code)}";
         foreach (NodeId node in addresses.All.Keys.Where(n => n.Role != NodeRole.Slim))
         {
@@ -108,14 +119,14 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
     }
 
     private async Task SubmitAsync(
-        HttpClient client, AddressBook addresses, byte[] transaction, string what, CancellationToken cancellation)
+        HttpClient client, AddressBook addresses, byte[] transaction, string what, int expected, CancellationToken cancellation)
     {
-        NodeId node = experiment.Deployment.Nodes(experiment.Workload.SubmitTo).First();
+        NodeId node = Admitting;
         using var body = new StringContent(new JsonObject { ["raw"] = Convert.ToBase64String(transaction) }.ToJsonString(),
             System.Text.Encoding.UTF8, "application/json");
         (int status, string reply) = await AnswerAsync(() => client.PostAsync(At(addresses, node, Transactions), body, cancellation),
             cancellation);
-        _answers.Add(new EndpointAnswer(node.ToString(), Transactions, status, 202));
+        _answers.Add(new EndpointAnswer(node.ToString(), Transactions, status, expected));
         if (status != 202)
             return;
         string path = $"{Transactions}/{JsonNode.Parse(reply)!["id"]}";

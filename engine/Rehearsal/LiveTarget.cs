@@ -14,7 +14,7 @@ using Aurigraph.Storage.Folders;
 namespace Aurigraph.Rehearsal;
 
 /// <summary>Rehearses live on this machine. Each run starts a new network with one process per node. Networks that differ from the scenario
-/// file run in this process. The first run also tests the HTTP endpoints.</summary>
+/// file run in this process. The first run also tests the HTTP endpoints, and only it exports to PostgreSQL.</summary>
 /// <param name="scenario">The scenario to rehearse.</param>
 /// <param name="output">Folder for the data of the nodes. Files that an error names are kept.</param>
 /// <param name="display">Shows the progress and what nodes report.</param>
@@ -33,6 +33,7 @@ public sealed class LiveTarget(LoadedScenario scenario, string output, IProgress
     public RehearsalPace Pace => RehearsalPace.Real;
 
     /// <inheritdoc/>
+    /// <exception cref="LiveRunException">Before the first run, a service of the scenario cannot be used.</exception>
     public RehearsalObservation Run(ExperimentDefinition experiment, bool isGrown, CancellationToken cancellation)
     {
         string folder = Path.GetFullPath(Path.Combine(output, $".{scenario.Experiment.Name}-rehearsal-{Environment.ProcessId}-{++_runs}"));
@@ -40,7 +41,7 @@ public sealed class LiveTarget(LoadedScenario scenario, string output, IProgress
         try
         {
             RunResult result = LiveSession.Execute(scenario, experiment, folder, isGrown, survey is null ? null : survey.AskAsync,
-                display, cancellation, Cluster);
+                display, cancellation, Cluster, _runs == 1 ? ExportUse.Export : ExportUse.None);
             cancellation.ThrowIfCancellationRequested();
             if (result.Cluster.FirstOrDefault(h => h.LostAtMs is not null) is { } lost && result.Safety.Violations.Count == 0)
                 throw new LiveRunException($"Host {lost.Id} was lost during the run.");
@@ -51,6 +52,10 @@ public sealed class LiveTarget(LoadedScenario scenario, string output, IProgress
         {
             // A host that cannot take part is bad input, and no finding about the design.
             throw new ClusterException(refused.Message, refused);
+        }
+        catch (LiveRunException refused) when (refused.IsAboutServices && _runs == 1)
+        {
+            throw; // Bad input, too.
         }
         catch (Exception broken) when (broken is LiveRunException or ConnectionException or ListenException or DataFolderException
             or StorageException or EndpointsUnavailableException)

@@ -73,6 +73,8 @@ public sealed class ScenarioWarningsTests
     [InlineData("deployment.hosts=[ { id: h1, cores: 14, memory: 8GB } ]", "deployment.containers[0].host=h1",
         "deployment.containers[0].cpuLimit=quota", "deployment.quotaPeriod=20ms")]
     [InlineData("live.redis.at=127.0.0.1:6379")]
+    [InlineData("live.redis.at=127.0.0.1:6379", "deployment.hosts=[ { id: h1, cores: 16, memory: 8GB } ]",
+        "deployment.containers[0].host=h1", "deployment.infrastructure=[ { name: own-redis, host: h1, cores: 1, memory: 1GB } ]")]
     [InlineData("deployment.hosts=[ { id: h1, cores: 16, memory: 8GB } ]", "deployment.containers[0].host=h1",
         "live.redis.at=127.0.0.1:6379", "deployment.infrastructure=[ { name: redis, host: h1, cores: 0.5 } ]")]
     [InlineData("runtime.pauses={ every: 2s, length: 20ms }")]

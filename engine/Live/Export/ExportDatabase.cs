@@ -24,6 +24,34 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
     public static async Task<ExportDatabase> OpenAsync(PostgresSettings settings, string? password, CancellationToken stop) =>
         new(await PostgresLogin.OpenAsync(settings, password, stop).ConfigureAwait(false), Service.Of(settings));
 
+    /// <summary>Makes sure that a database can take a new ledger. It changes nothing.</summary>
+    /// <exception cref="ServiceException">The password file cannot be used, the server refuses, or the database is used.</exception>
+    /// <exception cref="NpgsqlException">The server does not answer.</exception>
+    public static async Task CheckAsync(PostgresSettings settings, LedgerRules rules, CancellationToken stop)
+    {
+        var server = Service.Of(settings);
+        await using ExportDatabase database = await OpenAsync(settings, server.ReadPassword(settings.PasswordFile), stop);
+        try
+        {
+            const string MayCreate = "SELECT 1 WHERE has_schema_privilege(current_schema(), 'CREATE')";
+            if (!await database.HasTablesAsync(stop))
+            {
+                if (await database.ReadAsync(MayCreate, [], _ => true, stop) is [])
+                    throw new ServiceException(server.Says($"lets {settings.User} create no tables; make it the owner of the database"));
+            }
+            // A run that ended before its first batch leaves tables that the next one can fill.
+            else if (await database.ReadCursorAsync(stop) != new ExportCursor(rules))
+            {
+                throw new ServiceException(server.Says($"holds another ledger in the database {settings.Database}, and each live run "
+                    + "is a new one; name an empty database as `live.postgres.database`, or drop this one and create it again"));
+            }
+        }
+        catch (PostgresException failure) when (PostgresLogin.RefusalOf(failure, settings) is { } refusal)
+        {
+            throw new ServiceException(refusal.Message, failure);
+        }
+    }
+
     /// <summary>Creates the tables for a ledger, unless there are some.</summary>
     /// <exception cref="ServiceException">The tables have another layout.</exception>
     public async Task PrepareAsync(LedgerRules rules, CancellationToken stop)
@@ -31,9 +59,7 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
         // The session of an exporter whose machine has died must not keep the cursor locked for the hours that TCP would wait.
         await RunAsync("SET idle_in_transaction_session_timeout = '60s'; SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 10;"
             + $"SET tcp_keepalives_count = 3; BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock({LockKey})", [], stop);
-        // Not to_regclass: its cache can miss tables that another exporter created while this one waited for the lock.
-        const string Exists = "SELECT 1 FROM pg_tables WHERE tablename = 'aurigraph_export' AND schemaname = ANY (current_schemas(false))";
-        if (await ReadAsync(Exists, [], _ => true, stop) is [])
+        if (!await HasTablesAsync(stop))
         {
             await RunAsync(ExportTables.Create, [], stop);
             await RunAsync("INSERT INTO aurigraph_export VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, NULL)",
@@ -121,6 +147,11 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => connection.DisposeAsync();
+
+    /// <summary>Not to_regclass: its cache can miss tables that another exporter created while this one waited for the lock.</summary>
+    private async Task<bool> HasTablesAsync(CancellationToken stop) => await ReadAsync(
+        "SELECT 1 FROM pg_tables WHERE tablename = 'aurigraph_export' AND schemaname = ANY (current_schemas(false))", [], _ => true, stop)
+        is not [];
 
     private async Task CopyBatchesAsync(IReadOnlyList<ExportedBatch> batches, CancellationToken stop)
     {

@@ -1,3 +1,5 @@
+using Aurigraph.Experiment;
+using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Ledger;
 
 namespace Aurigraph.Live.Export;
@@ -8,6 +10,10 @@ namespace Aurigraph.Live.Export;
 /// <param name="TransactionBytes">Size of a transaction with its signature, in bytes.</param>
 internal sealed record LedgerRules(string Cluster, AccountSettings Accounts, int TransactionBytes)
 {
+    /// <summary>The rules of the live nodes of a scenario.</summary>
+    public static LedgerRules Of(ExperimentDefinition experiment) => new(experiment.Live.Cluster, LiveNode.AccountsOf(experiment),
+        (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes);
+
     /// <inheritdoc/>
     public override string ToString() => $"cluster {Cluster}, {Accounts.Count} accounts that begin with {Accounts.InitialBalance}, "
         + $"transactions of {TransactionBytes} bytes, {(Accounts.HasNonces ? "ordered" : "unordered")} nonces";

@@ -7,15 +7,6 @@ namespace Aurigraph.Live.Export;
 /// <summary>Connects to the database of <c>live.postgres</c>, and explains what it refuses.</summary>
 internal static class PostgresLogin
 {
-    /// <summary>Logs in and out.</summary>
-    /// <exception cref="ServiceException">The password file cannot be used, or the server refuses.</exception>
-    /// <exception cref="NpgsqlException">The server does not answer.</exception>
-    public static async Task CheckAsync(PostgresSettings settings, CancellationToken stop)
-    {
-        string? password = Service.Of(settings).ReadPassword(settings.PasswordFile);
-        await using NpgsqlConnection connection = await OpenAsync(settings, password, stop).ConfigureAwait(false);
-    }
-
     /// <summary>Opens a connection, with TLS if the server offers it.</summary>
     /// <exception cref="ServiceException">The server refuses.</exception>
     /// <exception cref="NpgsqlException">The server does not answer.</exception>

@@ -14,7 +14,7 @@ namespace Aurigraph.Live.Grpc;
 /// <param name="node">What the endpoints of the node share.</param>
 internal sealed class TransactionService(EndpointContext node) : V11.Transactions.TransactionsBase
 {
-    /// <summary>Transactions of one stream that may be pending. Fewer than the 1,000 that every node remembers.</summary>
+    /// <summary>Transactions of one stream that may be unanswered or pending. Fewer than the 1,000 that every node remembers.</summary>
     public const int Window = 500;
 
     private static readonly TimeSpan WindowCheck = TimeSpan.FromMilliseconds(5);
@@ -30,8 +30,8 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
     public override Task<Transaction> GetStatus(StatusRequest request, ServerCallContext context) => AnswerAsync(
         context, async () => GrpcMessages.Of(await node.Intake.FindAsync(request.Id, context.CancellationToken).ConfigureAwait(false)));
 
-    /// <summary>Reads a request only when the last one is answered and the window has room. The flow control of HTTP/2 then stops the
-    /// client.</summary>
+    /// <summary>Reads a request only when the window has room. The flow control of HTTP/2 then stops the client. Reading does not wait
+    /// for the last result, which may wait for Redis.</summary>
     public override Task SubmitStream(
         IAsyncStreamReader<SubmitRequest> requestStream, IServerStreamWriter<SubmitResult> responseStream, ServerCallContext context) =>
         AnswerAsync(context, async () =>
@@ -39,22 +39,48 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
             HttpContext http = context.GetHttpContext();
             node.Intake.RequirePermission(http);
             using var ends = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken, node.Closing);
-            Queue<string> window = new();
-            while (await ReadAsync(requestStream, ends.Token).ConfigureAwait(false))
+            Queue<Task<SubmitResult>> window = new();
+            Task answered = Task.CompletedTask;
+            try
             {
-                node.Gate.NoteActivity(http);
-                SubmitResult result = await ResultOfAsync(requestStream.Current, context).ConfigureAwait(false);
-                await responseStream.WriteAsync(result, ends.Token).ConfigureAwait(false);
-                if (result.Admitted is { } admitted)
-                    window.Enqueue(admitted.Id);
-                if (window.Count < Window)
-                    continue;
-                string oldest = window.Dequeue();
-                while (node.Intake.IsPending(oldest))
-                    await Task.Delay(WindowCheck, node.Settings.Clock, ends.Token).ConfigureAwait(false);
+                while (await ReadAsync(requestStream, ends.Token).ConfigureAwait(false))
+                {
+                    node.Gate.NoteActivity(http);
+                    Task<SubmitResult> result =
+                        WriteInTurnAsync(answered, ResultOfAsync(requestStream.Current, context), responseStream, ends);
+                    window.Enqueue(result);
+                    answered = result;
+                    if (window.Count < Window || (await window.Dequeue().ConfigureAwait(false)).Admitted is not { } oldest)
+                        continue;
+                    while (node.Intake.IsPending(oldest.Id))
+                        await Task.Delay(WindowCheck, node.Settings.Clock, ends.Token).ConfigureAwait(false);
+                }
+            }
+            finally
+            {
+                // All that was read is answered. If that has failed, it is also why reading ended.
+                await answered.ConfigureAwait(false);
             }
             return true;
         });
+
+    /// <summary>Writes a result after the one before it. A failure ends the stream, and passes to all later results.</summary>
+    private static async Task<SubmitResult> WriteInTurnAsync(
+        Task before, Task<SubmitResult> deciding, IServerStreamWriter<SubmitResult> results, CancellationTokenSource ends)
+    {
+        try
+        {
+            await before.ConfigureAwait(false);
+            SubmitResult result = await deciding.ConfigureAwait(false);
+            await results.WriteAsync(result, ends.Token).ConfigureAwait(false);
+            return result;
+        }
+        catch
+        {
+            await ends.CancelAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
 
     /// <summary>A silent stream must end: it takes the place of a call.</summary>
     private async Task<bool> ReadAsync(IAsyncStreamReader<SubmitRequest> requests, CancellationToken cancellation)

@@ -2,6 +2,7 @@ using Aurigraph.Live.Load;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Live.Nodes;
 
@@ -23,6 +24,7 @@ internal sealed class ClientSessions(Action<TransactionGroup> submit, int transa
             if (frame.Type != ClientFrames.Submit)
                 throw new FormatException($"A frame of type {frame.Type} arrived; a submission was expected.");
             (long number, long[] scheduled, ReadOnlyMemory<byte> content) = ClientFrames.ReadSubmit(frame.Payload, transactionSize);
+            RequireNoDeployment(content.Span);
             submit(new TransactionGroup(scheduled, content, new Session(connection, number)));
             frame.Delivered();
         }
@@ -41,6 +43,16 @@ internal sealed class ClientSessions(Action<TransactionGroup> submit, int transa
     /// <inheritdoc/>
     public void Closed(ClientConnection connection, string? why)
     {
+    }
+
+    /// <summary>No driver makes deployments, and only the endpoints check whether the network can take one.</summary>
+    private void RequireNoDeployment(ReadOnlySpan<byte> transactions)
+    {
+        for (; transactions.Length >= Transfer.MinSize; transactions = transactions[transactionSize..])
+        {
+            if (ContractDeployment.IsMarked(transactions))
+                throw new FormatException("A submission holds the deployment of a contract; send that over HTTP or gRPC.");
+        }
     }
 
     /// <summary>One submission of a driver.</summary>

@@ -179,6 +179,8 @@ internal sealed class LiveNode : IAsyncDisposable
         var arrivals = new NodeArrivals();
         arrivals.Bind(entry.Receiver, meter);
         var agreement = new NetworkAgreement(experiment, Id, _options.DataFolder(Id), entry.AdmitValidators, Log);
+        agreement.Found(storage.Log.DiskGeneration);
+        _ = meter.Following.ContinueWith(_ => agreement.Found(storage.Log.DiskGeneration), TaskScheduler.Default);
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, arrivals,
             settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, Log) : null);
@@ -195,7 +197,7 @@ internal sealed class LiveNode : IAsyncDisposable
                 Shared = services.Statuses,
             }
             : null;
-        _opened.Add(services).Start(feed, settings, submissions);
+        _opened.Add(services).Start(feed, submissions, agreement.Ledger);
         var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id))
         {
             Services = services,
@@ -284,10 +286,7 @@ internal sealed class LiveNode : IAsyncDisposable
             },
             Origin = settings.Origin with { BatchBytes = ProcessBudget.BatchBytes(experiment) },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
-            Accounts = new AccountSettings(experiment.Workload.Accounts.Count, InitialBalance)
-            {
-                HasNonces = experiment.Storage.Nonces == NonceRule.Ordered,
-            },
+            Accounts = AccountsOf(experiment),
             MayGrow = !experiment.ChangesMembers,
             IncarnationFloor = Storage.Folders.NodeIdentity.IncarnationFloor,
         };
@@ -351,6 +350,10 @@ internal sealed class LiveNode : IAsyncDisposable
         Accounts = experiment.Workload.Accounts.Count,
         OrdersNonces = experiment.Storage.Nonces == NonceRule.Ordered,
     };
+
+    /// <summary>The accounts of a live ledger.</summary>
+    internal static AccountSettings AccountsOf(ExperimentDefinition experiment) =>
+        new(experiment.Workload.Accounts.Count, InitialBalance) { HasNonces = experiment.Storage.Nonces == NonceRule.Ordered };
 
     /// <summary>Converts an address for sockets. A host name is looked up at each connection.</summary>
     internal static EndPoint EndPointOf(NodeAddress address) =>

@@ -2,8 +2,10 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
+using Aurigraph.Live.Runs;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Units;
 
 namespace Aurigraph.Live.Nodes;
 
@@ -12,17 +14,32 @@ public static class ServiceChecks
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    /// <summary>Asks PostgreSQL, Redis and Jaeger at once, each only if the scenario names it. Takes about 5 s at most.</summary>
-    /// <returns>A sentence with key, address, cause and remedy for each that does not answer, refuses the password or lacks its password
-    /// file, in that order of services. No sentence holds a password.</returns>
+    /// <summary>Refuses a new ledger whose services cannot be used from this machine. See <see cref="UnansweredAsync"/>.</summary>
+    /// <exception cref="LiveRunException">A service cannot be used. The message has a line for each.</exception>
     /// <exception cref="OperationCanceledException">The caller cancelled.</exception>
-    public static async Task<IReadOnlyList<string>> UnansweredAsync(ExperimentDefinition experiment, CancellationToken cancellation)
+    public static async Task RequireAsync(
+        ExperimentDefinition experiment, LiveServices services, IReadOnlyList<NodeId> nodes, CancellationToken cancellation)
     {
-        LiveServices services = experiment.Live.Services;
+        if (await UnansweredAsync(experiment, services, nodes, cancellation).ConfigureAwait(false) is { Count: > 0 } problems)
+            throw new LiveRunException(string.Join('\n', problems)) { IsRefusal = true, IsAboutServices = true };
+    }
+
+    /// <summary>Asks PostgreSQL, Redis and Jaeger at once whether they can serve a new ledger. Takes about 5 s at most.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="services">The services to ask.</param>
+    /// <param name="nodes">The nodes on this machine. A service that none of them uses is not asked.</param>
+    /// <param name="cancellation">Cancels asking.</param>
+    /// <returns>A sentence with key, address, cause and remedy for each that does not answer, refuses the password, lacks its password
+    /// file or holds another ledger, in that order of services. No sentence holds a password.</returns>
+    /// <exception cref="OperationCanceledException">The caller cancelled.</exception>
+    public static async Task<IReadOnlyList<string>> UnansweredAsync(
+        ExperimentDefinition experiment, LiveServices services, IReadOnlyList<NodeId> nodes, CancellationToken cancellation)
+    {
         List<Task<string?>> checks = [];
-        if (services.Postgres is { } postgres)
-            checks.Add(AskAsync(Service.Of(postgres), stop => PostgresLogin.CheckAsync(postgres, stop), cancellation));
-        if (services.Redis is { } redis)
+        if (services.Postgres is { } postgres && nodes.Contains(postgres.ExporterIn(experiment.Deployment)))
+            checks.Add(AskAsync(
+                Service.Of(postgres), stop => ExportDatabase.CheckAsync(postgres, LedgerRules.Of(experiment), stop), cancellation));
+        if (services.Redis is { } redis && nodes.Any(n => n.Role == experiment.Workload.SubmitTo))
             checks.Add(AskAsync(Service.Of(redis), _ => RedisStatuses.CheckAsync(redis, experiment.Live.Cluster), cancellation));
         if (services.Jaeger is { } jaeger)
             checks.Add(JaegerAsync(jaeger, cancellation));

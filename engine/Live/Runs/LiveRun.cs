@@ -75,6 +75,9 @@ public sealed class LiveRun : IAsyncDisposable
 
     private async Task<LiveOutcome> RunAsync()
     {
+        // The hosts of a cluster have asked when they were prepared.
+        if (_options.Hosts is null)
+            await ServiceChecks.RequireAsync(_experiment, _options.RequiredServices, _hosts.Nodes, _cancellation).ConfigureAwait(false);
         foreach (Warning note in Notes())
         {
             _options.Log($"warning: {note.Text}");
@@ -106,6 +109,8 @@ public sealed class LiveRun : IAsyncDisposable
         // Disconnect before taking the time: acknowledgements after the end of the run would be compared with the commits until then.
         await OnAllAsync(h => h.DisconnectDriverAsync()).ConfigureAwait(false);
         VirtualTime end = quiet ?? MonotonicClock.Instance.Now;
+        if (quiet is null && _experiment.Live.Services.Postgres is not null)
+            _records.Warnings.Add(ExportEnd.Unsettled);
         await StopAsync().ConfigureAwait(false);
         return await _records.OutcomeAsync(_start, end, isStopped).ConfigureAwait(false);
     }

@@ -13,6 +13,9 @@ public sealed class LiveRunException : Exception
     /// happened during the run.</summary>
     public bool IsRefusal { get; init; }
 
+    /// <summary>Whether it is a refusal because PostgreSQL, Redis or Jaeger cannot be used.</summary>
+    public bool IsAboutServices { get; init; }
+
     /// <summary>Whether the system killed a container at its memory limit.</summary>
     public bool IsOutOfMemory { get; init; }
 

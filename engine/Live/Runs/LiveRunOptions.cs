@@ -35,6 +35,9 @@ public sealed record LiveRunOptions
     /// <summary>The hosts of a cluster, which together have all nodes; null to run them on this machine.</summary>
     public IReadOnlyList<IRunHost>? Hosts { get; init; }
 
+    /// <summary>The services that must be usable before a node starts. A pilot checks the database of the run that follows it.</summary>
+    public LiveServices RequiredServices { get; init; } = LiveServices.None;
+
     /// <summary>The validator that is to lead when the load starts; none to leave that to the election.</summary>
     public NodeId FirstLeader { get; init; }
 

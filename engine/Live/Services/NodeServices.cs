@@ -2,7 +2,6 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Statuses;
-using Aurigraph.Node;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
 
@@ -12,7 +11,7 @@ namespace Aurigraph.Live.Services;
 /// uses neither does not load them.</summary>
 internal sealed class NodeServices : IAsyncDisposable
 {
-    private readonly string _cluster;
+    private readonly LedgerRules _rules;
     private readonly LedgerExport? _export;
     private readonly OpenParts _running = new();
 
@@ -20,11 +19,17 @@ internal sealed class NodeServices : IAsyncDisposable
     /// <exception cref="ServiceException">A password file cannot be used.</exception>
     public NodeServices(ExperimentDefinition experiment, NodeId node, Action<string> log)
     {
-        _cluster = experiment.Live.Cluster;
+        _rules = LedgerRules.Of(experiment);
         if (experiment.Live.Services.Postgres is { } postgres && postgres.ExporterIn(experiment.Deployment) == node)
             _export = new LedgerExport(postgres, log);
-        if (experiment.Live.Services.Redis is { } redis && node.Role == experiment.Workload.SubmitTo)
-            Statuses = new SharedStatuses(redis, _cluster, node, log);
+        if (experiment.Live.Services.Redis is not { } redis || node.Role != experiment.Workload.SubmitTo)
+            return;
+        // Without notices, the node would never hear which ledger it belongs to.
+        if (experiment.Live.ProtocolVersion < ProtocolVersions.WithNotices)
+            log(Service.Of(redis).Says(
+                $"is not used below protocol version {ProtocolVersions.WithNotices}; remove `live.protocolVersion`"));
+        else
+            Statuses = new SharedStatuses(redis, experiment.Live.Cluster, node, log);
     }
 
     /// <summary>The statuses in Redis; null if this node does not share any.</summary>
@@ -32,17 +37,14 @@ internal sealed class NodeServices : IAsyncDisposable
 
     /// <summary>Begins the work in the background. A service that is down is tried until it answers.</summary>
     /// <param name="archive">The node's archive; null if it keeps none.</param>
-    /// <param name="settings">The node's settings.</param>
     /// <param name="submissions">The transactions of its clients; null if it admits none.</param>
-    public void Start(ArchiveFeed? archive, NodeSettings settings, HttpSubmissions? submissions)
+    /// <param name="ledger">Completes with the number of the node's ledger.</param>
+    public void Start(ArchiveFeed? archive, HttpSubmissions? submissions, Task<long> ledger)
     {
         if (_export is { } export && archive is not null)
-        {
-            var rules = new LedgerRules(_cluster, settings.Accounts!, (int)settings.Origin.TransactionBytes);
-            _running.Add(new BackgroundWork(stop => export.RunAsync(archive, rules, stop)));
-        }
+            _running.Add(new BackgroundWork(stop => export.RunAsync(archive, _rules, stop)));
         if (Statuses is { } statuses && submissions is not null)
-            _running.Add(new BackgroundWork(stop => statuses.RunAsync(submissions.Remembered, stop)));
+            _running.Add(new BackgroundWork(stop => statuses.RunAsync(submissions.Remembered, ledger, stop)));
     }
 
     /// <summary>Returns the outcome of a submission once other nodes can answer for it, or Redis has had its time.</summary>

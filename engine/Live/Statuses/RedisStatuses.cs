@@ -19,10 +19,10 @@ internal sealed class RedisStatuses : IAsyncDisposable
     private readonly string _prefix;
     private volatile bool _wasInterrupted;
 
-    private RedisStatuses(ConnectionMultiplexer connection, string cluster)
+    private RedisStatuses(ConnectionMultiplexer connection, string scope)
     {
         // The 1 is the version of the values.
-        (_connection, _database, _prefix) = (connection, connection.GetDatabase(), $"aurigraph:1:{cluster}:");
+        (_connection, _database, _prefix) = (connection, connection.GetDatabase(), $"aurigraph:1:{scope}:");
         connection.ConnectionFailed += (_, _) => _wasInterrupted = true;
     }
 
@@ -33,9 +33,12 @@ internal sealed class RedisStatuses : IAsyncDisposable
     }
 
     /// <summary>Connects, and makes sure that the server takes writes.</summary>
+    /// <param name="settings">The server.</param>
+    /// <param name="password">Its password; null for none.</param>
+    /// <param name="scope">Part of all keys. It must differ between ledgers: an equal transaction has the same ID in each.</param>
     /// <exception cref="ServiceException">The server refuses the password or the write.</exception>
     /// <exception cref="IOException">The server does not answer.</exception>
-    public static async Task<RedisStatuses> OpenAsync(RedisSettings settings, string? password, string cluster)
+    public static async Task<RedisStatuses> OpenAsync(RedisSettings settings, string? password, string scope)
     {
         RedisStatuses? statuses = null;
         try
@@ -51,7 +54,7 @@ internal sealed class RedisStatuses : IAsyncDisposable
                 BacklogPolicy = BacklogPolicy.FailFast,
                 ConfigurationChannel = "",
                 TieBreaker = "",
-            }), cluster);
+            }), scope);
             await statuses.ProbeAsync();
             return statuses;
         }

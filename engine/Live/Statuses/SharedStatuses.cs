@@ -87,16 +87,20 @@ internal sealed class SharedStatuses
 
     /// <summary>Writes statuses until it is stopped.</summary>
     /// <param name="remembered">Returns all transactions that the node remembers.</param>
+    /// <param name="ledger">Completes with the number of the node's ledger. Until then, Redis counts as down.</param>
     /// <param name="stop">Ends it.</param>
     [SuppressMessage("Design", "CA1031", Justification = "No failure of Redis may stop the node. It is logged and counted.")]
-    public async Task RunAsync(Func<IReadOnlyList<IStatusSource>> remembered, CancellationToken stop)
+    public async Task RunAsync(Func<IReadOnlyList<IStatusSource>> remembered, Task<long> ledger, CancellationToken stop)
     {
         while (true)
         {
             RedisStatuses? redis = null;
             try
             {
-                redis = await RedisStatuses.OpenAsync(_settings, _password, _cluster);
+                // A node that waits for its validators still says if Redis cannot be used.
+                if (!ledger.IsCompleted)
+                    await RedisStatuses.CheckAsync(_settings, _cluster);
+                redis = await RedisStatuses.OpenAsync(_settings, _password, $"{_cluster}:{await ledger.WaitAsync(stop):x16}");
                 lock (_lock)
                     (_redis, _hasMissedSome) = (redis, true);
                 await WriteAsync(redis, remembered, stop);

@@ -107,7 +107,7 @@ internal sealed class ClusterRun(LoadedScenario scenario, ExperimentDefinition e
             await site.Worker.TryAsync(new HostRequest.Prepare(
                 experiment with { Live = live }, options.Command is null ? null : YamlWith(live), options.Digest.ToArray(), secret,
                 [.. experiment.Deployment.Containers.Index().Where(c => containers.Contains(c.Item)).Select(c => c.Index)],
-                options.KeepsFolder, options.JournalsMessages)).WaitAsync(cancellation).ConfigureAwait(false);
+                options.KeepsFolder, options.JournalsMessages, options.RequiredServices)).WaitAsync(cancellation).ConfigureAwait(false);
             // Its clock is known from the first answer on.
             if (!await site.Worker.PingAsync().WaitAsync(cancellation).ConfigureAwait(false))
                 throw Refusal($"Host {site.Id} was lost: {site.Worker.Loss}. Nothing was measured.");
@@ -128,7 +128,7 @@ internal sealed class ClusterRun(LoadedScenario scenario, ExperimentDefinition e
     {
         static string Quoted(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
         IEnumerable<string> addresses = live.Addresses.Select(a => $"{{node: {a.Key}, at: {Quoted($"{a.Value.Host}:{a.Value.Port}")}}}");
-        ScenarioReading reading = ScenarioReader.ReadText(scenario.Reading.ResolvedYaml, LiveSession.ScenarioName,
+        ScenarioReading reading = ScenarioReader.ReadText(ExportUses.YamlFor(scenario.Reading, live), LiveSession.ScenarioName,
         [
             $"live.listen={Quoted(live.Listen)}", $"live.addresses=[{string.Join(", ", addresses)}]",
             .. live.Secret is { } file ? [$"live.secret={Quoted(file)}"] : (string[])[],

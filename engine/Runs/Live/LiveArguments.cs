@@ -15,6 +15,12 @@ public sealed record LiveArguments(bool InProcess, string? Keep, string? Compare
     /// <summary>The coordinator whose workers run the nodes; null to run them on this machine.</summary>
     public HostCluster? Cluster { get; init; }
 
+    /// <summary>What the run does with the database of <c>live.postgres</c>.</summary>
+    internal ExportUse Export { get; init; }
+
+    /// <summary>The options of a pilot before this run: it keeps no files, and leaves the database empty.</summary>
+    internal LiveArguments ForPilot => this with { Keep = null, Export = ExportUse.Check };
+
     /// <summary>The first leader; none for that of a simulation if the network is emulated, or else for any.</summary>
     internal NodeId Leader { get; init; } = NodeId.None;
 }

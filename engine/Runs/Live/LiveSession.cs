@@ -94,13 +94,14 @@ public static class LiveSession
     /// <param name="display">Shows the progress and what nodes report.</param>
     /// <param name="cancellation">Cancels the run.</param>
     /// <param name="cluster">The coordinator whose workers run the nodes; null to run them on this machine.</param>
+    /// <param name="export">What the run does with the database of <c>live.postgres</c>.</param>
     /// <exception cref="LiveRunException">The scenario cannot be run on this machine.</exception>
     public static RunResult Execute(LoadedScenario scenario, ExperimentDefinition experiment, string folder, bool inProcess,
         Func<AddressBook, CancellationToken, Task>? whileRunning, IProgressDisplay display, CancellationToken cancellation,
-        HostCluster? cluster = null) =>
+        HostCluster? cluster = null, ExportUse export = ExportUse.Export) =>
         Completed(scenario, experiment,
-            RunIn(folder, scenario, experiment, new LiveArguments(inProcess, null, null) { Cluster = cluster }, Duration.Zero, whileRunning,
-                null, display, cancellation).Result);
+            RunIn(folder, scenario, experiment, new LiveArguments(inProcess, null, null) { Cluster = cluster, Export = export },
+                Duration.Zero, whileRunning, null, display, cancellation).Result);
 
     /// <summary>Checks before a run that the files of the nodes can be kept in a folder, and creates it.</summary>
     private static void EnsureKeepable(string folder)
@@ -144,10 +145,12 @@ public static class LiveSession
         ScenarioReading reading = live.Cluster is not null ? scenario.Reading
             : WithConnections(scenario, experiment.Deployment.AllNodes.Count(), Path.Combine(folder, SecretName));
         string file = Path.Combine(folder, ScenarioName);
-        File.WriteAllText(file, reading.ResolvedYaml);
+        LiveSettings settings = live.Export.ForNodes(reading.Experiment!.Live);
+        File.WriteAllText(file, ExportUses.YamlFor(reading, settings));
         var options = new LiveRunOptions
         {
-            Experiment = experiment with { Live = reading.Experiment!.Live },
+            Experiment = experiment with { Live = settings },
+            RequiredServices = live.Export.Required(reading.Experiment.Live.Services),
             ScenarioFile = file,
             Digest = ScenarioDigest.Of(reading.ResolvedYaml),
             Identity = new RunIdentity(ThisMachine.Version, ThisMachine.Environment),
@@ -164,7 +167,8 @@ public static class LiveSession
             Log = display.Say,
         };
         return (live.Cluster is { } cluster
-            ? new ClusterRun(scenario, experiment).RunAsync(cluster, options, run => WatchedAsync(run, display, cancellation), cancellation)
+            ? new ClusterRun(scenario, experiment with { Live = experiment.Live with { Services = settings.Services } })
+                .RunAsync(cluster, options, run => WatchedAsync(run, display, cancellation), cancellation)
             : WatchedAsync(options, display, cancellation)).GetAwaiter().GetResult();
     }
 

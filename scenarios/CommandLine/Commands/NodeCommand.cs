@@ -20,7 +20,7 @@ internal static class NodeCommand
     {
         var config = new Option<string>("--config")
         {
-            Description = "The scenario. Use the same file on all machines.",
+            Description = "The scenario. The files of all machines must describe one network.",
             HelpName = "FILE",
             Required = true,
         };

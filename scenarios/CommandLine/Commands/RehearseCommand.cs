@@ -2,6 +2,7 @@ using System.CommandLine;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Live.Runs;
 using Aurigraph.Rehearsal;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Rehearsal;
@@ -81,7 +82,7 @@ internal static class RehearseCommand
             RehearsalReport.Write(folder, result);
             return Code(result);
         }
-        catch (ReportFolderException problem)
+        catch (Exception problem) when (problem is ReportFolderException or LiveRunException { IsAboutServices: true })
         {
             return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
         }

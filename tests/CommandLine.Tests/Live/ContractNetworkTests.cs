@@ -2,6 +2,10 @@ using System.Diagnostics;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using Aurigraph.Live.Load;
+using Aurigraph.Live.Network;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Rehearsal;
 using Aurigraph.Units;
 
@@ -11,6 +15,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 [Collection(LiveCollection.Name)]
 public sealed class ContractNetworkTests
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
     private static readonly NodeId First = NodeId.Business(1);
     private static readonly NodeId Second = NodeId.Business(2);
 
@@ -58,6 +63,28 @@ public sealed class ContractNetworkTests
         Assert.Equal(hasCheckpoints, (int)(await nodes.GetAsync(Second, "/api/v11/state/hash"))["transactionsApplied"]! < sent);
         Assert.Equal(HttpStatusCode.MisdirectedRequest, await nodes.StatusOfAsync(NodeId.Slim(1), path));
         Assert.Equal(HttpStatusCode.BadRequest, await nodes.StatusOfAsync(First, "/api/v11/contracts/7"));
+    }
+
+    [Fact]
+    public async Task A_network_that_is_held_at_version_3_takes_code_on_no_port_and_passes_the_rehearsal()
+    {
+        await using RunningNodes nodes = await SmallNetwork.StartAsync("live.protocolVersion=3");
+        var survey = new EndpointSurvey(nodes.Experiment);
+        int size = (int)nodes.Experiment.Workload.TransactionSize.Bytes;
+        byte[] transactions = new byte[2 * size];
+        ContractDeployment.Write(transactions.AsSpan(size), 7, 1, "abc"u8);
+
+        await survey.AskAsync(nodes.Addresses, CancellationToken.None);
+        using ClientConnection driver = await ClientConnection.ConnectAsync(LiveNode.EndPointOf(nodes.Addresses.Peers(First)), First,
+            new ClientOptions { Cluster = nodes.Experiment.Live.Cluster, ScenarioDigest = nodes.Digest, HandshakeTimeout = Patience },
+            new ClientSessions(_ => { }, size, _ => { }), CancellationToken.None);
+        driver.Send(ClientFrames.Submit, (byte[])[.. ClientFrames.WriteSubmit(1, [0, 0]), .. transactions]);
+        await driver.Completion.WaitAsync(Patience);
+
+        Assert.DoesNotContain(survey.Answers, a => !a.IsRight);
+        Assert.Single(survey.Answers, a => a.Status == 503);
+        Assert.Contains(nodes.Log, l => l.Contains("holds the deployment of a contract", StringComparison.Ordinal));
+        Assert.Equal(1, await nodes.SumAsync("aurigraph_transactions_admitted_total", First));
     }
 
     [Fact]

@@ -27,7 +27,7 @@ internal static class SmallNetwork
 
     private static readonly HttpClient Client = new(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.Zero });
 
-    /// <summary>Starts all nodes, and waits until they are ready.</summary>
+    /// <summary>Starts all nodes, and waits until they are ready and have agreed on their version.</summary>
     /// <param name="overrides">As for <c>--set</c>.</param>
     public static async Task<RunningNodes> StartAsync(params string[] overrides)
     {
@@ -39,6 +39,7 @@ internal static class SmallNetwork
             foreach (NodeId node in all)
                 await nodes.StartAsync(node);
             await nodes.UntilReadyAsync(all);
+            await nodes.UntilAgreedAsync(all);
             return nodes;
         }
         catch
@@ -47,6 +48,12 @@ internal static class SmallNetwork
             throw;
         }
     }
+
+    /// <summary>Waits until nodes know that the network uses the newest version that they speak.</summary>
+    public static Task UntilAgreedAsync(this RunningNodes nodes, params NodeId[] asked) => nodes.UntilAsync(
+        async () => await nodes.SumAsync("aurigraph_protocol_state_version", asked)
+            == await nodes.SumAsync("aurigraph_protocol_version", asked),
+        "the nodes agree on their version");
 
     /// <summary>Submits a transaction, and returns its status once it is final.</summary>
     public static async Task<JsonNode> FinalStatusAsync<T>(this RunningNodes nodes, NodeId node, T transaction)

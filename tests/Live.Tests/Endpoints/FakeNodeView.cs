@@ -66,7 +66,7 @@ internal sealed class FakeNodeView(NodeId id) : INodeView
         Syncs = 0,
         RefusedConnections = new Dictionary<string, long>(),
         Unreachable = [],
-        Protocol = new(3, 4, 3, []),
+        Protocol = new(3, 4, 4, []),
         Up = [],
         IsReady = true,
     };

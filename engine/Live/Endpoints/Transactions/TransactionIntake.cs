@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
+using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Telemetry;
@@ -79,6 +80,11 @@ internal sealed class TransactionIntake(EndpointContext context)
     /// <summary>Every deployment of a client passes here before it is ordered.</summary>
     private void RequireDeployable(ReadOnlySpan<byte> code)
     {
+        if (context.View.Read().Protocol is { StateVersion: < ProtocolVersions.WithContracts and var version })
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status503ServiceUnavailable,
+                $"contracts need protocol version {ProtocolVersions.WithContracts} on all nodes, but the network uses version {version}",
+                "send it again when all nodes run, with a release that has contracts and without `live.protocolVersion`; "
+                + "protocol.waitingFor in /api/v11/info of a validator names those that are missing", Reason: "version"));
         if (context.Settings.Contracts() is { } stored && !stored.CanHold(code))
             throw new RequestRefusedException(new Refusal(StatusCodes.Status507InsufficientStorage,
                 $"the ledger has no room for this code: it holds {stored.Count} contracts with {stored.Bytes} bytes",

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using Aurigraph.Experiment;
+using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Units;
@@ -15,6 +16,7 @@ internal sealed class NetworkAgreement
     private readonly Channel<bool> _changes =
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
     private readonly HashSet<NodeId> _told = [];
+    private readonly TaskCompletionSource<long> _ledger = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly AgreementRules _rules;
     private readonly NodeId _self;
     private readonly string _folder;
@@ -24,6 +26,7 @@ internal sealed class NetworkAgreement
     private readonly Action<string> _log;
     private StoredVersions _stored;
     private int _admitted;
+    private long _ownLedger;
     private string? _lastFailure;
 
     /// <summary>Reads what a node has agreed on so far.</summary>
@@ -69,6 +72,26 @@ internal sealed class NetworkAgreement
         }
     }
 
+    /// <summary>Completes with a number that tells this ledger from all others, also from those of the same cluster name. A validator
+    /// knows it from its founders, and the other nodes hear it from a validator.</summary>
+    public Task<long> Ledger => _ledger.Task;
+
+    /// <summary>Takes what the disk of a validator knows of the founders. Other nodes have none to go by.</summary>
+    public void Found(DiskGeneration disk)
+    {
+        if (_self.Role != NodeRole.Validator || disk.Founders is not { } founders)
+            return;
+        // Founders draw their disk generations at random. The lowest bit keeps the number from being 0.
+        long ledger = founders.Aggregate(0L, (mixed, founder) => mixed ^ founder.DiskGeneration) | 1;
+        _ledger.TrySetResult(ledger);
+        Change(() =>
+        {
+            if (_ownLedger != ledger)
+                _told.Clear();
+            _ownLedger = ledger;
+        });
+    }
+
     /// <inheritdoc cref="AgreementRules.LaneUp"/>
     public void LaneUp(NodeId peer, int version) => Change(() =>
     {
@@ -80,7 +103,12 @@ internal sealed class NetworkAgreement
     public void LaneDown(NodeId peer) => Change(() => _rules.LaneDown(peer));
 
     /// <inheritdoc cref="AgreementRules.Heard"/>
-    public void Heard(NodeId peer, PeerNotice notice) => Change(() => _rules.Heard(peer, notice));
+    public void Heard(NodeId peer, PeerNotice notice)
+    {
+        if (notice.Ledger != 0)
+            _ledger.TrySetResult(notice.Ledger);
+        Change(() => _rules.Heard(peer, notice));
+    }
 
     /// <summary>Acts on changes until it is stopped. It waits for the disk, so it must not run on the node's loop.</summary>
     /// <param name="send">Sends a notice to a peer.</param>
@@ -134,12 +162,13 @@ internal sealed class NetworkAgreement
     private bool TryTell(Func<NodeId, PeerNotice, SendResult> send)
     {
         NodeId[] untold;
+        PeerNotice notice;
         lock (_gate)
         {
             untold = [.. _rules.Connected.Where(c => c.Value >= ProtocolVersions.WithNotices).Select(c => c.Key).Except(_told)];
             _told.UnionWith(untold);
+            notice = new PeerNotice(_stored.Promised, _stored.State, _validators) { Ledger = _ownLedger };
         }
-        var notice = new PeerNotice(_stored.Promised, _stored.State, _validators);
         NodeId[] full = [.. untold.Where(peer => send(peer, notice) == SendResult.Full)];
         lock (_gate)
             _told.ExceptWith(full);

@@ -3,7 +3,8 @@ using System.Buffers.Binary;
 namespace Aurigraph.Live.Network.Agreement;
 
 /// <summary>What a node tells its peers about itself, on control lanes of version 4 and later. The frame is its length (4 bytes),
-/// <see cref="FrameType"/> (1) and the three numbers (4 each). Readers ignore what follows.</summary>
+/// <see cref="FrameType"/> (1) the three numbers (4 each), and <see cref="Ledger"/> (8) if it is known. Readers ignore what
+/// follows.</summary>
 /// <param name="Promised">The sender never again speaks a version below this one.</param>
 /// <param name="State">The sender knows that all nodes have promised this version.</param>
 /// <param name="Validators">The number of validators in the sender's scenario.</param>
@@ -14,6 +15,9 @@ internal readonly record struct PeerNotice(int Promised, int State, int Validato
 
     private const int Size = 12;
     private const int FrameMax = 1024;
+
+    /// <summary>Tells the sender's ledger from all others; 0 unless the sender is a validator that knows its founders.</summary>
+    public long Ledger { get; init; }
 
     /// <summary>Returns the length of a frame, if a notice can have it.</summary>
     /// <exception cref="ConnectionException">It cannot.</exception>
@@ -28,7 +32,10 @@ internal readonly record struct PeerNotice(int Promised, int State, int Validato
     {
         var notice = new PeerNotice(
             BinaryPrimitives.ReadInt32LittleEndian(payload), BinaryPrimitives.ReadInt32LittleEndian(payload[4..]),
-            BinaryPrimitives.ReadInt32LittleEndian(payload[8..]));
+            BinaryPrimitives.ReadInt32LittleEndian(payload[8..]))
+        {
+            Ledger = payload.Length < Size + sizeof(long) ? 0 : BinaryPrimitives.ReadInt64LittleEndian(payload[Size..]),
+        };
         return notice.State <= notice.Promised && notice.Validators > 0
             ? notice
             : throw new ConnectionException(RefusalKind.Frame, $"it sent {notice}; expected a validator, and no state above the promise");
@@ -37,10 +44,12 @@ internal readonly record struct PeerNotice(int Promised, int State, int Validato
     /// <summary>Returns the payload of the frame.</summary>
     public byte[] ToPayload()
     {
-        byte[] payload = new byte[Size];
+        byte[] payload = new byte[Ledger == 0 ? Size : Size + sizeof(long)];
         BinaryPrimitives.WriteInt32LittleEndian(payload, Promised);
         BinaryPrimitives.WriteInt32LittleEndian(payload.AsSpan(4), State);
         BinaryPrimitives.WriteInt32LittleEndian(payload.AsSpan(8), Validators);
+        if (Ledger != 0)
+            BinaryPrimitives.WriteInt64LittleEndian(payload.AsSpan(Size), Ledger);
         return payload;
     }
 }

@@ -27,6 +27,7 @@ public sealed class LocalHost : IRunHost
     private readonly ProcessGroup<INodeProcess> _processes;
     private MappedJournal? _journal;
     private LoadDriver? _driver;
+    private Warning? _exportWarning;
 
     /// <summary>Creates the control groups. No node runs yet.</summary>
     /// <param name="options">The run, with a folder on this machine.</param>
@@ -82,7 +83,11 @@ public sealed class LocalHost : IRunHost
     public Task KillAsync(IReadOnlyList<NodeId> nodes) => _processes.KillAsync(nodes);
 
     /// <inheritdoc/>
-    public Task StopAsync() => _processes.StopAsync();
+    public async Task StopAsync()
+    {
+        _exportWarning = await ExportEnd.AwaitAsync(_experiment, this).ConfigureAwait(false);
+        await _processes.StopAsync().ConfigureAwait(false);
+    }
 
     /// <inheritdoc/>
     public LiveRunException WhyEnded(NodeId node) => _processes.Of(node).WhyEnded(node);
@@ -127,8 +132,9 @@ public sealed class LocalHost : IRunHost
     public Task DisconnectDriverAsync() => _driver?.DisconnectAsync() ?? Task.CompletedTask;
 
     /// <inheritdoc/>
-    public Task<HostLimits?> LimitsAsync() =>
-        Task.FromResult<HostLimits?>(new HostLimits(_budgets.Warnings, _budgets.ThrottledMs(), _budgets.MemoryKills()));
+    public Task<HostLimits?> LimitsAsync() => Task.FromResult<HostLimits?>(new HostLimits(
+        _exportWarning is null ? _budgets.Warnings : [_exportWarning, .. _budgets.Warnings],
+        _budgets.ThrottledMs(), _budgets.MemoryKills()));
 
     /// <inheritdoc/>
     public Task<IReadOnlyList<DiskSurvey>?> SurveyAsync(IReadOnlyList<NodeId> nodes) => Task.Run<IReadOnlyList<DiskSurvey>?>(() =>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Threading.Channels;
 using Aurigraph.Calibration;
@@ -23,6 +24,7 @@ namespace Aurigraph.Runs.Hosts.Serving;
 /// <param name="own">The address that leads to the coordinator.</param>
 /// <param name="link">Leads to the coordinator.</param>
 /// <param name="log">Receives lines for the worker's user.</param>
+[SuppressMessage("Design", "CA1001", Justification = "ServeAsync closes all that the session has opened.")]
 internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress own, HostLink link, Action<string> log)
 {
     private const int RequestsMax = 1 << 14;
@@ -111,8 +113,10 @@ internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress ow
                 return await Task.Run(() => Measure(request, cancellation), cancellation).ConfigureAwait(false);
             case HostRequest.Prepare prepare when _run is null:
                 (_run, _keepsFolder) = (new HostedRun(prepare, Place.Folder, link, FailureOf), prepare.KeepsFolder);
+                IReadOnlyList<NodeId> nodes = _run.Nodes;
+                await ServiceChecks.RequireAsync(prepare.Experiment, prepare.RequiredServices, nodes, cancellation).ConfigureAwait(false);
                 Runs++;
-                log($"Running {Counted.Of(_run.Nodes.Count, "node")} of {prepare.Experiment.Name} on {Place.Address}, in {Place.Folder}.");
+                log($"Running {Counted.Of(nodes.Count, "node")} of {prepare.Experiment.Name} on {Place.Address}, in {Place.Folder}.");
                 return null;
             case HostRequest.Close close:
                 _keepsFolder |= close.KeepsFolder;

@@ -41,8 +41,9 @@ internal abstract record HostRequest : HostMessage
     /// <param name="Containers">The positions of the host's containers in the deployment.</param>
     /// <param name="KeepsFolder">Whether the folder stays if the worker is killed.</param>
     /// <param name="JournalsMessages">Whether journals keep each message of the ordering protocol.</param>
+    /// <param name="RequiredServices">The services that must be usable from the host, if its nodes are among their users.</param>
     internal sealed record Prepare(ExperimentDefinition Experiment, string? Yaml, byte[] Digest, string? Secret, int[] Containers,
-        bool KeepsFolder, bool JournalsMessages) : HostRequest;
+        bool KeepsFolder, bool JournalsMessages, LiveServices RequiredServices) : HostRequest;
 
     internal sealed record StartNode(NodeId Node, int Life) : HostRequest;
 

@@ -171,6 +171,45 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task A_stream_submits_in_order_while_earlier_results_wait_as_they_do_for_Redis()
+    {
+        TaskCompletionSource shared = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _view.Submission = async (bytes, _) =>
+        {
+            await shared.Task;
+            return new SubmissionOutcome(FakeNodeView.NameOf(bytes.Span), null);
+        };
+        await StartAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.FromMinutes(2) });
+        using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
+        for (ulong nonce = 0; nonce < 520; nonce++)
+            await stream.RequestStream.WriteAsync(Transfer(nonce));
+        await stream.RequestStream.CompleteAsync();
+
+        await UntilAsync(() => Task.FromResult(_view.Submitted.Count == 500));
+        shared.SetResult();
+
+        List<SubmitResult> results = await stream.ResponseStream.ReadAllAsync().ToListAsync();
+        Assert.Equal(Enumerable.Range(0, 520), results.Select(r => (int)r.Admitted.Nonce));
+        Assert.Equal(results.Select(r => r.Admitted.Id), _view.Submitted.Select(bytes => FakeNodeView.NameOf(bytes)));
+    }
+
+    [Fact]
+    public async Task Code_is_refused_on_both_ports_until_the_network_uses_version_4()
+    {
+        _view.Reading = () => FakeNodeView.Blank with { Protocol = new(3, 4, 3, []) };
+        await StartAsync();
+
+        RpcException refused = await FailsAsync(StatusCode.Unavailable,
+            Calls.SubmitAsync(new SubmitRequest { Deployment = new() { Code = ByteString.CopyFromUtf8("abc") } }).ResponseAsync);
+        using HttpResponseMessage reply = await _http.PostAsJsonAsync(
+            "/api/v11/transactions", new { transactionType = "SMART_CONTRACT", fromAddress = 7, data = "YWJj" });
+
+        Assert.Equal(("version", HttpStatusCode.ServiceUnavailable), (refused.Trailers.GetValue("aurigraph-reason"), reply.StatusCode));
+        Assert.Contains("live.protocolVersion", await reply.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Empty(_view.Submitted);
+    }
+
+    [Fact]
     public async Task A_stream_is_read_only_while_fewer_than_500_of_its_transactions_are_pending()
     {
         int mostPending = 0;

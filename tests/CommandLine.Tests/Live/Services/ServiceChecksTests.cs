@@ -118,7 +118,9 @@ public sealed class ServiceChecksTests
     {
         ScenarioReading reading = ScenarioReader.ReadText(ServedNetwork.Scenario, "served.yaml", settings);
         Assert.Empty(reading.Errors);
-        return ServiceChecks.UnansweredAsync(reading.Experiment!, CancellationToken.None);
+        ExperimentDefinition experiment = reading.Experiment!;
+        return ServiceChecks.UnansweredAsync(
+            experiment, experiment.Live.Services, [.. experiment.Deployment.AllNodes], CancellationToken.None);
     }
 
     /// <summary>A port of this test, on which nothing listens.</summary>

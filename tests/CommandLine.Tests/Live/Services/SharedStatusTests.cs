@@ -55,6 +55,36 @@ public sealed class SharedStatusTests
     }
 
     [RedisFact]
+    public async Task A_new_ledger_of_the_same_name_sees_no_status_of_the_old_one_but_restarted_nodes_do()
+    {
+        using var redis = new TestRedis();
+        await redis.StartAsync();
+        string setting = $"live.redis={{ at: '{redis.At}', password: '{redis.PasswordFile}' }}";
+        string id;
+        await using (var old = new ServedNetwork(setting))
+        {
+            await old.StartAsync();
+            id = (await old.SubmitAsync(First, 1, 2, 3, 1))!;
+            await Eventually.HoldsAsync(async () => await old.StatusAsync(Second, id) == "FINALIZED", () => "it is final");
+            foreach (NodeId node in (NodeId[])[First, Second, Validator])
+                await old.Nodes.StopAsync(node);
+            await old.StartAsync();
+            Assert.Equal("FINALIZED", await AnswerAsync(old));
+        }
+        await using var network = new ServedNetwork(setting);
+        await network.StartAsync();
+
+        Assert.Equal("404", await AnswerAsync(network));
+
+        async Task<string> AnswerAsync(ServedNetwork asked)
+        {
+            string answer = "";
+            await Eventually.HoldsAsync(async () => (answer = await asked.StatusAsync(Second, id)) != "503", () => "Redis is in use");
+            return answer;
+        }
+    }
+
+    [RedisFact]
     public async Task A_status_never_goes_backwards_and_expires()
     {
         using var redis = new TestRedis();
@@ -95,7 +125,7 @@ public sealed class SharedStatusTests
         await redis.StartAsync();
         ConcurrentQueue<IStatusSource> remembered = new();
         var statuses = new SharedStatuses(redis.Settings, "net", First, _ => { });
-        await using var work = new BackgroundWork(stop => statuses.RunAsync(() => [.. remembered], stop));
+        await using var work = new BackgroundWork(stop => statuses.RunAsync(() => [.. remembered], Task.FromResult(1L), stop));
         await Eventually.HoldsAsync(() => statuses.Read().IsUp, () => "Redis is in use");
         redis.Pause();
         for (int i = 0; i < 4 * SharedStatuses.WaitingMax; i++)
