@@ -4,6 +4,7 @@ using System.Text.Json;
 using Aurigraph.CommandLine.Tests.Live.Clusters;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Network;
 using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Tests;
 
@@ -77,7 +78,7 @@ public sealed class ServedRunTests : IDisposable
         using var server = new TestPostgres();
         PostgresSettings database = await server.NewDatabaseAsync();
         await File.WriteAllTextAsync(_folder["costs.yaml"], "base: reference\n");
-        string[] run = ["run", "live.yaml", "--live", "--compare", "costs.yaml", "--set", ServedNetwork.SettingOf(database)];
+        string[] run = ["run", "live.yaml", "--live", "--compare", "--costs", "costs.yaml", "--set", ServedNetwork.SettingOf(database)];
 
         (await CommandProcess.RunAsync(_folder.Path, run)).Exits(ExitCode.Done);
         CommandOutcome again = await CommandProcess.RunAsync(_folder.Path, run);
@@ -87,7 +88,8 @@ public sealed class ServedRunTests : IDisposable
         Assert.Equal(await server.QueryAsync(database.Database, "SELECT state_hash FROM aurigraph_export"),
             summary.GetProperty("nodes").EnumerateArray().Select(n => n.GetProperty("stateHash").GetString()!).Distinct());
         Assert.DoesNotContain(Incomplete, Codes(summary));
-        Assert.Matches($"holds another ledger in the database {database.Database}.*`live.postgres.database`", again.Exits(ExitCode.Usage).Error);
+        Assert.Matches($"holds another ledger in the database {database.Database}.*`live.postgres.database`",
+            again.Exits(ExitCode.Usage).Error);
     }
 
     [PostgresFact]
@@ -106,12 +108,27 @@ public sealed class ServedRunTests : IDisposable
     }
 
     [PostgresFact]
-    public async Task A_rehearsal_exports_its_first_run_with_the_deployment_and_no_later_one()
+    public Task A_rehearsal_exports_its_first_run_with_the_deployment_and_no_later_one() => RehearseAsync("results", ".live-rehearsal-*-2");
+
+    [PostgresFact]
+    public async Task So_does_a_rehearsal_on_a_worker()
+    {
+        string address = $"127.0.0.1:{FreePorts.Find(1)}";
+        ClusterSecret.Create(_folder["secret"]);
+        using var worker =
+            CommandProcess.Start(_folder.Path, ["worker", "--join", address, "--as-host", "h1", "--secret", "secret", "--dir", "h1"]);
+
+        await RehearseAsync(
+            "h1", "live-h1-*", "--cluster", "--listen", address, "--secret", "secret", "--set", "deployment.containers[*].cores=0.6");
+    }
+
+    /// <summary>Rehearses until the nodes of the second run start, in a folder below <paramref name="parent"/>.</summary>
+    private async Task RehearseAsync(string parent, string pattern, params string[] more)
     {
         using var server = new TestPostgres();
         PostgresSettings database = await server.NewDatabaseAsync();
         using var rehearsal =
-            CommandProcess.Start(_folder.Path, ["rehearse", "live.yaml", "--live", "--set", ServedNetwork.SettingOf(database)]);
+            CommandProcess.Start(_folder.Path, ["rehearse", "live.yaml", "--live", "--set", ServedNetwork.SettingOf(database), .. more]);
         await Eventually.HoldsAsync(() => rehearsal.HasSaid("live: 10K transactions") && SecondScenario() is { Length: > 0 },
             () => $"the second run begins: {rehearsal.LastSaid}");
         string second = SecondScenario()!;
@@ -123,7 +140,7 @@ public sealed class ServedRunTests : IDisposable
         Assert.DoesNotContain("postgres", second, StringComparison.Ordinal);
         Assert.Equal(["1"], await server.QueryAsync(database.Database, $"{Transfers} WHERE outcome = 'no-transfer' AND payee < 0"));
 
-        string? SecondFolder() => Directory.GetDirectories(_folder["results"], ".live-rehearsal-*-2").SingleOrDefault();
+        string? SecondFolder() => Directory.GetDirectories(_folder[parent], pattern).SingleOrDefault();
 
         string? SecondScenario() => SecondFolder() is { } folder && File.Exists($"{folder}/scenario.yaml")
             ? File.ReadAllText($"{folder}/scenario.yaml") : null;
