@@ -27,6 +27,7 @@ internal static partial class ExportUses
             ? yaml : throw new InvariantException("`live.postgres` cannot be taken out of the resolved scenario.");
     }
 
-    [GeneratedRegex(@"^  postgres:.*\n(?:    .*\n)*", RegexOptions.Multiline, matchTimeoutMilliseconds: 10_000)]
+    /// <summary>The key, with its section if that has no other: an empty one is not valid.</summary>
+    [GeneratedRegex(@"^live:\n  postgres:.*\n(?! )|^  postgres:.*\n", RegexOptions.Multiline, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex PostgresKey();
 }
