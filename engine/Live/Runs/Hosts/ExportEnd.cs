@@ -12,7 +12,7 @@ namespace Aurigraph.Live.Runs.Hosts;
 /// again.</summary>
 internal static class ExportEnd
 {
-    private const string Code = "live.export-incomplete";
+    private const string WarningCode = "live.export-incomplete";
 
     /// <summary>A guess: enough for a short outage or a backlog of some rounds.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
@@ -21,7 +21,7 @@ internal static class ExportEnd
 
     /// <summary>For a run whose ledger may still have grown when its nodes stopped.</summary>
     public static Warning Unsettled { get; } =
-        new(Code, "The run ended before the cluster had settled, so PostgreSQL may lack the last batches.");
+        new(WarningCode, "The run ended before the cluster had settled, so PostgreSQL may lack the last batches.");
 
     /// <summary>Waits until PostgreSQL has all that the exporting node has applied, but 20 s at most.</summary>
     /// <param name="experiment">The scenario, with its addresses.</param>
@@ -39,10 +39,10 @@ internal static class ExportEnd
             if (await ShortfallAsync(client, metrics, node).ConfigureAwait(false) is not { } shortfall)
                 return null;
             if (waited.Elapsed > Patience)
-                return new Warning(Code,
+                return new Warning(WarningCode,
                     $"PostgreSQL may lack part of the ledger: {Patience.TotalSeconds:0} s after the run, {shortfall}.");
         }
-        return new Warning(Code, $"PostgreSQL may lack part of the ledger: {node}, which exports it, was down when the run ended.");
+        return new Warning(WarningCode, $"PostgreSQL may lack part of the ledger: {node}, which exports it, was down when the run ended.");
     }
 
     private static async Task<string?> ShortfallAsync(HttpClient client, Uri metrics, NodeId node)
