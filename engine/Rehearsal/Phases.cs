@@ -71,7 +71,7 @@ public static class Phases
     {
         IReadOnlyList<HostNeed> needs = HostNeed.Of(deployment);
         if (needs.All(n => n.Host is null))
-            return StepFindings.Skipped($"the scenario has no hosts; its containers need {needs.Sum(n => n.CoreLimits)} cores and " +
+            return StepFindings.Skipped($"the scenario has no hosts; its containers need {needs.Sum(n => n.CoreLimits):0.##} cores and " +
                 $"{NumberFormat.Bytes(needs.Sum(n => (double)n.MemoryLimits.Bytes))} by their limits");
         return new StepFindings(string.Join(", ", needs.Where(n => n.Host is not null).Select(n => FormattableString.Invariant(
                 $"{n.Host}: {n.CoreLimits:0.##} cores assigned, {n.Cores:0.##} available")

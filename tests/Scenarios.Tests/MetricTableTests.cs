@@ -7,10 +7,11 @@ namespace Aurigraph.Scenarios.Tests;
 /// <summary>Compares the hand-written table of metrics with the records of a result.</summary>
 public sealed class MetricTableTests
 {
-    // Excluded: inputs, values that only show whether a run had settled, and the comparison of a live run with its projection.
+    // Excluded: inputs, values that only show whether a run had settled, the comparison of a live run with its projection, and the clocks
+    // of its hosts.
     private static readonly string[] NotMeasured =
         ["seed", "slowdown", "operations.clients", "steadiness", "projectedBottleneck", "projectionBasis", "delays",
-            "modelIntervals"];
+            "modelIntervals", "cluster"];
 
     // Series are written to separate files.
     private static readonly Type[] Series = [typeof(TimelineRow), typeof(PercentilePoint), typeof(ElectionRow), typeof(LeaderSpan),

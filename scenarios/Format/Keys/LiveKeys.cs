@@ -43,7 +43,7 @@ internal static class LiveKeys
     public static readonly Key<int> ProtocolVersion = new("protocolVersion",
         Quantities.Integer.Between(ProtocolVersions.Oldest, ProtocolVersions.Newest),
         "Newest protocol version that a node speaks. While one node is held at a version, its network uses nothing newer, so that an " +
-        "upgrade can be taken back.") { DefaultNote = "the newest of the release" };
+        "upgrade can be taken back.") { DefaultNote = "none: the newest of the release" };
 
     // These two have no fixed default, so that a resolved scenario holds them only if they are set.
     public static readonly Key<bool> EmulateNetwork = new("emulateNetwork", new SwitchShape(),

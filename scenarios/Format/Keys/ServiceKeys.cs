@@ -12,7 +12,7 @@ internal static class ServiceKeys
         "Name of the database. It must exist; the node creates its tables.") { Default = "aurigraph" };
     public static readonly Key<string> User = new("user", TextShape.Words, "Name of the user.") { Default = "aurigraph" };
     public static readonly Key<string> Exporter = new("node", TextShape.Node,
-        "The slim node that exports.") { DefaultNote = "the first slim node that receives bodies" };
+        "The slim node that exports.") { DefaultNote = "none: the first slim node that receives bodies" };
 
     public static readonly Key<KeyValues> Postgres = new("postgres",
         new GroupShape("a PostgreSQL database", At, Database, User, Password, Exporter) { Flow = true },

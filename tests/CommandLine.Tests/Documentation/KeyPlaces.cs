@@ -51,6 +51,8 @@ internal static class KeyPlaces
         ("faults[](link).latency", null, ["network={ default: { latency: 3ms } }", LinkFault("loss: 0.1")]),
         ("faults[](link).", null, ["network={ default: { loss: 0.05 } }", LinkFault("latency: 9ms")]),
         ("chaos.", null, ["chaos={}", "duration=200s"]),
+        ("live.postgres.", null,
+            ["deployment.containers[2]={ role: slim, cores: 1, memory: 1GB }", "live.postgres={ at: '127.0.0.1:5432' }"]),
         ("live.", null, ["live={}"]),
     ];
 
