@@ -41,6 +41,7 @@ internal static class PageTables
         int held = result.Thresholds.Count(t => t.Passed);
         string finding = held == result.Thresholds.Count
             ? Verdict.AllPassed(held, "The one threshold")
+            : held == 0 ? result.Thresholds.All(t => t.Undecided) ? "No threshold is decided" : "No threshold holds"
             : $"{NumberFormat.Word(held)} of {NumberFormat.WordInside(result.Thresholds.Count)} thresholds "
                 + (held == 1 ? "holds" : "hold");
         return TableHtml.Render(new ReportTable("thresholds", finding, "As written in the scenario; undecided thresholds count as failed",

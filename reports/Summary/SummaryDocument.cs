@@ -310,6 +310,8 @@ public static class SummaryDocument
         ["clockOffsetMs"] = Number(host.ClockOffsetMs),
         ["clockDriftPpm"] = Number(host.ClockDriftPpm),
         ["clockBoundMs"] = Number(host.ClockBoundMs),
+        ["timeOfDayOffsetMs"] = Number(host.TimeOfDayOffsetMs),
+        ["latencyMs"] = Number(host.LatencyMs),
         ["lostAtMs"] = Number(host.LostAtMs),
     };
 

@@ -11,9 +11,12 @@ internal static class ClusterText
     {
         string lost = Lost(result) is { Length: > 0 } hosts ? $", {hosts} lost" : "";
         return result.Cluster is [var only] ? $"host {only.Id}{lost}; all times are from its clock"
-            : $"{Counted.Of(result.Cluster.Count, "host")}{lost}; their clocks are compared within "
-                + NumberFormat.Milliseconds(result.Cluster.Select(h => h.ClockBoundMs).OrderDescending().Take(2).Sum());
+            : $"{Counted.Of(result.Cluster.Count, "host")}{lost}; a time between two of them is off by at most {Bound(result)}";
     }
+
+    /// <summary>The largest error between the clocks of two hosts.</summary>
+    public static string Bound(RunResult result) =>
+        NumberFormat.Milliseconds(result.Cluster.Select(h => h.ClockBoundMs).OrderDescending().Take(2).Sum());
 
     /// <summary>A sentence for each lost host, each followed by a space.</summary>
     public static string Losses(RunResult result) => string.Concat(result.Cluster.Where(h => h.LostAtMs is not null)

@@ -21,7 +21,7 @@ public static class ThresholdEvaluator
         double observed = ResultCompletion.ObservedSeconds(result, experiment);
         IEnumerable<ThresholdOutcome> outcomes = experiment.Thresholds.Select(threshold =>
             Evaluate(summary, threshold, observed) with { ScaledLimit = threshold.IsScaled ? threshold.Limit : null });
-        return [.. result.Partial ? outcomes.Select(o => Stopped(o, observed, experiment)) : outcomes];
+        return [.. result.Partial ? outcomes.Select(o => Stopped(o, result, observed, experiment)) : outcomes];
     }
 
     /// <summary>The exit code for a result: 4 after a safety violation, 3 when a threshold does not hold or the history of the clients'
@@ -34,13 +34,13 @@ public static class ThresholdEvaluator
             : 0;
     }
 
-    private static ThresholdOutcome Stopped(ThresholdOutcome outcome, double observedSeconds, ExperimentDefinition experiment) =>
-        outcome with
+    private static ThresholdOutcome Stopped(
+        ThresholdOutcome outcome, RunResult result, double observedSeconds, ExperimentDefinition experiment) => outcome with
     {
         Passed = false,
         Undecided = true,
-        Remark =
-            $"The run was stopped after {NumberFormat.Span(observedSeconds)} of the "
+        Remark = result.Cluster.Any(h => h.LostAtMs is not null) ? "A host was lost, so the figures lack its part."
+            : $"The run was stopped after {NumberFormat.Span(observedSeconds)} of the "
                 + $"{NumberFormat.Span(experiment.Duration.Seconds)} window.",
     };
 

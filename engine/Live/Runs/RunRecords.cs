@@ -59,7 +59,7 @@ internal sealed class RunRecords
             await new LogAudit(_experiment, _hosts, replay.Recorder, replay.Up).RunAsync(_faults.Damaged).ConfigureAwait(false);
         foreach (string violation in findings.AllViolations().Concat(_faults.Violations))
             replay.Recorder.Safety.Note(violation);
-        var losses = new HostLosses(_hosts.All, start);
+        var hosts = new HostFindings(_hosts.All, start);
         var usage = new ProcessorUsage(replay.Usage,
             _drivers.Where(_ => _options.Command is not null).ToDictionary(d => d.Key.Machine.Id ?? "", d => d.Value), replay.IdleCores);
         RunResult result = new LiveResultBuilder(_experiment, _options.Identity, replay, _hosts, usage, new LiveRunFacts
@@ -68,7 +68,7 @@ internal sealed class RunRecords
             WallSeconds = seconds,
             Restarts = _faults.Restarts,
             StartupMs = _faults.StartupMs,
-            Faults = [.. _faults.Spans.Concat(losses.Faults(end)).OrderBy(f => f.StartMs)],
+            Faults = [.. _faults.Spans.Concat(hosts.Faults(end)).OrderBy(f => f.StartMs)],
             Audit = findings.ByBatch,
             CommittedUnacknowledged = findings.CommittedUnacknowledged,
             Lost = findings.Lost,
@@ -76,11 +76,11 @@ internal sealed class RunRecords
             MemoryKills = limits.SelectMany(l => l.MemoryKills).ToDictionary(),
             Warnings =
             [
-                .. losses.Warnings(replay.Unproven), .. limits.SelectMany(l => l.Warnings), .. _faults.Warnings, .. Warnings,
+                .. hosts.Warnings(replay.Unproven), .. limits.SelectMany(l => l.Warnings), .. _faults.Warnings, .. Warnings,
                 .. BudgetCuts.Warnings(_experiment), .. findings.Warnings(), .. Lateness(),
             ],
         }).Build();
-        return new LiveOutcome(result with { Cluster = losses.Figures }, usage);
+        return new LiveOutcome(result with { Cluster = hosts.Figures }, usage);
     }
 
     private HostJournals JournalsOf(IRunHost host)

@@ -17,6 +17,9 @@ public sealed class MonotonicClock : IClock
     /// <summary>The only instance.</summary>
     public static MonotonicClock Instance { get; } = new();
 
+    /// <summary>The time of day at which this clock showed 0, as the machine's system clock has it now.</summary>
+    public DateTimeOffset Origin => TimeProvider.System.GetUtcNow() - (Now - VirtualTime.Zero).ToTimeSpan();
+
     /// <summary>Time since the machine started.</summary>
     public VirtualTime Now => Stopwatch.Frequency == 1_000_000_000
         ? new VirtualTime(Stopwatch.GetTimestamp())

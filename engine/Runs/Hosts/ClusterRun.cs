@@ -42,7 +42,8 @@ internal sealed class ClusterRun(LoadedScenario scenario, ExperimentDefinition e
             try
             {
                 LiveOutcome seen = await run(await PrepareAsync(options, cancellation).ConfigureAwait(false)).ConfigureAwait(false);
-                return seen with { Result = seen.Result with { Warnings = [.. notes, .. seen.Result.Warnings] } };
+                ClusterHost[] hosts = [.. seen.Result.Cluster.Select(h => h with { LatencyMs = links.FarthestMs(h.Id) })];
+                return seen with { Result = seen.Result with { Cluster = hosts, Warnings = [.. notes, .. seen.Result.Warnings] } };
             }
             catch (LiveRunException failure) when (failure.Evidence.Count > 0)
             {
@@ -86,6 +87,10 @@ internal sealed class ClusterRun(LoadedScenario scenario, ExperimentDefinition e
                     site.Place.Address, isOpen ? site.Place.FirstPort + (i * LiveSettings.PortsPerNode) : stated.All[node].Port);
             }
         }
+        if (_addresses.SelectMany(a => Enumerable.Range(a.Value.Port, LiveSettings.PortsPerNode).Select(port => (Node: a, Port: port)))
+            .GroupBy(p => $"{p.Node.Value.Host}:{p.Port}", p => p.Node.Key).FirstOrDefault(p => p.Skip(1).Any()) is { } shared)
+            throw Refusal($"{string.Join(" and ", shared)} would both listen on {shared.Key}. A worker's nodes take three ports each from "
+                + "its --listen on; give the workers ports that are further apart.");
     }
 
     /// <inheritdoc/>

@@ -95,6 +95,7 @@ public sealed class HostCluster : IDisposable
     internal async Task<IReadOnlyList<JoinedHost>> AwaitAsync(IReadOnlyList<string>? ids, CancellationToken cancellation)
     {
         var waited = Stopwatch.StartNew();
+        SortedSet<string> unneeded = new(StringComparer.Ordinal);
         for (TimeSpan remind = Reminder; ; await Task.Delay(Tick, cancellation).ConfigureAwait(false))
         {
             JoinedHost[] joined = Joined;
@@ -112,18 +113,19 @@ public sealed class HostCluster : IDisposable
             if (missing.Length == 0)
                 continue;
             string lack = ids is null ? "No worker has joined" : $"No worker has joined for {Named(missing)}";
+            string invitation = Invitation(missing is [var only] ? only : "ID");
             if (waited.Elapsed > _settings.Wait)
             {
-                string[] others = [.. joined.Select(h => h.Id).Except(ids ?? [])];
-                throw new ClusterException(
-                    $"{lack} within {NumberFormat.Span(_settings.Wait.TotalSeconds)} (--wait). {Invitation(missing[0])}"
-                    + (others.Length > 0 ? $" The workers for {Named(others)} are not needed." : "") + _stranger);
+                throw new ClusterException($"{lack} within {NumberFormat.Span(_settings.Wait.TotalSeconds)} (--wait). {invitation}"
+                    + (unneeded.Count > 0 ? $" The scenario has no containers on {Named([.. unneeded])}." : "") + _stranger);
             }
             if (waited.Elapsed > remind)
             {
-                _settings.Log($"{lack} yet. {Invitation(missing[0])}");
+                _settings.Log($"{lack} yet. {invitation}");
                 remind += Reminder;
             }
+            foreach (JoinedHost other in joined.Where(h => ids?.Contains(h.Id) == false && unneeded.Add(h.Id)))
+                _settings.Log($"Host {other.Id} is not needed. Still waiting for {Named(missing)}.");
         }
     }
 

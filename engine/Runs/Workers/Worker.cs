@@ -89,7 +89,8 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
         catch (Exception failure) when (failure is SocketException or TimeoutException or IOException)
         {
             return (SessionEnd.Unanswered, $"No coordinator answers at {coordinator}: {failure.Message.TrimEnd('.')}. "
-                + $"Start one with `aurigraph-sim {(Host is null ? "sweep FILE" : "run FILE --live")} --cluster --listen {coordinator}`.");
+                + $"Start one with `aurigraph-sim {(Host is null ? "sweep FILE" : "run FILE --live")} --cluster --listen {coordinator}`"
+                + (systems.IsSecure ? " and the same secret or authority." : "."));
         }
         return (await ServeAsync(systems, Listen ?? new IPEndPoint(own, 0), cancellation).ConfigureAwait(false),
             $"{coordinator} accepts connections, but does not admit this worker. Check that it is the --listen address of a coordinator, "

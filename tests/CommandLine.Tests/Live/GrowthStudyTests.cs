@@ -25,7 +25,7 @@ public sealed class GrowthStudyTests(ITestOutputHelper output)
         "storage.cache=6MB", "storage.writeBuffer=12MB", "storage.writeBuffers=1",
     ];
 
-    [Fact]
+    [GrowthStudyFact]
     public async Task Option_B_grows_to_the_nodes_and_settings_of_Option_C_under_load()
     {
         await using var network = new OperatedNetwork(65);

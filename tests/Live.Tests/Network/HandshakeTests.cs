@@ -176,7 +176,8 @@ public sealed class HandshakeTests
         var network = new SocketNetwork(Pair.Options(Pair.A) with { Listen = endPoint }, new Inbox());
         ListenException refused = Assert.Throws<ListenException>(network.Start);
         Assert.Equal(
-            $"Cannot listen on 127.0.0.1:{endPoint.Port}: another process uses port {endPoint.Port} of 127.0.0.1; stop it, or give this node another port (0 lets the system choose).",
+            $"Cannot listen on 127.0.0.1:{endPoint.Port}: another process uses port {endPoint.Port} of 127.0.0.1; "
+            + "stop it, or give this node another port in `live`. If that is another node, see docs/guide/upgrades.md#grow.",
             refused.Message);
     }
 

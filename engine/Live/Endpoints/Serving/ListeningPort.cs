@@ -42,7 +42,7 @@ internal sealed class ListeningPort : IAsyncDisposable
         catch (Exception e)
         {
             server.Dispose();
-            if (WhyUnavailable(e, isGrpc ? "in `live.grpcPort`" : "(0 lets the system choose)") is not var (cause, remedy))
+            if (WhyUnavailable(e, isGrpc ? "in `live.grpcPort`" : "in `live`") is not var (cause, remedy))
                 throw;
             throw new EndpointsUnavailableException(isGrpc ? "gRPC" : "HTTP", context.Settings.Address, port, cause, remedy, e);
         }

@@ -1,3 +1,4 @@
+using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 
 namespace Aurigraph.Live.Runs.Hosts;
@@ -12,6 +13,9 @@ public sealed record HostMachine(string? Id, MachineEnvironment Environment)
 
     /// <summary>The address of its nodes; empty for the run's own machine.</summary>
     public string Address { get; init; } = "";
+
+    /// <summary>Its <see cref="MonotonicClock.Origin"/>.</summary>
+    public DateTimeOffset ClockOrigin { get; init; }
 
     /// <summary>Equal for hosts that share their cores, such as two workers on one machine.</summary>
     public string Hardware { get; init; } = "";

@@ -43,6 +43,9 @@ public sealed record MeasuredLinks(IReadOnlyList<(string From, string To, LinkSa
         ]);
     }
 
+    /// <summary>The latency from a host to the farthest other one, in milliseconds; null if there is no other.</summary>
+    internal double? FarthestMs(string host) => Pairs.Where(p => p.From == host || p.To == host).Max(p => (double?)p.Link.LatencyMs);
+
     /// <summary>The warning that the real network is not that of an experiment; none if it is close, or if it is emulated.</summary>
     internal Warning[] Differences(ExperimentDefinition experiment)
     {

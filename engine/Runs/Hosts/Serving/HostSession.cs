@@ -7,6 +7,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Runs;
 using Aurigraph.Live.Runs.Hosts;
+using Aurigraph.Live.Time;
 using Aurigraph.Runs.Calibrating;
 using Aurigraph.Runs.Hosts.Links;
 using Aurigraph.Runs.Hosts.Wire;
@@ -101,7 +102,12 @@ internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress ow
         switch (request)
         {
             case HostRequest.Describe:
-                return new HostMachine(offer.Id, ThisMachine.Environment) { Memory = ThisMachine.Memory, Hardware = ThisMachine.Hardware };
+                return new HostMachine(offer.Id, ThisMachine.Environment)
+                {
+                    Memory = ThisMachine.Memory,
+                    Hardware = ThisMachine.Hardware,
+                    ClockOrigin = MonotonicClock.Instance.Origin,
+                };
             case HostRequest.Open open:
                 return Open(open);
             case HostRequest.AwaitProbes wait:

@@ -24,7 +24,7 @@ public sealed class RefusedHostsTests : IDisposable
     [Fact]
     public async Task A_host_without_a_worker_is_named_with_the_command_that_starts_one()
     {
-        await RefusedAsync(Run("--wait", "1s"), "No worker has joined for hosts h1, h2, h3", $"worker --join {_address} --as-host h1");
+        await RefusedAsync(Run("--wait", "1s"), "No worker has joined for hosts h1, h2, h3", $"worker --join {_address} --as-host ID");
     }
 
     [Fact]
@@ -56,6 +56,19 @@ public sealed class RefusedHostsTests : IDisposable
         Work("h1");
 
         await RefusedAsync(Run("--set", OnOneHost, "--set", $"live.basePort={first}"), $"On host h1: port {first + 7} of 127.0.0.1");
+    }
+
+    [Fact]
+    public async Task Workers_whose_ports_overlap_are_named()
+    {
+        int first = FreePorts.Find(15)!.Value;
+        foreach (int host in (int[])[1, 2, 3])
+        {
+            _folder.Start([],
+                "worker", "--join", _address, "--as-host", $"h{host}", "--secret", "secret", "--listen", $"127.0.0.1:{first + (3 * host)}");
+        }
+
+        await RefusedAsync(Run(), $"business-1 and validator-2 would both listen on 127.0.0.1:{first + 6}");
     }
 
     [Fact]

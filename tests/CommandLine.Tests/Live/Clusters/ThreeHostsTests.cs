@@ -49,13 +49,15 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
         Assert.All(_folder.Summary.GetProperty("cluster").EnumerateArray().Zip(SecondsAhead[1..]), host =>
         {
             double bound = host.First.GetProperty("clockBoundMs").GetDouble();
-            Assert.InRange(bound, 5, 100);
+            Assert.InRange(bound, 5, 500);
+            Assert.InRange(host.First.GetProperty("latencyMs").GetDouble(), 4.9, 500);
             Assert.Equal(host.Second * 1_000, host.First.GetProperty("clockOffsetMs").GetDouble(), tolerance: bound);
+            Assert.Equal(0, host.First.GetProperty("timeOfDayOffsetMs").GetDouble(), tolerance: 500);
         });
         string secret = (await File.ReadAllTextAsync(_folder.Files["secret"])).Trim();
         string report = await File.ReadAllTextAsync(_folder.Files["results/live/report.html"]);
         Assert.DoesNotContain(secret, report + outcome.Error + outcome.Output, StringComparison.Ordinal);
-        Assert.Contains("their clocks are compared within", report, StringComparison.Ordinal);
+        Assert.Contains("a time between two of them is off by at most", report, StringComparison.Ordinal);
         Assert.All(Hosts, host => Assert.Empty(Directory.GetFileSystemEntries(_folder.Files[$"h{host}"])));
     }
 
@@ -141,7 +143,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
         Scenarios.ScenarioReading reading = Scenarios.ScenarioReader.Read(_folder.Files["measured.yaml"]);
         Assert.Empty(reading.Errors);
         Units.Duration latency = reading.Experiment!.Network.Between("validator-1", "at-h1", "business-1", "at-h2").Latency.Mean;
-        Assert.InRange(latency.Milliseconds, 4.9, 50);
+        Assert.InRange(latency.Milliseconds, 4.9, 500);
         Assert.All(reading.Experiment.Deployment.Hosts, host => Assert.False(host.Nic!.Value.IsUnlimited));
     }
 

@@ -1,24 +1,16 @@
+using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Runs.Hosts;
 
-/// <summary>Says what a run lacks because hosts were silent or lost.</summary>
+/// <summary>What the result of a run says of its hosts: their clocks, and what it lacks because they were silent or lost.</summary>
 /// <param name="hosts">The hosts of the run.</param>
 /// <param name="start">Start of the run, by its own clock.</param>
-internal sealed class HostLosses(IReadOnlyList<IRunHost> hosts, VirtualTime start)
+internal sealed class HostFindings(IReadOnlyList<IRunHost> hosts, VirtualTime start)
 {
     /// <summary>The hosts of a cluster with their clocks; empty for a run on its own machine.</summary>
-    public IReadOnlyList<ClusterHost> Figures =>
-    [
-        .. hosts.Where(h => h.Machine.Id is not null).Select(h => (h.Machine, h.Clock, h.State, Host: h)).Select(h =>
-            new ClusterHost(h.Machine.Id!, h.Machine.Address, h.Machine.Environment.Cpu,
-                new Duration(h.Clock.ToHost(start).Nanoseconds - start.Nanoseconds).Milliseconds, h.Clock.Drift * 1e6,
-                h.Clock.Bound.Milliseconds)
-            {
-                LostAtMs = h.State.Loss is null ? null : LostAfter(h.Host).Milliseconds,
-            }),
-    ];
+    public IReadOnlyList<ClusterHost> Figures => [.. hosts.Where(h => h.Machine.Id is not null).Select(FiguresOf)];
 
     /// <summary>Silences and losses as faults, so that the report shows them beside their effects.</summary>
     /// <param name="end">End of the run, by its own clock.</param>
@@ -58,6 +50,17 @@ internal sealed class HostLosses(IReadOnlyList<IRunHost> hosts, VirtualTime star
             yield return new Warning("live.steps-unproven", $"{Counted.With(unproven, "step", "was", "were")} not checked for a quorum, "
                 + "because only the journals of a lost host could show it.");
         }
+    }
+
+    private ClusterHost FiguresOf(IRunHost host)
+    {
+        (HostMachine machine, HostClock clock) = (host.Machine, host.Clock);
+        double offsetMs = (clock.ToHost(start) - start).Milliseconds;
+        return new ClusterHost(machine.Id!, machine.Address, machine.Environment.Cpu, offsetMs, clock.Drift * 1e6, clock.Bound.Milliseconds)
+        {
+            TimeOfDayOffsetMs = offsetMs + (machine.ClockOrigin - MonotonicClock.Instance.Origin).TotalMilliseconds,
+            LostAtMs = host.State.Loss is null ? null : LostAfter(host).Milliseconds,
+        };
     }
 
     private Duration LostAfter(IRunHost host) => new(Math.Max(0, host.Clock.ToRun(host.State.Now).Nanoseconds - start.Nanoseconds));
