@@ -2,6 +2,7 @@ using System.Globalization;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Live.Network;
 using Aurigraph.Runs.Tests;
+using static Aurigraph.CommandLine.Tests.Live.Clusters.ClusterFolder;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 
@@ -57,17 +58,6 @@ public sealed class DroppedPacketsTests : IDisposable
     private static double Metric(TwoHosts hosts, string name) => hosts.Get(2, 7605, "/q/metrics").Split('\n')
         .Where(line => line.StartsWith(name + "{", StringComparison.Ordinal))
         .Select(line => double.Parse(line.AsSpan(line.LastIndexOf(' ')), CultureInfo.InvariantCulture)).FirstOrDefault(-1);
-
-    private static async Task UntilAsync(Func<bool> condition, string what)
-    {
-        using var expiry = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        using var pause = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
-        while (!condition())
-        {
-            Assert.False(expiry.IsCancellationRequested, $"This did not happen within a minute: {what}");
-            await pause.WaitForNextTickAsync(CancellationToken.None);
-        }
-    }
 
     private CommandProcess Start(TwoHosts hosts, int host, params string[] arguments) =>
         CommandProcess.StartThrough(hosts.Launcher(host), Path.GetDirectoryName(_folder["cut.yaml"])!, arguments);
