@@ -57,7 +57,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
         string secret = (await File.ReadAllTextAsync(_folder.Files["secret"])).Trim();
         string report = await File.ReadAllTextAsync(_folder.Files["results/live/report.html"]);
         Assert.DoesNotContain(secret, report + outcome.Error + outcome.Output, StringComparison.Ordinal);
-        Assert.Contains("a time between two of them is off by at most", report, StringComparison.Ordinal);
+        Assert.Contains("A time between two hosts is off by at most", report, StringComparison.Ordinal);
         Assert.All(Hosts, host => Assert.Empty(Directory.GetFileSystemEntries(_folder.Files[$"h{host}"])));
     }
 
