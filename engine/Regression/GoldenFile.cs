@@ -58,7 +58,8 @@ public static class GoldenFile
         }
         catch (Exception problem) when (problem is JsonException or IOException or UnauthorizedAccessException)
         {
-            throw new GoldenFileException($"{path} cannot be read as a golden file ({problem.Message.TrimEnd('.')}); " +
+            string cause = PrintableText.Short(problem.Message.TrimEnd('.'), 400);
+            throw new GoldenFileException($"{path} cannot be read as a golden file ({cause}); " +
                 "record it again with `aurigraph-sim record`.");
         }
     }

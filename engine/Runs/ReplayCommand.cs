@@ -1,6 +1,6 @@
 using Aurigraph.Measurement;
-using Aurigraph.Reports.Text;
 using Aurigraph.Runs.Live;
+using Aurigraph.Units;
 
 namespace Aurigraph.Runs;
 

@@ -2,7 +2,6 @@ using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
-using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity;
@@ -37,7 +36,7 @@ public static class CapacityText
             $"  {NumberFormat.Plural(study.Effort.Probes, "probe")}, {NumberFormat.Span(study.Effort.VirtualSeconds)} of virtual time in "
                 + $"{NumberFormat.Span(study.Effort.Seconds)}; trace {study.TraceHash}");
         lines.Add($"  report      {reportPath}");
-        return [.. lines.Select(l => string.Concat(l.Select(c => char.IsControl(c) ? ' ' : c)))];
+        return [.. lines.Select(PrintableText.Of)];
     }
 
     private static string Line(ScenarioView scenario, int width)

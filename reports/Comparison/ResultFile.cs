@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Reports.Capacity.Document;
@@ -13,6 +14,11 @@ public sealed class ResultFile
 {
     /// <summary>Largest accepted file. Results of thousands of nodes have a few megabytes.</summary>
     public const long BytesMax = 256_000_000;
+
+    /// <summary>Most values, counted by their commas. Each takes memory, however short it is.</summary>
+    private const int ValuesMax = 20_000_000;
+
+    private const int DepthMax = 64;
 
     private const string Remedy =
         "Give a folder that `aurigraph-sim run` or `aurigraph-sim capacity` wrote, or the summary.json or capacity.json in it.";
@@ -85,7 +91,8 @@ public sealed class ResultFile
             CapacityDocument.Schema => ResultKind.Capacity,
             null => throw new ResultFileException(file, "it has no field `schema`, so it is not a result.", Remedy),
             _ => throw new ResultFileException(file,
-                $"its schema is {schema}; {SummaryDocument.Schema} or {CapacityDocument.Schema} was expected.", Remedy),
+                $"its schema is {PrintableText.Short(schema, 60)}; "
+                + $"{SummaryDocument.Schema} or {CapacityDocument.Schema} was expected.", Remedy),
         };
         string? error = kind == ResultKind.Run ? RunError(document) : CapacityError(document);
         if (error is not null)
@@ -120,7 +127,10 @@ public sealed class ResultFile
     {
         try
         {
-            var root = JsonNode.Parse(read(), documentOptions: new JsonDocumentOptions { AllowDuplicateProperties = false });
+            byte[] bytes = Encoding.UTF8.GetBytes(read());
+            if (Flaw(bytes) is { } flaw)
+                throw new ResultFileException(file, flaw, Remedy);
+            var root = JsonNode.Parse(bytes, documentOptions: new JsonDocumentOptions { AllowDuplicateProperties = false });
             return root as JsonObject ?? throw new ResultFileException(file, "it is JSON, but not an object.", Remedy);
         }
         catch (JsonException e)
@@ -130,6 +140,29 @@ public sealed class ResultFile
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new ResultFileException(path, $"it cannot be read: {e.Message.TrimEnd('.')}.", Remedy, e);
+        }
+    }
+
+    /// <summary>Checks the limits before a tree takes memory, and the texts, which the tree decodes only when they are used.</summary>
+    private static string? Flaw(ReadOnlySpan<byte> json)
+    {
+        if (json.Count((byte)',') > ValuesMax)
+            return $"it has more than {ValuesMax} values.";
+        var reader = new Utf8JsonReader(json, new JsonReaderOptions { MaxDepth = DepthMax + 1 });
+        try
+        {
+            while (reader.Read())
+            {
+                if (reader.CurrentDepth >= DepthMax)
+                    return $"it is nested more than {DepthMax} deep.";
+                if (reader.ValueIsEscaped)
+                    _ = reader.GetString();
+            }
+            return null;
+        }
+        catch (InvalidOperationException)
+        {
+            return "a text in it has half of a character, such as `\\ud800`.";
         }
     }
 

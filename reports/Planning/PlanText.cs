@@ -36,7 +36,7 @@ public static class PlanText
             "calculated ceilings now (* does not limit commits, but followers fall behind above it)",
             .. Ladder(answer.First.Now),
         ];
-        return lines.Select(line => string.Concat(line.Select(c => char.IsControl(c) ? ' ' : c)));
+        return lines.Select(PrintableText.Of);
     }
 
     /// <summary>What limits the answer, one line each.</summary>

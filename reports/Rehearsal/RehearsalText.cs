@@ -1,4 +1,5 @@
 using Aurigraph.Reports.Text;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Rehearsal;
 

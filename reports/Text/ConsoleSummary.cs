@@ -158,5 +158,5 @@ public static class ConsoleSummary
     }
 
     // Removes control characters, so that text from a scenario file cannot control the terminal.
-    private static string Plain(string text) => string.Concat(text.Select(c => char.IsControl(c) ? ' ' : c));
+    private static string Plain(string text) => PrintableText.Of(text);
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using Aurigraph.Units;
 using Spectre.Console;
 
 namespace Aurigraph.Reports.Text;

@@ -7,7 +7,6 @@ using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.History;
 using Aurigraph.Live.Nodes;
-using Aurigraph.Reports.Text;
 using Aurigraph.Runs.Workers;
 using Aurigraph.Units;
 
@@ -105,7 +104,9 @@ public static class Program
         bool isPath = problem is IOException or UnauthorizedAccessException;
         try
         {
-            Console.Error.WriteLine(isPath
+            Console.Error.WriteLine(problem is FileTooLongException tooLong
+                ? $"aurigraph-sim: {PrintableText.Of(tooLong.Path)}: {tooLong.Message}; check that it is the right file, or shorten it."
+                : isPath
                 ? $"aurigraph-sim: {PrintableText.Of(problem.Message).TrimEnd('.')}; " +
                 "name another path, or free space and permissions there."
                 : "aurigraph-sim: internal error; please report it to the project with the scenario, " +

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Aurigraph.Scenarios.Yaml;
+using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios;
 
@@ -26,7 +27,8 @@ public sealed class Catalog
         var files = Directory.EnumerateFiles(path, "*", SearchOption.AllDirectories)
             .Select(f => Path.GetRelativePath(path, f).Replace('\\', '/'))
             .Order(StringComparer.Ordinal).ToList();
-        return new Catalog(files, name => files.Contains(name) ? File.ReadAllText(Path.Combine(path, name)) : null);
+        return new Catalog(files,
+            name => files.Contains(name) ? InputFile.ReadText(Path.Combine(path, name), PartFiles.MaxBytes) : null);
     }
 
     /// <summary>All scenarios with their descriptions, sorted by name.</summary>

@@ -8,7 +8,8 @@ namespace Aurigraph.Scenarios;
 /// because draws read a scenario thousands of times. Thread-safe.</summary>
 internal sealed class PartFiles
 {
-    private const long MaxBytes = 4L * YamlTree.MaxCharacters;
+    /// <summary>Longest file, in bytes.</summary>
+    public const long MaxBytes = 4L * YamlTree.MaxCharacters;
 
     private readonly Catalog _catalog;
     private readonly bool _isClosed;
@@ -88,6 +89,11 @@ internal sealed class PartFiles
             else if (!File.Exists(path))
                 error = $"the file `{path}` does not exist";
             return error is null ? InputFile.ReadText(path, MaxBytes) : null;
+        }
+        catch (FileTooLongException)
+        {
+            error = $"the file `{path}` is longer than {MaxBytes} bytes; check that it is the right file, or shorten it";
+            return null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {

@@ -1,4 +1,5 @@
 using Aurigraph.Scenarios.Yaml;
+using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios;
 
@@ -7,6 +8,9 @@ internal sealed class ScenarioErrors
 {
     /// <summary>Errors that are kept. Any further ones are only counted.</summary>
     public const int Limit = 100;
+
+    /// <summary>Longest key and message, in characters. Only those that quote overlong input reach these.</summary>
+    private const int PathMax = 300, MessageMax = 2_000;
 
     private readonly List<ScenarioError> _errors = [];
     private int _beyond;
@@ -32,6 +36,7 @@ internal sealed class ScenarioErrors
 
     private void Add(ScenarioError error)
     {
+        error = error with { Path = PrintableText.Short(error.Path, PathMax), Message = PrintableText.Short(error.Message, MessageMax) };
         if (_errors.Contains(error))
             return;
         if (_errors.Count < Limit)

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Aurigraph.Reports.Text;
 using Aurigraph.Scenarios.Costs;
+using Aurigraph.Units;
 
 namespace Aurigraph.Calibration.CostTables;
 

@@ -3,12 +3,17 @@ namespace Aurigraph.Conformance.Comparison;
 /// <summary>Computes a shortest diff between expected and actual lines.</summary>
 internal static class LineDifferences
 {
+    /// <summary>Most pairs of lines to compare; each takes four bytes. Longer answers are shown whole.</summary>
+    private const long PairsMax = 10_000_000;
+
     /// <summary>Returns removed lines (<c>-</c>), added lines (<c>+</c>) and the lines around them ( ). Empty if all lines are
     /// equal.</summary>
     public static IReadOnlyList<string> Between(IReadOnlyList<string> expected, IReadOnlyList<string> actual)
     {
         if (expected.SequenceEqual(actual, StringComparer.Ordinal))
             return [];
+        if ((long)expected.Count * actual.Count > PairsMax)
+            return [.. expected.Select(line => $"-{line}"), .. actual.Select(line => $"+{line}")];
         int[,] common = LengthsOfCommonTails(expected, actual);
         var lines = new List<string>();
         int e = 0;

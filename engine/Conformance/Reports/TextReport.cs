@@ -6,6 +6,9 @@ namespace Aurigraph.Conformance.Reports;
 /// <summary>Formats outcomes as text: one line per file, followed by its differences.</summary>
 public static class TextReport
 {
+    /// <summary>Most characters that are shown of a line of a transcript.</summary>
+    private const int LineMax = 500;
+
     /// <summary>Returns the lines for one file.</summary>
     public static IEnumerable<string> Lines(FileOutcome outcome)
     {
@@ -23,9 +26,10 @@ public static class TextReport
         foreach (DirectiveOutcome? failed in outcome.Directives.Where(d => d.Verdict != Verdict.Pass))
         {
             string what = failed.Verdict == Verdict.Differs ? "differs" : "unsupported";
-            yield return $"{outcome.File}:{failed.Directive.Line}: {failed.Directive.Text}: {what} ({Name(failed.Answer.Level)})";
+            string command = PrintableText.Short(failed.Directive.Text, LineMax);
+            yield return $"{outcome.File}:{failed.Directive.Line}: {command}: {what} ({Name(failed.Answer.Level)})";
             foreach (string line in failed.Differences)
-                yield return $"    {line}";
+                yield return $"    {PrintableText.Short(line, LineMax)}";
         }
     }
 

@@ -1,3 +1,5 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Conformance.Transcripts;
 
 /// <summary>
@@ -8,11 +10,21 @@ public static class TranscriptReader
 {
     internal const string Separator = "----";
 
+    private const int LinesMax = 1_000_000;
+
+    /// <summary>Most characters of a command with its input.</summary>
+    private const int CommandMax = 100_000;
+
+    /// <summary>Most values in the list of an argument. Answers draw each voter against all others.</summary>
+    private const int ValuesMax = 1_000;
+
     /// <summary>Parses a transcript.</summary>
     /// <exception cref="TranscriptException">The format is invalid. The exception has the line.</exception>
     public static Transcript Read(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
+        if (text.AsSpan().Count('\n') > LinesMax)
+            throw new TranscriptException(LinesMax + 1, $"the transcript has more than {LinesMax} lines; split it into several files");
         string[] lines = text.Replace("\r\n", "\n", StringComparison.Ordinal).Split('\n');
         if (lines[^1].Length == 0)
             lines = lines[..^1];
@@ -39,22 +51,32 @@ public static class TranscriptReader
     private static Directive ReadDirective(string[] lines, ref int next)
     {
         int start = next;
-        string command = lines[next++].Trim();
-        if (command == Separator)
+        List<string> parts = [lines[next++].Trim()];
+        if (parts[0] == Separator)
             throw new TranscriptException(start + 1, "an answer without a command; write the command on the line above");
-        while (command.EndsWith('\\') && next < lines.Length)
-            command = $"{command[..^1].TrimEnd()} {lines[next++].Trim()}";
+        while (parts[^1].EndsWith('\\') && next < lines.Length)
+        {
+            parts[^1] = parts[^1][..^1].TrimEnd();
+            parts.Add(lines[next++].Trim());
+        }
+        string command = string.Join(' ', parts);
         var input = new List<string>();
         while (next < lines.Length && lines[next].TrimEnd() != Separator && !string.IsNullOrWhiteSpace(lines[next]))
             input.Add(lines[next++].TrimEnd());
+        if (command.Length + input.Sum(l => l.Length) > CommandMax)
+            throw new TranscriptException(start + 1, $"`{PrintableText.Short(command, 60)}` has more than {CommandMax} characters with its "
+                + "input; check that the file is a transcript, or split the command");
         if (next >= lines.Length || lines[next].TrimEnd() != Separator)
             throw new TranscriptException(
                 start + 1,
-                $"`{command}` has no answer; expected a line `{Separator}` after the command and its input, before the next blank line");
+                $"`{PrintableText.Short(command, 120)}` has no answer; "
+                + $"expected a line `{Separator}` after the command and its input, before the next blank line");
         next++;
         int answer = next;
         List<string> expected = ReadAnswer(lines, ref next);
         List<Argument> words = Words(command, start + 1);
+        if (words.Count == 0)
+            throw new TranscriptException(start + 1, "a backslash continues nothing; write the command before it");
         return new Directive
         {
             Line = start + 1,
@@ -121,6 +143,8 @@ public static class TranscriptReader
             if (close < 0)
                 throw new TranscriptException(line, $"a list opens with `(` and does not close: {text[start..]}");
             string inner = text[(next + 1)..close];
+            if (inner.AsSpan().Count(',') >= ValuesMax)
+                throw new TranscriptException(line, $"a list has more than {ValuesMax} values; shorten it");
             next = close + 1;
             return string.IsNullOrWhiteSpace(inner) ? [] : [.. inner.Split(',').Select(value => value.Trim())];
         }

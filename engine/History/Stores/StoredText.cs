@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Text;
+using Aurigraph.Reports.Comparison;
 
 namespace Aurigraph.History.Stores;
 
@@ -16,11 +17,18 @@ internal static class StoredText
     }
 
     /// <summary>The text of compressed bytes.</summary>
-    /// <exception cref="InvalidDataException">The bytes are damaged.</exception>
+    /// <exception cref="InvalidDataException">The bytes are damaged, or the text is longer than any result.</exception>
     public static string Expand(byte[] bytes)
     {
         using var packed = new GZipStream(new MemoryStream(bytes), CompressionMode.Decompress);
-        using var reader = new StreamReader(packed, Encoding.UTF8);
-        return reader.ReadToEnd();
+        using var text = new MemoryStream();
+        byte[] block = new byte[1 << 16];
+        for (int count = packed.Read(block); count > 0; count = packed.Read(block))
+        {
+            if (text.Length + count > ResultFile.BytesMax)
+                throw new InvalidDataException($"a result is longer than {ResultFile.BytesMax} bytes");
+            text.Write(block, 0, count);
+        }
+        return Encoding.UTF8.GetString(text.GetBuffer(), 0, (int)text.Length);
     }
 }

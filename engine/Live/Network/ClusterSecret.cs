@@ -15,7 +15,7 @@ public sealed class ClusterSecret
     internal const int Size = 32;
 
     /// <summary>Longest valid file: the digits and a line end.</summary>
-    private const long FileBytesMax = 100;
+    private const long FileBytesMax = 1_000;
 
     private const string Remedy =
         "Create it once with `openssl rand -hex 32`, and give all nodes and drivers the same file as `live.secret`.";
@@ -60,6 +60,10 @@ public sealed class ClusterSecret
             string text = InputFile.ReadText(path, FileBytesMax).Trim();
             if (text.Length == 2 * Size && text.All(char.IsAsciiHexDigit))
                 return new ClusterSecret(Convert.FromHexString(text));
+        }
+        catch (FileTooLongException failure)
+        {
+            throw new ClusterSecretException($"{path} does not hold a secret: {failure.Message}. {remedy}", failure);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

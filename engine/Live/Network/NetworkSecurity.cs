@@ -190,7 +190,8 @@ public sealed class NetworkSecurity : IDisposable
             when (failure is CryptographicException or IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw new CertificateException(
-                $"Cannot use {what}: {failure.Message} Expected {expected} in PEM form; docs/guide/security.md shows how to make them.",
+                $"Cannot use {what}: {failure.Message.TrimEnd('.')}. Expected {expected} in PEM form; "
+                + "docs/guide/security.md shows how to make them.",
                 failure);
         }
     }

@@ -54,6 +54,10 @@ internal sealed class NodeCredentials : IDisposable
                 ? token
                 : throw new ClusterSecretException($"{path} does not hold a token for HTTP clients: {expected}");
         }
+        catch (FileTooLongException failure)
+        {
+            throw new ClusterSecretException($"{path} does not hold a token for HTTP clients: {failure.Message}; {expected}", failure);
+        }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw new ClusterSecretException($"Cannot read the token for HTTP clients: {failure.Message}; {expected}", failure);

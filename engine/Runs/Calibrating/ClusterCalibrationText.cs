@@ -1,11 +1,10 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Calibration.CostTables;
 using Aurigraph.Measurement;
-using Aurigraph.Reports.Text;
 using Aurigraph.Runs.Hosts;
 using Aurigraph.Runs.Hosts.Links;
 using Aurigraph.Scenarios.Costs;
+using Aurigraph.Scenarios.Yaml;
 using Aurigraph.Units;
 using static System.FormattableString;
 
@@ -33,7 +32,7 @@ public static class ClusterCalibrationText
             yield return line;
         yield return $"# All hosts of a scenario have the same costs. These are of {measured.Slowest.Machine.Id}, the slowest.";
         IEnumerable<string> speed = costs is null ? CalibrationText.Lines(measured.Slowest.Speed, CostTableFile.Reference).Skip(1)
-            : [$"costs: {JsonSerializer.Serialize(costs)}"];
+            : [$"costs: {YamlString.Quoted(costs)}"];
         foreach (string line in speed)
             yield return line;
     }

@@ -7,6 +7,7 @@ using Aurigraph.Runs.Hosts.Links;
 using Aurigraph.Runs.Hosts.Wire;
 using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Yaml;
 using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Hosts;
@@ -132,12 +133,12 @@ internal sealed class ClusterRun(LoadedScenario scenario, ExperimentDefinition e
 
     private string YamlWith(LiveSettings live)
     {
-        static string Quoted(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
-        IEnumerable<string> addresses = live.Addresses.Select(a => $"{{node: {a.Key}, at: {Quoted($"{a.Value.Host}:{a.Value.Port}")}}}");
+        IEnumerable<string> addresses =
+            live.Addresses.Select(a => $"{{node: {a.Key}, at: {YamlString.Quoted($"{a.Value.Host}:{a.Value.Port}")}}}");
         ScenarioReading reading = ScenarioReader.ReadText(ExportUses.YamlFor(scenario.Reading, live), LiveSession.ScenarioName,
         [
-            $"live.listen={Quoted(live.Listen)}", $"live.addresses=[{string.Join(", ", addresses)}]",
-            .. live.Secret is { } file ? [$"live.secret={Quoted(file)}"] : (string[])[],
+            $"live.listen={YamlString.Quoted(live.Listen)}", $"live.addresses=[{string.Join(", ", addresses)}]",
+            .. live.Secret is { } file ? [$"live.secret={YamlString.Quoted(file)}"] : (string[])[],
         ]);
         return reading.IsValid ? reading.ResolvedYaml : throw Refusal($"{scenario.File} cannot be given to the hosts: {reading.Errors[0]}");
     }

@@ -1,4 +1,6 @@
+using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Output;
+using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Jobs;
 
@@ -49,6 +51,7 @@ public sealed class CachingRunner : IJobRunner
 
     /// <summary>Null if there is no result, or if its checksum is wrong, as it may be after a power failure.</summary>
     private static string? Find(string path, string identity) =>
-        File.Exists(path) && File.ReadAllLines(path) is [var checksum, var json] && checksum == JobIdentity.Hash(identity + json)
+        InputFile.LengthOf(path) is > 0 and <= ResultFile.BytesMax
+        && File.ReadAllLines(path) is [var checksum, var json] && checksum == JobIdentity.Hash(identity + json)
             ? json : null;
 }

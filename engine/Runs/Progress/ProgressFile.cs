@@ -2,7 +2,9 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Tables;
+using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Progress;
 
@@ -45,7 +47,7 @@ public sealed class ProgressFile : IDisposable
         string path = Path.Combine(folder, FileName);
         try
         {
-            if (!File.Exists(path) || !IsWritten(path))
+            if (InputFile.LengthOf(path) is 0 or > ResultFile.BytesMax || !IsWritten(path))
                 return null;
             using var file = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete));
             string[] lines = file.ReadToEnd().Split('\n')[..^1]; // What follows the last line end is still being written.

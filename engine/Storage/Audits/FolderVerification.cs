@@ -4,6 +4,7 @@ using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Logs;
 using Aurigraph.Storage.Segments;
+using Aurigraph.Units;
 using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Audits;
@@ -62,7 +63,7 @@ public sealed class FolderVerification
         string file = Path.Combine(_path, DataFolder.IdentityFile);
         if (!File.Exists(file))
             throw new CorruptStoreException(file, 0, "the identity of the node is missing");
-        _identity = NodeIdentity.Parse(File.ReadAllText(file), file);
+        _identity = NodeIdentity.Parse(InputFile.ReadText(file, DataFolder.NoteBytesMax), file);
         DataFolder.RequireOwner(_identity, settings.Cluster, settings.Node, settings.OrdersNonces, _path);
         return $"{_identity.Node} of cluster '{_identity.Cluster}'";
     }

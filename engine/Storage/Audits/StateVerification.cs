@@ -1,8 +1,10 @@
 using System.Runtime.InteropServices;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.States;
 using Aurigraph.Storage.States.Whole;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Audits;
 
@@ -28,7 +30,7 @@ internal static class StateVerification
         string current = Path.Combine(folder, Current);
         if (!File.Exists(current))
             throw new CorruptStoreException(current, 0, "the state store is damaged: this file is missing");
-        string named = File.ReadAllText(current);
+        string named = InputFile.ReadText(current, DataFolder.NoteBytesMax);
         string manifest = Directory.GetFiles(folder, "MANIFEST-*").FirstOrDefault(f => Path.GetFileName(f) + "\n" == named)
             ?? throw new CorruptStoreException(current, 0, "the state store is damaged: the manifest that this file names does not exist");
         foreach (string file in Directory.GetFiles(folder, "*.log").Order(StringComparer.Ordinal).Prepend(manifest))

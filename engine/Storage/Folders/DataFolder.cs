@@ -9,6 +9,9 @@ namespace Aurigraph.Storage.Folders;
 /// <summary>The data folder of one node. Records which node it belongs to, and admits one process at a time.</summary>
 public sealed class DataFolder : IDisposable
 {
+    /// <summary>Longest of the small text files in a data folder, in bytes.</summary>
+    internal const long NoteBytesMax = 1_000_000;
+
     /// <summary>How far the machine's clock may be behind the last use of the folder.</summary>
     public static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
 
@@ -160,7 +163,7 @@ public sealed class DataFolder : IDisposable
     {
         string file = System.IO.Path.Combine(path, IdentityFile);
         if (File.Exists(file))
-            return NodeIdentity.Parse(File.ReadAllText(file), file);
+            return NodeIdentity.Parse(InputFile.ReadText(file, NoteBytesMax), file);
         if (File.Exists(path))
             throw new DataFolderException(FolderError.Unrecognised, path, "this is a file, not a folder", "Use a folder");
         string? stranger = Directory.Exists(path)

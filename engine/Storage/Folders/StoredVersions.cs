@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Aurigraph.Storage.Segments;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Folders;
 
@@ -20,7 +21,7 @@ public readonly partial record struct StoredVersions(int Promised, int State)
         string file = Path.Combine(folder, FileName);
         if (!File.Exists(file))
             return null;
-        Match lines = Lines().Match(File.ReadAllText(file));
+        Match lines = Lines().Match(InputFile.ReadText(file, DataFolder.NoteBytesMax));
         return lines.Success
             ? new StoredVersions(Number(lines.Groups["promised"]), Number(lines.Groups["state"]))
             : throw new DataFolderException(

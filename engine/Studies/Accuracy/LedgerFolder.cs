@@ -4,6 +4,7 @@ using Aurigraph.Reports.Output;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Validation;
+using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Accuracy;
 
@@ -40,13 +41,13 @@ public sealed class LedgerFolder(string path)
     /// <param name="rows">All rows so far; at least one.</param>
     public void Save(IReadOnlyList<MeasuredRow> rows)
     {
-        AtomicFile.Replace(Path.Combine(path, LiveTableFile.Name), LiveTableFile.Text(rows));
+        AtomicFile.Replace(Path.Combine(path, LiveTableFile.Name), LedgerTables.Live(rows));
         AtomicFile.Replace(Path.Combine(path, ErrorLedgerFile.Name), ErrorLedgerFile.Text(Summary()));
     }
 
     /// <summary>Replaces the list of runs that failed.</summary>
     public void SaveFailures(IEnumerable<string> failures) =>
-        AtomicFile.Replace(Path.Combine(path, FailuresName), string.Concat(failures.Select(f => f + "\n")));
+        AtomicFile.Replace(Path.Combine(path, FailuresName), string.Concat(failures.Select(f => PrintableText.Of(f) + "\n")));
 
     /// <summary>Reads the rows, with the projections that were made before the live runs.</summary>
     /// <exception cref="PredictionException">The table has an error.</exception>

@@ -4,6 +4,7 @@ using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Tables;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Tables;
 
@@ -77,7 +78,7 @@ internal static class CapacityMarkdown
     // A code span ends at the first run of equally many backticks, and a bar ends a table cell even inside a code span.
     private static string Code(string text)
     {
-        string plain = Plain(text).Replace('`', '\'').Replace("|", "\\|", StringComparison.Ordinal).Trim();
+        string plain = PrintableText.Of(text).Replace('`', '\'').Replace("|", "\\|", StringComparison.Ordinal).Trim();
         return plain.Length == 0 ? "" : $"`{plain}`";
     }
 
@@ -85,7 +86,7 @@ internal static class CapacityMarkdown
     internal static string Escape(string text)
     {
         StringBuilder escaped = new(text.Length + 8);
-        foreach (char c in Plain(text))
+        foreach (char c in PrintableText.Of(text))
         {
             if (c is '\\' or '|' or '`' or '*' or '_' or '[' or ']' or '#' or '!')
                 escaped.Append('\\').Append(c);
@@ -95,7 +96,4 @@ internal static class CapacityMarkdown
         }
         return escaped.ToString();
     }
-
-    private static string Plain(string text) =>
-        string.Concat(text.Select(c => char.IsControl(c) || c is (>= '\u202a' and <= '\u202e') or (>= '\u2066' and <= '\u2069') ? ' ' : c));
 }

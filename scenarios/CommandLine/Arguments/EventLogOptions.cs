@@ -60,8 +60,13 @@ internal sealed class EventLogOptions
     }
 
     /// <summary>Whether a file has contents other than an earlier log, such as a scenario named by mistake.</summary>
-    private static bool IsForeign(string path) =>
-        InputFile.LengthOf(path) > 0
-        && !(File.ReadLines(path).First().Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, var node, ..]
-            && NodeId.TryParse(node, out _));
+    private static bool IsForeign(string path)
+    {
+        if (InputFile.LengthOf(path) == 0)
+            return false;
+        using StreamReader reader = File.OpenText(path);
+        char[] start = new char[200];
+        string line = new string(start, 0, reader.ReadBlock(start)).Split('\n', '\r')[0];
+        return !(line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, var node, ..] && NodeId.TryParse(node, out _));
+    }
 }

@@ -121,7 +121,7 @@ internal static class AccuracyCommand
             result = result with { Recorded = Recorded(result.Errors) };
         Report(result, json, page);
         if (record)
-            AtomicFile.Replace(Path.Combine(folder, ErrorRecordFile.Name), ErrorRecordFile.Write(result.Errors));
+            AtomicFile.Replace(Path.Combine(folder, ErrorRecordFile.Name), LedgerTables.Recorded(result.Errors));
         return result.Holds ? ExitCode.Done : ExitCode.Failed;
     }
 

@@ -65,6 +65,11 @@ internal static class ConformanceCommand
                 Terminal.Warn($"{file}:{fault.Line}: {fault.Message}");
                 isReadable = false;
             }
+            catch (FileTooLongException fault)
+            {
+                Terminal.Warn($"{file}: {fault.Message}; check that it is a transcript, or split it into several files.");
+                isReadable = false;
+            }
             catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
             {
                 Terminal.Warn($"{file}: cannot be read: {fault.Message.TrimEnd('.')}. A transcript was expected.");

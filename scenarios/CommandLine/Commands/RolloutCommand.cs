@@ -63,7 +63,7 @@ internal static class RolloutCommand
         if (!File.Exists(path))
             return ClusterSecret.Draw();
         ClusterSecret.Load(path);
-        return File.ReadAllText(path).Trim();
+        return InputFile.ReadText(path, InputFile.LengthOf(path)).Trim();
     }
 
     private static JsonObject Document(LoadedScenario scenario, string folder, IReadOnlyList<RolloutFile> files) => new()

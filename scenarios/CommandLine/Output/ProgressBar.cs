@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Aurigraph.Reports.Text;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Units;
 using Spectre.Console;

@@ -1,5 +1,5 @@
-using Aurigraph.Reports.Text;
 using Aurigraph.Runs.Progress;
+using Aurigraph.Units;
 using Spectre.Console;
 
 namespace Aurigraph.CommandLine.Output;

@@ -1,4 +1,4 @@
-using Aurigraph.Reports.Text;
+using Aurigraph.Units;
 using Spectre.Console;
 
 namespace Aurigraph.CommandLine.Output;

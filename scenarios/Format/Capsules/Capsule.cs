@@ -27,7 +27,7 @@ public static class Capsule
             new(CapsuleKeys.Breaks.Name, new OutputScalar(property, true)),
             new(CapsuleKeys.Digest.Name, new OutputScalar(DigestOf(body), true)),
         ], true);
-        string comment = message.ReplaceLineEndings(" ");
+        string comment = PrintableText.Of(message.ReplaceLineEndings(" "));
         return $"# {comment}\n{Mark}\n{ScenarioKeys.Capsule.Name}: {YamlText.Inline(seal)}\n{body}";
     }
 

@@ -47,7 +47,8 @@ public static class CostTableFile
     public static string Text(CostTableContent content, params IReadOnlyList<string> comment)
     {
         KeyValues table = Table(content);
-        string text = string.Concat(comment.Select(line => $"# {line}\n")) + YamlText.Write((OutputMapping)CostKeys.Group.Write(table));
+        string text = string.Concat(comment.Select(line => $"# {PrintableText.Of(line)}\n"))
+            + YamlText.Write((OutputMapping)CostKeys.Group.Write(table));
         ScenarioErrors errors = new();
         SourceNode? node = YamlTree.Load(text, Nowhere, errors);
         if (node is null || !CostKeys.Group.TryRead(node, "", new ReadContext(errors, new PartFiles(Catalog.BuiltIn)), out _))

@@ -67,7 +67,7 @@ internal sealed class GroupShape : Shape<KeyValues>
     public KeyValues ReadPartly(MappingNode map, string path, ReadContext context)
     {
         KeyValues values = new(this, map, path);
-        HashSet<string> seen = [];
+        Dictionary<string, int> lines = [];
         HashSet<Key> met = [];
         foreach (MappingEntry entry in map.Entries)
         {
@@ -79,10 +79,10 @@ internal sealed class GroupShape : Shape<KeyValues>
                 context.Warnings.When(key is not null, "scenario.renamed-key",
                     $"`{KeyValues.Join(path, entry.Key.Text)}` is now called `{name}`. The old name still works.");
             }
-            if (!seen.Add(name))
-                context.Errors.Add(entry.Key, keyPath, $"duplicate key; the first is in line {FirstLine(map, name)}");
-            else if (key is null)
-                context.Errors.Add(entry.Key, keyPath, UnknownKey(name));
+            if (!lines.TryAdd(name, entry.Key.Line))
+                context.Errors.Add(entry.Key, keyPath, $"duplicate key; the first is in line {lines[name]}");
+            else if (key is null) // Errors beyond the limit are only counted, and the search for a similar name is slow.
+                context.Errors.Add(entry.Key, keyPath, context.Errors.Count > ScenarioErrors.Limit ? "unknown key" : UnknownKey(name));
             else
                 ReadKey(values, key, entry, keyPath, context, met);
         }
@@ -143,9 +143,6 @@ internal sealed class GroupShape : Shape<KeyValues>
         _ when decimal.TryParse(text, out decimal number) => number,
         _ => text,
     };
-
-    private static int FirstLine(MappingNode map, string name) => 
-        map.Entries.First(e => RenamedKeys.Current(e.Key.Text) == name).Key.Line;
 
     private string UnknownKey(string name)
     {

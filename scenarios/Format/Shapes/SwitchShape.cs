@@ -15,8 +15,8 @@ internal sealed class SwitchShape : ScalarShape<bool>
     /// <inheritdoc/>
     public override bool TryReadValue(SourceNode node, string path, ReadContext context, out bool value)
     {
-        value = node is ScalarNode { Plain: true, Text: "true" };
-        return value || node is ScalarNode { Plain: true, Text: "false" } || Refuse(node, path, context);
+        value = node is ScalarNode { Plain: true, Text: "true" or "True" or "TRUE" };
+        return value || node is ScalarNode { Plain: true, Text: "false" or "False" or "FALSE" } || Refuse(node, path, context);
     }
 
     /// <inheritdoc/>

@@ -53,12 +53,13 @@ internal sealed class SeedsShape : Shape<IReadOnlyList<ulong>>
     private static bool TryReadList(SequenceNode list, string path, ReadContext context, out IReadOnlyList<ulong>? value)
     {
         List<ulong> seeds = [];
+        HashSet<ulong> seen = [];
         int before = context.Errors.Count;
         for (int i = 0; i < list.Items.Count; i++)
         {
             if (!One.TryRead(list.Items[i], $"{path}[{i}]", context, out ulong seed))
                 continue;
-            if (seeds.Contains(seed))
+            if (!seen.Add(seed))
                 context.Errors.Add(list.Items[i], $"{path}[{i}]", $"seed {seed} is listed twice; remove one");
             seeds.Add(seed);
         }

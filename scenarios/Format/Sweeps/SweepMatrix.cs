@@ -12,6 +12,9 @@ namespace Aurigraph.Scenarios.Sweeps;
 /// <param name="context">Receives errors.</param>
 internal sealed class SweepMatrix(string scenario, ReadContext context)
 {
+    /// <summary>Most keys that a sweep varies. Each is a column of its table.</summary>
+    private const int KeysMax = 1_000;
+
     private static readonly string Vary = SweepKeys.Vary.Name;
 
     /// <summary>Returns the number of combinations, without creating them.</summary>
@@ -30,6 +33,13 @@ internal sealed class SweepMatrix(string scenario, ReadContext context)
     /// <param name="samples">How many combinations to draw; null to use the listed values.</param>
     public IReadOnlyList<IReadOnlyList<MappingEntry>>? Read(SourceNode vary, int? samples)
     {
+        IEnumerable<MappingNode> groups = vary is SequenceNode items ? items.Items.OfType<MappingNode>() : [(MappingNode)vary];
+        if (groups.SelectMany(g => g.Entries).DistinctBy(e => e.Key.Text).Skip(KeysMax).Any()
+            || groups.Any(g => g.Entries.Count > KeysMax))
+        {
+            context.Errors.Add(vary, Vary, $"more than {KeysMax} keys vary; set all items of a list with `[*]`, or split the sweep");
+            return null;
+        }
         int before = context.Errors.Count;
         IReadOnlyList<IReadOnlyList<MappingEntry>> combinations = vary switch
         {
@@ -68,13 +78,25 @@ internal sealed class SweepMatrix(string scenario, ReadContext context)
     private List<IReadOnlyList<MappingEntry>> Grid(MappingNode keys)
     {
         RequireOnce(keys, Vary);
-        List<IReadOnlyList<MappingEntry>> combinations = [[]];
+        List<MappingEntry[]> choices = [];
         foreach (MappingEntry entry in keys.Entries)
         {
             if (ValuesOf(entry, "a range needs `samples`, the number of combinations to draw") is { } values)
-                combinations = [.. combinations.SelectMany(c => values.Select(v => (MappingEntry[])[.. c, entry with { Value = v }]))];
+                choices.Add([.. values.Select(v => entry with { Value = v })]);
         }
-        return combinations;
+        return [.. Enumerable.Range(0, choices.Aggregate(1, (count, c) => count * c.Length)).Select(Combination)];
+
+        // The values are the digits of the number, so the last key changes fastest.
+        MappingEntry[] Combination(int number)
+        {
+            var combination = new MappingEntry[choices.Count];
+            for (int i = choices.Count - 1; i >= 0; i--)
+            {
+                combination[i] = choices[i][number % choices[i].Length];
+                number /= choices[i].Length;
+            }
+            return combination;
+        }
     }
 
     /// <summary>The listed values of a key; null if there are errors.</summary>
@@ -143,12 +165,22 @@ internal sealed class SweepMatrix(string scenario, ReadContext context)
     private void RefuseContradictions(IReadOnlyList<IReadOnlyList<MappingEntry>> combinations)
     {
         foreach ((MappingEntry outer, MappingEntry inner) in combinations
-            .SelectMany(c => c.SelectMany(_ => c, (outer, inner) => (outer, inner)))
-            .Where(p => Sets(p.outer, p.inner)).DistinctBy(p => (p.inner.Key.Line, p.inner.Key.Column)))
+            .SelectMany(Nested).Where(p => Sets(p.Outer, p.Inner)).DistinctBy(p => (p.Inner.Key.Line, p.Inner.Key.Column)))
         {
             context.Errors.Add(inner.Key, KeyValues.Join(Vary, inner.Key.Text),
                 $"the value of `{PathOf(outer)}` in line {outer.Value.Line} also sets this key; set it in one place");
         }
+    }
+
+    /// <summary>The pairs of keys in which the path of one begins with that of the other.</summary>
+    private static IEnumerable<(MappingEntry Outer, MappingEntry Inner)> Nested(IReadOnlyList<MappingEntry> combination)
+    {
+        ILookup<string, MappingEntry> byPath = combination.ToLookup(e => string.Join('.', Steps(e)), StringComparer.Ordinal);
+        return from inner in combination
+               let steps = Steps(inner)
+               from length in Enumerable.Range(0, Math.Min(steps.Length, YamlTree.MaxDepth))
+               from outer in byPath[string.Join('.', steps[..length])]
+               select (outer, inner);
     }
 
     private static bool Sets(MappingEntry outer, MappingEntry inner)

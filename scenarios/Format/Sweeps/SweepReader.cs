@@ -12,6 +12,9 @@ public sealed class SweepReader
     /// <summary>Most runs of any sweep. The scenarios and summaries of all runs are in memory.</summary>
     public const int RunsMax = 20_000;
 
+    /// <summary>Most characters of the resolved scenarios of all runs together. Each takes two bytes of memory.</summary>
+    private const long CharactersMax = 2_000_000_000;
+
     /// <summary>Besides rates, the metrics of which more is better.</summary>
     private static readonly string[] Gains =
         ["throughput.admitted", "throughput.final", "throughput.committed", "storage.cacheHitRatio", "health.passRate",
@@ -72,9 +75,9 @@ public sealed class SweepReader
     private SweepPlan? Plan(KeyValues root, string scenario, IReadOnlyList<IReadOnlyList<MappingEntry>> combinations)
     {
         List<string> paths = [.. combinations.SelectMany(c => c).Select(SweepMatrix.PathOf).Distinct(StringComparer.Ordinal)];
+        ILookup<string, MappingEntry>[] byPath = [.. combinations.Select(c => c.ToLookup(SweepMatrix.PathOf, StringComparer.Ordinal))];
         (SweptKey Key, IReadOnlyList<SweptValue?> Values)[] keys =
-            [.. paths.Select(p => SweptValues.Of(p,
-                [.. combinations.Select(c => c.FirstOrDefault(e => SweepMatrix.PathOf(e) == p)?.Value)]))];
+            [.. paths.Select(p => SweptValues.Of(p, [.. byPath.Select(c => c[p].FirstOrDefault()?.Value)]))];
         List<PlannedRun> runs = [];
         (string name, double memory) = ("", 0);
         IReadOnlyList<ulong?> seeds = root.TryGet(SweepKeys.Seeds, out IReadOnlyList<ulong>? listed) ? [.. listed.Cast<ulong?>()] : [null];
@@ -89,6 +92,8 @@ public sealed class SweepReader
                 _errors.Add(reading.Errors);
                 if (!reading.IsValid)
                     break;
+                if (runs.Count == 0 && !FitsInMemory(root, reading.ResolvedYaml.Length, (long)combinations.Count * seeds.Count))
+                    return null;
                 _idle.AddRange(reading.Warnings.Where(w => w.Code == ScenarioWarning.NoEffect).Select(w => w.Text));
                 (name, memory) = (reading.Experiment.Name, Math.Max(memory, SimulationMemory.Peak(reading.Experiment)));
                 runs.Add(new PlannedRun(i + 1, values, reading.Experiment.Seed, reading.ResolvedYaml));
@@ -163,6 +168,15 @@ public sealed class SweepReader
             _errors.Add(root.Node, "", $"the sweep has {NumberFormat.Count((double)runs)} runs, more than {NumberFormat.Count(runsMax)}; "
                 + $"vary less, use fewer seeds, or {(runs > RunsMax ? "split the sweep" : "add --force")}");
         return _errors.Count == 0;
+    }
+
+    private bool FitsInMemory(KeyValues root, int charactersPerRun, long runs)
+    {
+        if (runs * charactersPerRun <= CharactersMax)
+            return true;
+        _errors.Add(root.Node, "", $"the scenarios of the {NumberFormat.Count(runs)} runs have more than "
+            + $"{NumberFormat.Count(CharactersMax)} characters together; split the sweep, or shorten the lists of the scenario");
+        return false;
     }
 
     private void RequireMetrics(KeyValues root, Key<IReadOnlyList<ListItem<string>>> key, Func<string, string> metricOf)

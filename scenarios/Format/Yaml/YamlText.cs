@@ -17,6 +17,8 @@ internal static partial class YamlText
     /// <summary>Writes a value on one line.</summary>
     public static string Inline(OutputNode node) => node switch
     {
+        // A final line break, as block scalars have it, is harmless only after a key on a line of its own.
+        OutputScalar { Text: [.., '\n'] } scalar => YamlString.Quoted(scalar.Text),
         OutputScalar scalar => Scalar(scalar),
         OutputSequence list => list.Items.Count == 0 ? "[]" : "[" + string.Join(", ", list.Items.Select(Inline)) + "]",
         OutputMapping { Entries.Count: 0 } => "{}",
@@ -40,6 +42,9 @@ internal static partial class YamlText
                     foreach (OutputNode item in list.Items)
                         text.Append(' ', indent + 2).Append("- ").Append(Inline(item)).Append('\n');
                     break;
+                case OutputScalar scalar:
+                    text.Append(' ').Append(Scalar(scalar)).Append('\n');
+                    break;
                 default:
                     text.Append(' ').Append(Inline(value)).Append('\n');
                     break;
@@ -47,26 +52,9 @@ internal static partial class YamlText
         }
     }
 
-    private static string Scalar(OutputScalar scalar)
-    {
-        if (!scalar.Free || (PlainText().IsMatch(scalar.Text) && !OtherMeaning().IsMatch(scalar.Text)))
-            return scalar.Text;
-        StringBuilder quoted = new("\"");
-        foreach (char c in scalar.Text)
-        {
-            quoted.Append(c switch
-            {
-                '"' => "\\\"",
-                '\\' => "\\\\",
-                '\n' => "\\n",
-                '\t' => "\\t",
-                < ' ' or '\u007f' or '\u0085' or '\u00a0' or '\u2028' or '\u2029' or '\ufeff' => $"\\u{(int)c:x4}",
-                _ when char.IsSurrogate(c) => c.ToString(),
-                _ => c.ToString(),
-            });
-        }
-        return quoted.Append('"').ToString();
-    }
+    private static string Scalar(OutputScalar scalar) =>
+        !scalar.Free || (PlainText().IsMatch(scalar.Text) && !OtherMeaning().IsMatch(scalar.Text))
+            ? scalar.Text : YamlString.Quoted(scalar.Text);
 
     [GeneratedRegex("^[A-Za-z](?:[A-Za-z0-9 ._/()<>=%+-]*[A-Za-z0-9._/()<>=%+-])?$", RegexOptions.CultureInvariant, 1000)]
     private static partial Regex PlainText();

@@ -19,6 +19,8 @@ internal sealed class YamlTree
     /// <summary>The error of a file without content. Devices and pipes count as empty.</summary>
     public const string Empty = "the file is empty or not a regular file";
 
+    private const string Shrink = "check that it is the right file, or shorten its lists";
+
     private readonly SourceFile _file;
     private readonly ScenarioErrors _errors;
     private Mark _last = new(0, 1, 1);
@@ -36,14 +38,14 @@ internal sealed class YamlTree
     private SourceNode? Load(string text)
     {
         if (text.Length > MaxCharacters)
-            return Refuse(_last, $"the file has {text.Length} characters; at most {MaxCharacters} are read");
+            return Refuse(_last, $"the file has {text.Length} characters; at most {MaxCharacters} are read; {Shrink}");
         try
         {
             return Read(new Parser(new StringReader(text)));
         }
-        catch (YamlException) when (IndentingTab(text) is { } line)
+        catch (YamlException) when (Slip(text) is var (line, message))
         {
-            return Refuse(new Mark(0, line, 1), "this line is indented with a tab; YAML allows only spaces");
+            return Refuse(new Mark(0, line, 1), message);
         }
         catch (YamlException e)
         {
@@ -92,9 +94,9 @@ internal sealed class YamlTree
         if (start is NodeEvent { Tag.IsEmpty: false })
             return Refuse(start.Start, "tags (`!name`) are not supported; write the plain value");
         if (depth > MaxDepth)
-            return Refuse(start.Start, $"lists and groups are nested more than {MaxDepth} deep");
+            return Refuse(start.Start, $"lists and groups are nested more than {MaxDepth} deep; check the brackets and the indentation");
         if (++_nodes > MaxNodes)
-            return Refuse(start.Start, $"the file holds more than {MaxNodes} values");
+            return Refuse(start.Start, $"the file holds more than {MaxNodes} values; {Shrink}");
         (int line, int column) = Place(start.Start);
         switch (start)
         {
@@ -147,12 +149,20 @@ internal sealed class YamlTree
         return new MappingNode(_file, line, column, entries);
     }
 
-    /// <summary>The first line that is indented with a tab; null if there is none.</summary>
-    private static int? IndentingTab(string text)
+    /// <summary>The first line with a slip of typing or pasting that the parser's message would not name; null if there is none.</summary>
+    private static (int Line, string Message)? Slip(string text)
     {
-        string[] lines = text.Split('\n');
-        int index = Array.FindIndex(lines, l => l.TrimStart(' ').StartsWith('\t'));
-        return index < 0 ? null : index + 1;
+        foreach ((int index, string line) in text.Split('\n').Index())
+        {
+            string start = line.TrimStart(' ');
+            if (start.StartsWith('\t'))
+                return (index + 1, "this line is indented with a tab; YAML allows only spaces");
+            if (line.StartsWith("```", StringComparison.Ordinal))
+                return (index + 1, "this line is the fence of a block of Markdown; remove it");
+            if (start is ['\u00a0', ..] or ['-', '\u00a0', ..] || start.Split(' ', 2)[0].Contains(":\u00a0", StringComparison.Ordinal))
+                return (index + 1, "this line has a no-break space, as text copied from a page may; replace it by a plain space");
+        }
+        return null;
     }
 
     private SourceNode? Refuse(Mark at, string message)
