@@ -44,6 +44,13 @@ public sealed class SourceTests
     public void The_source_has_no_open_to_do_comments() =>
         Assert.Empty(Product.SelectMany(f => Offences(f, @"\b(TODO|FIXME|HACK|XXX)\b|NotImplementedException")));
 
+    [Fact]
+    public void One_class_writes_CSV_so_that_no_text_becomes_a_formula() =>
+        Assert.DoesNotContain(
+            Product.SelectMany(f => Offences(f, @"\bCsvWriter\b|Join\((',',|"","",).*\\n|\},\{[^ ]*\},\{|""\\""\\""""")),
+            o => !o.StartsWith("reports/Tables/Csv.cs:", StringComparison.Ordinal)
+                && !o.StartsWith("scenarios/Format/Validation/", StringComparison.Ordinal));
+
     private static IEnumerable<string> Offences(string folder, string pattern) =>
         from file in RepositoryFolder.Files(folder, "*.cs")
         where !file.StartsWith("tests/Architecture.Tests/", StringComparison.Ordinal) &&

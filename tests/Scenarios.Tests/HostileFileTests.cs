@@ -46,6 +46,33 @@ public sealed class HostileFileTests
             Assert.Single(ScenarioReader.ReadText(new string('a', 4_000_001), "long.yaml").Errors).Message, StringComparison.Ordinal);
 
     [Fact]
+    public void A_file_beyond_the_limit_is_refused_with_its_name_and_a_remedy()
+    {
+        using TemporaryFolder folder = new();
+        string path = folder.Write("long.yaml", new string('a', 16_000_001));
+
+        Assert.Equal($"the file `{path}` is longer than 16000000 bytes; check that it is the right file, or shorten it",
+            Assert.Single(ScenarioReader.Read(path).Errors).Message);
+    }
+
+    [Theory]
+    [InlineData("```yaml\nname: a\n```\n", 1, "fence of a block of Markdown")]
+    [InlineData("schema: a\nname:\u00a0a\nseed: 1\n", 2, "no-break space")]
+    public void A_slip_of_pasting_is_named_with_its_line(string text, int line, string cause)
+    {
+        ScenarioError error = Assert.Single(ScenarioReader.ReadText(text, "pasted.yaml").Errors);
+
+        Assert.Equal(line, error.Line);
+        Assert.Contains(cause, error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("True", true)]
+    [InlineData("FALSE", false)]
+    public void Truth_values_have_the_spellings_of_YAML(string written, bool meant) =>
+        Assert.Equal(meant, ScenarioReader.Read("quickstart", [$"consensus.preVote={written}"]).Experiment!.Consensus.PreVote);
+
+    [Fact]
     public void Too_many_values_are_rejected() =>
         Assert.Contains("more than 250000 values",
             Assert.Single(ScenarioReader.ReadText("a: [" + string.Concat(Enumerable.Repeat("1,", 250_000)) + "1]",

@@ -21,12 +21,27 @@ public sealed class InputFileTests : IDisposable
         try
         {
             Assert.Equal("the file is longer than 999 bytes",
-                Assert.Throws<IOException>(() => InputFile.ReadText(link, 999)).Message);
+                Assert.Throws<FileTooLongException>(() => InputFile.ReadText(link, 999)).Message);
         }
         finally
         {
             File.Delete(link);
         }
+    }
+
+    [Theory]
+    [InlineData("5AFC7280")]
+    [InlineData("5AC3BC72E282AC")]
+    [InlineData("EFBBBF5AC3BC72E282AC")]
+    [InlineData("FFFE5A00FC007200AC20")]
+    [InlineData("5A00FC007200AC20")]
+    [InlineData("FEFF005A00FC007220AC")]
+    [InlineData("005A00FC007220AC")]
+    [InlineData("FFFE00005A000000FC00000072000000AC200000")]
+    public void Text_is_read_in_the_encodings_that_editors_save(string bytes)
+    {
+        File.WriteAllBytes(_file, Convert.FromHexString(bytes));
+        Assert.Equal("Zür€", InputFile.ReadText(_file, 100));
     }
 
     [Fact]

@@ -9,10 +9,11 @@ namespace Aurigraph.Capacity.Ceilings;
 internal sealed class Layout
 {
     private readonly Dictionary<string, int> _hosts = new(StringComparer.Ordinal);
-    private readonly LinkModel?[]?[] _links;
+    private readonly Dictionary<(int From, int To), LinkModel> _links = [];
     private readonly StoreModel?[] _stores;
     private readonly DiskModel?[] _disks;
     private readonly HashSet<NodeId> _members;
+    private int[]? _places;
     private double? _round;
 
     /// <summary>Creates the layout in which the first node of a container is the leader.</summary>
@@ -33,7 +34,7 @@ internal sealed class Layout
         ValidatorMachines = [.. Machine.Where((_, c) => Validators[c] > 0).Distinct()];
         CreditSeconds = LoadWindows.CreditDelay(experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count()).Seconds;
         Feeds = MakeFeeds();
-        (_links, _stores, _disks) = (new LinkModel?[Containers.Count][], new StoreModel?[Containers.Count], new DiskModel?[machines]);
+        (_stores, _disks) = (new StoreModel?[Containers.Count], new DiskModel?[machines]);
         _members = [.. experiment.FirstMembers];
     }
 
@@ -108,9 +109,15 @@ internal sealed class Layout
     public bool IsLocal(int from, int to) => Machine[from] == Machine[to];
 
     /// <summary>The link between two containers on different machines.</summary>
-    public LinkModel Link(int from, int to) => Experiment.Network.Links.Count == 0 ? Experiment.Network.Default
-        : (_links[from] ??= new LinkModel?[Containers.Count])[to] ??= Experiment.Network.Between(
+    public LinkModel Link(int from, int to)
+    {
+        if (Experiment.Network.Links.Count == 0)
+            return Experiment.Network.Default;
+        _places ??= Places();
+        (int, int) pair = (_places[from], _places[to]);
+        return _links.TryGetValue(pair, out LinkModel? link) ? link : _links[pair] = Experiment.Network.Between(
             Containers[from].Nodes[0].ToString(), Containers[from].Region, Containers[to].Nodes[0].ToString(), Containers[to].Region);
+    }
 
     /// <summary>Mean one-way latency, seconds.</summary>
     public double Latency(int from, int to) => (IsLocal(from, to) ? Experiment.Network.Local.Latency : Link(from, to).Latency).Mean.Seconds;
@@ -163,5 +170,14 @@ internal sealed class Layout
             feeds[feed] = feeds.GetValueOrDefault(feed) + 1;
         }
         return feeds;
+    }
+
+    /// <summary>For each container, the first one that no link tells apart from it. A table of all pairs would take gigabytes.</summary>
+    private int[] Places()
+    {
+        HashSet<string> named = new(Experiment.Network.Links.SelectMany(l => new[] { l.From, l.To }), StringComparer.Ordinal);
+        Dictionary<string, int> firsts = new(StringComparer.Ordinal);
+        return [.. Containers.Select((c, i) =>
+            named.Contains(c.Nodes[0].ToString()) || firsts.TryAdd(c.Region ?? "", i) ? i : firsts[c.Region ?? ""])];
     }
 }

@@ -18,7 +18,7 @@ internal static class NetworkAdvice
         }
         if (linked.Count == 0)
             return;
-        string known = string.Join(", ", linked);
+        string known = PrintableText.Short(string.Join(", ", linked), 500);
         foreach (IGrouping<string?, Container> group in experiment.Deployment.Containers.Where(c => c.Region is null
             || !linked.Contains(c.Region)).GroupBy(c => c.Region))
         {

@@ -21,8 +21,14 @@ internal sealed class DeploymentNames
             foreach (string node in nodes)
                 Add(node, [node]);
         }
-        foreach (string place in deployment.Places)
-            _nodes.TryAdd(place, [.. deployment.NodesOf(place).Select(n => n.ToString())]);
+        IEnumerable<IGrouping<string, Container>> places = deployment.Containers
+            .SelectMany(c => new[] { c.HostOnNetwork, c.Region }.OfType<string>().Distinct(), (container, place) => (container, place))
+            .GroupBy(p => p.place, p => p.container);
+        foreach (IGrouping<string, Container> place in places)
+        {
+            _nodes.TryAdd(place.Key, NodeId.TryParse(place.Key, out NodeId node)
+                ? [node.ToString()] : [.. place.SelectMany(c => c.Nodes).Select(n => n.ToString())]);
+        }
         _roles = [.. new[] { NodeRole.Validator, NodeRole.Business, NodeRole.Slim }
             .Select(role => (DeploymentBuilder.RoleName(role), deployment.Nodes(role).Count(),
                 deployment.Containers.Count(c => c.Role == role)))

@@ -16,15 +16,18 @@ internal static class LinkChecks
         DeploymentNames names = new(deployment);
         List<string> regions = [.. deployment.Containers.Select(c => c.Region).OfType<string>().Distinct().Order(StringComparer.Ordinal)];
         List<string> known = [.. network.Readable(NetworkKeys.Regions).Select(r => r.Value), .. regions];
+        HashSet<string> isKnown = new(known, StringComparer.Ordinal);
         foreach (KeyValues link in network.Readable(NetworkKeys.Links).Select(l => l.Value))
         {
             foreach (Key<string> end in new[] { NetworkKeys.From, NetworkKeys.To })
             {
                 string place = link.Get(end);
                 bool node = NodeId.TryParse(place, out _);
-                if ((node && names.Has(place)) || known.Contains(place))
+                if ((node && names.Has(place)) || isKnown.Contains(place))
                     continue;
-                if (node)
+                if (context.Errors.Count > ScenarioErrors.Limit) // These are only counted, and hints compare with every name.
+                    context.Errors.Add(link.At(end), link.PathOf(end), $"the deployment has no `{place}`");
+                else if (node)
                     context.Errors.Add(link.At(end), link.PathOf(end), $"the deployment has no node `{place}`{names.Hint(place)}");
                 else
                     context.Errors.Add(link.At(end), link.PathOf(end),

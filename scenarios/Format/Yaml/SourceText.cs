@@ -24,7 +24,7 @@ internal static class SourceText
             case ScalarNode scalar:
                 // A value that needed no quotes on a line of its own may need them between brackets.
                 return new OutputScalar(scalar.Text, !scalar.Plain || scalar.Text.Any(PrintableText.IsUnprintable)
-                    || (isInline && scalar.Text.AsSpan().ContainsAny(",[]{}?")));
+                    || (isInline && scalar.Text.Any(c => c is ',' or '[' or ']' or '{' or '}' or '?')));
             case SequenceNode list:
                 return new OutputSequence([.. list.Items.Select(i => Of(i, isInline: true))]);
             default:

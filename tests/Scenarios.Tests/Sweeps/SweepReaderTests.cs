@@ -70,6 +70,28 @@ public sealed class SweepReaderTests
         Assert.Matches($@"sweep.yaml:\d+:\d+.*{expected}", string.Join('\n', reading.Errors));
     }
 
+    [Fact]
+    public void Too_many_keys_are_refused_before_any_scenario_is_read() =>
+        Assert.Contains("more than 1000 keys vary",
+            Assert.Single(Read("vary:\n" + string.Concat(Enumerable.Range(0, 50_000).Select(i => $"  k{i}: [1]\n"))).Errors).Message,
+            StringComparison.Ordinal);
+
+    [Fact]
+    public void A_long_list_of_seeds_is_refused_with_the_number_of_runs() =>
+        Assert.Contains("200,000 runs, more than 100",
+            Assert.Single(Read($"seeds: [{string.Join(", ", Enumerable.Range(0, 200_000))}]").Errors).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void Runs_of_a_long_scenario_are_refused_before_they_fill_the_memory()
+    {
+        string rates = string.Join(", ", Enumerable.Repeat("1.25", 20_000));
+
+        SweepReading reading = SweepReader.ReadText("schema: aurigraph.sim/sweep/1\nname: test\nscenario: quickstart\nseeds: 1..20000\n"
+            + $"vary: [{{ workload.arrival: {{ rates: [{rates}] }} }}]", "sweep.yaml", SweepReader.RunsMax);
+
+        Assert.Contains("more than 2,000,000,000 characters", Assert.Single(reading.Errors).Message, StringComparison.Ordinal);
+    }
+
     private static SweepReading Read(string text) =>
         SweepReader.ReadText($"schema: aurigraph.sim/sweep/1\nname: test\nscenario: quickstart\n{text}", "sweep.yaml", 100);
 
