@@ -17,4 +17,8 @@ public static class DurationReader
         duration = error is null ? new Duration((long)nanoseconds) : Duration.Zero;
         return error;
     }
+
+    /// <summary>Reads a duration in a table, which may have any usual spelling of a unit.</summary>
+    /// <returns>Null on success, otherwise the error.</returns>
+    public static string? ReadCell(string text, out Duration duration) => Read(Unit.Time.Respelled(text), out duration);
 }

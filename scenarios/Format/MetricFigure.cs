@@ -10,8 +10,9 @@ internal static class MetricFigure
     /// <param name="unit">Unit of the metric.</param>
     /// <param name="text">For example <c>120ms</c>, <c>1M/s</c>, <c>19MB</c>, <c>142</c>.</param>
     /// <param name="figure">The value in the unit of the summary; 0 on errors.</param>
+    /// <param name="isOfTable">Whether other usual spellings of the unit are valid, as they are in tables.</param>
     /// <returns>Null on success, otherwise the error.</returns>
-    public static string? Read(MetricUnit unit, string text, out double figure)
+    public static string? Read(MetricUnit unit, string text, out double figure, bool isOfTable = false)
     {
         (Unit kind, decimal divisor) = unit switch
         {
@@ -22,7 +23,7 @@ internal static class MetricFigure
             MetricUnit.Ratio => (Unit.Ratio, 1m),
             _ => (Unit.LooseCount, 1m),
         };
-        string? error = kind.Parse(text, out decimal value);
+        string? error = kind.Parse(isOfTable ? kind.Respelled(text) : text, out decimal value);
         figure = error is null ? Unit.Nearest(value / divisor) : 0;
         return error;
     }

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Experiment;
+using Aurigraph.Scenarios.Tables;
 
 namespace Aurigraph.Scenarios;
 
@@ -15,6 +16,9 @@ public sealed record ScenarioReading
 
     /// <summary>Warnings about settings that are valid but probably unwise; empty if there are errors.</summary>
     public required IReadOnlyList<ScenarioWarning> Warnings { get; init; }
+
+    /// <summary>What was read from each table that the scenario names; empty if there are errors.</summary>
+    public IReadOnlyList<TableReading> Tables { get; init; } = [];
 
     /// <summary>The scenario with all keys and parts written out. It reads as the same experiment without the catalog or other files.
     /// Empty if there are errors.</summary>

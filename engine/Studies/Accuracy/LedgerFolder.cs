@@ -19,7 +19,7 @@ public sealed class LedgerFolder(string path)
     private const string FailuresName = "failures.txt";
 
     /// <summary>Whether it has rows.</summary>
-    public bool HasRows => File.Exists(Path.Combine(path, LiveTableFile.Name));
+    public bool HasRows => File.Exists(Path.Combine(path, LedgerTables.LiveFile));
 
     /// <summary>Creates the folder with its cost table.</summary>
     public void Begin(string costs)
@@ -41,7 +41,7 @@ public sealed class LedgerFolder(string path)
     /// <param name="rows">All rows so far; at least one.</param>
     public void Save(IReadOnlyList<MeasuredRow> rows)
     {
-        AtomicFile.Replace(Path.Combine(path, LiveTableFile.Name), LedgerTables.Live(rows));
+        AtomicFile.Replace(Path.Combine(path, LedgerTables.LiveFile), LedgerTables.Live(rows));
         AtomicFile.Replace(Path.Combine(path, ErrorLedgerFile.Name), ErrorLedgerFile.Text(Summary()));
     }
 

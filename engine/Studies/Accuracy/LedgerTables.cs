@@ -8,6 +8,12 @@ namespace Aurigraph.Studies.Accuracy;
 /// <summary>Writes the tables of a ledger, in the form that <see cref="MeasurementReader"/> reads.</summary>
 public static class LedgerTables
 {
+    /// <summary>Name of the table of live runs.</summary>
+    public const string LiveName = "live";
+
+    /// <summary>Name of its file.</summary>
+    public const string LiveFile = LiveName + ".csv";
+
     /// <summary>The table of live runs.</summary>
     public static string Live(IEnumerable<MeasuredRow> rows) => Csv.Text(
         ["row", "scenario", "metric", "projected", "measured", "repeated", "unit", "use", "source", "note"],

@@ -131,7 +131,7 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         bool saysNothing = metric == LedgerMetric.Throughput && IsCarried(measured);
         return new MeasuredRow
         {
-            Table = LiveTableFile.Table,
+            Table = LedgerTables.LiveName,
             Id = $"{design.Name}-{metric.Key}",
             Scenario = $"{design.Name}.yaml",
             Set = [],

@@ -19,7 +19,10 @@ internal static class ValidateCommand
         Option<string[]> set = CommonArguments.Set();
         Option<ulong?> seed = CommonArguments.Seed();
         Option<bool> json = CommonArguments.Json("Prints the errors and warnings as JSON.");
-        var command = new Command("validate", "Checks scenarios without running them.") { files, set, seed, json };
+        var command = new Command("validate", "Checks scenarios without running them, and shows what their tables hold.")
+        {
+            files, set, seed, json,
+        };
         command.SetAction(parsed =>
         {
             IReadOnlyList<string> overrides = CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed));
@@ -42,6 +45,7 @@ internal static class ValidateCommand
             Console.Out.WriteLine($"{file}: valid; {scenario.Experiment.Name}, " +
                 $"{Counted.Of(scenario.Experiment.Deployment.AllNodes.Count(), "node")} in " +
                 Counted.Of(scenario.Experiment.Deployment.Containers.Count, "container"));
+            Terminal.Print(scenario.Reading.Tables.Select(table => $"  read {table}"));
             Terminal.Print(Warnings(scenario.Reading).Select(w => $"  warning {w.Code}: {w.Text}"));
         }
         return exit;
@@ -60,6 +64,11 @@ internal static class ValidateCommand
             ["errors"] = new JsonArray([.. reading.Errors.Select(e => new JsonObject
             {
                 ["file"] = e.File, ["line"] = e.Line, ["column"] = e.Column, ["key"] = e.Path, ["message"] = e.Message,
+            })]),
+            ["tables"] = new JsonArray([.. reading.Tables.Select(t => new JsonObject
+            {
+                ["file"] = t.File, ["column"] = t.Column, ["rows"] = t.Rows, ["readAs"] = t.ReadAs, ["min"] = t.Min, ["max"] = t.Max,
+                ["unit"] = t.Unit,
             })]),
             ["warnings"] = new JsonArray([.. Warnings(reading).Select(w => new JsonObject { ["code"] = w.Code, ["text"] = w.Text })]),
         })])));

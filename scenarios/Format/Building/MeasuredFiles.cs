@@ -1,6 +1,8 @@
-using Aurigraph.NetworkModels;
 using Aurigraph.Scenarios.Keys;
+using Aurigraph.Scenarios.Latencies;
 using Aurigraph.Scenarios.Shapes;
+using Aurigraph.Scenarios.Tables;
+using Aurigraph.Scenarios.Traces;
 using Aurigraph.Scenarios.Yaml;
 using Aurigraph.Units;
 
@@ -9,23 +11,32 @@ namespace Aurigraph.Scenarios.Building;
 /// <summary>Replaces references to files with measurements by their content, so that a resolved scenario is self-contained.</summary>
 internal static class MeasuredFiles
 {
+    /// <summary>The rates of a trace, one per second; null on errors.</summary>
+    public static IReadOnlyList<double>? ReadTrace(KeyValues group, ReadContext context)
+    {
+        TableSource source = SourceOf(group, WorkloadKeys.Trace, TableKeys.LoadColumn, context);
+        LoadTrace? trace = Read(group, WorkloadKeys.Trace, context, text => LoadTrace.Read(text, source,
+            group.TryGet(TableKeys.Values, out LoadValues values) ? values : null,
+            group.TryGet(TableKeys.IsDayFirst, out bool isDayFirst) ? isDayFirst : null));
+        if (trace is not null)
+            context.Tables.Add(trace.Reading);
+        return trace?.Rates;
+    }
+
     /// <summary>Replaces the file of an empirical distribution by its samples.</summary>
     public static void ReadSamples(KeyValues distribution, ReadContext context)
     {
         Key key = LatencyKeys.File;
-        if (Read(distribution, key, context, SampleFile.Read) is not { } latency)
+        LatencySource source = LatenciesOf(distribution, key, context);
+        if (Read(distribution, key, context, text => LatencySamples.Read(text, source)) is not { } read)
             return;
+        context.Tables.Add(read.Reading);
         var reference = (ScalarNode)distribution.At(key);
-        if (latency.Samples.Count > LatencyKeys.MaxSamples)
-        {
-            context.Errors.Add(reference, distribution.PathOf(key),
-                $"the file has {latency.Samples.Count} samples; at most {LatencyKeys.MaxSamples} are allowed: keep every n-th");
-            return;
-        }
-        distribution.Remove(key);
+        string path = distribution.PathOf(key);
+        foreach (Key used in TableKeys.OfLatencies.Append(key))
+            distribution.Remove(used);
         distribution.Set(LatencyKeys.Samples,
-            (IReadOnlyList<ListItem<Duration>>)[.. latency.Samples.Select(s => new ListItem<Duration>(s, reference,
-            distribution.PathOf(key)))], reference);
+            (IReadOnlyList<ListItem<Duration>>)[.. read.Samples.Select(s => new ListItem<Duration>(s, reference, path))], reference);
     }
 
     /// <summary>The links in the latency matrix of a network, one per direction. Loss and bandwidth come from the default link.</summary>
@@ -33,16 +44,16 @@ internal static class MeasuredFiles
     {
         KeyValues values = matrix.Group ?? network;
         Key key = matrix.Group is null ? NetworkKeys.LatencyMatrix : NetworkKeys.LatencyFile;
-        bool? areRoundTrips = values.TryGet(NetworkKeys.AreRoundTrips, out bool stated) ? stated : null;
         string path = values.PathOf(key);
         var reference = (ScalarNode)values.At(key);
-        LinkModel pattern = new(new ConstantLatency(Duration.Zero), 0, Bandwidth.Unlimited);
-        if (Read(values, key, context, text => LatencyFile.Read(text, pattern, areRoundTrips)) is not { } measured)
+        LatencySource source = matrix.Group is null
+            ? new LatencySource(new TableSource(reference.Text, $"{path}: {{ file: {reference.Text} }}", context.Warnings))
+            : LatenciesOf(values, key, context);
+        if (Read(values, key, context, text => MeasuredLatencies.Read(text, source)) is not { } measured)
             return [];
-        if (areRoundTrips is null)
-            Advise(reference.Text, measured.RoundTrips, context);
+        context.Tables.Add(measured.Reading with { IsBetweenRegions = true });
         List<ListItem<KeyValues>> links = [];
-        foreach (LinkRule rule in measured.Rules)
+        foreach (MeasuredLink rule in measured.Links)
         {
             foreach (string place in new[] { rule.From, rule.To }.Where(p => !TextShape.IsName(p)))
                 context.Errors.Add(reference, path, $"`{ScalarNode.Shorten(place)}` in the file is not {TextShape.Region.Expected}");
@@ -50,22 +61,22 @@ internal static class MeasuredFiles
             link.Set(NetworkKeys.From, rule.From, reference);
             link.Set(NetworkKeys.To, rule.To, reference);
             link.Set(NetworkKeys.OneWay, true, null);
-            link.Set(NetworkKeys.Latency, new Either<Duration>(((ConstantLatency)rule.Link.Latency).Value, null), reference);
+            link.Set(NetworkKeys.Latency, new Either<Duration>(rule.Latency, null), reference);
             links.Add(new ListItem<KeyValues>(link, reference, path));
         }
         return links;
     }
 
-    private static void Advise(string file, RoundTripNotice notice, ReadContext context)
-    {
-        string stated = $"`latencyMatrix: {{ file: {file}, roundTrip: true }}`";
-        context.Warnings.When(notice == RoundTripNotice.Stated, "network.round-trips-halved",
-            $"According to its header, {file} has round trips, so each direction gets half. Confirm it with {stated}, " +
-            "or write `false` if the latencies are one-way.");
-        context.Warnings.When(notice == RoundTripNotice.PingReport, "network.round-trips-likely",
-            $"{file} has the columns of a ping report, which measures round trips, but its latencies are used as one-way. " +
-            $"Write {stated} to halve them, or `false` if they are one-way.");
-    }
+    private static TableSource SourceOf(KeyValues group, Key file, Key<string> column, ReadContext context) =>
+        new(((ScalarNode)group.At(file)).Text, group.Path, context.Warnings)
+        {
+            Column = group.GetOr(column, null),
+            DecimalMark = group.TryGet(TableKeys.DecimalMark, out char mark) ? mark : null,
+        };
+
+    private static LatencySource LatenciesOf(KeyValues group, Key file, ReadContext context) =>
+        new(SourceOf(group, file, TableKeys.LatencyColumn, context), group.GetOr(TableKeys.LatencyUnit, null),
+            group.TryGet(TableKeys.AreRoundTrips, out bool areRoundTrips) ? areRoundTrips : null);
 
     /// <summary>Reads and parses a file. Returns null on errors, which are added with their place in the file.</summary>
     private static T? Read<T>(KeyValues values, Key key, ReadContext context, Func<string, T> parse)
@@ -77,9 +88,9 @@ internal static class MeasuredFiles
         {
             return parse(text);
         }
-        catch (NetworkModelException e)
+        catch (TableException e)
         {
-            foreach (TextError error in e.Errors)
+            foreach (TableError error in e.Errors)
                 context.Errors.Add(file!, error.Line, error.Column, values.PathOf(key), error.Message);
             return null;
         }

@@ -46,7 +46,7 @@ internal static class WorkloadBuilder
             || !VariantShape.Is(group, WorkloadKeys.TraceForm))
             return;
         var reference = (ScalarNode)group.At(WorkloadKeys.Trace);
-        if (TraceFile.Read(group, context) is not { } rates)
+        if (MeasuredFiles.ReadTrace(group, context) is not { } rates)
             return;
         KeyValues read = new(WorkloadKeys.RatesForm, group.Node, group.Path);
         string path = read.PathOf(WorkloadKeys.Rates);

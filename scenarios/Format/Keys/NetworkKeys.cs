@@ -56,10 +56,9 @@ internal static class NetworkKeys
         "Link between any two places that `links` does not cover.") { Default = "{}" };
     public static readonly Key<KeyValues> Local = new("local", LocalLink, "Traffic within a container.") { Default = "{}" };
     public static readonly Key<string> LatencyFile = new("file", TextShape.File, "The CSV file.") { IsRequired = true };
-    public static readonly Key<bool> AreRoundTrips = new("roundTrip", new SwitchShape(),
-        "Whether the latencies are round trips. Each direction then takes half.") { DefaultNote = "whether the file's header says so" };
     public static readonly Key<Either<string>> LatencyMatrix = new("latencyMatrix",
-        new EitherShape<string>(TextShape.File, new GroupShape("a latency matrix", LatencyFile, AreRoundTrips) { Flow = true }),
+        new EitherShape<string>(TextShape.File,
+            new GroupShape("a latency matrix", [LatencyFile, .. TableKeys.OfLatencies]) { Flow = true }),
         "CSV file with measured latencies between regions: a matrix whose first row and first column name the regions, or a list with " +
         "the header `from,to,ms`. Latencies are one-way and in milliseconds, unless the header says otherwise. " +
         "`links` take precedence over it.");

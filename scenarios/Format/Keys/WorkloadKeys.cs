@@ -32,14 +32,11 @@ internal static class WorkloadKeys
     public static readonly GroupShape BurstForm = new("an arrival process", Burst) { Flow = true };
 
     public static readonly Key<string> Trace = new("trace", TextShape.File,
-        "CSV file with the shape of the load, such as the header `second,rate` and then one line for each second from 0. Other files " +
-        "have a column of times and one of counts or rates, at equal intervals of any length. The file must cover the load; the rest " +
-        "of it is ignored. The load in a second is the rate of the stage, times that second's rate in the file divided by the mean rate. " +
-        "Gaps between transactions are exponential.") { IsRequired = true };
-    public static readonly Key<string> Column = new("column", TextShape.Words,
-        "Column of the file that has the load.") { DefaultNote = "the first after the time that is named like `total`, `requests`, " +
-        "`count`, `rate` or `tps`" };
-    public static readonly GroupShape TraceForm = new("an arrival process", Trace, Column) { Flow = true };
+        "CSV file with the shape of the load: a column of times, and one of counts, rates or a counter. The file must cover the load; " +
+        "the rest of it is ignored. The load in a second is the rate of the stage, times that second's rate in the file divided by the " +
+        "mean rate. Gaps between transactions are exponential.") { IsRequired = true };
+    public static readonly GroupShape TraceForm = new("an arrival process",
+        Trace, TableKeys.LoadColumn, TableKeys.Values, TableKeys.IsDayFirst, TableKeys.DecimalMark) { Flow = true };
 
     public static readonly Key<IReadOnlyList<ListItem<double>>> Rates = new("rates",
         new ListShape<double>(Quantities.Relative, 1, MaxTraceSeconds),

@@ -1,4 +1,5 @@
 using Aurigraph.Scenarios.Advice;
+using Aurigraph.Scenarios.Tables;
 using Aurigraph.Scenarios.Uncertainty;
 using Aurigraph.Scenarios.Yaml;
 
@@ -14,6 +15,9 @@ internal sealed record ReadContext(ScenarioErrors Errors, PartFiles Parts)
 
     /// <summary>Receives the warnings about the text itself.</summary>
     public WarningList Warnings { get; init; } = new();
+
+    /// <summary>Receives what was read from each table.</summary>
+    public List<TableReading> Tables { get; } = [];
 
     /// <summary>Receives the path and the value of each override that a user wrote, in the order in which they are applied.</summary>
     public List<(string Path, SourceNode Value)> Overrides { get; } = [];

@@ -176,13 +176,15 @@ internal sealed class Unit
             return $"`{shown}` has no unit; {Expected} was expected (units: {units})";
         if (suffix.Length > 1 && suffix[0] == ' ' && Factor(suffix.Trim()) is not null)
             return $"`{shown}` has a space before its unit; write `{number}{suffix.Trim()}`";
+        if (Spelled(suffix) is { } spelled)
+            return $"`{ScalarNode(suffix.Trim())}` in `{shown}` is not a unit of {Noun}; the units are {units}; did you mean `{number}{spelled}`?";
         if (suffix.Length > 1 && suffix[0] is 'e' or 'E' && suffix[1..].TrimStart('+', '-') is [>= '0' and <= '9', ..])
             return $"`{shown}` has an exponent; write the number out, as in `{Example}`";
         if (_units is [{ Suffix: "" }])
             return $"`{shown}` is not {Noun}; {Expected} was expected";
         foreach (Unit other in Kinds)
         {
-            if (other.Noun != Noun && other.Factor(suffix) is not null)
+            if (other.Noun != Noun && (other.Factor(suffix) is not null || (suffix.Length > 3 && other.Spelled(suffix) is not null)))
                 return $"`{shown}` is {other.Noun}; {Expected} was expected{Converted(other, text)}";
         }
         string? near = Near(suffix.Trim());
@@ -190,28 +192,26 @@ internal sealed class Unit
         return $"`{ScalarNode(suffix)}` in `{shown}` is not a unit of {Noun}; the units are {units}{hint}";
     }
 
-    /// <summary>The unit that was probably meant: in another case, spelled out, or abbreviated.</summary>
+    /// <summary>A value with its unit as this grammar has it, if the text has another usual spelling of that unit.</summary>
+    public string Respelled(string text) =>
+        NumberLength(text) is > 0 and var length && Spelled(text[length..]) is { } unit ? text[..length] + unit : text;
+
+    /// <summary>The unit that a suffix certainly means; null if there is none.</summary>
+    private string? Spelled(string suffix) => Factor(suffix.Trim()) is not null ? suffix.Trim()
+        : UnitSpelling.Of(suffix) is { } unit && Factor(unit) is not null ? unit : null;
+
+    /// <summary>The unit that was probably meant: in another case, or abbreviated.</summary>
     private string? Near(string suffix)
     {
         string[] suffixes = [.. _units.Select(u => u.Suffix).Where(s => s.Length > 0)];
-        string meant = suffix.ToLowerInvariant() switch
-        {
-            "sec" or "secs" or "second" or "seconds" => "s",
-            "msec" or "msecs" or "millis" => "ms",
-            "usec" or "usecs" or "\u00b5s" or "\u03bcs" => "us",
-            "min" or "mins" or "minute" or "minutes" => "m",
-            "hr" or "hrs" or "hour" or "hours" => "h",
-            "tps" or "tx/s" => "/s",
-            _ => suffix,
-        };
-        return suffixes.FirstOrDefault(s => s.Equals(meant, StringComparison.OrdinalIgnoreCase))
-            ?? (meant.Length == 0 ? null : suffixes.FirstOrDefault(s => s.StartsWith(meant, StringComparison.OrdinalIgnoreCase)));
+        return suffixes.FirstOrDefault(s => s.Equals(suffix, StringComparison.OrdinalIgnoreCase))
+            ?? (suffix.Length == 0 ? null : suffixes.FirstOrDefault(s => s.StartsWith(suffix, StringComparison.OrdinalIgnoreCase)));
     }
 
     /// <summary>Converts a disk bandwidth to a network bandwidth, or the reverse, for the message.</summary>
     private string Converted(Unit other, string text)
     {
-        if (other.Parse(text, out decimal value) is not null)
+        if (other.Parse(other.Respelled(text), out decimal value) is not null)
             return "";
         if (this == NetworkBandwidth && other == DiskBandwidth)
             return $"; `{text}` is `{Format(value * 8)}`";

@@ -19,6 +19,9 @@ internal static class MeasurementColumns
     /// <summary>Required columns.</summary>
     public static readonly IReadOnlyList<string> Required = [Row, Scenario, Metric, Measured, Unit, Use, Source];
 
+    /// <summary>Columns with numbers.</summary>
+    public static readonly IReadOnlyList<string> Numbers = [Measured, Projected, Repeated, ReadingError];
+
     /// <summary>All columns, in their usual order.</summary>
     public static readonly IReadOnlyList<string> All =
         [Row, Scenario, Set, Metric, Measured, Unit, Use, ReadingError, Source, Note, Projected, Repeated];

@@ -15,8 +15,8 @@ public static class MeasurementReader
         if (!Directory.Exists(folder))
             return Failed(folder, "there is no such folder; name one with tables of measurements, " +
                 $"which are `*.csv` files with the columns {NearestName.List(MeasurementColumns.Required)}");
-        string[] files = [.. Directory.EnumerateFiles(folder, "*.csv").Where(f => Path.GetFileName(f) != ErrorRecordFile.Name)
-            .Order(StringComparer.Ordinal)];
+        string[] files = [.. Directory.EnumerateFiles(folder, "*.csv", new EnumerationOptions { MatchCasing = MatchCasing.CaseInsensitive })
+            .Where(f => Path.GetFileName(f) != ErrorRecordFile.Name).Order(StringComparer.Ordinal)];
         if (files.Length == 0)
             return Failed(folder,
                 $"the folder has no tables; add a `*.csv` file with the columns {NearestName.List(MeasurementColumns.Required)}");

@@ -1,96 +1,87 @@
-using System.Globalization;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement.Accuracy;
+using Aurigraph.Scenarios.Tables;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Validation;
 
-/// <summary>Reads one table of measurements. The first line names the columns.</summary>
+/// <summary>Reads one table of measurements. Its header names the columns.</summary>
 internal sealed class MeasurementTableReader
 {
+    private const int RowsMax = 100_000;
+
     private static readonly IReadOnlyList<(string Word, RowUse Use)> Uses = [("fitted", RowUse.Fitted), ("held-out", RowUse.HeldOut),
         ("compared", RowUse.Compared)];
 
-    private static readonly IReadOnlyList<(string Sign, string Name)> Separators = [(";", "semicolons"), ("\t", "tabs"), ("|", "bars")];
-
     private readonly string _file;
-    private readonly IReadOnlyList<MeasurementCell> _head;
+    private readonly Table _table;
+    private readonly Dictionary<string, int> _columns;
+    private readonly NumberForm _numbers;
     private readonly List<ScenarioError> _errors;
     private readonly HashSet<string> _ids = new(StringComparer.Ordinal);
 
-    private MeasurementTableReader(string file, IReadOnlyList<MeasurementCell> head, List<ScenarioError> errors) =>
-        (_file, _head, _errors) = (file, head, errors);
+    private MeasurementTableReader(string file, Table table, List<ScenarioError> errors)
+    {
+        (_file, _table, _errors) = (file, table, errors);
+        _columns = MeasurementColumns.All.ToDictionary(name => name, table.IndexOf, StringComparer.Ordinal);
+        _numbers = NumberForm.OfMixed(table, MeasurementColumns.Numbers.SelectMany(name => table.Column(Index(name))));
+    }
 
     /// <summary>Reads the rows. Rows with errors are left out.</summary>
     public static IReadOnlyList<MeasurementRow> Read(string file, string text, List<ScenarioError> errors)
     {
-        List<IReadOnlyList<MeasurementCell>> lines = [.. MeasurementCell.Rows(text)];
-        if (lines.Count < 2)
+        try
         {
-            errors.Add(new ScenarioError(file, 1, 1, "",
-                "the table has no rows; write a first line with the names of the columns " +
-                $"({NearestName.List(MeasurementColumns.Required)}) and a line for each measurement"));
+            var table = Table.Read(text, MeasurementColumns.All);
+            if (table.Rows.Count is 0 or > RowsMax)
+                throw new TableException(table.Start.Error(table.Rows.Count > 0
+                    ? $"the table has {table.Rows.Count} rows; at most {RowsMax} are allowed: split it"
+                    : "the table has no rows; write a first line with the names of the columns " +
+                        $"({NearestName.List(MeasurementColumns.Required)}) and a line for each measurement"));
+            var reader = new MeasurementTableReader(file, table, errors);
+            int errorsMax = errors.Count + ScenarioErrors.Limit;
+            return reader.HeadIsSound() ? [.. table.Rows.TakeWhile(_ => errors.Count < errorsMax).Select(reader.Row).OfType<MeasurementRow>()] : [];
+        }
+        catch (TableException problem)
+        {
+            errors.AddRange(problem.Errors.Select(e => new ScenarioError(file, e.Line, e.Column, "", e.Message)));
             return [];
         }
-        var reader = new MeasurementTableReader(file, lines[0], errors);
-        if (!reader.HeadIsSound())
-            return [];
-        return [.. lines.Skip(1).Select(reader.Row).OfType<MeasurementRow>()];
     }
 
+    /// <summary>Other columns are the user's own, unless they look like a misspelt one that is missing.</summary>
     private bool HeadIsSound()
     {
         int before = _errors.Count;
-        if (_head is [{ Text: var line } only]
-            && Separators.FirstOrDefault(s => line.Contains(s.Sign, StringComparison.Ordinal)) is { Name: { } separator })
+        List<string> missing = [.. MeasurementColumns.All.Where(name => Index(name) < 0)];
+        foreach ((int index, Cell cell) in _table.Header!.Cells.Index().Where(c => c.Item.Text.Length > 0 && !_columns.ContainsValue(c.Index)))
         {
-            Add(only, "", $"the columns are separated by {separator}; use commas, and quote cells that contain one");
-            return false;
-        }
-        HashSet<string> seen = new(StringComparer.Ordinal);
-        List<string> hints = [];
-        foreach (MeasurementCell cell in _head)
-        {
-            if (cell.Error is not null)
-            {
-                Add(cell, "", cell.Error);
-                return false;
-            }
-            if (cell.Text.Length == 0)
-                Add(cell, "", "the column has no name; name it or remove its comma");
-            else if (!MeasurementColumns.All.Contains(cell.Text))
-            {
-                hints.Add(NearestName.Hint(cell.Text, MeasurementColumns.All));
-                Add(cell, cell.Text, $"`{Yaml.ScalarNode.Shorten(cell.Text)}` is not a column of measurements{hints[^1]} (columns: " +
-                    $"{NearestName.List(MeasurementColumns.All)})");
-            }
-            else if (!seen.Add(cell.Text))
+            string hint = NearestName.Hint(cell.Text, missing);
+            if (MeasurementColumns.All.Any(name => TableHead.IsSame(name, cell.Text)))
                 Add(cell, cell.Text, "the column appears twice; remove one of them");
+            else if (missing.RemoveAll(name => hint.Contains($"`{name}`", StringComparison.Ordinal)) > 0)
+                Add(cell, _table.NameOf(index),
+                    $"{cell.Shown} is not a column of measurements{hint} (columns: {NearestName.List(MeasurementColumns.All)})");
         }
-        // Do not report a misspelt column a second time as missing.
-        foreach (string missing in MeasurementColumns.Required.Where(c => !seen.Contains(c)
-            && !hints.Exists(h => h.Contains($"`{c}`", StringComparison.Ordinal))))
-            Add(_head[0], missing, $"the column `{missing}` is missing; name it in the first line and fill it in each row");
+        foreach (string name in missing.Intersect(MeasurementColumns.Required))
+            Add(_table.Start, name, $"the column `{name}` is missing; name it in the first line and fill it in each row");
+        if (_numbers.Doubt is { } doubt)
+            Add(doubt, "", $"{_numbers.Readings}; write it without a thousands separator, or with more or fewer than three decimals");
         return _errors.Count == before;
     }
 
-    private MeasurementRow? Row(IReadOnlyList<MeasurementCell> cells)
+    private MeasurementRow? Row(Row cells)
     {
         int before = _errors.Count;
-        if (cells.FirstOrDefault(c => c.Error is not null) is { Error: { } quotes } wrong)
+        if (cells.Cells.Count <= MeasurementColumns.Required.Max(Index))
         {
-            Add(wrong, "", quotes);
+            Add(cells[0], "", $"the row has {Counted.Of(cells.Cells.Count, "cell")} and the first line names " +
+                $"{Counted.Of(_table.Width, "column")}; write a separator for each empty cell");
             return null;
         }
-        if (cells.Count != _head.Count)
-        {
-            Add(cells[0], "", $"the row has {Counted.Of(cells.Count, "cell")} and the first line names " +
-                $"{Counted.Of(_head.Count, "column")}; quote a cell that holds commas");
-            return null;
-        }
-        MeasurementCell Cell(string column) => cells[Index(column)];
-        string Optional(string column) => Index(column) < 0 ? "" : Cell(column).Text;
-        MeasurementCell id = Cell(MeasurementColumns.Row), scenario = Cell(MeasurementColumns.Scenario),
+        Cell Cell(string column) => cells[Index(column)];
+        string Optional(string column) => Cell(column).Text;
+        Cell id = Cell(MeasurementColumns.Row), scenario = Cell(MeasurementColumns.Scenario),
             source = Cell(MeasurementColumns.Source);
         CheckNames(id, scenario, source);
         RowUse use = Use(Cell(MeasurementColumns.Use));
@@ -125,7 +116,7 @@ internal sealed class MeasurementTableReader
         return new MeasurementRow(row, _file, id.Line, scenario.Column, set);
     }
 
-    private void CheckNames(MeasurementCell id, MeasurementCell scenario, MeasurementCell source)
+    private void CheckNames(Cell id, Cell scenario, Cell source)
     {
         if (id.Text.Length == 0)
             Add(id, MeasurementColumns.Row, "the row has no name; give it a unique one, such as `three-servers`");
@@ -139,21 +130,13 @@ internal sealed class MeasurementTableReader
             Add(source, MeasurementColumns.Source, "the row has no source; state where the measurement was published");
     }
 
-    private int Index(string column)
-    {
-        for (int i = 0; i < _head.Count; i++)
-        {
-            if (_head[i].Text == column)
-                return i;
-        }
-        return -1;
-    }
+    private int Index(string column) => _columns[column];
 
-    private RowUse Use(MeasurementCell cell)
+    private RowUse Use(Cell cell)
     {
         foreach ((string word, RowUse use) in Uses)
         {
-            if (word == cell.Text)
+            if (TableHead.IsSame(word, cell.Text))
                 return use;
         }
         Add(cell, MeasurementColumns.Use, $"`{Yaml.ScalarNode.Shorten(cell.Text)}` was found where one of " +
@@ -161,11 +144,11 @@ internal sealed class MeasurementTableReader
         return default;
     }
 
-    private double? Share(MeasurementCell cell)
+    private double? Share(Cell cell)
     {
         if (cell.Text.Length == 0)
             return null;
-        if (MetricFigure.Read(MetricUnit.Ratio, cell.Text, out double share) is { } error)
+        if (MetricFigure.Read(MetricUnit.Ratio, _numbers.Plain(cell), out double share) is { } error)
             Add(cell, MeasurementColumns.ReadingError, $"{error}; write the relative error of the reading, such as `0.5%`");
         else if (share >= 1)
             Add(cell, MeasurementColumns.ReadingError,
@@ -173,7 +156,7 @@ internal sealed class MeasurementTableReader
         return share;
     }
 
-    private (double Measured, MetricUnit Unit) Figure(MeasurementCell metric, MeasurementCell measured, MeasurementCell unit,
+    private (double Measured, MetricUnit Unit) Figure(Cell metric, Cell measured, Cell unit,
         bool isOfElections, string column = MeasurementColumns.Measured)
     {
         if (MeasurementUnits.Of(metric.Text, isOfElections, out string? unknown) is not { } kind)
@@ -181,16 +164,14 @@ internal sealed class MeasurementTableReader
             Add(metric, MeasurementColumns.Metric, unknown!);
             return default;
         }
-        bool isNumber = double.TryParse(measured.Text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double plain)
-            && double.IsFinite(plain);
-        if (!isNumber || plain <= 0)
+        if (!_numbers.TryRead(measured, out double plain, out string own) || plain <= 0 || (own.Length > 0 && own != unit.Text))
         {
             Add(measured, column,
                 $"`{Yaml.ScalarNode.Shorten(measured.Text)}` was found where a plain number above 0 was expected, " +
                 $"such as `583` or `1.6`; write the unit in the column `{MeasurementColumns.Unit}`");
             return default;
         }
-        if (MeasurementUnits.Read(kind, measured.Text, unit.Text, out double value) is { } error)
+        if (MeasurementUnits.Read(kind, _numbers.Plain(measured)[..^own.Length], unit.Text, out double value) is { } error)
         {
             Add(unit, MeasurementColumns.Unit, $"`{Yaml.ScalarNode.Shorten(unit.Text)}` does not fit `{metric.Text}`: {error}");
             return default;
@@ -198,6 +179,6 @@ internal sealed class MeasurementTableReader
         return (value, kind);
     }
 
-    private void Add(MeasurementCell cell, string column, string message) =>
+    private void Add(Cell cell, string column, string message) =>
         _errors.Add(new ScenarioError(_file, cell.Line, cell.Column, column, message));
 }

@@ -36,9 +36,9 @@ internal static class MeasurementUnits
     /// <returns>Null on success, otherwise the error.</returns>
     public static string? Read(MetricUnit kind, string number, string unit, out double value)
     {
-        bool isBare = kind is MetricUnit.Count || (kind is MetricUnit.Ratio && unit == "ratio");
-        string? error = MetricFigure.Read(kind, isBare ? number : number + unit, out value);
-        if (error is null && isBare && unit is not ("count" or "ratio" or ""))
+        bool isBare = kind is MetricUnit.Count || (kind is MetricUnit.Ratio && unit.Equals("ratio", StringComparison.OrdinalIgnoreCase));
+        string? error = MetricFigure.Read(kind, isBare ? number : number + unit, out value, isOfTable: true);
+        if (error is null && isBare && unit.ToLowerInvariant() is not ("count" or "ratio" or ""))
             error = kind == MetricUnit.Count ? "a count was expected; write `count`" : "a ratio was expected; write `ratio` or `%`";
         if (error is null && kind == MetricUnit.Rate && unit.Length == 0)
             error = "a rate was expected; write `/s`";

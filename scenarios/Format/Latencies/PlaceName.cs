@@ -1,9 +1,9 @@
 using System.Text;
 
-namespace Aurigraph.NetworkModels;
+namespace Aurigraph.Scenarios.Latencies;
 
 /// <summary>Brings the names of places in measured files to the form of regions in scenarios.</summary>
-public static class PlaceName
+internal static class PlaceName
 {
     private const string Accented = "àáâãäåāăąçćčďèéêëēęěğìíîïīłñńňòóôõöøōřśšşťùúûüūůýÿźžż";
     private const string Plain = "aaaaaaaaacccdeeeeeeegiiiiilnnnooooooorssstuuuuuuyyzzz";

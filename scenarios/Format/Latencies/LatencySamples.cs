@@ -1,0 +1,37 @@
+using Aurigraph.Scenarios.Keys;
+using Aurigraph.Scenarios.Tables;
+using Aurigraph.Units;
+
+namespace Aurigraph.Scenarios.Latencies;
+
+/// <summary>Samples of one latency, from a column of a table.</summary>
+/// <param name="Samples">The one-way latencies, shortest first.</param>
+/// <param name="Reading">What was read.</param>
+internal sealed record LatencySamples(IReadOnlyList<Duration> Samples, TableReading Reading)
+{
+    /// <summary>Reads a table.</summary>
+    /// <exception cref="TableException">A cell is no latency, or there are no samples or too many.</exception>
+    public static LatencySamples Read(string text, LatencySource stated)
+    {
+        var table = Table.Read(text, mayBeOneColumn: true, stated.Source.DecimalMark);
+        TableError none = table.Start.Error("there is no sample; write one latency in milliseconds per line");
+        if (table.Rows.Count == 0)
+            throw new TableException(none);
+        if (table.Rows.Count > LatencyKeys.MaxSamples)
+            throw new TableException(table.Rows[LatencyKeys.MaxSamples][0].Error(
+                $"the file has {table.Rows.Count} samples; at most {LatencyKeys.MaxSamples} are allowed: keep every n-th"));
+        int column = table.Width == 1 ? stated.Source.StatedColumn(table) ?? 0
+            : LatencyColumn.Find(table, stated.Source, [.. Enumerable.Range(0, table.Width)]);
+        var scale = new LatencyScale(table, stated, column, table.Column(column));
+        int unit = table.Width == 1 ? -1 : table.IndexOf("unit");
+        Duration[] samples =
+            [.. table.Rows.Where(row => !row[column].IsMissing).Select(row => scale.Read(row[column], row[unit].Text)).OfType<Duration>()];
+        TableReading reading = scale.Finish(table, table.NameOf(column), []);
+        if (samples.Length == 0)
+            throw new TableException(none);
+        stated.Source.Warnings.When(samples.Length < table.Rows.Count, "network.samples-missing",
+            $"{stated.Source.Name} has no latency in {Counted.Of(table.Rows.Count - samples.Length, "row")}, which the samples leave out. "
+            + "If they are lost packets, state them as `loss`.");
+        return new LatencySamples([.. samples.OrderBy(sample => sample.Nanoseconds)], reading);
+    }
+}

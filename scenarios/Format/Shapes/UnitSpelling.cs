@@ -1,0 +1,38 @@
+using System.Text.RegularExpressions;
+
+namespace Aurigraph.Scenarios.Shapes;
+
+/// <summary>Knows how people and programs spell units, such as <c>Mbits/sec</c> of iperf3. A small <c>b</c> is a bit.</summary>
+internal static partial class UnitSpelling
+{
+    /// <summary>The unit of scenario files that a spelling means; null if it is unknown.</summary>
+    public static string? Of(string spelling)
+    {
+        string text = string.Concat(spelling.Where(c => !char.IsWhiteSpace(c)));
+        if (Data().Match(text) is { Success: true } data)
+        {
+            string prefix = data.Groups["prefix"].Value.ToUpperInvariant() + (data.Groups["binary"].Success ? "i" : "");
+            bool isPerSecond = data.Groups["per"].Success;
+            return prefix + (data.Groups["bits"].Success ? isPerSecond ? "bps" : "bit" : isPerSecond ? "B/s" : "B");
+        }
+        if (Rate().Match(text) is { Success: true } rate)
+            return rate.Groups["prefix"].Value.ToUpperInvariant() + "/s";
+        return text.ToLowerInvariant() switch
+        {
+            "nsec" or "nanoseconds" => "ns",
+            "us" or "usec" or "usecs" or "\u00b5s" or "\u03bcs" or "microseconds" => "us",
+            "ms" or "msec" or "msecs" or "millis" or "milliseconds" => "ms",
+            "s" or "sec" or "secs" or "second" or "seconds" => "s",
+            "min" or "mins" or "minute" or "minutes" => "m",
+            "hr" or "hrs" or "hour" or "hours" => "h",
+            "percent" => "%",
+            _ => null,
+        };
+    }
+
+    [GeneratedRegex("^(?:(?<prefix>[kKmMgGtT])(?<binary>i)?)?(?:(?<bits>(?i:bits?)|b(?=ps|/))|B|(?i:bytes?))(?<per>ps|/s|/sec|/second)?$")]
+    private static partial Regex Data();
+
+    [GeneratedRegex("^(?<prefix>[kKM])?(?i:[trq]ps|(?:tx|txs|txn|transactions|ops|req|requests)?(?:/s|/sec|/second|persecond))$")]
+    private static partial Regex Rate();
+}

@@ -1,0 +1,76 @@
+using System.Text.RegularExpressions;
+
+namespace Aurigraph.Scenarios.Tables;
+
+/// <summary>Tells the header of a table from titles above it and from a row of units below it.</summary>
+internal static partial class TableHead
+{
+    private const int TitlesMax = 30;
+
+    /// <summary>Whether a cell is a number, a time, a date, or says that there is none. Such cells are no names.</summary>
+    public static bool IsValue(Cell cell) => cell.Text.Length > 0 && (cell.IsMissing || Value().IsMatch(cell.Text));
+
+    /// <summary>The index of the first row with two of some known names; else that of the first row with several cells.</summary>
+    public static int ByNames(IReadOnlyList<Row> rows, IReadOnlyCollection<string> names)
+    {
+        List<Row> top = [.. rows.Take(TitlesMax)];
+        int named = top.FindIndex(row => row.Cells.Count(cell => names.Any(name => IsSame(name, cell.Text))) >= 2);
+        return named >= 0 ? named : Math.Max(0, top.FindIndex(row => row.Filled.Count() > 1));
+    }
+
+    /// <summary>The index of the header, -1 if there is none, and the index of the first row that is no title.</summary>
+    public static (int Header, int First) ByValues(IReadOnlyList<Row> rows)
+    {
+        List<Row> top = [.. rows.Take(TitlesMax)];
+        int body = Enumerable.Range(0, top.Count).FirstOrDefault(i => HasValues(top[i]) && !IsDetail(top, i), -1);
+        if (body < 0)
+        {
+            int widest = top.IndexOf(top.MaxBy(row => row.Extent)!);
+            return (widest, widest);
+        }
+        int width = top[body].Extent;
+        int[] above = [.. Enumerable.Range(0, body).Where(i => !HasValues(top[i]))];
+        int[] wide = [.. above.Where(i => top[i].Extent >= width)];
+        int header = wide.LastOrDefault(i => (!wide.Contains(i - 1) || !IsUnits(top[i])) && top[i].Filled.Count() * 2 >= width,
+            above.Where(i => top[i].Extent > 1).DefaultIfEmpty(-1).MaxBy(i => i < 0 ? 0 : top[i].Extent));
+        return (header, header < 0 ? body : header);
+    }
+
+    /// <summary>Whether a row has nothing but units, such as <c>[ms]</c> or <c>1/s</c>.</summary>
+    public static bool IsUnits(Row row) => row.Filled.All(cell => UnitName().IsMatch(cell.Text));
+
+    /// <summary>Whether a row sums up the rows above it.</summary>
+    public static bool IsTotal(Row row) => TotalName().IsMatch(row.Filled.First().Text) && row.Filled.Skip(1).All(IsValue)
+        && row.Filled.Count() > 1;
+
+    /// <summary>Whether two names are the same but for letter case, spaces, hyphens and underscores.</summary>
+    public static bool IsSame(string one, string other) => Bare(one).Equals(Bare(other), StringComparison.OrdinalIgnoreCase);
+
+    private static string Bare(string name) => string.Concat(name.Where(c => !char.IsWhiteSpace(c) && c is not ('_' or '-')));
+
+    // A name may say that nothing is there, as the corner of a matrix does, or be a percentile such as 99%.
+    private static bool HasValues(Row row) => row.Filled.Skip(row.Extent > 1 && row[0].IsMissing && row[0].Text.Length > 0 ? 1 : 0)
+        .Any(cell => IsValue(cell) && !cell.Text.EndsWith('%') && !(cell.Text is "NA" or "na" or "timeout" && row.Extent > 1));
+
+    /// <summary>Whether a row is a detail of the export, such as <c>Interval,60</c>, with the header of the table further down.</summary>
+    private static bool IsDetail(List<Row> top, int index)
+    {
+        Row row = top[index];
+        int header = top.FindIndex(index + 1, r => !HasValues(r) && r.Extent >= Math.Max(2, row.Extent));
+        return row.Filled.Count() <= 2 && !IsValue(row.Filled.First()) && header > 0 && header + 1 < top.Count
+            && (IsValue(top[header + 1][0]) || top[header].Extent > row.Extent);
+    }
+
+    [GeneratedRegex(@"^(?:[-+\u2212]?[.,]?[0-9][0-9.,'\u2019\s]*(?:[eE][-+]?[0-9]+)?\s*(?:[nu\u00b5\u03bcm]?s(?:ec)?|[kKMmh%])?(?:\s*\p{L}*/s)?"
+        + @"|[0-9]{1,4}[-/.][0-9]{1,2}[-/.][0-9]{1,4}(?:[T ,].*)?|[0-9]{1,3}:[0-9]{2}.*"
+        + @"|(?i:(?:\p{L}{3},? )?(?:[0-9]{1,2}[-/. ]+(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}*"
+        + @"|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}* [0-9]{1,2})[-/., ]+[0-9]{2}.*|[-+]?inf(?:inity)?))$")]
+    private static partial Regex Value();
+
+    [GeneratedRegex(@"^(?:\(.*\)|\[.*\]|(?:in )?(?:[nu\u00b5\u03bcm]?s(?:ec)?|(?:nano|micro|milli)?seconds|min|h|%|utc|[trq]ps|per \w+"
+        + @"|\w* ?/ ?(?:s|sec|min|h)|hh:mm.*|yyyy.*))$", RegexOptions.IgnoreCase)]
+    private static partial Regex UnitName();
+
+    [GeneratedRegex("^(?:(?:grand )?totals?|sum|summe|gesamt|average|mean):?$", RegexOptions.IgnoreCase)]
+    private static partial Regex TotalName();
+}
