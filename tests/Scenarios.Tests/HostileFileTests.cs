@@ -73,6 +73,16 @@ public sealed class HostileFileTests
         Assert.Equal(meant, ScenarioReader.Read("quickstart", [$"consensus.preVote={written}"]).Experiment!.Consensus.PreVote);
 
     [Fact]
+    public void Many_misspelt_nodes_of_a_large_deployment_get_their_hints()
+    {
+        string faults = string.Join(", ", Enumerable.Range(1, 1_000).Select(i => $"{{ at: 1s, restart: busness-{i} }}"));
+
+        ScenarioReading reading = ScenarioReader.Read("quickstart", ["deployment.containers[1].count=2000", $"faults=[{faults}]"]);
+
+        Assert.Contains("did you mean `business-7`?", reading.Errors[6].Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Too_many_values_are_rejected() =>
         Assert.Contains("more than 250000 values",
             Assert.Single(ScenarioReader.ReadText("a: [" + string.Concat(Enumerable.Repeat("1,", 250_000)) + "1]",

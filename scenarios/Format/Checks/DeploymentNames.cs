@@ -7,9 +7,13 @@ namespace Aurigraph.Scenarios.Checks;
 /// <summary>The names that stand for nodes of a deployment: nodes, containers, hosts and regions.</summary>
 internal sealed class DeploymentNames
 {
+    /// <summary>Most names that an unknown one is compared with.</summary>
+    private const int ComparedMax = 500;
+
     private readonly Dictionary<string, IReadOnlyList<string>> _nodes = [];
     private readonly List<string> _names = [];
     private readonly (string Role, int Nodes, int Containers)[] _roles;
+    private int _hints;
 
     /// <summary>Collects the names of a deployment.</summary>
     public DeploymentNames(Deployment deployment)
@@ -46,12 +50,20 @@ internal sealed class DeploymentNames
     public string Hint(string name)
     {
         (string Role, int Nodes, int Containers)[] roles = [.. _roles.Where(r => name.StartsWith(r.Role, StringComparison.Ordinal))];
-        string near = roles.Length > 0 ? "" : NearestName.Hint(name, _names);
+        string near = roles.Length > 0 || ++_hints > ScenarioErrors.Limit ? "" : NearestName.Hint(name, Candidates(name));
         IEnumerable<string> ranges = (roles.Length > 0 ? roles : _roles)
             .Select(r => $"{Range(r.Role, r.Nodes)}, {Range(r.Role + "-container", r.Containers)}");
         return $"{near} (it has {string.Join(", ", ranges)})";
 
         static string Range(string prefix, int count) => count == 1 ? $"`{prefix}-1`" : $"`{prefix}-1` to `{prefix}-{count}`";
+    }
+
+    /// <summary>The names that an unknown one may mean; in a large deployment, only those with its number.</summary>
+    private IEnumerable<string> Candidates(string name)
+    {
+        string number = name[(name.LastIndexOf('-') + 1)..];
+        return _names.Count <= ComparedMax ? _names
+            : _roles.SelectMany(r => new[] { $"{r.Role}-{number}", $"{r.Role}-container-{number}" }).Where(Has);
     }
 
     private void Add(string name, IReadOnlyList<string> nodes)
