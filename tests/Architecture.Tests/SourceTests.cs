@@ -48,8 +48,7 @@ public sealed class SourceTests
     public void One_class_writes_CSV_so_that_no_text_becomes_a_formula() =>
         Assert.DoesNotContain(
             Product.SelectMany(f => Offences(f, @"\bCsvWriter\b|(Join\((','|"",""),|\},\{[^ ]*\},\{).*\\n|Replace\(""\\"""", ""\\""\\""""")),
-            o => !o.StartsWith("reports/Tables/Csv.cs:", StringComparison.Ordinal)
-                && !o.StartsWith("scenarios/Format/Validation/", StringComparison.Ordinal));
+            o => !o.StartsWith("reports/Tables/Csv.cs:", StringComparison.Ordinal));
 
     private static IEnumerable<string> Offences(string folder, string pattern) =>
         from file in RepositoryFolder.Files(folder, "*.cs")

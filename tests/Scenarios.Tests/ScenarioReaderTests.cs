@@ -123,7 +123,8 @@ public sealed class ScenarioReaderTests
         string path = folder.Write("scenario.yaml", """
             schema: aurigraph.sim/1
             name: files
-            deployment: { containers: [ { role: validator, cores: 1, memory: 1GB, region: eu }, { role: business, cores: 1, memory: 1GB, region: us } ] }
+            deployment: { containers: [ { role: validator, cores: 1, memory: 1GB, region: eu },
+                { role: business, cores: 1, memory: 1GB, region: us } ] }
             network: parts/net.yaml
             costs: ./costs.yaml
             workload: { stages: [ { rate: 1/s, for: rest } ] }
@@ -142,10 +143,10 @@ public sealed class ScenarioReaderTests
     }
 
     [Theory]
-    [InlineData("matrix.csv", 60, "network.round-trips-halved")]
+    [InlineData("matrix.csv", 60, null)]
     [InlineData("{ file: matrix.csv, roundTrip: true }", 60, null)]
     [InlineData("{ file: matrix.csv, roundTrip: false }", 120, null)]
-    [InlineData("{ file: matrix.csv }", 60, "network.round-trips-halved")]
+    [InlineData("{ file: matrix.csv }", 60, null)]
     public void Each_direction_takes_half_of_a_measured_round_trip(string matrix, double ms, string? warning)
     {
         using TemporaryFolder folder = new();
@@ -164,6 +165,30 @@ public sealed class ScenarioReaderTests
         Assert.Equal(ms, reading.Experiment!.Network.Between("a", "buenos-aires", "b", "ulm").Latency.Mean.Milliseconds);
         Assert.Equal(warning,
             reading.Warnings.Select(w => w.Code).SingleOrDefault(c => c.StartsWith("network.", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("from,to,ms\nOslo,Lima,95\nOslo,Perth,130\n", "", "pings.csv has no latency between lima and perth, so the default")]
+    [InlineData("from,to,ms\nOslo,Lima,95\nOslo,Perth,130\nLima,Perth,n/a\n", "", "between lima and perth")]
+    [InlineData(",Oslo,Lima,Perth\nOslo,,95,130\nLima,95,,\nPerth,130,150,\n", "", "no latency from lima to perth,")]
+    [InlineData("from,to,ms\nOslo,Lima,95\nOslo,Perth,130\n", ", links: [{ from: perth, to: lima, latency: 9ms }]", null)]
+    public void Regions_with_containers_and_without_a_measured_latency_are_named(string file, string links, string? warning)
+    {
+        using TemporaryFolder folder = new();
+        folder.Write("pings.csv", file);
+        ScenarioReading reading = ScenarioReader.Read(folder.Write("scenario.yaml", $$"""
+            schema: aurigraph.sim/1
+            name: far
+            deployment:
+              containers:
+                - { role: validator, cores: 1, memory: 1GB, region: oslo }
+                - { role: business, cores: 1, memory: 1GB, region: lima }
+                - { role: business, cores: 1, memory: 1GB, region: perth }
+            network: { latencyMatrix: pings.csv{{links}} }
+            workload: { stages: [ { rate: 1/s, for: rest } ] }
+            """));
+        Assert.Empty(reading.Errors);
+        Assert.Contains(warning ?? "none", reading.Warnings.SingleOrDefault(w => w.Code == "network.pair-not-measured")?.Text ?? "none");
     }
 
     [Fact]

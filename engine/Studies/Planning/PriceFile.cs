@@ -63,7 +63,8 @@ public sealed class PriceFile
 
     private void Add(int line, Func<string, Cell> cell, NumberForm numbers)
     {
-        (string item, string size, Cell price) = (cell("item").Text.ToLowerInvariant(), numbers.Plain(cell("size")), WithoutEuros(cell("price")));
+        (string item, string size, Cell price) =
+            (cell("item").Text.ToLowerInvariant(), numbers.Plain(cell("size")), WithoutEuros(cell("price")));
         _named.Add(item);
         Bandwidth speed = default;
         var sync = Duration.FromMicroseconds(200);
@@ -79,7 +80,8 @@ public sealed class PriceFile
         };
         // Prices have cents, so three decimals are more likely thousands.
         bool isOpen = numbers.Doubt is { } doubt && doubt.Line == line;
-        error ??= !isPrice ? $"price: {(price.Text.Length == 0 ? "it is missing" : $"{price.Shown} is no price")}; write euros a month, such as 2.5"
+        error ??= !isPrice
+            ? $"price: {(price.Text.Length == 0 ? "it is missing" : $"{price.Shown} is no price")}; write euros a month, such as 2.5"
             : price.Text.Length > 4 && price.Text[^4] == numbers.DecimalMark && price.Text[0] != '0' && char.IsAsciiDigit(price.Text[^3])
                 && !price.Text.Contains('e', StringComparison.OrdinalIgnoreCase)
                 ? $"price: {price.Shown} may have a thousands separator; write it without one, and with at most two decimals"

@@ -3,7 +3,7 @@ using Aurigraph.Scenarios.Tables;
 
 namespace Aurigraph.Scenarios.Advice;
 
-/// <summary>Warns of regions between which a file of latencies has none, so that continents would be as close as the default link.</summary>
+/// <summary>Warns of regions between which a file of latencies has none, so that the default link applies.</summary>
 internal static class MatrixAdvice
 {
     private const int ShownMax = 5;

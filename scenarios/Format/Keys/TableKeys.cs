@@ -12,7 +12,8 @@ internal static class TableKeys
         "Decimal mark of numbers such as `8,100`, in which it could also set off thousands.") { DefaultNote = Found };
     public static readonly Key<string> LatencyColumn = new("column", TextShape.Words,
         "Column of the file that has the latencies.") { DefaultNote = Found };
-    public static readonly Key<string> LatencyUnit = new("unit", new ChoiceShape<string>(("ns", "ns"), ("us", "us"), ("ms", "ms"), ("s", "s")),
+    public static readonly Key<string> LatencyUnit =
+        new("unit", new ChoiceShape<string>(("ns", "ns"), ("us", "us"), ("ms", "ms"), ("s", "s")),
         "Unit of the cells that have none. If the file names none either, it is `ms`.") { DefaultNote = Found };
     public static readonly Key<bool> AreRoundTrips = new("roundTrip", new SwitchShape(),
         "Whether the latencies are round trips. Each direction then takes half.") { DefaultNote = Found };

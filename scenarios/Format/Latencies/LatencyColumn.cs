@@ -38,7 +38,8 @@ internal static class LatencyColumn
             return oneWay;
         string key = $"column: {table.NameOf(likely[0])}";
         source.Doubt(likely.Length > 1, $"the columns {table.List(likely)} may each be the latency; the first is used", key);
-        source.Doubt(likely.Length == 1 && best == 1, $"the column {table.List(likely)} is no mean or median, but is used as the latency", key);
+        source.Doubt(likely.Length == 1 && best == 1, $"the column {table.List(likely)} is no mean or median, but is used as the latency",
+            key);
         return likely[0];
     }
 

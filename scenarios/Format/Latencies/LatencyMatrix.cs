@@ -34,14 +34,16 @@ internal static class LatencyMatrix
         MeasuredLatencies.CheckCount(table, cells.Length);
         string[] regions = [.. heads.Select(head => PlaceName.Of(head.Text))], names = [.. body.Select(row => PlaceName.Of(row[0].Text))];
         int[] places = [.. names.Select(name => Array.IndexOf(regions, name))];
-        bool HasCells(int side) => body.Where((row, i) => regions.Where((_, j) => Math.Sign(j - places[i]) == side && !row[j + 1].IsMissing).Any()).Any();
+        bool HasCells(int side) =>
+            body.Where((row, i) => regions.Where((_, j) => Math.Sign(j - places[i]) == side && !row[j + 1].IsMissing).Any()).Any();
         (bool isAbove, bool isBelow) = (HasCells(1), HasCells(-1));
         List<TableError> errors =
         [
             .. NameErrors(body.Select(row => row[0])),
             .. body.Where((row, i) => places[i] < 0 && row[0].Text.Length > 0).Take(TableException.ErrorsMax).Select(row => row[0].Error(
                 $"the region {row[0].Shown} is not in the header, which has {NearestName.List(regions.Take(30))}")),
-            .. heads.Where((_, j) => !places.Contains(j)).Select(h => h.Error($"the region {h.Shown} has no row; add one, whose cells may be empty")),
+            .. heads.Where((_, j) => !places.Contains(j))
+                .Select(h => h.Error($"the region {h.Shown} has no row; add one, whose cells may be empty")),
             .. body.Where((row, i) => row.Cells.Count < header.Extent && (isAbove || row.Cells.Count <= places[i]) && row.Extent > 1)
                 .Select(row => row.Cells[^1].Error($"the row has {row.Cells.Count} cells, but the header has {header.Extent}")),
         ];

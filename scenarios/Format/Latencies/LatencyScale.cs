@@ -25,7 +25,8 @@ internal sealed class LatencyScale
 
     private static readonly string[] BesideUnits =
     [
-        "in", "latency", "latencies", "lat", "rtt", "ping", "trip", "trips", "delay", "way", "avg", "average", "mean", "median", "min", "max",
+        "in", "latency", "latencies", "lat", "rtt", "ping", "trip", "trips", "delay", "way", "avg", "average", "mean", "median", "min",
+            "max",
         "time", "duration", "p50", "unit", "value", "sample", "samples",
     ];
 
@@ -112,9 +113,11 @@ internal sealed class LatencyScale
         string? unit = table.Titles.SelectMany(title => title.Words.Where(word => Units.ContainsKey(word)
             && !(word == "us" && title.Text.Contains("US", StringComparison.Ordinal))
             && (title.Says($"in {word}", $"unit {word}", $"units {word}") || title.Words.Count <= 2
-                || title.Text.Contains($"({word})", StringComparison.Ordinal) || title.Text.Contains($"[{word}]", StringComparison.Ordinal))))
+                || title.Text.Contains($"({word})", StringComparison.Ordinal) || title.Text.Contains($"[{word}]",
+                    StringComparison.Ordinal))))
             .Select(word => Units[word]).FirstOrDefault();
-        _source.Doubt(unit is not (null or "ms"), $"the header names no unit, and a line above it names {unit}, which is used", $"unit: {unit}");
+        _source.Doubt(unit is not (null or "ms"), $"the header names no unit, and a line above it names {unit}, which is used",
+            $"unit: {unit}");
         return unit;
     }
 
@@ -128,7 +131,8 @@ internal sealed class LatencyScale
         bool isTitled = table.Titles.Any(SaysRoundTrip);
         _source.Warnings.When(isTitled, "network.round-trips-halved", $"According to a line above its header, {_source.Name} has round "
             + $"trips, so each direction gets half. Confirm it with {key}, or write `false` if the latencies are one-way.");
-        bool isPing = new[] { "min", "avg", "max" }.All(word => beside.Any(h => h.Has(word))) || beside.Any(h => h.Has("icmp", "ttl", "wrst"));
+        bool isPing =
+            new[] { "min", "avg", "max" }.All(word => beside.Any(h => h.Has(word))) || beside.Any(h => h.Has("icmp", "ttl", "wrst"));
         _source.Warnings.When(!isTitled && isPing, "network.round-trips-likely", $"{_source.Name} has the columns of a ping report, which "
             + $"measures round trips, but its latencies are used as one-way. Write {key} to halve them, or `false` if they are one-way.");
         return isTitled;

@@ -31,6 +31,7 @@ internal sealed record MeasuredLatencies(IReadOnlyList<MeasuredLink> Links, Tabl
     }
 
     /// <summary>The link, and its reverse if both directions are the same.</summary>
-    public static IEnumerable<MeasuredLink> Both(string from, string to, Duration? latency, bool isSymmetric) => latency is not { } known ? []
+    public static IEnumerable<MeasuredLink> Both(string from, string to, Duration? latency, bool isSymmetric) =>
+        latency is not { } known ? []
         : isSymmetric && from != to ? [new(from, to, known), new(to, from, known)] : [new(from, to, known)];
 }

@@ -177,7 +177,8 @@ internal sealed class Unit
         if (suffix.Length > 1 && suffix[0] == ' ' && Factor(suffix.Trim()) is not null)
             return $"`{shown}` has a space before its unit; write `{number}{suffix.Trim()}`";
         if (Spelled(suffix) is { } spelled)
-            return $"`{ScalarNode(suffix.Trim())}` in `{shown}` is not a unit of {Noun}; the units are {units}; did you mean `{number}{spelled}`?";
+            return $"`{ScalarNode(suffix.Trim())}` in `{shown}` is not a unit of {Noun}; the units are {units}; "
+                + $"did you mean `{number}{spelled}`?";
         if (suffix.Length > 1 && suffix[0] is 'e' or 'E' && suffix[1..].TrimStart('+', '-') is [>= '0' and <= '9', ..])
             return $"`{shown}` has an exponent; write the number out, as in `{Example}`";
         if (_units is [{ Suffix: "" }])

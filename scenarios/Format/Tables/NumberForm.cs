@@ -35,7 +35,8 @@ public sealed class NumberForm
         if (stated is { } known)
             return new NumberForm(known);
         (Cell Cell, Numeral Number)[] numbers =
-            [.. cells.Select(cell => (cell, number: Numeral.Of(cell.Text))).Where(n => n.number is not null).Select(n => (n.cell, n.number!.Value))];
+            [.. cells.Select(cell => (cell, number: Numeral.Of(cell.Text))).Where(n => n.number is not null)
+                .Select(n => (n.cell, n.number!.Value))];
         (Cell Cell, Numeral Number)[] open = [.. numbers.Where(n => n.Number.OpenMark is not null)];
         if (open.Length == 0)
             return new NumberForm('.');

@@ -55,7 +55,8 @@ internal readonly partial record struct Numeral
     /// <summary>The value; infinite if it is too large.</summary>
     public double Value(char decimalMark) => double.Parse(Plain(decimalMark), NumberStyles.Float, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(@"^(?<sign>[-+]?)(?<digits>[.,]?[0-9]+(?:[.,'\u2019\s][0-9]+)*\.?)(?<exponent>[eE][-+]?[0-9]+)?\s*(?<unit>[\p{L}%/€].*)?$")]
+    [GeneratedRegex(
+        @"^(?<sign>[-+]?)(?<digits>[.,]?[0-9]+(?:[.,'\u2019\s][0-9]+)*\.?)(?<exponent>[eE][-+]?[0-9]+)?\s*(?<unit>[\p{L}%/€].*)?$")]
     private static partial Regex Parts();
 
     // Groups have three digits; in India, all but the last have two.

@@ -49,7 +49,8 @@ public sealed partial class Table
     {
         text = text.TrimStart('\uFEFF');
         char separator = TableLines.SeparatorOf(text, mayBeOneColumn);
-        return Read(text, mayBeOneColumn && separator == ',' && IsOneColumnWithCommas(text, decimalMark) ? TableLines.NoSeparator : separator,
+        return Read(text, mayBeOneColumn && separator == ',' && IsOneColumnWithCommas(text, decimalMark) ? TableLines.NoSeparator
+            : separator,
             null);
     }
 
@@ -57,7 +58,8 @@ public sealed partial class Table
     public int IndexOf(string name)
     {
         int[] columns = [.. Enumerable.Range(0, Header?.Extent ?? 0)];
-        return columns.FirstOrDefault(i => Header![i].Text == name, columns.FirstOrDefault(i => TableHead.IsSame(Header![i].Text, name), -1));
+        return columns.FirstOrDefault(i =>
+            Header![i].Text == name, columns.FirstOrDefault(i => TableHead.IsSame(Header![i].Text, name), -1));
     }
 
     /// <summary>The cells of a column, from the top.</summary>
@@ -84,7 +86,8 @@ public sealed partial class Table
         List<Row> rows = WithoutEmptyColumns(TableLines.Read(text, separator));
         if (rows.Count == 0)
             return new Table(separator, null, []);
-        (int index, int first) = names is null ? TableHead.ByValues(rows) : (TableHead.ByNames(rows, names), TableHead.ByNames(rows, names));
+        (int index, int first) =
+            names is null ? TableHead.ByValues(rows) : (TableHead.ByNames(rows, names), TableHead.ByNames(rows, names));
         IReadOnlyList<Cell> comments = TableLines.CommentsAbove(text, rows[first].Line);
         Row? header = index < 0 ? Commented(comments, separator, rows[first]) : rows[index];
         List<Row> body = rows[(index < 0 ? first : first + 1)..];
@@ -108,7 +111,8 @@ public sealed partial class Table
     {
         List<Row> rows = TableLines.Read(text[..Math.Min(text.Length, 32_000)], TableLines.NoSeparator);
         int first = rows.FindIndex(row => TableHead.IsValue(row[0]));
-        return first >= 0 && rows[first..].SkipLast(text.Length > 32_000 ? 1 : 0).All(row => row[0].IsMissing || OneNumber().IsMatch(row[0].Text))
+        return first >= 0 && rows[first..].SkipLast(text.Length > 32_000 ? 1 : 0)
+            .All(row => row[0].IsMissing || OneNumber().IsMatch(row[0].Text))
             && (first > 0 ? !rows[first - 1][0].Text.Contains(',', StringComparison.Ordinal) : decimalMark == ',');
     }
 
@@ -127,7 +131,8 @@ public sealed partial class Table
     /// <summary>The header in a last comment such as <c># time,requests</c>.</summary>
     private static Row? Commented(IReadOnlyList<Cell> comments, char separator, Row first) =>
         comments is [.., var comment] && comment.Line == first.Line - 1 && first.Extent > 1
-            && TableLines.Read(comment.Text.Replace("\"", "", StringComparison.Ordinal), separator) is [var row] && row.Extent == first.Extent
+            && TableLines.Read(comment.Text.Replace("\"", "", StringComparison.Ordinal),
+                separator) is [var row] && row.Extent == first.Extent
             ? new Row([.. row.Cells.Select(cell => cell with { Line = comment.Line, Column = cell.Column + 1 })]) : null;
 
     private static bool IsRepeat(Row header, Row row) => row[1].Text == header[1].Text

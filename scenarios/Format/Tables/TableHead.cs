@@ -61,7 +61,8 @@ internal static partial class TableHead
             && (IsValue(top[header + 1][0]) || top[header].Extent > row.Extent);
     }
 
-    [GeneratedRegex(@"^(?:[-+\u2212]?[.,]?[0-9][0-9.,'\u2019\s]*(?:[eE][-+]?[0-9]+)?\s*(?:[nu\u00b5\u03bcm]?s(?:ec)?|[kKMmh%])?(?:\s*\p{L}*/s)?"
+    [GeneratedRegex(
+        @"^(?:[-+\u2212]?[.,]?[0-9][0-9.,'\u2019\s]*(?:[eE][-+]?[0-9]+)?\s*(?:[nu\u00b5\u03bcm]?s(?:ec)?|[kKMmh%])?(?:\s*\p{L}*/s)?"
         + @"|[0-9]{1,4}[-/.][0-9]{1,2}[-/.][0-9]{1,4}(?:[T ,].*)?|[0-9]{1,3}:[0-9]{2}.*"
         + @"|(?i:(?:\p{L}{3},? )?(?:[0-9]{1,2}[-/. ]+(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}*"
         + @"|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}* [0-9]{1,2})[-/., ]+[0-9]{2}.*|[-+]?inf(?:inity)?))$")]

@@ -95,7 +95,8 @@ internal static partial class TableLines
         if (lines > LinesMax)
             throw new TableException(new TableError(1, 1, $"the file has {lines} lines; at most {LinesMax} are allowed: keep a part"));
         if (lines + text.AsSpan().Count(separator) > CellsMax)
-            throw new TableException(new TableError(1, 1, $"the file has more than {CellsMax} cells; remove the columns that are not needed"));
+            throw new TableException(
+                new TableError(1, 1, $"the file has more than {CellsMax} cells; remove the columns that are not needed"));
     }
 
     private static Row? RowOf(CsvReader csv, char separator)
@@ -112,7 +113,8 @@ internal static partial class TableLines
             bool isQuoted = bare is [(byte)'"', ..], isClosed = bare is [_, .., (byte)'"'];
             // An open quote takes all lines up to the next quote, which would be lost without a word.
             if (isQuoted && (isClosed ? bare.Count((byte)'"') % 2 == 1 : bare.Count((byte)'"') == 1 || bare.ContainsAny("\r\n"u8)))
-                throw new TableException(at.Error("the quote at the start of the cell is not closed; close it, and double any quotes within"));
+                throw new TableException(
+                    at.Error("the quote at the start of the cell is not closed; close it, and double any quotes within"));
             if (isQuoted && !isClosed)
                 flaw ??= at.Error("text follows the closing quote; put the whole cell in quotes, and double any quotes within it");
             if (raw.Length > CellBytesMax)
@@ -125,14 +127,16 @@ internal static partial class TableLines
     }
 
     /// <summary>Removes the apostrophe that keeps a spreadsheet from taking a text as a formula.</summary>
-    private static string Unguarded(string text) => text is ['\'', '=' or '+' or '-' or '@' or '\t' or '\r', ..] ? text[1..] : text;
+    private static string Unguarded(string text) =>
+        text is ['\'', '=' or '+' or '-' or '@' or ' ' or '\t', ..] ? text[1..].TrimStart() : text;
 
     private static bool IsDecoration(Row row)
     {
         string first = row[0].Text;
         return first.StartsWith("```", StringComparison.Ordinal) || (first is ['#', ' ', ..] && row.Extent == 1)
             || (row.Line == 1 && first.StartsWith("sep=", StringComparison.OrdinalIgnoreCase))
-            || (first is "" or ['-' or ':' or '=', ..] && row.Filled.All(c => c.Text.Length > 2 && !c.Text.AsSpan().ContainsAnyExcept("-:=")));
+            || (first is "" or ['-' or ':' or '=', ..] && row.Filled.All(c =>
+                c.Text.Length > 2 && !c.Text.AsSpan().ContainsAnyExcept("-:=")));
     }
 
     [GeneratedRegex("\\A\"?(?i:sep)=([\t ,;|:~^])\"?[,;\t]*(?:\r|\n|\\z)")]

@@ -34,5 +34,6 @@ internal sealed record TableSource(string Name, string Path, WarningList Warning
     /// <exception cref="TableException">The table has no such column.</exception>
     public int? StatedColumn(Table table) => Column is null ? null : table.IndexOf(Column.Trim()) is >= 0 and var index ? index
         : throw new TableException(table.Start.Error($"there is no column `{Yaml.ScalarNode.Shorten(Column)}`, which `column` names; "
-            + (table.Header is null ? "name the columns in the first line" : $"the file has {table.List(Enumerable.Range(0, table.Width))}")));
+            + (table.Header is null ? "name the columns in the first line"
+                : $"the file has {table.List(Enumerable.Range(0, table.Width))}")));
 }

@@ -35,7 +35,8 @@ internal static partial class ClockTimes
             return null;
         decimal Part(string name) => clock.Groups[name].Success
             ? decimal.Parse(clock.Groups[name].Value.Replace(',', '.'), CultureInfo.InvariantCulture) : 0;
-        decimal first = clock.Groups["half"].Success ? (Part("first") % 12) + (clock.Groups["half"].Value is "p" or "P" ? 12 : 0) : Part("first");
+        decimal first =
+            clock.Groups["half"].Success ? (Part("first") % 12) + (clock.Groups["half"].Value is "p" or "P" ? 12 : 0) : Part("first");
         decimal seconds = isMinutes ? (first * 60) + Part("second") : (first * 3600) + (Part("second") * 60) + Part("third");
         return (long)((seconds + Part("fraction")) * TimeSpan.TicksPerSecond);
     }
@@ -49,7 +50,8 @@ internal static partial class ClockTimes
             return null;
         if (YearLast().Match(text) is { Success: true } date)
         {
-            (string first, string second, string year) = (date.Groups["first"].Value, date.Groups["second"].Value, date.Groups["year"].Value);
+            (string first, string second, string year) =
+                (date.Groups["first"].Value, date.Groups["second"].Value, date.Groups["year"].Value);
             text = $"{(year.Length == 2 ? "20" : "")}{year}-"
                 + (isDayFirst || date.Groups["mark"].Value == "." ? $"{second}-{first}" : $"{first}-{second}") + text[date.Length..];
         }

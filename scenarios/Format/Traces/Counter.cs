@@ -26,7 +26,8 @@ internal static class Counter
             return false;
         double usual = rises[rises.Length / 2];
         (double First, double Second)[] drops = [.. values.Zip(values.Skip(1)).Where(v => v.Second < v.First)];
-        return drops.Length <= Math.Max(1, values.Count / 20) && drops.All(d => d.Second <= Math.Max(2 * usual, d.First / 100) && d.Second < d.First / 4)
+        return drops.Length <= Math.Max(1, values.Count / 20) && drops.All(d =>
+            d.Second <= Math.Max(2 * usual, d.First / 100) && d.Second < d.First / 4)
             && (rises.Length * 10 >= (values.Count - 1) * 7 || (rises.Length > 1 && IsFarFromZero(values)));
     }
 
@@ -37,7 +38,8 @@ internal static class Counter
             return LoadValues.Rates;
         if (heading.Has("increase", "delta") || !Rises(values))
             return LoadValues.Counts;
-        if (heading.Has("counter", "cumulative", "accumulated", "running") || heading.Text.Contains("_total", StringComparison.OrdinalIgnoreCase))
+        if (heading.Has("counter", "cumulative", "accumulated", "running") || heading.Text.Contains("_total",
+            StringComparison.OrdinalIgnoreCase))
             return LoadValues.Counter;
         bool isCounter = IsFarFromZero(values);
         source.Doubt(true, $"the load only rises, so it may be a counter; it is used as {(isCounter ? "one" : "counts per interval")}",

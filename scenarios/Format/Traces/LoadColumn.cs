@@ -64,12 +64,14 @@ internal static class LoadColumn
 
     private static int Unnamed(Table table, TableSource source, int[] numeric)
     {
-        int[] possible = [.. numeric.Where(i => Rank(table.HeadingOf(i)) == 0 && (table.Header is null || table.Header[i].Text.Length > 0))];
+        int[] possible =
+            [.. numeric.Where(i => Rank(table.HeadingOf(i)) == 0 && (table.Header is null || table.Header[i].Text.Length > 0))];
         if (possible is [var only])
             return only;
         if (table.Width == 2 && numeric is [var other])
         {
-            source.Doubt(Rank(table.HeadingOf(other)) < 0, $"the column `{table.NameOf(other)}` is not named like a load, but is used as one",
+            source.Doubt(Rank(table.HeadingOf(other)) < 0,
+                $"the column `{table.NameOf(other)}` is not named like a load, but is used as one",
                 $"column: {table.NameOf(other)}");
             return other;
         }

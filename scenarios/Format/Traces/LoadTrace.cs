@@ -37,7 +37,8 @@ internal sealed partial record LoadTrace(IReadOnlyList<double> Rates, TableReadi
             ?? Counter.Decide([.. lines.Select(l => l.Load).OfType<double>()], table.HeadingOf(column), hasRateUnits, source);
         if (kind == LoadValues.Counter)
             lines = Differences(lines, table);
-        TableException.ThrowIfAny([.. lines.Where(l => l.Load > RateMax).Take(TableException.ErrorsMax).Select(l => OutOfRange(l.Row[column]))]);
+        TableException.ThrowIfAny(
+            [.. lines.Where(l => l.Load > RateMax).Take(TableException.ErrorsMax).Select(l => OutOfRange(l.Row[column]))]);
         long[] distances = [.. lines.Zip(lines.Skip(1), (a, b) => b.Time - a.Time).Order()];
         long usual = distances.Length == 0 || (times.AreSeconds && distances[0] == Second) ? Second : distances[distances.Length / 2];
         double[] rates = PerSecond(lines, usual, kind, source);
@@ -79,14 +80,16 @@ internal sealed partial record LoadTrace(IReadOnlyList<double> Rates, TableReadi
 
     private static void CheckOrder(Line[] lines, TraceTimes times) => TableException.ThrowIfAny([.. lines.Skip(1)
         .Where((line, before) => line.Time <= lines[before].Time).Take(1).Select(line => times.Of(line.Row))
-        .Select(cell => cell.Error($"{cell.Shown} is out of order, or the time of two lines; sort the lines by time and keep one for each"))]);
+        .Select(cell =>
+            cell.Error($"{cell.Shown} is out of order, or the time of two lines; sort the lines by time and keep one for each"))]);
 
     /// <summary>Gives each line the count until the next. A counter that falls has started again at 0.</summary>
     private static Line[] Differences(Line[] lines, Table table)
     {
         Line[] read = [.. lines.Where(l => l.Load is not null)];
         return read.Length < 2 ? throw new TableException(table.Start.Error("a counter needs two lines with a value; add one"))
-            : [.. read.Zip(read.Skip(1), (a, b) => a with { Load = b.Load < a.Load ? b.Load : b.Load - a.Load }), read[^1] with { Load = 0 }];
+            : [.. read.Zip(read.Skip(1), (a, b) => a with { Load = b.Load < a.Load ? b.Load : b.Load - a.Load }),
+                read[^1] with { Load = 0 }];
     }
 
     /// <summary>The mean rate in each second. The last interval has the usual length. A longer distance is a gap without load, except

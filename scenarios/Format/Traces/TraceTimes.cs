@@ -55,7 +55,8 @@ internal sealed class TraceTimes
             : Numbers(cells);
         TableException.ThrowIfAny([.. cells.Where((_, i) => times[i] is null).Take(times[0] is null ? 1 : TableException.ErrorsMax)
             .Select(cell => cell.Error($"{cell.Shown} was found where a time was expected, such as "
-                + (times[0] is null ? "`2031-05-06T07:08:00Z`, a Unix time, or the seconds since the start" : $"the first, {cells[0].Shown}")))]);
+                + (times[0] is null ? "`2031-05-06T07:08:00Z`, a Unix time, or the seconds since the start"
+                    : $"the first, {cells[0].Shown}")))]);
         return [.. times.Select(time => time!.Value)];
     }
 
@@ -83,7 +84,8 @@ internal sealed class TraceTimes
         // Lines that are less than a day apart would have gaps of a month in the wrong order.
         (long? days, long? months) = (byDay.Max() - byDay.Min(), byMonth.Max() - byMonth.Min());
         _source.Doubt(days != months && Math.Min(days!.Value, months!.Value) / (cells.Length - 1) >= TimeSpan.TicksPerDay,
-            $"dates such as {cells[0].Shown} may have the day or the month first; the {(days <= months ? "day" : "month")} is taken to be first",
+            $"dates such as {cells[0].Shown} may have the day or the month first; "
+                + $"the {(days <= months ? "day" : "month")} is taken to be first",
             days <= months ? "dates: day-first" : "dates: month-first");
         return days <= months ? byDay : byMonth;
     }

@@ -39,7 +39,8 @@ public static class ErrorRecordFile
                 && int.TryParse(row[at[2]].Text, NumberStyles.None, CultureInfo.InvariantCulture, out int rows)
                 && Share(row[at[3]]) is { } mean && Share(row[at[4]]) is { } bias && Share(row[at[5]]) is { } worst
                 ? new RecordedError(row[at[0]].Text, use, rows, mean, bias, worst)
-                : throw new TableException(row[0].Error("a table, `fitted` or `held-out`, a number of rows and three percentages were expected"))));
+                : throw new TableException(
+                    row[0].Error("a table, `fitted` or `held-out`, a number of rows and three percentages were expected"))));
         }
         catch (TableException problem)
         {

@@ -40,7 +40,8 @@ internal sealed class MeasurementTableReader
                         $"({NearestName.List(MeasurementColumns.Required)}) and a line for each measurement"));
             var reader = new MeasurementTableReader(file, table, errors);
             int errorsMax = errors.Count + ScenarioErrors.Limit;
-            return reader.HeadIsSound() ? [.. table.Rows.TakeWhile(_ => errors.Count < errorsMax).Select(reader.Row).OfType<MeasurementRow>()] : [];
+            return reader.HeadIsSound()
+                ? [.. table.Rows.TakeWhile(_ => errors.Count < errorsMax).Select(reader.Row).OfType<MeasurementRow>()] : [];
         }
         catch (TableException problem)
         {
@@ -54,7 +55,8 @@ internal sealed class MeasurementTableReader
     {
         int before = _errors.Count;
         List<string> missing = [.. MeasurementColumns.All.Where(name => Index(name) < 0)];
-        foreach ((int index, Cell cell) in _table.Header!.Cells.Index().Where(c => c.Item.Text.Length > 0 && !_columns.ContainsValue(c.Index)))
+        foreach ((int index, Cell cell) in _table.Header!.Cells.Index()
+            .Where(c => c.Item.Text.Length > 0 && !_columns.ContainsValue(c.Index)))
         {
             string hint = NearestName.Hint(cell.Text, missing);
             if (MeasurementColumns.All.Any(name => TableHead.IsSame(name, cell.Text)))

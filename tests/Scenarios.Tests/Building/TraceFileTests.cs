@@ -5,6 +5,9 @@ namespace Aurigraph.Scenarios.Tests.Building;
 
 public sealed class TraceFileTests
 {
+    private const string Unsorted = "is out of order, or the time of two lines; sort the lines by time and keep one for each";
+    private const string Remedy = "; write a header such as `time,requests`, then a line with a time and a number for each interval";
+
     [Fact]
     public void Rates_from_a_file_shape_the_load_and_are_part_of_the_resolved_scenario()
     {
@@ -18,20 +21,12 @@ public sealed class TraceFileTests
     }
 
     [Theory]
-    [InlineData("second,rate\n0,1\n2,1\n3,1\n", "3:1",
-        "second 2 was found where 1 was expected; write a line for each second, with a rate of 0 if there was no load")]
-    [InlineData("second,rate\n0,1\n1,1\n1,1\n2,5\n", "4:1", "second 1 was found where 2 was expected; seconds must count up from 0")]
-    [InlineData("second,rate\n1,1\n", "2:1",
-        "second 1 was found where 0 was expected; write a line for each second, with a rate of 0 if there was no load")]
-    [InlineData("second,rate\n0,1\n1,\n2,1\n", "3:3", "the rate of second 1 is missing; write 0 if there was no load")]
-    [InlineData("second,rate\n0,1\n1,-4\n2,1\n", "3:3", "the rate is -4; it must be from 0 to 1000000000")]
-    [InlineData("second,rate\n0,1\n1,many\n2,1\n", "3:3", "`many` was found where a rate was expected, a plain number such as 250")]
-    [InlineData("second,rate\n0,1\n1,NaN\n2,1\n", "3:3", "`NaN` was found where a rate was expected, a plain number such as 250")]
-    [InlineData("second,rate\n0,1\n1.5,2\n2,1\n", "3:1", "`1.5` was found where the second 1 was expected, a whole number")]
-    [InlineData("second,rate\n0,1\n1\n2,1\n", "3:1", "the line has 1 cell; a second and a rate were expected, such as `1,250`")]
-    [InlineData("ms\n0\n5\n", "1:1", "`ms` was found where the header `second,rate` was expected")]
-    [InlineData("second,rate\n", "1:1", "the trace is empty; write the header `second,rate`, then a line such as `0,250` for each second")]
-    [InlineData("", "1:1", "the trace is empty; write the header `second,rate`, then a line such as `0,250` for each second")]
+    [InlineData("second,rate\n0,1\n1,1\n1,1\n2,5\n", "4:1", "`1` " + Unsorted)]
+    [InlineData("second,rate\n0,1\n1,-4\n2,1\n", "3:3", "the load is -4; it must be from 0 to 1000000000")]
+    [InlineData("second,rate\n0,1\n1,many\n2,1\n", "3:3", "`many` was found where a number was expected, such as 250")]
+    [InlineData("ms\n0\n5\n", "1:1", "the trace has one column" + Remedy)]
+    [InlineData("second,rate\n", "1:1", "the trace is empty" + Remedy)]
+    [InlineData("", "1:1", "the trace is empty" + Remedy)]
     public void An_error_in_the_file_is_reported_at_its_position(string text, string place, string message)
     {
         using TemporaryFolder folder = new();
@@ -44,7 +39,7 @@ public sealed class TraceFileTests
     public void All_errors_are_reported_together_without_consequential_ones()
     {
         using TemporaryFolder folder = new();
-        Assert.Equal([3, 4, 6], Read(folder, "second,rate\n0,1\n5,1\n6,x\n7,1\n3,1\n4,1\n").Errors.Select(f => f.Line));
+        Assert.Equal([3, 5], Read(folder, "second,rate\n0,1\n1,x\n2,1\n3,y\n").Errors.Select(f => f.Line));
     }
 
     [Fact]
@@ -109,11 +104,10 @@ public sealed class TraceFileTests
     [InlineData("0,1,2\n1,3,4\n2,3,4\n", "1:1", "the file has 3 columns and no header; name them in its first line, such as `time,total`")]
     [InlineData("time,total\nnoon,1\none,2\ntwo,2\n", "2:1",
         "`noon` was found where a time was expected, such as `2031-05-06T07:08:00Z`, a Unix time, or the seconds since the start")]
-    [InlineData("time,total\n3,1\n2,2\n1,2\n", "3:1",
-        "`2` is not after the time of the line before; sort the lines by time and keep one for each")]
+    [InlineData("time,total\n1,1\n3,2\n2,2\n4,2\n", "4:1", "`2` " + Unsorted)]
     [InlineData("time,total\n0,many\n1,more\n", "2:3", "`many` was found where a number was expected, such as 250")]
     [InlineData("time,total\n0,-1\n", "2:3", "the load is -1; it must be from 0 to 1000000000")]
-    [InlineData("time,total\n", "1:1", "the trace is empty; write a line with a time and a number for each interval")]
+    [InlineData("time,total\n", "1:1", "the trace is empty" + Remedy)]
     public void A_form_that_cannot_be_read_is_one_error(string text, string place, string message)
     {
         using TemporaryFolder folder = new();
@@ -122,11 +116,11 @@ public sealed class TraceFileTests
     }
 
     [Fact]
-    public void An_unknown_column_is_reported_where_the_scenario_names_it()
+    public void An_unknown_column_is_reported_with_those_that_the_file_has()
     {
         using TemporaryFolder folder = new();
         ScenarioError error = Assert.Single(Read(folder, "second,rate\n0,1\n", ", column: total").Errors);
-        Assert.Equal(("workload.arrival.column", "load.csv has no column `total`; it has `second`, `rate`"), (error.Path, error.Message));
+        Assert.Equal("there is no column `total`, which `column` names; the file has `second`, `rate`", error.Message);
     }
 
     [Fact]

@@ -44,12 +44,7 @@ public sealed class MeasurementReaderTests : IDisposable
     [InlineData(Head, "a,s.yaml,,finality.p50,1,ms,held-out,,,", 2, 39, "source", "state where the measurement was published")]
     [InlineData(Head, "a,,,finality.p50,1,ms,held-out,,x,", 2, 3, "scenario", "write a path relative to the folder of this file")]
     [InlineData(Head, "a,s.yaml,finality.p50,1", 2, 1, "", "the row has 4 cells and the first line names 10 columns")]
-    [InlineData("row;scenario;metric;measured;unit;use;source", "a;s.yaml;finality.p50;1;ms;held-out;x", 1, 1, "",
-        "the columns are separated by semicolons; use commas")]
-    [InlineData("row\tscenario\tmetric\tmeasured\tunit\tuse\tsource", "a\ts.yaml\tfinality.p50\t1\tms\theld-out\tx", 1, 1, "",
-        "the columns are separated by tabs; use commas")]
-    [InlineData("row,scenario,metric,measured,unit,use,source,", "a,s.yaml,finality.p50,1,ms,held-out,x,", 1, 46, "",
-        "the column has no name")]
+    [InlineData(Head, "a,s.yaml,,finality.p50,\"1,500\",ms,held-out,,x,", 2, 24, "", "`1,500` may be 1500 or 1.500")]
     [InlineData(Head, "a,s.yaml,,finality.p50,1,ms,held-out,,\"a paper, 2014,", 2, 39, "",
         "the quote at the start of the cell is not closed")]
     [InlineData(Head, "a,s.yaml,,finality.p50,1,ms,held-out,,\"a paper\" 2014,", 2, 39, "", "text follows the closing quote")]
@@ -75,11 +70,23 @@ public sealed class MeasurementReaderTests : IDisposable
         Assert.Equal("a paper, 2014", Assert.Single(Assert.Single(reading.Tables).Rows).Measurement.Source);
     }
 
+    [Theory]
+    [InlineData("Row;Scenario;Metric;Measured;Unit;Use;Source\r\n=a;s.yaml;finality.p50;9,5;ms;held-out;own notes\r\n;;;;;;")]
+    [InlineData("Office\nrow\tscenario\tmetric\tmeasured\tunit\tuse\tsource\twho\t\n'=a\ts.yaml\tfinality.p50\t9 500\t\u00b5s\tHeld out\tx\ty")]
+    [InlineData("# 2031\nsource,use,unit,measured,metric,scenario,row\n\"two\nlines\",held-out,sec,9.5E-03,finality.p50,s.yaml,=a")]
+    public void A_table_is_read_as_a_spreadsheet_saves_it(string text)
+    {
+        MeasurementReading reading = Read(text);
+        Assert.Empty(reading.Errors);
+        MeasuredRow row = Assert.Single(Assert.Single(reading.Tables).Rows).Measurement;
+        Assert.Equal(("=a", 9.5, "ms", RowUse.HeldOut), (row.Id, row.Measured, row.Unit, row.Use));
+    }
+
     [Fact]
     public void A_misspelt_column_is_reported_once()
     {
         ScenarioError error =
-            Assert.Single(Read("row,scenario,Metric,measured,unit,use,source", "a,s.yaml,finality.p50,1,ms,held-out,x").Errors);
+            Assert.Single(Read("row,scenario,metrik,measured,unit,use,source", "a,s.yaml,finality.p50,1,ms,held-out,x").Errors);
         Assert.Contains("did you mean `metric`?", error.Message, StringComparison.Ordinal);
     }
 
@@ -100,7 +107,7 @@ public sealed class MeasurementReaderTests : IDisposable
     public void A_record_reads_back_with_a_precision_of_a_hundredth_of_a_percent()
     {
         _folder.Write(ErrorRecordFile.Name,
-            ErrorRecordFile.Write([new ErrorSummary("table", RowUse.HeldOut, 13, 0.12346, -0.05, 0.3, "a")]));
+            Studies.Accuracy.LedgerTables.Recorded([new ErrorSummary("table", RowUse.HeldOut, 13, 0.12346, -0.05, 0.3, "a")]));
         MeasurementReading reading = Read(Head, Good);
         Assert.Empty(reading.Errors);
         Assert.Equal(new RecordedError("table", RowUse.HeldOut, 13, 0.1235, -0.05, 0.3), Assert.Single(reading.Recorded));

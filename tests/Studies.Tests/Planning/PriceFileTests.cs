@@ -12,6 +12,8 @@ public sealed class PriceFileTests
     [InlineData(Whole)]
     [InlineData("\uFEFFsep=;\r\n# our offer\r\nItem;Size;Price;Currency\r\nCore;;5;eur\r\n\r\nmemory;1GB;1,5;€\r\nnic;10Gbps;20;EUR\r\n"
         + "disk;2GB/s;30;EUR\r\n;;;\r\n")]
+    [InlineData("Our offer\n\nPrice\tItem\tSize\tCurrency\n5,00 €\tcore\t\tEUR\n1,50 €\tmemory\t1 GB\tEUR\n20\tnic\t10 Gbit/s\tEUR\n"
+        + "1.250,00\tnic\t1 Gbit/s\tEUR\n30\tdisk\t2,5 GB/s\tEUR\n")]
     [InlineData(Whole + "nic,1Gbps,25,EUR\n")]
     public void A_file_replaces_all_guesses(string text)
     {

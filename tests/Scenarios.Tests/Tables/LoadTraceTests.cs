@@ -1,0 +1,85 @@
+using Aurigraph.Scenarios.Advice;
+using Aurigraph.Scenarios.Tables;
+using Aurigraph.Scenarios.Traces;
+
+namespace Aurigraph.Scenarios.Tests.Tables;
+
+public class LoadTraceTests
+{
+    private readonly WarningList _warnings = new();
+
+    [Theory]
+    [InlineData("Timestamp,User Count,Type,Name,Requests/s,Failures/s,50%,Total Request Count\n1900000000,40,,All,900.0,0.0,N/A,0\n"
+        + "1900000001,40,,All,900.0,0.0,4,900\n1900000002,40,,All,8100.0,0.0,4,9000\n1900000003,40,,All,900.0,0.0,4,9900\n")]
+    [InlineData("time,error_rate,requests\n0,0.01,900\n1,0.01,900\n2,0.01,8100\n3,0.4,900\n")]
+    [InlineData("gc_count,requests/s,response time,time\n3,900,1,0\n2,900,2,1\n1,8100,3,2\n7,900,4,3\n")]
+    [InlineData("ts,http_requests_total\n0,7000000\n1,7000900\n2,7001800\n3,7009900\n4,7010800\n")]
+    [InlineData("ts,http_requests_total\n0,7000000\n1,7000900\n2,900\n3,9000\n4,9900\n")]
+    [InlineData("time,requests\n14:30:03,900\n14:30:02,8100\n14:30:01,900\n14:30:00,900\n")]
+    [InlineData("time,requests\n12:00:01 AM,900\n12:00:00 AM,8100\n11:59:59 PM,900\n11:59:58 PM,900\n")]
+    [InlineData("time\trequests\n0\t900\n1\t900\n2\t8,100\n3\t900\n")]
+    [InlineData("time;requests\n0;900\n1;900\n2;8.100\n3;900\n")]
+    [InlineData("time,requests\n0,900\n1,900\n2,\"8,100\"\n3,900\nTotal,\"10,800\"\n")]
+    [InlineData("\uFEFFsep=,\r\n\"Time\",\"web\"\r\n0,900 req/s\r\n1,900 req/s\r\n2,8.10K req/s\r\n3,900 req/s\r\n")]
+    [InlineData("# gateway, \"Monday\ntime,requests\n0,900\n,\n1,900\n# lunch\n2,8100\ntime,requests\n3,900\n")]
+    [InlineData("Report,Gateway\nInterval,1\n\ntime,requests\n[s],[1/s]\n0,900\n1,900\n2,8100\n3,900\n")]
+    [InlineData("date,time,requests\n31/12/2030,23:59:58,900\n31/12/2030,23:59:59,900\n01/01/2031,00:00:00,8100\n01/01/2031,00:00:01,900\n")]
+    [InlineData("when,hits\n2/3/31 23:59:58,900\n2/3/31 23:59:59,900\n2/4/31 0:00:00,8100\n2/4/31 0:00:01,900\n")]
+    [InlineData("time,requests\n47517.6041666667,900\n47517.6041782407,900\n47517.6041898148,8100\n47517.6042013889,900\n")]
+    [InlineData("time,requests\n59:58.0,900\n59:59.0,900\n00:00.0,8100\n00:01.0,900\n")]
+    [InlineData("time  requests\n0  900\n1  900\n2 8100\n3  900\n")]
+    public void An_ordinary_file_gives_its_load_without_a_word(string text)
+    {
+        Assert.Equal([900, 900, 8100, 900], Read(text).Rates);
+        Assert.Empty(_warnings.Warnings);
+    }
+
+    [Theory]
+    [InlineData("time,requests,transactions\n0,5,1\n1,1,9\n", 5, "column: requests")]
+    [InlineData("time,error_rate\n0,5\n1,1\n", 5, "column: error_rate")]
+    [InlineData("time,requests\n0,10\n1,20\n2,30\n3,40\n", 10, "values: counts` or `values: counter")]
+    [InlineData("time,requests\n0,90000\n1,90020\n2,90030\n3,90040\n", 20, "values: counter` or `values: counts")]
+    [InlineData("time\trate\n0\t8,125\n1\t200\n", 8.125, "decimalMark: comma")]
+    [InlineData("day,rate\n01/02/2031,5\n02/02/2031,1\n", 5, "dates: day-first")]
+    public void An_open_choice_is_named_with_its_key(string text, double first, string key)
+    {
+        Assert.Equal(first, Read(text).Rates[0]);
+        Assert.Matches($"^load.csv: .* `{key}`", Assert.Single(_warnings.Warnings).Text);
+    }
+
+    [Fact]
+    public void Keys_settle_each_choice()
+    {
+        LoadTrace trace = LoadTrace.Read("day\trate\ttps\n01/02/2031\t1\t100\n02/02/2031\t9\t8,125\n",
+            Source with { Column = "TPS", DecimalMark = '.' }, LoadValues.Counter, isDayFirst: false);
+        Assert.Equal(8025 / (31 * 86_400.0), trace.Rates[0], 8);
+        Assert.Empty(_warnings.Warnings);
+    }
+
+    [Theory]
+    [InlineData("time,requests\n0,900\n1,8,100\n", 3, "more cells than the header: 3 and 2")]
+    [InlineData("time,requests,note\n0,900,\n1,8,100,\n2,900,\n", 3, "more cells than the header: 4 and 3")]
+    [InlineData("time,requests\n14:30:00,1\n14:30:01,1\n14:30:01,2\n14:30:02,1\n", 4, "sort the lines")]
+    [InlineData("time,requests\n0,\"1\n1,2\n", 2, "not closed")]
+    [InlineData("time,requests\n0,1\n1,#DIV/0!\n", 3, "a number was expected")]
+    [InlineData("time,requests\n0,1\n1,12,34.5\n", 3, "more cells")]
+    [InlineData("PK\u0003\u0004", 1, "save a workbook as CSV")]
+    public void A_file_that_would_be_misread_is_refused(string text, int line, string says)
+    {
+        TableError error = Assert.Single(Assert.Throws<TableException>(() => Read(text)).Errors);
+        Assert.Equal(line, error.Line);
+        Assert.Contains(says, error.Message);
+    }
+
+    [Theory]
+    [InlineData("\n", TableLines.LinesMax + 1, "at most 2000000 are allowed")]
+    [InlineData("1,", TableLines.ColumnsMax, "at most 2000 are allowed")]
+    [InlineData("1,1,1,1\n", (TableLines.CellsMax / 4) + 1, "more than 5000000 cells")]
+    [InlineData("x", TableLines.CellBytesMax + 1, "at most 32767 are allowed")]
+    public void A_file_beyond_a_limit_is_refused_with_that_limit(string piece, int times, string says) =>
+        Assert.Contains(says, Assert.Throws<TableException>(() => Read(string.Concat(Enumerable.Repeat(piece, times)))).Message);
+
+    private TableSource Source => new("load.csv", "workload.arrival", _warnings);
+
+    private LoadTrace Read(string text) => LoadTrace.Read(text, Source);
+}
