@@ -37,9 +37,20 @@ internal sealed class InitArguments
     /// <summary>Whether the user gave none of the options.</summary>
     public bool AreAbsent(ParseResult parsed) => All.All(o => parsed.GetResult(o) is null or { Implicit: true });
 
-    /// <summary>The first given option that describes containers; null if there is none.</summary>
-    public string? ContainerOption(ParseResult parsed) =>
-        All.Except([_rate, _network]).FirstOrDefault(o => parsed.GetResult(o) is { Implicit: false })?.Name;
+    /// <summary>The options that the user gave, without defaults.</summary>
+    public DraftChoices Given(ParseResult parsed, string name)
+    {
+        T? Own<T>(Option<T> option) where T : struct => parsed.GetResult(option) is { Implicit: false } ? parsed.GetValue(option) : null;
+        return new(name)
+        {
+            Validators = Own(_validators),
+            Business = Own(_business),
+            Cores = Own(_cores),
+            Memory = Own(_memory) is { } memory ? Gigabytes(memory) : null,
+            Rate = Own(_rate),
+            Network = parsed.GetResult(_network) is { Implicit: false } ? parsed.GetValue(_network) : null,
+        };
+    }
 
     /// <summary>Makes a scenario from the options.</summary>
     public ScenarioDraft Read(ParseResult parsed, string name) => Draft(name, parsed.GetValue(_validators), parsed.GetValue(_business),
@@ -69,12 +80,14 @@ internal sealed class InitArguments
     private static ScenarioDraft Draft(
         string name, int validators, int business, double cores, double memory, double rate, string network)
     {
-        var size = new ByteCount((long)(memory * 1e9));
+        ByteCount size = Gigabytes(memory);
         return new(name, [new(NodeRole.Validator, validators, cores, size), new(NodeRole.Business, business, cores, size)], rate)
         {
             Network = network,
         };
     }
+
+    private static ByteCount Gigabytes(double count) => new((long)Math.Round(count * 1e9));
 
     private static Option<T> Number<T>(string name, string description, T otherwise)
     {

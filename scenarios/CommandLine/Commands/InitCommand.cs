@@ -4,6 +4,7 @@ using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Reports.Output;
 using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Compose;
 using Aurigraph.Scenarios.Drafts;
 using Aurigraph.Units;
 using Spectre.Console;
@@ -13,8 +14,6 @@ namespace Aurigraph.CommandLine.Commands;
 /// <summary><c>init [FILE]</c>: writes a scenario for the servers of the user.</summary>
 internal static class InitCommand
 {
-    private const long ComposeBytesMax = 1_000_000;
-
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
@@ -23,16 +22,22 @@ internal static class InitCommand
             Description = "The file to write.",
             DefaultValueFactory = _ => "scenario.yaml",
         };
-        var compose = new Option<string?>("--compose")
+        var compose = new Option<string[]>("--compose")
         {
-            Description = "Takes containers, CPU and memory limits and replicas from this Docker Compose file.",
+            Description = "Takes containers, limits and settings from this Docker Compose file, or from the project in this folder. " +
+                "Can be repeated; later files override earlier ones, and the other options override them all.",
             HelpName = "FILE",
+        };
+        var profile = new Option<string[]>("--profile")
+        {
+            Description = "With --compose: also takes the services of this profile. Can be repeated.",
+            HelpName = "NAME",
         };
         Option<bool> json = CommonArguments.Json();
         var arguments = new InitArguments();
         var command = new Command("init", "Writes a scenario for your servers, with comments. Asks on a terminal if no option is given.")
         {
-            file, compose, json,
+            file, compose, profile, json,
         };
         arguments.AddTo(command);
         command.SetAction(parsed =>
@@ -41,31 +46,37 @@ internal static class InitCommand
             if (Path.Exists(path))
                 return Terminal.Refuse($"aurigraph-sim: {path} exists; name another file. Nothing was written.");
             string name = ScenarioDraft.NameFor(path);
-            if (parsed.GetValue(compose) is { } source)
+            string[] profiles = parsed.GetValue(profile) ?? [];
+            if (parsed.GetValue(compose) is { Length: > 0 } sources)
             {
-                return arguments.ContainerOption(parsed) is { } other
-                    ? Terminal.Refuse($"aurigraph-sim: --compose gives the containers; leave out {other}. Nothing was written.")
-                    : FromCompose(source, path, arguments.Read(parsed, name), parsed.GetValue(json));
+                ComposeRequest request = new(sources) { Profiles = profiles, Variables = Environment.GetEnvironmentVariable };
+                return FromCompose(request, path, arguments.Given(parsed, name), parsed.GetValue(json));
             }
+            if (profiles.Length > 0)
+                return Terminal.Refuse("aurigraph-sim: --profile selects services of a Compose file; add --compose. Nothing was written.");
             bool asks = arguments.AreAbsent(parsed) && !parsed.GetValue(json) && !Console.IsInputRedirected && !Console.IsOutputRedirected;
             return Write(path, asks ? InitArguments.Ask(AnsiConsole.Console, name) : arguments.Read(parsed, name), parsed.GetValue(json));
         });
         return command;
     }
 
-    private static int FromCompose(string source, string path, ScenarioDraft given, bool json)
+    private static int FromCompose(ComposeRequest request, string path, DraftChoices given, bool json)
     {
-        ScenarioDraft? draft = ComposeFile.Read(InputFile.ReadText(source, ComposeBytesMax), source, given.Name, given.Rate,
-            out IReadOnlyList<ScenarioError> errors);
-        if (draft is null)
-            return Terminal.Refuse([.. errors.Select(e => e.ToString()), "Nothing was written."]);
-        Terminal.Warn(draft.Remarks);
-        return Write(path, draft with { Network = given.Network }, json);
+        try
+        {
+            ScenarioDraft draft = ComposeDraft.Read(request, given);
+            Terminal.Warn(draft.Remarks);
+            return Write(path, draft, json);
+        }
+        catch (ComposeException problem)
+        {
+            return Terminal.Refuse([problem.Message, "Nothing was written."]);
+        }
     }
 
     private static int Write(string path, ScenarioDraft draft, bool json)
     {
-        string text = draft.Text().Replace(" FILE\n", $" {path}\n", StringComparison.Ordinal);
+        string text = draft.Text(path);
         ScenarioReading reading = ScenarioReader.ReadText(text, path);
         if (!reading.IsValid)
             return Terminal.Refuse([.. reading.Errors.Select(e => e.ToString()), "Nothing was written."]);

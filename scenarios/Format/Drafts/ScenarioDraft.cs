@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Aurigraph.Scenarios.Yaml;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Drafts;
@@ -10,11 +11,23 @@ namespace Aurigraph.Scenarios.Drafts;
 /// <param name="Rate">Offered load, transactions per second.</param>
 public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Containers, double Rate)
 {
-    /// <summary>The network, as a name from the catalog.</summary>
-    public string Network { get; init; } = "lan-10g";
+    /// <summary>The network, as a name from the catalog; null if the settings hold one.</summary>
+    public string? Network { get; init; } = "lan-10g";
 
     /// <summary>What the user should know about the draft; each becomes a comment.</summary>
     public IReadOnlyList<string> Remarks { get; init; } = [];
+
+    /// <summary>Further sections of the scenario, as YAML.</summary>
+    internal string Settings { get; init; } = "";
+
+    /// <summary>Further keys of the deployment of a rollout, as YAML; null if the draft is not of a rollout.</summary>
+    internal string? DeploymentKeys { get; init; }
+
+    /// <summary>The role that admits transactions.</summary>
+    internal NodeRole SubmitTo { get; init; } = NodeRole.Business;
+
+    /// <summary>Time for the first election.</summary>
+    internal int WarmupSeconds { get; init; } = 2;
 
     /// <summary>A valid name for the scenario in a file.</summary>
     public static string NameFor(string path)
@@ -25,23 +38,25 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
     }
 
     /// <summary>The scenario as YAML, with a comment on each part.</summary>
-    public string Text()
+    /// <param name="path">The file, for the commands in the comments.</param>
+    public string Text(string path = "FILE")
     {
+        string file = CommentText.Of(path), warmup = $"{WarmupSeconds}s";
         StringBuilder text = new();
-        text.Append("""
-            # Run it:              aurigraph-sim run FILE
-            # Find its limit:      aurigraph-sim capacity FILE
+        text.Append(CultureInfo.InvariantCulture, $"""
+            # Run it:              aurigraph-sim run {file}
+            # Find its limit:      aurigraph-sim capacity {file}
             # All keys:            aurigraph-sim schema
 
             """);
         foreach (string remark in Remarks)
-            text.Append("# ").Append(remark).Append('\n');
+            text.Append("# ").Append(CommentText.Of(remark)).Append('\n');
         text.Append(CultureInfo.InvariantCulture, $$"""
             schema: aurigraph.sim/1
             name: {{Name}}
             description: My first network
 
-            warmup: 2s              # run, but not measured
+            warmup: {{warmup,-15}} # run, but not measured
             duration: 10s           # measured
             drain: 5s               # the load stops; the run ends when nothing is in flight
 
@@ -52,15 +67,15 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
             """);
         foreach (ContainerDraft container in Containers)
             text.Append("    ").Append(container.Line).Append('\n');
+        foreach (string line in DeploymentKeys?.Split('\n', StringSplitOptions.RemoveEmptyEntries) ?? [])
+            text.Append("  ").Append(line).Append('\n');
+        if (Network is not null)
+            text.Append($"\nnetwork: {Network,-15} # `aurigraph-sim list` shows others, for example wan-3-regions\n");
+        text.Append(Settings.Length > 0 ? "\n" + Settings : "").Append(DeploymentKeys is null ? Storage() : "");
+        string submitTo = SubmitTo == NodeRole.Business ? "" : $"\n  submitTo: {SubmitTo.ToString().ToLowerInvariant()}";
         text.Append(CultureInfo.InvariantCulture, $$"""
 
-            network: {{Network,-15}} # `aurigraph-sim list` shows others, for example wan-3-regions
-
-            """);
-        text.Append(Storage());
-        text.Append(CultureInfo.InvariantCulture, $$"""
-
-            workload:
+            workload:{{submitTo}}
               transactionSize: 250B # without signature
               stages:
                 - { rate: {{Rate:0.##}}/s, for: rest }
@@ -85,7 +100,7 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
         long smallest = Containers.Min(c => c.Memory.Bytes) / 1_000_000;
         return smallest >= 1_000 ? "" : string.Create(CultureInfo.InvariantCulture, $$"""
 
-            # The containers are small, so their caches are, too.
+            # A guess for containers that state none of their own: the containers are small, so their caches are, too.
             storage: { cache: {{Math.Max(4, smallest / 8)}}MB, writeBuffer: {{Math.Max(2, smallest / 32)}}MB }
             node: { threads: 64 }
 

@@ -26,8 +26,20 @@ public sealed class InitCommandTests : IDisposable
 
         (await _folder.RunAsync("init", "--compose", "compose.yml")).Exits(0);
 
-        Assert.Contains("count: 5, cores: 2, memory: 1073MB", await File.ReadAllTextAsync(_folder["scenario.yaml"]),
+        Assert.Contains("count: 5, cores: 2, memory: 1GiB", await File.ReadAllTextAsync(_folder["scenario.yaml"]),
             StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Compose_files_are_merged_and_the_other_options_win()
+    {
+        await File.WriteAllTextAsync(_folder["a.yml"], "services: { validator: { image: x, cpus: 2, mem_limit: 1g, profiles: [big] } }");
+        await File.WriteAllTextAsync(_folder["b.yml"], "services: { validator: { scale: 5 } }");
+
+        (await _folder.RunAsync("init", "--compose", "a.yml", "--compose", "b.yml", "--profile", "big", "--cores", "8", "mine.yaml"))
+            .Exits(0);
+
+        Assert.Contains("count: 5, cores: 8, memory: 1GiB", await File.ReadAllTextAsync(_folder["mine.yaml"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -44,6 +56,8 @@ public sealed class InitCommandTests : IDisposable
     [Theory]
     [InlineData("--validators 0: a whole number above 0, up to 1000, was expected.", "--validators", "0")]
     [InlineData("--cores x: a number above 0, up to 4096, was expected.", "--cores", "x")]
+    [InlineData("gone.yml: there is no such file", "--compose", "gone.yml")]
+    [InlineData("add --compose", "--profile", "big")]
     [InlineData("lan-11g", "--network", "lan-11g")]
     public async Task A_wrong_option_writes_nothing(string message, params string[] arguments)
     {
