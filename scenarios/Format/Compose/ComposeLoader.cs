@@ -72,9 +72,16 @@ internal sealed class ComposeLoader(
         if (document["services"] is null && !services.Any(s => s.Value.Present.Any(k =>
             k.Key is "image" or "build" or "extends" or "environment" or "mem_limit" or "cpuset" or "cpu_quota")))
             return [];
-        return services.Select(s => s.Value.Entries is null && s.Value.AsList.Count > 0
-            ? throw s.Value.At.Error($"services.{s.Key}", "a group of keys such as `image` was expected; check the indentation")
-            : KeyValuePair.Create(s.Key, ComposeMerge.Normal(s.Value, variables)));
+        return services.Select(s => KeyValuePair.Create(s.Key, Normal(s.Key, s.Value)));
+    }
+
+    private ComposeNode Normal(string name, ComposeNode written)
+    {
+        if (written.Entries is null && written.AsList.Count > 0)
+            throw written.At.Error($"services.{name}", "a group of keys such as `image` was expected; check the indentation");
+        ComposeNode service = ComposeMerge.Normal(written, variables);
+        budget.Spend(Math.Max(0, service.Size - written.Size), written.At);
+        return service;
     }
 
     private OrderedDictionary<string, ComposeNode> Included(ComposeNode document, string path)
@@ -153,7 +160,7 @@ internal sealed class ComposeLoader(
             (string Path, bool IsRaw) file = (Path.GetFullPath(path), item["format"]?.Text == "raw");
             if (!_envFiles.TryGetValue(file, out OrderedDictionary<string, ComposeNode>? read))
                 _envFiles[file] = read = DotEnvFile.Read(path, variables, budget, file.IsRaw);
-            budget.Spend(read.Values.Sum(v => v.Size), item.At);
+            budget.Spend(item.With(read).Size, item.At);
             foreach ((string name, ComposeNode value) in read)
                 environment[name] = value;
         }

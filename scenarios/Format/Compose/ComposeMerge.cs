@@ -45,6 +45,7 @@ internal static class ComposeMerge
         }
         return written.With(pairs);
 
-        void Add(string name, ComposeNode value) => pairs[name] = value.Text is null ? value with { Text = variables(name) } : value;
+        void Add(string name, ComposeNode value) => pairs[name] = value.Text is null && variables(name) is { } text
+            ? value with { Text = text, Size = ComposeBudget.SizeOf(text) } : value;
     }
 }

@@ -39,21 +39,22 @@ internal sealed record ComposeNode(ComposePlace At)
     public ComposeNode? this[string key] => Entries?.GetValueOrDefault(key) is { IsReset: false } found ? found : null;
 
     /// <summary>A list with the place and tags of this node.</summary>
-    public ComposeNode With(IReadOnlyList<ComposeNode> items) => Holding(items) with { Items = items };
+    public ComposeNode With(IReadOnlyList<ComposeNode> items) => Holding(items, 0) with { Items = items };
 
     /// <summary>A group with the place and tags of this node.</summary>
-    public ComposeNode With(OrderedDictionary<string, ComposeNode> entries) => Holding(entries.Values) with { Entries = entries };
+    public ComposeNode With(OrderedDictionary<string, ComposeNode> entries) =>
+        Holding(entries.Values, entries.Keys.Sum(key => ComposeBudget.SizeOf(key) - 1)) with { Entries = entries };
 
     /// <summary>The text of a value that the result depends on.</summary>
     /// <exception cref="ComposeException">It is no single value, or its variables cannot be replaced.</exception>
     public string Needed(string key) => Problem is not null ? throw At.Error(key, Problem)
         : Depth > 0 ? throw At.Error(key, "a single value was expected, not a list or group") : Text ?? "";
 
-    private ComposeNode Holding(IReadOnlyCollection<ComposeNode> children) => new(At)
+    private ComposeNode Holding(IReadOnlyCollection<ComposeNode> children, int keys) => new(At)
     {
         IsReset = IsReset,
         Replaces = Replaces,
-        Size = 1 + children.Sum(c => c.Size),
+        Size = 1 + keys + children.Sum(c => c.Size),
         Depth = 1 + children.Select(c => c.Depth).DefaultIfEmpty().Max(),
     };
 }

@@ -33,7 +33,7 @@ internal static class DotEnvFile
             if (sign < 0)
             {
                 if (outer(name) is { } inherited)
-                    found[name] = new(at) { Text = inherited };
+                    found[name] = new(at) { Text = inherited, Size = ComposeBudget.SizeOf(inherited) };
                 continue;
             }
             string value = line[(sign + 1)..].TrimStart();

@@ -45,14 +45,20 @@ internal static partial class ServiceRoles
             string[] name = WordsOf(service.Name), image = WordsOf(ImageOf(service));
             NodeRole? hinted = Hinted(name);
             string[] software = hinted is null ? [.. image, .. name] : image;
-            if (Plain(name) is { } plain && Declared(service) is null)
-                roles[service] = (plain, false);
-            else if (RolloutSource.NodesOf(service) is [var node, ..])
+            // `ca` may be a place, and the image of a node may be called a client.
+            bool isTool = name.Intersect(Tools).Any(w => w != "ca" || w == name[0] || hinted is null)
+                || image.TakeLast(1).Intersect(Tools).Any(w => w != "client" || hinted is null);
+            (NodeRole Role, bool IsGuess)? declared = Declared(service);
+            if (RolloutSource.NodesOf(service) is [var node, ..])
                 roles[service] = (node.Role, false);
-            else if (software.Intersect(Infrastructure).Any() || name.Concat(image.TakeLast(1)).Intersect(Tools).Any())
+            // A hint may take the vote from a service that is called a validator, but gives none to one that is called otherwise.
+            else if (Plain(name) is { } plain)
+                roles[service] = declared is { } other && other.Role != plain && (!other.IsGuess || plain == NodeRole.Validator)
+                    ? other : (plain, false);
+            else if (isTool || software.Intersect(Infrastructure).Any())
                 continue;
-            else if (Declared(service) is { } declared)
-                roles[service] = declared;
+            else if (declared is not null)
+                roles[service] = declared.Value;
             else if (Clusters.FirstOrDefault(c => software.Contains(c)) is { } cluster)
                 members.Add((cluster, service));
             else if (hinted is { } role)
@@ -65,7 +71,8 @@ internal static partial class ServiceRoles
         bool followersVote = roles.Where(r => r.Value.Role == NodeRole.Validator).All(r => WordsOf(r.Key.Name).Contains("leader"));
         if (!hasValidators)
         {
-            ComposeService[] unnamed = Largest(open.GroupBy(ImageOf));
+            ComposeService[] unnamed =
+                Largest(open.GroupBy(s => WordsOf(s.Name) is ["node"] ? null : ImageOf(s)).OrderBy(g => g.Key is not null));
             ComposeService[] cluster =
                 Largest(members.OrderBy(m => Array.IndexOf(Clusters, m.Software)).GroupBy(m => m.Software, m => m.Service));
             bool isCluster = Containers(unnamed) < 3 && Containers(cluster) > Containers(unnamed);

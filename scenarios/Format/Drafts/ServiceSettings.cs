@@ -32,8 +32,8 @@ internal sealed partial class ServiceSettings
         (NodeSetting.WriteBuffer, "writebuffer writebuffersize"),
         (NodeSetting.Heap, "heap heapsize heapmax javaheap jvmheap javamaxheap"),
         (NodeSetting.BatchDelay, "batchtimeout batchdelay batchmaxdelay batchinterval"),
-        (NodeSetting.Election, "electiontimeout electiontimeoutmin consensustimeout"),
-        (NodeSetting.ElectionMax, "electiontimeoutmax"),
+        (NodeSetting.Election, "electiontimeout electiontimeoutmin minelectiontimeout consensustimeout"),
+        (NodeSetting.ElectionMax, "electiontimeoutmax maxelectiontimeout"),
         (NodeSetting.Heartbeat, "heartbeat heartbeatinterval heartbeatperiod"),
     }.SelectMany(s => s.Names.Split(' ').Select(name => KeyValuePair.Create(name, s.Setting))).ToDictionary();
 
@@ -53,6 +53,7 @@ internal sealed partial class ServiceSettings
     private readonly Dictionary<NodeSetting, SettingValue> _values = [];
     private readonly List<string> _unread = [];
     private readonly HashSet<string> _prefixes;
+    private readonly double _memory;
 
     /// <summary>Reads a service. Flags win over variables.</summary>
     /// <exception cref="ComposeException">A setting needs a variable that is not set.</exception>
@@ -60,12 +61,14 @@ internal sealed partial class ServiceSettings
     {
         string[] image = ServiceRoles.WordsOf(ServiceRoles.ImageOf(service));
         _prefixes = [.. Prefixes, .. image];
+        _memory = service.Memory?.Bytes ?? 4e9;
         IsEtcd = image.Contains("etcd");
         foreach ((string name, ComposeNode value) in service.Environment)
         {
             string[] words = ServiceRoles.WordsOf(name);
-            if (words is [.., "opts" or "options" or "args"] or [.., "opts", "append"] && !SecretName.Matches(name))
-                ReadJava(ComposeService.Split(value.Text));
+            if (words is [.., "opts" or "options" or "args"] or [.., "opts", "append"] && !SecretName.Matches(name)
+                && ReadJava(ComposeService.Split(value.Text)))
+                continue;
             if (words is [.., "node", "ids"] && value.Text?.Split(',', StringSplitOptions.RemoveEmptyEntries) is { Length: > 1 } ids)
                 _values.TryAdd(NodeSetting.Nodes, new(ids.Length, name, IsGuess: true));
             // A line of an unquoted key in base64 looks like a variable without a value.
@@ -73,10 +76,11 @@ internal sealed partial class ServiceSettings
                 && (value.Text?.Trim('=').Length > 0 || !name.Any(char.IsLower)))
                 _unread.Add(name);
         }
-        ReadJava(service.Words);
+        _ = ReadJava(service.Words);
         foreach ((string name, string value) in service.Flags.Where(f => f.Name is not ['-', 'X' or 'D', ..]))
         {
-            if (!Read(name, () => value) && name.Length > 2 && name.All(c => char.IsAsciiLetterLower(c) || c is '-' or '.' or '_' or '2'))
+            // After a single dash, a password may follow the letter of its flag.
+            if (!Read(name, () => value) && name is ['-', '-', _, ..] && name.All(c => char.IsAsciiLetterOrDigit(c) || "-._".Contains(c)))
                 _unread.Add(name);
         }
     }
@@ -90,15 +94,17 @@ internal sealed partial class ServiceSettings
     /// <summary>The value of a setting; null if the service has none.</summary>
     public SettingValue? this[NodeSetting setting] => _values.GetValueOrDefault(setting);
 
-    private void ReadJava(IEnumerable<string> words)
+    private bool ReadJava(IEnumerable<string> words)
     {
+        bool hasRead = false;
         foreach (string word in words)
         {
             if (word.StartsWith("-Xmx", StringComparison.Ordinal))
-                Set(NodeSetting.Heap, "-Xmx", word[4..], "b");
+                hasRead |= Set(NodeSetting.Heap, "-Xmx", word[4..], "b");
             else if (word.StartsWith("-D", StringComparison.Ordinal) && word[2..].Split('=', 2) is [var name, var value])
-                _ = Read(name, () => value);
+                hasRead |= Read(name, () => value);
         }
+        return hasRead;
     }
 
     private bool Read(string name, Func<string> value)
@@ -111,7 +117,8 @@ internal sealed partial class ServiceSettings
         for (int start = 0; start < end && (start == 0 || _prefixes.Contains(words[start - 1])); start++)
         {
             if (Names.TryGetValue(string.Concat(words[start..end]), out NodeSetting setting))
-                return Set(setting, name, value(), unit);
+                return (setting == NodeSetting.BatchSize || !words.Intersect(["tx", "transaction"]).Any())
+                    && Set(setting, name, value(), unit);
         }
         return ServiceRoles.TellsRole(name);
     }
@@ -133,9 +140,23 @@ internal sealed partial class ServiceSettings
         if (!units.TryGetValue(unit.Length > 0 ? unit : usual, out double factor) || number * factor < min || number * factor > max
             || (units == Counts && !double.IsInteger(number * factor)))
             return false;
-        _values[setting] = new(number * factor, name, IsGuess: unit.Length == 0 && units != Counts && !(IsEtcd && units == Times));
+        SettingValue read = new(number * factor, name, IsGuess: unit.Length == 0 && units != Counts && !(IsEtcd && units == Times));
+        // Without a unit, a size beyond the container is a number of entries.
+        if (read.IsGuess && units == Sizes && setting != NodeSetting.Heap && read.Value > _memory)
+            return false;
+        if (this[setting] is { } earlier && earlier.Value != read.Value)
+        {
+            if (Rank(earlier) < Rank(read))
+                return false;
+            _unread.Add(earlier.Source);
+        }
+        _values[setting] = read;
         return true;
     }
+
+    /// <summary>Of two names for one setting the lower wins: a flag, then a sure value, then the more general name.</summary>
+    private static int Rank(SettingValue value) => value.Source.StartsWith('-') ? 0 : (value.IsGuess ? 100 : 1)
+        + ServiceRoles.WordsOf(value.Source).Count(w => w != "aurigraph" && Prefixes.Contains(w));
 
     [GeneratedRegex(@"^(?<number>([1-9][0-9]{0,2}([,_][0-9]{3}){1,4}|[0-9]{1,15})(\.[0-9]{1,9})?) ?(?<unit>[a-zA-Z]{0,7})$",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]

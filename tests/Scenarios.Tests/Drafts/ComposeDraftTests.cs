@@ -29,6 +29,8 @@ public sealed class ComposeDraftTests
 
     [Theory]
     [InlineData("validator-1 validator-2 validator-3 non-validator cache-invalidator=web gateway", 3, 1, 1)]
+    [InlineData("validator-us-ca=acme/client validator-eu=acme/client validator-init=acme/client", 2, 0, 0)]
+    [InlineData("abci0=app abci1=app node0=core node1=fork", 2, 0, 0)]
     [InlineData("leader follower-1 follower-2", 3, 0, 0)]
     [InlineData("validator1 validator2 follower validator-api validator-db=postgres:17 validator-exporter", 2, 1, 1)]
     [InlineData("etcd1=quay.io/coreos/etcd:v3.6 etcd2=quay.io/coreos/etcd:v3.6 etcd3=bitnami/etcd app=shop prom=prom/prometheus", 3, 0, 0)]
@@ -37,7 +39,7 @@ public sealed class ComposeDraftTests
     [InlineData("node0=tendermint/localnode node1=tendermint/localnode node2=tendermint/localnode node3=tendermint/localnode", 4, 0, 0)]
     [InlineData("validator1=besu validator2=besu rpcnode=besu member1besu=besu member1tessera=tessera explorer=quorum-explorer", 2, 2, 0)]
     [InlineData("orderer.example.com=fabric-orderer orderer2.example.com=fabric-orderer peer0.org1.example.com=fabric-peer " +
-        "ca_org1=fabric-ca cli=fabric-tools couchdb0=couchdb", 2, 1, 0)]
+        "ca_orderer=fabric-ca cli=fabric-tools couchdb0=couchdb", 2, 1, 0)]
     [InlineData("a=vault.example.com/acme-consulting/node:1-postgres b=vault.example.com/acme-consulting/node:2", 2, 0, 0)]
     public void Names_and_images_tell_who_votes(string services, int validators, int business, int slim)
     {
@@ -94,6 +96,24 @@ public sealed class ComposeDraftTests
             (read.Consensus.ElectionTimeoutMin, read.Consensus.Heartbeat));
     }
 
+    [Theory]
+    [InlineData("THREAD_POOL_SIZE=64, CONSENSUS_THREADS=4", "threads: 64", "not read: CONSENSUS_THREADS.")]
+    [InlineData("MAX_BATCH_SIZE=900, BATCH_SIZE=500", "maxTransactions: 500", "not read: MAX_BATCH_SIZE.")]
+    [InlineData("CACHE_SIZE=100000, TX_CACHE_MB=5", "The cache is a guess", "not read: CACHE_SIZE, TX_CACHE_MB.")]
+    [InlineData("LEVELDB_CACHE_SIZE=200", "cache: 200MB", "unit of cache guessed")]
+    [InlineData("MIN_ELECTION_TIMEOUT=150, MAX_ELECTION_TIMEOUT=400", "{ min: 150ms, max: 400ms }", "unit guessed")]
+    [InlineData("HEARTBEAT_INTERVAL=1s", "electionTimeout: 10000ms", "guessed: ten heartbeats")]
+    [InlineData("NODE_ROLE=observer", "role: slim", "validator; role guessed")]
+    public void A_doubtful_variable_is_named(string variables, string value, string remark)
+    {
+        using ComposeFolder folder = new($"services: {{ validator: {{ cpus: 2, mem_limit: 2g, environment: [{variables}] }} }}");
+
+        string text = folder.Read().Text();
+
+        Assert.All([value, remark], part => Assert.Contains(part, text, StringComparison.Ordinal));
+        Assert.Equal("mine", ComposeFolder.Valid(text).Name);
+    }
+
     [Fact]
     public void The_choices_of_the_user_win()
     {
@@ -112,7 +132,7 @@ public sealed class ComposeDraftTests
             services:
               validator:
                 env_file: [.env, "${API_TOKEN}.env"]
-                command: run --password --hunter2 --key=hunter2
+                command: run --password --hunter2 --key=hunter2 -phunter2
                 environment: { BATCH_SIZE: $DB_PASSWORD }
             == .env
             API_TOKEN=hunter2
