@@ -6,6 +6,8 @@ namespace Aurigraph.Scenarios.Compose;
 /// <summary>Parses a Compose file, with aliases, merge keys, tags and variables.</summary>
 internal sealed class ComposeYaml
 {
+    private const string NoBreakSpace = "the line has a no-break space (U+00A0); use plain spaces";
+
     private readonly Dictionary<string, ComposeNode> _anchors = [];
     private readonly Parser _parser;
     private readonly Func<string, string?> _variables;
@@ -33,9 +35,7 @@ internal sealed class ComposeYaml
         }
         catch (YamlException problem)
         {
-            int tab = Array.FindIndex(text.Split('\n'), l => l.TrimStart(' ').StartsWith('\t'));
-            throw tab >= 0 ? (file with { Line = tab + 1, Column = 1 }).Error("", "no YAML: the line is indented with a tab; use spaces")
-                : (file with { Line = (int)problem.Start.Line, Column = (int)problem.Start.Column })
+            throw Pasted(text, file) ?? (file with { Line = (int)problem.Start.Line, Column = (int)problem.Start.Column })
                 .Error("", $"no YAML: {problem.Message}");
         }
         catch (InvalidOperationException)
@@ -43,6 +43,20 @@ internal sealed class ComposeYaml
             // The library throws this for some unclosed brackets.
             throw yaml._at.Error("", "no YAML: a bracket here or above is not closed");
         }
+    }
+
+    /// <summary>The first trace of copying from a page or an editor; the parser would blame a later line.</summary>
+    private static ComposeException? Pasted(string text, ComposePlace file)
+    {
+        foreach ((int index, string line) in text.Split('\n').Index())
+        {
+            string? cause = line.TrimStart(' ').StartsWith('\t') ? "the line is indented with a tab; use spaces"
+                : line.StartsWith("```", StringComparison.Ordinal) ? "the line is a fence of Markdown; remove it"
+                : line.Split('#')[0].Contains('\u00a0') ? NoBreakSpace : null;
+            if (cause is not null)
+                return (file with { Line = index + 1, Column = 1 }).Error("", $"no YAML: {cause}");
+        }
+        return null;
     }
 
     private ParsingEvent? Next()
@@ -100,6 +114,9 @@ internal sealed class ComposeYaml
             // Keys have no variables.
             string name = (next as Scalar)?.Value ?? key.Text
                 ?? throw key.At.Error("", "the name of a service or key was expected; if this is a template, fill it in first");
+            // It looks like indentation, but would move the key to another group.
+            if (name.Contains('\u00a0'))
+                throw key.At.Error("", NoBreakSpace);
             ComposeNode value = Node(Next(), depth + 1);
             if (name != "<<")
             {
