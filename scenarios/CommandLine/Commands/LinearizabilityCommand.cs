@@ -30,6 +30,11 @@ internal static class LinearizabilityCommand
             Description = "What each register or key holds at first, in EDN. Default: nil.",
             HelpName = "VALUE",
         };
+        var keys = new Option<string?>("--keys")
+        {
+            Description = "Whether each value begins with its key (`values`) or not (`none`). Default: found from the operations.",
+        };
+        keys.AcceptOnlyFromAmong("values", "none");
         Option<long> states = Limit("--states", "Stops the search after this many states and reports `undecided` (exit code 3).",
             SearchBudget.Default.StatesMax);
         Option<long> memory = Limit("--memory", "Stops the search when it uses this many megabytes.",
@@ -37,7 +42,7 @@ internal static class LinearizabilityCommand
         var json = new Option<bool>("--json") { Description = "Prints only the verdicts, as JSON." };
         var command = new Command("linearizability",
             "Checks if recorded histories are linearizable. For a violation (exit code 4), " +
-            "shows the shortest prefix that proves it.") { files, model, initial, states, memory, json };
+            "shows the shortest prefix that proves it.") { files, model, initial, keys, states, memory, json };
         command.Validators.Add(parsed =>
         {
             if (parsed.GetValue(initial) is { } value && ModelChoice.Of(null, value) is null)
@@ -45,11 +50,18 @@ internal static class LinearizabilityCommand
         });
         command.SetAction(parsed => Judge(
             parsed.GetValue(files)!,
-            ModelChoice.Of(parsed.GetValue(model), parsed.GetValue(initial))!,
+            ModelChoice.Of(parsed.GetValue(model), parsed.GetValue(initial), PlaceOf(parsed.GetValue(keys)))!,
             new SearchBudget(parsed.GetValue(states), parsed.GetValue(memory) * BytesPerMegabyte),
             parsed.GetValue(json)));
         return command;
     }
+
+    private static KeyPlace PlaceOf(string? keys) => keys switch
+    {
+        "values" => KeyPlace.Values,
+        "none" => KeyPlace.None,
+        _ => KeyPlace.Found,
+    };
 
     private static Option<long> Limit(string name, string description, long value) => new(name)
     {

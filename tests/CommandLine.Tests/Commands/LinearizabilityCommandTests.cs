@@ -42,6 +42,32 @@ public sealed class LinearizabilityCommandTests : IDisposable
         File.WriteAllText(_folder["bad-key.edn"], BadKey);
     }
 
+    [Theory]
+    [InlineData("utf-16")]
+    [InlineData("utf-16BE")]
+    public async Task A_history_in_UTF_16_is_read(string encoding)
+    {
+        File.WriteAllText(_folder["wide.log"], Bad, System.Text.Encoding.GetEncoding(encoding));
+        (await _folder.RunAsync("linearizability", "wide.log")).Exits(4);
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(0, "--keys", "values")]
+    [InlineData(4, "--keys", "none")]
+    public async Task The_option_keys_settles_whether_pairs_are_keys_with_values(int exit, params string[] options)
+    {
+        File.WriteAllText(_folder["pairs.log"], """
+            0 :invoke :write [1 5]
+            0 :ok :write [1 5]
+            0 :invoke :write [2 6]
+            0 :ok :write [2 6]
+            0 :invoke :read nil
+            0 :ok :read [1 5]
+            """);
+        (await _folder.RunAsync(["linearizability", "pairs.log", .. options])).Exits(exit);
+    }
+
     [Fact]
     public async Task A_linearizable_history_exits_0_with_the_verdict_on_the_first_line()
     {
@@ -160,13 +186,11 @@ public sealed class LinearizabilityCommandTests : IDisposable
     [InlineData(".", ".: this is a directory; ")]
     [InlineData("empty.log", "empty.log: there is no operation in it; ")]
     [InlineData("latin.log", "latin.log:2:1: the line is not UTF-8; ")]
-    [InlineData("wide.log", "wide.log:1:1: the line is not UTF-8; ")]
     [InlineData("mixed.log", "mixed.log:5:1: events in maps follow lines of a log; ")]
     public async Task An_invalid_history_exits_2_with_reason_and_remedy(string file, string told)
     {
         File.WriteAllText(_folder["empty.log"], "");
         File.WriteAllBytes(_folder["latin.log"], [.. "INFO  jepsen.core - a\n"u8, 0xE9, .. "\n"u8]);
-        File.WriteAllText(_folder["wide.log"], Good, System.Text.Encoding.Unicode);
         File.WriteAllText(_folder["mixed.log"], Good + BadKey);
         CommandOutcome outcome = (await _folder.RunAsync("linearizability", file)).Exits(2);
 

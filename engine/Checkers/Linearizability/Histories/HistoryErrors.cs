@@ -3,6 +3,8 @@ namespace Aurigraph.Checkers.Linearizability.Histories;
 /// <summary>Collects the errors of a history. Keeps the first ones and counts the others.</summary>
 internal sealed class HistoryErrors(SourceText source)
 {
+    private const int EndMax = 400;
+
     // By offset. Errors at the same place stay in the order in which they were found.
     private readonly SortedDictionary<(int Offset, int Number), string> _errors = [];
 
@@ -17,7 +19,8 @@ internal sealed class HistoryErrors(SourceText source)
     /// <param name="message">What was found, what was expected, and what to do.</param>
     public void Add(int offset, string message)
     {
-        _errors.Add((offset, Count++), message);
+        // Names of processes and functions can be as long as the file. Cause and remedy stand at the two ends.
+        _errors.Add((offset, Count++), message.Length > 2 * EndMax ? $"{message[..EndMax]}...{message[^EndMax..]}" : message);
         if (_errors.Count > HistoryReader.ErrorsMax)
             _errors.Remove(_errors.Keys.Last());
     }

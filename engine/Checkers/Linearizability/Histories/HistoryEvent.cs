@@ -25,5 +25,6 @@ internal sealed record HistoryEvent(
     };
 
     /// <summary>The operation as written, for example <c>write 3</c>.</summary>
-    public override string ToString() => (Value.IsNil ? Function : $"{Function} {Value}") + (Key is null ? "" : $" of key {Key}");
+    public override string ToString() =>
+        (Value.IsNil ? Function : $"{Function} {Value.Brief}") + (Key is null ? "" : $" of key {Key.Brief}");
 }

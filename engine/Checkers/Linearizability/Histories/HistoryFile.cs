@@ -34,7 +34,7 @@ public static class HistoryFile
         }
         try
         {
-            return HistoryReader.Read(Strict.GetString(bytes), choice);
+            return HistoryReader.Read(EncodingOf(bytes).GetString(bytes), choice);
         }
         catch (DecoderFallbackException)
         {
@@ -43,6 +43,14 @@ public static class HistoryFile
                 "the line is not UTF-8; a text in UTF-8 was expected: convert the file");
         }
     }
+
+    // Windows PowerShell writes redirected output as UTF-16, with a byte-order mark.
+    private static Encoding EncodingOf(byte[] bytes) => bytes switch
+    {
+        [0xFF, 0xFE, ..] => new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true),
+        [0xFE, 0xFF, ..] => new UnicodeEncoding(bigEndian: true, byteOrderMark: true, throwOnInvalidBytes: true),
+        _ => Strict,
+    };
 
     private static int FirstUndecodableLine(ReadOnlySpan<byte> bytes)
     {

@@ -10,6 +10,9 @@ public static class HistoryReader
     /// <summary>The maximum number of errors reported for one text. The others are only counted.</summary>
     public const int ErrorsMax = 20;
 
+    /// <summary>Most lines of a text. A file of the largest size has fewer, unless they are nearly empty.</summary>
+    private const int LinesMax = 20_000_000;
+
     private const string Nothing = "there is no operation in it";
 
     /// <summary>Reads a text to its end, so that all errors are reported together.</summary>
@@ -17,6 +20,11 @@ public static class HistoryReader
     /// <param name="choice">What the user says about the model; null to find it from the operations.</param>
     public static HistoryReading Read(string text, ModelChoice? choice = null)
     {
+        if (text.AsSpan().Count('\n') > LinesMax)
+        {
+            return new HistoryReading(null, [new HistoryError(null,
+                $"there are more than {NumberFormat.Count(LinesMax)} lines; remove the empty ones, or write each event on one line")], 1);
+        }
         var source = new SourceText(text.TrimStart('\uFEFF'));
         var errors = new HistoryErrors(source);
         try
@@ -68,7 +76,8 @@ public static class HistoryReader
         }
         if (errors.Count > 0 && events.Any(e => !vocabulary.Functions.Contains(e.Function)))
             return null;
-        IReadOnlyList<RecordedCall> calls = KeyedValues.Split(EventPairing.Pair(events, source, errors));
+        IReadOnlyList<RecordedCall> calls = KeyedValues.Split(EventPairing.Pair(events, source, errors), choice.Keys, source);
+        KeyChecks.Run(calls, source, errors);
         return vocabulary.Read(calls, new RecordedEvents(source, events), choice.Initial, errors);
     }
 }

@@ -82,9 +82,9 @@ internal sealed class LogEvents(SourceText source, HistoryErrors errors)
     {
         EdnValue type = reader.Next() ?? EdnValue.NilAt(line.End);
         if (!char.IsAsciiDigit(process.Text.FirstOrDefault()))
-            errors.Add(process.Start, $"`{process}` is not the number of a process; {Expected}");
+            errors.Add(process.Start, $"`{process.Brief}` is not the number of a process; {Expected}");
         else if (HistoryEvent.TypeOf(type.Name) is not { } known)
-            errors.Add(type.Start, $"`{type}` is no event type; {Expected}");
+            errors.Add(type.Start, $"`{type.Brief}` is no event type; {Expected}");
         else if (reader.Next() is not { Kind: EdnKind.Keyword } function)
             errors.Add(type.End, $"a function must follow the event type; {Expected}");
         else if (reader.Next() is not { } value)

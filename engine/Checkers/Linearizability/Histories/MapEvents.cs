@@ -58,8 +58,10 @@ internal sealed class MapEvents(SourceText source, HistoryErrors errors)
             errors.Add(type.Start, $"{Shown(map, "type")}; {Expected}");
         else if (map["f"]?.Name is not { } function)
             errors.Add(map.Start, $"{Shown(map, "f")}; {Expected}");
+        else if (map["k"] is { } brief && map["key"] is null)
+            throw new HistoryFormatException(brief.Start, "the entry :k is not read; call it :key if it names the object, or remove it");
         else if (Repeated(map) is { } key)
-            errors.Add(key.Start, $"{key} occurs twice; remove one of them");
+            errors.Add(key.Start, $"{key.Brief} occurs twice; remove one of them");
         else
             Add(map, process, known, function, map["value"] ?? EdnValue.NilAt(map.Start));
     }
@@ -67,8 +69,10 @@ internal sealed class MapEvents(SourceText source, HistoryErrors errors)
     private void Add(EdnValue map, string process, EventType type, string function, EdnValue value)
     {
         // Jepsen's checker takes a read that completed with nil as one whose value was not recorded.
-        bool isUnknown = type == EventType.Ok && function == "read" && (value.IsNil || value.Items is [_, { IsNil: true }]);
-        _events.Add(new HistoryEvent(_events.Count + 1, process, isUnknown ? EventType.Info : type, function, map["key"], value, map.Start,
+        bool isUnknown = type == EventType.Ok && function == "read" && (value.IsNil || value.Items is [_, { IsNil: true }]
+            || (value.Items.Count == 4 && value["key"] is not null && value["value"] is { IsNil: true }));
+        EdnValue? key = map["key"] is { IsNil: false } named ? named : null;
+        _events.Add(new HistoryEvent(_events.Count + 1, process, isUnknown ? EventType.Info : type, function, key, value, map.Start,
             map.End));
     }
 
@@ -82,9 +86,10 @@ internal sealed class MapEvents(SourceText source, HistoryErrors errors)
     // The first key that occurs a second time.
     private static EdnValue? Repeated(EdnValue map)
     {
-        for (int i = 2; i < map.Items.Count; i += 2)
+        HashSet<string> names = new(map.Items.Count / 2, StringComparer.Ordinal);
+        for (int i = 0; i < map.Items.Count; i += 2)
         {
-            if (map.Items[i].Name is { } name && map[name] != map.Items[i + 1])
+            if (map.Items[i].Name is { } name && !names.Add(name))
                 return map.Items[i];
         }
         return null;
@@ -97,5 +102,5 @@ internal sealed class MapEvents(SourceText source, HistoryErrors errors)
         _ => null,
     };
 
-    private static string Shown(EdnValue map, string name) => map[name] is { } value ? $":{name} is {value}" : $":{name} is missing";
+    private static string Shown(EdnValue map, string name) => map[name] is { } value ? $":{name} is {value.Brief}" : $":{name} is missing";
 }

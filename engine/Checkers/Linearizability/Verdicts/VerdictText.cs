@@ -65,7 +65,8 @@ public static class VerdictText
     };
 
     private static string Subject(RecordedHistory history, Operation operation) =>
-        $"process {operation.Process}, {Span(history.NameOf(operation.Invoked), operation.Returned, history)}: {Short(operation.Asked)}";
+        $"process {Short(operation.Process)}, {Span(history.NameOf(operation.Invoked), operation.Returned, history)}: " +
+        Short(operation.Asked);
 
     private static string Span(string invoked, long? returned, RecordedHistory history) =>
         returned is null ? invoked : $"{invoked} to {history.NameOf(returned.Value)}";

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Aurigraph.Units;
 
 namespace Aurigraph.Checkers.Linearizability.Histories.Notation;
 
@@ -15,6 +16,7 @@ namespace Aurigraph.Checkers.Linearizability.Histories.Notation;
 internal sealed class EdnReader(SourceText source, int start, int end)
 {
     private const int DepthMax = 100;
+    private const int ValuesMax = 1_000_000;
     private const string Delimiters = "{}[]()\";,";
 
     private readonly string _text = source.Text;
@@ -25,10 +27,14 @@ internal sealed class EdnReader(SourceText source, int start, int end)
     // The offset of the next character.
     private int _at = start;
 
+    // The values read so far within the outermost one.
+    private int _values;
+
     /// <summary>The offset of the next value, or the end of the text.</summary>
     /// <exception cref="HistoryFormatException">A value to be discarded is invalid.</exception>
     public int NextStart()
     {
+        _values = 0;
         SkipSpace(0);
         return _at;
     }
@@ -59,6 +65,11 @@ internal sealed class EdnReader(SourceText source, int start, int end)
     private EdnValue Value(int depth)
     {
         EnsureShallow(depth);
+        if (++_values > ValuesMax)
+        {
+            throw new HistoryFormatException(
+                _at, $"an event has more than {NumberFormat.Count(ValuesMax)} values; record a history with smaller collections");
+        }
         return _text[_at] switch
         {
             '{' => Items(EdnKind.Map, 1, '}', depth),
@@ -98,19 +109,19 @@ internal sealed class EdnReader(SourceText source, int start, int end)
                 break;
             items.Add(Value(depth + 1));
             if (kind == EdnKind.Map && items.Count % 2 == 1)
-                SkipColon(items[^1]);
+                SkipColon(items[^1], depth);
         }
         if (kind == EdnKind.Map && items.Count % 2 == 1)
-            throw new HistoryFormatException(items[^1].Start, $"{items[^1]} has no value; add it");
+            throw new HistoryFormatException(items[^1].Start, $"{items[^1].Brief} has no value; add it");
         return new EdnValue(kind, "", items, first, ++_at);
     }
 
     // In EDN, a colon that belongs to a keyword has white space before it and none after it.
-    private void SkipColon(EdnValue key)
+    private void SkipColon(EdnValue key, int depth)
     {
         if (key.Kind != EdnKind.Text)
             return;
-        SkipSpace(0);
+        SkipSpace(depth);
         if (_at < end && _text[_at] == ':' && (_at == key.End || _at + 1 == end || char.IsWhiteSpace(_text[_at + 1])))
             _at++;
     }
@@ -211,7 +222,7 @@ internal sealed class EdnReader(SourceText source, int start, int end)
     private void EnsureShallow(int depth)
     {
         if (depth > DepthMax)
-            throw new HistoryFormatException(_at, $"values are nested more than {DepthMax} deep; a history was expected");
+            throw new HistoryFormatException(_at, $"values are nested more than {DepthMax} deep, which is the limit; check the brackets");
     }
 
     private HistoryFormatException CutOff(string what, int first) =>

@@ -8,6 +8,8 @@ namespace Aurigraph.Checkers.Linearizability.Histories.Notation;
 /// <param name="end">The offset after its last character.</param>
 internal sealed class EdnValue(EdnKind kind, string text, IReadOnlyList<EdnValue> items, int start, int end)
 {
+    private const int BriefMax = 80;
+
     /// <summary>Its kind.</summary>
     public EdnKind Kind { get; } = kind;
 
@@ -29,6 +31,9 @@ internal sealed class EdnValue(EdnKind kind, string text, IReadOnlyList<EdnValue
     /// <summary>The name that a keyword or string stands for, without a colon; otherwise null. JSON has strings where EDN has
     /// keywords.</summary>
     public string? Name => Kind is EdnKind.Keyword or EdnKind.Text ? Text.TrimStart(':') : null;
+
+    /// <summary>The value for messages: its first 80 characters in EDN.</summary>
+    public string Brief => ToString() is var whole && whole.Length > BriefMax ? $"{whole[..BriefMax]}..." : whole;
 
     /// <summary>The value of an entry in a map; null if there is none.</summary>
     /// <param name="name">The <see cref="Name"/> of its key.</param>

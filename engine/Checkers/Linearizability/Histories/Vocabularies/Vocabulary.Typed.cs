@@ -64,7 +64,7 @@ internal abstract class Vocabulary<TState, TInput, TOutput>(string model, IReadO
 
     private Operation<TInput, TOutput>? Refuse(HistoryEvent one, HistoryErrors errors)
     {
-        errors.Add(one.Value.Start, $"`{one.Function}` has the value {one.Value}; expected {Fitting(one.Function)}");
+        errors.Add(one.Value.Start, $"`{one.Function}` has the value {one.Value.Brief}; expected {Fitting(one.Function)}");
         return null;
     }
 
