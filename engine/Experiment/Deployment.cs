@@ -44,7 +44,7 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
     /// <summary>The names of hosts and regions that have nodes.</summary>
     public IEnumerable<string> Places => Containers.SelectMany(c => new[] { c.HostOnNetwork, c.Region }).OfType<string>().Distinct();
 
-    /// <summary>The nodes of a target: a node itself, or all nodes of a container, a host or a region. Empty for "leader".</summary>
+    /// <summary>The nodes of a target: a node itself, or all nodes of a container, a host or a region. Empty for a role.</summary>
     public IReadOnlyList<NodeId> NodesOf(string target)
     {
         if (NodeId.TryParse(target, out NodeId node))

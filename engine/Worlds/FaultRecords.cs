@@ -11,10 +11,15 @@ public sealed class FaultRecords
 {
     private readonly List<Record> _records = [];
     private readonly List<FaultSpan> _fired = [];
+    private readonly List<Warning> _missed = [];
 
-    /// <summary>Warnings about the faults that fired while their target was down.</summary>
+    /// <summary>Warnings about the faults that fired while their target was down, or found none.</summary>
     public IEnumerable<Warning> Warnings => _records.Where(r => !r.HasEffect).Select(r => new Warning(Fault.NoEffect,
-        $"A fault has no effect, because its target is down: {r.Text} at {r.Start - VirtualTime.Zero}."));
+        $"A fault has no effect, because its target is down: {r.Text} at {r.Start - VirtualTime.Zero}.")).Concat(_missed);
+
+    /// <summary>Adds a firing that has an <see cref="FaultAim.Obstacle"/>.</summary>
+    public void AddMissed(FaultAim aim, Duration now) => _missed.Add(
+        new Warning(Fault.NoEffect, $"A fault has no effect, because {aim.Obstacle}: {aim.Shown.Describe(NodeId.None)} at {now}."));
 
     /// <summary>Adds a fault that begins now.</summary>
     /// <param name="fault">The fault.</param>

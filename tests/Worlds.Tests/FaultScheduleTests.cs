@@ -14,7 +14,8 @@ public sealed class FaultScheduleTests
     private NodeId _leader = NodeId.None;
 
     public FaultScheduleTests() =>
-        _schedule = new(new Deployment("inline", [], default), () => _leader, (due, takeStep) => _posted.Enqueue((due, takeStep)));
+        _schedule = new(new FaultTargets(new Deployment("inline", [], default), () => _leader, () => []),
+            (due, takeStep) => _posted.Enqueue((due, takeStep)));
 
     [Fact]
     public void A_fault_repeats_up_to_its_end_but_not_at_it()
@@ -29,10 +30,9 @@ public sealed class FaultScheduleTests
     [Fact]
     public void Only_faults_on_the_leader_wait_for_one_and_each_needs_its_own()
     {
-        Assert.Equal("named", _schedule.Admit(Once, "validator-1", "named"));
-        Assert.Null(_schedule.Admit(Once, "leader", "first"));
-        Assert.Null(_schedule.Admit(Once, "leader", "second"));
-        Assert.Empty(_schedule.Resolve("leader"));
+        Assert.Equal("named", _schedule.Admit(Once, ["validator-1"], "named"));
+        Assert.Null(_schedule.Admit(Once, ["leader"], "first"));
+        Assert.Null(_schedule.Admit(Once, ["leader"], "second"));
 
         _leader = NodeId.Validator(2);
         Assert.Equal("first", _schedule.TakeAwaiting(Seconds(2)));
@@ -40,13 +40,12 @@ public sealed class FaultScheduleTests
         Assert.Null(_schedule.TakeAwaiting(Seconds(2)));
         _leader = NodeId.Validator(3);
         Assert.Equal("second", _schedule.TakeAwaiting(Seconds(3)));
-        Assert.Equal([NodeId.Validator(3)], _schedule.Resolve("leader"));
     }
 
     [Fact]
     public void A_repeated_fault_stops_waiting_at_its_end_even_without_a_leader()
     {
-        _schedule.Admit(Repeated, "leader", "step");
+        _schedule.Admit(Repeated, ["leader"], "step");
         Assert.Null(_schedule.TakeAwaiting(Seconds(6)));
         Assert.True(_schedule.IsAwaitingLeader);
         Assert.Null(_schedule.TakeAwaiting(Seconds(7)));

@@ -5,7 +5,7 @@ namespace Aurigraph.Experiment.Faults;
 
 /// <summary>The clock of the target jumps forward, or runs at another speed. Nodes use monotonic clocks, which never go back.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Target">Node, container, host, region or "leader".</param>
+/// <param name="Target">Node, container, host, region, leader or follower.</param>
 /// <param name="Jump">How far it jumps at the beginning.</param>
 /// <param name="Rate">Speed of the clock; 1 is right.</param>
 /// <param name="For">How long it lasts.</param>
@@ -42,6 +42,6 @@ public sealed record ClockFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) =>
-        $"clock of {NameOf(Target, leader)}{(Jump > Duration.Zero ? $" jumps by {Jump}" : "")}{(Rate == 1 ? "" : $" runs at {Rate}")}";
+    public override string Describe(NodeId chosen) =>
+        $"clock of {NameOf(Target, chosen)}{(Jump > Duration.Zero ? $" jumps by {Jump}" : "")}{(Rate == 1 ? "" : $" runs at {Rate}")}";
 }

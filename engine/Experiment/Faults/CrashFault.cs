@@ -4,7 +4,7 @@ namespace Aurigraph.Experiment.Faults;
 
 /// <summary>The target crashes and loses what was not durable.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Target">Node ID, container ID or "leader", which is resolved when the fault happens.</param>
+/// <param name="Target">Node, container, host, region, leader or follower.</param>
 /// <param name="RestartAfter">Time until the restart; null if the target stays down.</param>
 /// <param name="Every">Time between repetitions.</param>
 /// <param name="Until">End of the repetition.</param>
@@ -50,8 +50,8 @@ public sealed record CrashFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) =>
-        $"{NameOf(Target, leader)} crashed{(Crashes > 1 ? $" {Crashes} times" : "")}" + Disk switch
+    public override string Describe(NodeId chosen) =>
+        $"{NameOf(Target, chosen)} crashed{(Crashes > 1 ? $" {Crashes} times" : "")}" + Disk switch
         {
             DiskAfterCrash.Wiped => " and lost its disk",
             DiskAfterCrash.Damaged => " and its log was damaged",
@@ -63,11 +63,12 @@ public sealed record CrashFault(
     /// <inheritdoc/>
     public override IEnumerable<(string Code, string Text)> Warnings(ExperimentDefinition experiment)
     {
+        string target = Target == Follower ? "follower" : Target;
         if (Every is { } every && RestartAfter is { } after && after >= every)
             yield return ("faults.overlap",
-                $"`{Target}` crashes every {every} and restarts after {after}: it may still be down at the next crash.");
+                $"`{target}` crashes every {every} and restarts after {after}: it may still be down at the next crash.");
         if (Every is not null && RestartAfter is null)
-            yield return ("faults.no-restart", $"`{Target}` crashes repeatedly and is never restarted.");
+            yield return ("faults.no-restart", $"`{target}` crashes repeatedly and is never restarted.");
     }
 }
 

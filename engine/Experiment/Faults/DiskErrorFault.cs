@@ -5,7 +5,7 @@ namespace Aurigraph.Experiment.Faults;
 /// <summary>Disk requests of the target fail, as on a full or broken disk. A node stops at the first such error, and starts again when the
 /// fault ends.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Target">Node, container, host, region or "leader".</param>
+/// <param name="Target">Node, container, host, region, leader or follower.</param>
 /// <param name="Requests">Which requests fail.</param>
 /// <param name="For">How long it lasts.</param>
 /// <param name="Every">Time between repetitions.</param>
@@ -35,8 +35,8 @@ public sealed record DiskErrorFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) =>
-        $"{(Requests == DiskRequests.Writes ? "disk full" : "disk unreadable")} at {NameOf(Target, leader)}";
+    public override string Describe(NodeId chosen) =>
+        $"{(Requests == DiskRequests.Writes ? "disk full" : "disk unreadable")} at {NameOf(Target, chosen)}";
 }
 
 /// <summary>Requests to a disk.</summary>

@@ -5,7 +5,7 @@ namespace Aurigraph.Experiment.Faults;
 /// <summary>Some control messages reach the target twice. The copy can arrive after later messages, as when a sender repeats a message
 /// over a new connection.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Target">Node, container, host, region or "leader".</param>
+/// <param name="Target">Node, container, host, region, leader or follower.</param>
 /// <param name="Share">Part of the messages that are repeated, in (0, 1].</param>
 /// <param name="Delay">Longest delay of a copy.</param>
 /// <param name="For">How long it lasts.</param>
@@ -35,5 +35,5 @@ public sealed record DuplicateFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => $"{Share * 100:0.#} % of messages to {NameOf(Target, leader)} repeated";
+    public override string Describe(NodeId chosen) => $"{Share * 100:0.#} % of messages to {NameOf(Target, chosen)} repeated";
 }

@@ -13,14 +13,20 @@ public abstract record Fault(Duration At, Duration? Every, Duration? Until)
     /// <summary>Code of the warning that a fault has no effect.</summary>
     public const string NoEffect = "faults.no-effect";
 
+    /// <summary>The target that stands for the validator that leads when the fault fires.</summary>
+    public const string Leader = "leader";
+
+    /// <summary>The target that stands for a running validator that does not lead when the fault fires. Scenarios write
+    /// <c>follower</c>, which may also be the name of a host or region; no name has a blank.</summary>
+    public const string Follower = "a follower";
+
     /// <summary>The name of the kind, which is also its key in a scenario, such as "diskError".</summary>
     public string Kind => NameOf(GetType());
 
     /// <summary>How long each firing lasts: zero if it is over at once, null if it lasts until the end of the run.</summary>
     public abstract Duration? Length { get; }
 
-    /// <summary>Nodes, containers or "leader" that may be unable to do their work while the fault lasts. A <see cref="FaultBudget"/> counts
-    /// them.</summary>
+    /// <summary>Targets that may be unable to do their work while the fault lasts. A <see cref="FaultBudget"/> counts them.</summary>
     public abstract IEnumerable<string> Disturbs(Deployment deployment);
 
     /// <summary>Whether the nodes lose data that was durable.</summary>
@@ -36,8 +42,8 @@ public abstract record Fault(Duration At, Duration? Every, Duration? Until)
     public abstract TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world);
 
     /// <summary>Describes the fault for reports in one line, such as "leader validator-3 cut off".</summary>
-    /// <param name="leader">The node that was the leader when the fault fired. Used only if the target is "leader".</param>
-    public abstract string Describe(NodeId leader);
+    /// <param name="chosen">The node that the fault hit. Used only if the target <see cref="IsRole"/>.</param>
+    public abstract string Describe(NodeId chosen);
 
     /// <summary>Returns a warning, with its code, for each setting that is valid but probably unwise.</summary>
     public virtual IEnumerable<(string Code, string Text)> Warnings(ExperimentDefinition experiment) => [];
@@ -46,6 +52,14 @@ public abstract record Fault(Duration At, Duration? Every, Duration? Until)
     public static string NameOf(Type kind) =>
         char.ToLowerInvariant(kind.Name[0]) + kind.Name[1..].Replace(nameof(Fault), "", StringComparison.Ordinal);
 
-    /// <summary>Names a target for reports. The name of "leader" includes the node.</summary>
-    public static string NameOf(string target, NodeId leader) => target == "leader" ? $"leader {leader}" : target;
+    /// <summary>Whether a target stands for a validator that is chosen when the fault fires.</summary>
+    public static bool IsRole(string target) => target is Leader or Follower;
+
+    /// <summary>Names a target for reports. The name of a leader or follower includes the node, once it is chosen.</summary>
+    public static string NameOf(string target, NodeId chosen) => target switch
+    {
+        Leader when !chosen.IsNone => $"leader {chosen}",
+        Follower when !chosen.IsNone => $"follower {chosen}",
+        _ => target,
+    };
 }

@@ -12,11 +12,11 @@ namespace Aurigraph.Experiment.Faults;
 /// <param name="recovery">Time that a validator may need to catch up after a fault. It still counts as disturbed then.</param>
 public sealed class FaultBudget(Deployment deployment, ConsensusSettings consensus, int spare, Duration recovery)
 {
-    private readonly List<(Duration From, Duration To, HashSet<NodeId> Validators, int Leaders)> _spent = [];
+    private readonly List<(Duration From, Duration To, HashSet<NodeId> Validators, int Roles)> _spent = [];
     private readonly HashSet<NodeId> _emptied = [];
     private readonly Dictionary<NodeId, Duration> _gone = [];
     private readonly List<MemoryFault> _pressures = [];
-    private int _emptiedLeaders;
+    private int _emptiedRoles;
 
     /// <summary>Spends the budget on a fault, unless it exceeds the budget or comes too late to have an effect.</summary>
     /// <returns>Whether the fault is within the budget.</returns>
@@ -24,16 +24,16 @@ public sealed class FaultBudget(Deployment deployment, ConsensusSettings consens
     {
         if (!fault.IsPromised(consensus))
             return false;
-        (NodeId[] nodes, HashSet<NodeId> validators, int leaders) = DisturbedBy(fault);
+        (NodeId[] nodes, HashSet<NodeId> validators, int roles) = DisturbedBy(fault);
         if (nodes.Length > 0 && nodes.All(n => _gone.GetValueOrDefault(n, fault.At) < fault.At))
             return false; // They stay down, so the fault would have no effect.
         (Duration from, Duration to) = (fault.At, EndOf(fault));
 
-        // "leader" can be any validator, and a different one each time, so it counts in addition to those that are named.
+        // A leader or follower can be any validator, and a different one each time, so it counts in addition to those that are named.
         var overlapping = _spent.Where(s => s.From < to && from < s.To).ToList();
-        int disturbed = overlapping.SelectMany(s => s.Validators).Union(validators).Count() + overlapping.Sum(s => s.Leaders) + leaders;
-        int emptied = fault.LosesData ? _emptied.Union(validators).Count() + _emptiedLeaders + leaders : 0;
-        if (validators.Count + leaders > 0 && (disturbed > spare || emptied > spare || (fault.LosesData && fault.Every is not null)))
+        int disturbed = overlapping.SelectMany(s => s.Validators).Union(validators).Count() + overlapping.Sum(s => s.Roles) + roles;
+        int emptied = fault.LosesData ? _emptied.Union(validators).Count() + _emptiedRoles + roles : 0;
+        if (validators.Count + roles > 0 && (disturbed > spare || emptied > spare || (fault.LosesData && fault.Every is not null)))
             return false;
         Spend(fault);
         return true;
@@ -43,8 +43,8 @@ public sealed class FaultBudget(Deployment deployment, ConsensusSettings consens
     /// left.</summary>
     public void Spend(Fault fault)
     {
-        (NodeId[] nodes, HashSet<NodeId> validators, int leaders) = DisturbedBy(fault);
-        _spent.Add((fault.At, EndOf(fault), validators, leaders));
+        (NodeId[] nodes, HashSet<NodeId> validators, int roles) = DisturbedBy(fault);
+        _spent.Add((fault.At, EndOf(fault), validators, roles));
         if (fault is MemoryFault pressure)
             _pressures.Add(pressure);
         foreach (NodeId node in nodes.Where(_ => fault.Length is null))
@@ -52,15 +52,15 @@ public sealed class FaultBudget(Deployment deployment, ConsensusSettings consens
         if (fault.LosesData)
         {
             _emptied.UnionWith(validators);
-            _emptiedLeaders += leaders;
+            _emptiedRoles += roles;
         }
     }
 
-    private (NodeId[] Nodes, HashSet<NodeId> Validators, int Leaders) DisturbedBy(Fault fault)
+    private (NodeId[] Nodes, HashSet<NodeId> Validators, int Roles) DisturbedBy(Fault fault)
     {
         string[] targets = [.. fault.Disturbs(deployment)];
         NodeId[] nodes = [.. targets.SelectMany(deployment.NodesOf)];
-        return (nodes, [.. nodes.Where(n => n.Role == NodeRole.Validator)], targets.Count(t => t == "leader"));
+        return (nodes, [.. nodes.Where(n => n.Role == NodeRole.Validator)], targets.Count(Fault.IsRole));
     }
 
     private Duration EndOf(Fault fault)
@@ -77,7 +77,7 @@ public sealed class FaultBudget(Deployment deployment, ConsensusSettings consens
         if (fault is not MemoryFault pressure)
             return false;
         long taken = pressure.Bytes.Bytes + _pressures.Where(p => p.Every is not null || fault.At <= p.At + p.For).Sum(p => p.Bytes.Bytes);
-        IEnumerable<NodeId> nodes = pressure.Target == "leader" ? deployment.Nodes(NodeRole.Validator) : DisturbedBy(fault).Nodes;
+        IEnumerable<NodeId> nodes = Fault.IsRole(pressure.Target) ? deployment.Nodes(NodeRole.Validator) : DisturbedBy(fault).Nodes;
         return nodes.Select(deployment.ContainerOf).Any(c => 2 * taken > c.Memory.Bytes - c.FixedMemory.Bytes);
     }
 }

@@ -19,20 +19,20 @@ public interface IFaultFields
     /// <summary>How long the fault lasts: <c>for</c>.</summary>
     Duration For();
 
-    /// <summary>An existing node, container, host or region, or "leader".</summary>
+    /// <summary>An existing node, container, host or region, or a target that <see cref="Fault.IsRole"/>.</summary>
     string Target(string key, string meaning);
 
-    /// <summary>A validator that joins or leaves, or "leader" if it leaves. <c>MemberChecks</c> in the scenario format checks it together
+    /// <summary>A validator that joins or leaves, or a role if it leaves. <c>MemberChecks</c> in the scenario format checks it together
     /// with all other changes of members, so it must know each kind with such a field.</summary>
     string Member(string key, string meaning);
 
-    /// <summary>An existing validator.</summary>
+    /// <summary>An existing validator, or <see cref="Fault.Follower"/>.</summary>
     string Validator(string key, string meaning);
 
     /// <summary>Two or more groups of targets that do not overlap. "rest" stands for all nodes in no other group.</summary>
     IReadOnlyList<IReadOnlyList<string>> Groups(string key, string meaning);
 
-    /// <summary>Two different nodes, with the keys <c>from</c> and <c>to</c>.</summary>
+    /// <summary>Two targets with a path between them, with the keys <c>from</c> and <c>to</c>.</summary>
     (string From, string To) Link(string key, string meaning);
 
     /// <summary>An optional positive duration.</summary>

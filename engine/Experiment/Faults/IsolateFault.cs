@@ -4,7 +4,7 @@ namespace Aurigraph.Experiment.Faults;
 
 /// <summary>The target is cut off from all other nodes.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Target">Node, container, host, region or "leader".</param>
+/// <param name="Target">Node, container, host, region, leader or follower.</param>
 /// <param name="Direction">Which traffic is cut.</param>
 /// <param name="For">How long it lasts.</param>
 /// <param name="Every">Time between repetitions.</param>
@@ -33,10 +33,10 @@ public sealed record IsolateFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader)
+    public override string Describe(NodeId chosen)
     {
         string direction = Direction == TrafficDirection.Both ? "" : $" ({Direction.ToString().ToLowerInvariant()})";
-        return $"{NameOf(Target, leader)} cut off{direction}";
+        return $"{NameOf(Target, chosen)} cut off{direction}";
     }
 }
 

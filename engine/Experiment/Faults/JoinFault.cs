@@ -28,5 +28,5 @@ public sealed record JoinFault(Duration At, NodeId Node) : Fault(At, null, null)
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => $"{Node} joins";
+    public override string Describe(NodeId chosen) => $"{Node} joins";
 }

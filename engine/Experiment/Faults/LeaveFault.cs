@@ -4,12 +4,12 @@ namespace Aurigraph.Experiment.Faults;
 
 /// <summary>A voter leaves under load: it is removed from the members, and stopped when that has taken effect.</summary>
 /// <param name="At">When it happens.</param>
-/// <param name="Target">Validator, or "leader".</param>
+/// <param name="Target">Validator, leader or follower.</param>
 public sealed record LeaveFault(Duration At, string Target) : Fault(At, null, null)
 {
     /// <summary>Reads the fault from a scenario.</summary>
     public static LeaveFault Read(IFaultFields fields) => new(fields.At(), fields.Member("leave",
-        "Validator that leaves, or `leader`. It is removed from the members and then stopped. A leader first hands over."));
+        "Validator that leaves, `leader` or `follower`. It is removed from the members and then stopped. A leader first hands over."));
 
     /// <inheritdoc/>
     public override Duration? Length => null;
@@ -21,5 +21,5 @@ public sealed record LeaveFault(Duration At, string Target) : Fault(At, null, nu
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => $"{NameOf(Target, leader)} leaves";
+    public override string Describe(NodeId chosen) => $"{NameOf(Target, chosen)} leaves";
 }

@@ -2,10 +2,10 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Experiment.Faults;
 
-/// <summary>The link between two nodes degrades.</summary>
+/// <summary>The links between the nodes of two targets degrade.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="From">Node ID.</param>
-/// <param name="To">Node ID.</param>
+/// <param name="From">The target at one end.</param>
+/// <param name="To">The target at the other end.</param>
 /// <param name="Latency">One-way latency during the fault; null if unchanged.</param>
 /// <param name="Loss">Packet loss during the fault; null if unchanged.</param>
 /// <param name="Bandwidth">Bandwidth of each connection during the fault; null if unchanged.</param>
@@ -22,7 +22,7 @@ public sealed record LinkFault(
     public static LinkFault Read(IFaultFields fields)
     {
         (Duration at, Duration? every, Duration? until) = fields.Times();
-        (string from, string to) = fields.Link("link", "Link between two nodes that gets worse.");
+        (string from, string to) = fields.Link("link", "Link that gets worse, such as that between two nodes or two regions.");
         Duration? latency = fields.Latency("latency", "One-way latency during the fault.", "unchanged");
         double? loss = fields.Probability("loss", "Probability that a packet is lost during the fault.", "unchanged");
         Bandwidth? bandwidth = fields.Bandwidth("bandwidth", "Bandwidth of each connection during the fault.", "unchanged");
@@ -42,5 +42,5 @@ public sealed record LinkFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => $"link {From} to {To} degraded";
+    public override string Describe(NodeId chosen) => $"link {From} to {To} degraded";
 }

@@ -4,7 +4,7 @@ namespace Aurigraph.Experiment.Faults;
 
 /// <summary>Something else takes memory in the containers of the target. If that exceeds a limit, the container is killed.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Target">Node, container, host, region or "leader".</param>
+/// <param name="Target">Node, container, host, region, leader or follower.</param>
 /// <param name="Bytes">How much it takes.</param>
 /// <param name="For">How long it lasts.</param>
 /// <param name="Every">Time between repetitions.</param>
@@ -32,5 +32,5 @@ public sealed record MemoryFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => $"{Bytes} of memory taken at {NameOf(Target, leader)}";
+    public override string Describe(NodeId chosen) => $"{Bytes} of memory taken at {NameOf(Target, chosen)}";
 }

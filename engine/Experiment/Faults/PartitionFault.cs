@@ -4,7 +4,7 @@ namespace Aurigraph.Experiment.Faults;
 
 /// <summary>Groups of nodes cannot reach each other.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Groups">Node IDs, container IDs or "leader". The word "rest" stands for all nodes in no other group.</param>
+/// <param name="Groups">The targets in each group. The word "rest" stands for all nodes in no other group.</param>
 /// <param name="OneWay">Whether only traffic from the first group to the others is cut.</param>
 /// <param name="For">How long it lasts.</param>
 /// <param name="Every">Time between repetitions.</param>
@@ -38,7 +38,7 @@ public sealed record PartitionFault(
 
         IEnumerable<string> Members(string target) => target switch
         {
-            "leader" => [target],
+            Leader or Follower => [target],
             "rest" => deployment.AllNodes.Where(n => !named.Contains(n)).Select(n => n.ToString()),
             _ => deployment.NodesOf(target).Select(n => n.ToString()),
         };
@@ -48,6 +48,6 @@ public sealed record PartitionFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => 
+    public override string Describe(NodeId chosen) => 
         $"partition {string.Join(OneWay ? " / " : " | ", Groups.Select(g => string.Join(", ", g)))}{(OneWay ? " (one way)" : "")}";
 }

@@ -5,7 +5,7 @@ namespace Aurigraph.Experiment.Faults;
 /// <summary>The process of the target is frozen, as by SIGSTOP, a long garbage collection or the migration of a virtual machine. It keeps
 /// its memory and connections. Other nodes in the same process are frozen with it.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Target">Node ID, container ID or "leader".</param>
+/// <param name="Target">Node, container, host, region, leader or follower.</param>
 /// <param name="For">How long it lasts.</param>
 /// <param name="Every">Time between repetitions.</param>
 /// <param name="Until">End of the repetition.</param>
@@ -28,5 +28,5 @@ public sealed record PauseFault(Duration At, string Target, Duration For, Durati
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => $"{NameOf(Target, leader)} paused";
+    public override string Describe(NodeId chosen) => $"{NameOf(Target, chosen)} paused";
 }

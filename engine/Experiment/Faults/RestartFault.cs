@@ -14,9 +14,9 @@ public sealed record RestartFault(Duration At, string Target, Duration? Every, D
     {
         (Duration at, Duration? every, Duration? until) = fields.Times();
         string target = fields.Target("restart", "Node, container, host or region that starts again with what was durable.");
-        if (target == "leader")
-            fields.Refuse("restart",
-                "a leader is never down; name the node or container to restart, or use `restartAfter` with the crash");
+        if (IsRole(target))
+            fields.Refuse("restart", $"{(target == Leader ? "a leader" : "a follower")} is never down; " +
+                "name the node or container to restart, or use `restartAfter` with the crash");
         return new RestartFault(at, target, every, until);
     }
 
@@ -30,7 +30,7 @@ public sealed record RestartFault(Duration At, string Target, Duration? Every, D
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => $"{Target} started again";
+    public override string Describe(NodeId chosen) => $"{Target} started again";
 
     /// <inheritdoc/>
     public override IEnumerable<(string Code, string Text)> Warnings(ExperimentDefinition experiment)
@@ -39,9 +39,9 @@ public sealed record RestartFault(Duration At, string Target, Duration? Every, D
         IReadOnlyList<NodeId> nodes = deployment.NodesOf(Target);
         bool Stops(Fault fault) => fault switch
         {
-            CrashFault crash => crash.Target == "leader" || deployment.NodesOf(crash.Target).Intersect(nodes).Any(),
+            CrashFault crash => IsRole(crash.Target) || deployment.NodesOf(crash.Target).Intersect(nodes).Any(),
             // A container is killed with all its nodes.
-            MemoryFault memory => deployment.OnMemoryLimit == MemoryLimitAction.Kill && (memory.Target == "leader"
+            MemoryFault memory => deployment.OnMemoryLimit == MemoryLimitAction.Kill && (IsRole(memory.Target)
                 || deployment.NodesOf(memory.Target).SelectMany(n => deployment.ContainerOf(n).Nodes).Intersect(nodes).Any()),
             _ => false,
         };

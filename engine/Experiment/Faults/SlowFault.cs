@@ -5,7 +5,7 @@ namespace Aurigraph.Experiment.Faults;
 /// <summary>The CPU or disk of the target works at a fraction of its speed. Slowing a node slows only its own work, not that of other nodes
 /// in its container.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Target">Node ID, container ID or "leader".</param>
+/// <param name="Target">Node, container, host, region, leader or follower.</param>
 /// <param name="Cpu">Speed factor of the CPU in (0, 1]; 1 for full speed.</param>
 /// <param name="Disk">Speed factor of the disk in (0, 1]; 1 for full speed.</param>
 /// <param name="For">How long it lasts.</param>
@@ -37,13 +37,13 @@ public sealed record SlowFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader)
+    public override string Describe(NodeId chosen)
     {
         string?[] parts =
         [
             Cpu < 1 ? $"CPU at {Cpu * 100:0.#} %" : null,
             Disk < 1 ? $"disk at {Disk * 100:0.#} %" : null,
         ];
-        return $"{NameOf(Target, leader)}: {string.Join(", ", parts.OfType<string>())}";
+        return $"{NameOf(Target, chosen)}: {string.Join(", ", parts.OfType<string>())}";
     }
 }

@@ -4,7 +4,7 @@ namespace Aurigraph.Experiment.Faults;
 
 /// <summary>The disk of the target hangs: it completes no request. Heartbeats go on, so that the node looks alive.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="Target">Node, container, host, region or "leader".</param>
+/// <param name="Target">Node, container, host, region, leader or follower.</param>
 /// <param name="For">How long it lasts.</param>
 /// <param name="Every">Time between repetitions.</param>
 /// <param name="Until">End of the repetition.</param>
@@ -30,5 +30,5 @@ public sealed record StallFault(
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => $"disk of {NameOf(Target, leader)} hangs";
+    public override string Describe(NodeId chosen) => $"disk of {NameOf(Target, chosen)} hangs";
 }

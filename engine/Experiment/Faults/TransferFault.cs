@@ -4,7 +4,7 @@ namespace Aurigraph.Experiment.Faults;
 
 /// <summary>The leader hands over to a validator (Raft thesis, section 3.10). Not a failure, but scheduled like one.</summary>
 /// <param name="At">When it first happens.</param>
-/// <param name="To">The validator.</param>
+/// <param name="To">The validator, or a follower.</param>
 /// <param name="Every">Time between repetitions.</param>
 /// <param name="Until">End of the repetition.</param>
 public sealed record TransferFault(Duration At, string To, Duration? Every, Duration? Until) : Fault(At, Every, Until)
@@ -13,7 +13,8 @@ public sealed record TransferFault(Duration At, string To, Duration? Every, Dura
     public static TransferFault Read(IFaultFields fields)
     {
         (Duration at, Duration? every, Duration? until) = fields.Times();
-        return new TransferFault(at, fields.Validator("transfer", "Validator that the leader hands over to."), every, until);
+        string to = fields.Validator("transfer", "Validator that the leader hands over to, or `follower`.");
+        return new TransferFault(at, to, every, until);
     }
 
     /// <inheritdoc/>
@@ -26,5 +27,5 @@ public sealed record TransferFault(Duration At, string To, Duration? Every, Dura
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>
-    public override string Describe(NodeId leader) => $"leadership handed over to {To}";
+    public override string Describe(NodeId chosen) => $"leadership handed over to {To}";
 }

@@ -43,19 +43,19 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
 
     /// <inheritdoc/>
     public LiveFaultApplier? For(PartitionFault fault) => (run, now) =>
-    {
-        // "leader" in a group means the current leader. A partition does not wait for a leader.
-        HashSet<NodeId>[] groups = [.. fault.Groups.Select(g => g.Where(t => t != "rest").SelectMany(run.Resolve).ToHashSet())];
-        HashSet<NodeId> named = [.. groups.SelectMany(g => g)];
-        int rest = fault.Groups.ToList().FindIndex(g => g.Contains("rest"));
-        run.Note(fault, [], now);
-        return CutAsync(run, now, fault.For, (from, to) =>
-            GroupsOf(from) is { Length: > 0 } mine && GroupsOf(to) is { Length: > 0 } others && !mine.Intersect(others).Any()
-                && (!fault.OneWay || mine.Contains(0)));
+        run.OnTargetsAsync(fault, [.. fault.Groups.SelectMany(g => g)], now, (aim, at) =>
+        {
+            HashSet<NodeId>[] groups = [.. aim.GroupsOf(fault).Select(g => g.ToHashSet())];
+            HashSet<NodeId> named = [.. groups.SelectMany(g => g)];
+            int rest = fault.Groups.ToList().FindIndex(g => g.Contains("rest"));
+            run.Note(aim.Shown, [], at);
+            return CutAsync(run, at, fault.For, (from, to) =>
+                GroupsOf(from) is { Length: > 0 } mine && GroupsOf(to) is { Length: > 0 } others && !mine.Intersect(others).Any()
+                    && (!fault.OneWay || mine.Contains(0)));
 
-        int[] GroupsOf(NodeId node) =>
-            [.. Enumerable.Range(0, groups.Length).Where(g => groups[g].Contains(node) || (g == rest && !named.Contains(node)))];
-    };
+            int[] GroupsOf(NodeId node) =>
+                [.. Enumerable.Range(0, groups.Length).Where(g => groups[g].Contains(node) || (g == rest && !named.Contains(node)))];
+        });
 
     /// <inheritdoc/>
     public LiveFaultApplier? For(IsolateFault fault) => (run, now) => run.OnTargetAsync(fault, fault.Target, now, (nodes, at) =>
@@ -85,11 +85,11 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
     });
 
     /// <inheritdoc/>
-    public LiveFaultApplier? For(LinkFault fault) => async (run, now) =>
+    public LiveFaultApplier? For(LinkFault fault) => (run, now) => run.OnTargetsAsync(fault, [fault.From, fault.To], now, (aim, at) =>
     {
-        run.Note(fault, [], now);
-        await LastAsync(run, now, fault.For, run.Network.Degrade(fault, now)).ConfigureAwait(false);
-    };
+        run.Note(aim.Shown, [], at);
+        return LastAsync(run, at, fault.For, run.Network.Degrade(fault, aim.Paths!, at));
+    });
 
     /// <inheritdoc/>
     public LiveFaultApplier? For(StallFault fault) => (run, now) =>
@@ -106,22 +106,22 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
     public LiveFaultApplier? For(MemoryFault fault) => null;
 
     /// <inheritdoc/>
-    public LiveFaultApplier? For(ResetFault fault) => async (run, now) =>
-    {
-        (NodeId from, NodeId to) = (run.Resolve(fault.From)[0], run.Resolve(fault.To)[0]);
-        run.Note(fault, [from, to], now);
-        await run.SendAsync(from, new ResetOrder(to)).ConfigureAwait(false);
-        await run.SendAsync(to, new ResetOrder(from)).ConfigureAwait(false);
-    };
+    public LiveFaultApplier? For(ResetFault fault) => (run, now) =>
+        run.OnTargetsAsync(fault, [fault.From, fault.To], now, async (aim, at) =>
+        {
+            run.Note(aim.Shown, [.. aim.Nodes.SelectMany(end => end)], at);
+            foreach ((NodeId from, NodeId to) in aim.Paths!.All)
+                await run.SendAsync(from, new ResetOrder(to)).ConfigureAwait(false);
+        });
 
     /// <inheritdoc/>
     public LiveFaultApplier? For(DuplicateFault fault) => null;
 
     /// <inheritdoc/>
-    public LiveFaultApplier? For(TransferFault fault) => (run, now) => run.OnTargetAsync(fault, "leader", now, (nodes, at) =>
+    public LiveFaultApplier? For(TransferFault fault) => (run, now) => run.OnTargetsAsync(fault, [Fault.Leader, fault.To], now, (aim, at) =>
     {
-        run.Note(fault, nodes, at);
-        return run.SendAsync(nodes[0], new HandOverOrder(run.Resolve(fault.To)[0]));
+        run.Note(aim.Shown, aim.Nodes[0], at);
+        return run.SendAsync(aim.Nodes[0][0], new HandOverOrder(aim.Nodes[1][0]));
     });
 
     /// <inheritdoc/>

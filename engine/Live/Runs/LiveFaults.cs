@@ -18,6 +18,7 @@ internal sealed partial class LiveFaults
     private readonly ProcessGroup<IRunHost> _nodes;
     private readonly PriorityQueue<Func<Duration, Task>, (long At, int Order)> _due = new();
     private readonly FaultSchedule<Func<Duration, Task>> _schedule;
+    private readonly FaultTargets _targets;
     private readonly FaultRecords _records = new();
     private readonly List<(VirtualTime At, NodeEvent Event)> _events = [];
     private readonly List<double> _startupsMs = [];
@@ -37,8 +38,9 @@ internal sealed partial class LiveFaults
         Network = new NetworkFaults(experiment.Deployment);
         _members = new MemberPlan(experiment.FirstVoters, experiment.Joining);
         Down.UnionWith(_members.NonMembers);
-        _schedule = new FaultSchedule<Func<Duration, Task>>(experiment.Deployment, () => view.Leader,
-            (due, takeStep) => Plan(due, now => takeStep().Invoke(now)));
+        _targets = new FaultTargets(experiment.Deployment, () => view.Leader,
+            () => _members.TargetVoters.Where(n => nodes.IsUp(n) && !Down.Contains(n)));
+        _schedule = new FaultSchedule<Func<Duration, Task>>(_targets, (due, takeStep) => Plan(due, now => takeStep().Invoke(now)));
         foreach (Fault fault in experiment.Faults)
             _schedule.Plan(fault, now => InjectAsync(fault, now));
     }
@@ -88,6 +90,7 @@ internal sealed partial class LiveFaults
     public async Task FireDueAsync(Duration now)
     {
         _now = now;
+        _targets.NoteLeader();
         foreach (Task<Func<Task>> done in _underWay.Where(t => t.IsCompleted).ToList())
             await ConcludeAsync(done).ConfigureAwait(false);
         while (_due.TryPeek(out Func<Duration, Task>? action, out (long At, int Order) key) && key.At <= now.Nanoseconds)
@@ -114,10 +117,19 @@ internal sealed partial class LiveFaults
 
     /// <summary>Passes the nodes of a target and the current time to an action, as soon as the schedule admits it.</summary>
     public Task OnTargetAsync(Fault fault, string target, Duration now, Func<IReadOnlyList<NodeId>, Duration, Task> action) =>
-        _schedule.Admit(fault, target, at => action(Resolve(target), at))?.Invoke(now) ?? Task.CompletedTask;
+        OnTargetsAsync(fault, [target], now, (aim, at) => action(aim.Nodes[0], at));
 
-    /// <summary>Returns the nodes of a target; none for "leader" if there is none.</summary>
-    public IReadOnlyList<NodeId> Resolve(string target) => _schedule.Resolve(target);
+    /// <summary>Passes the nodes of several targets and the current time to an action, as soon as the schedule admits it, unless there is
+    /// an obstacle.</summary>
+    public Task OnTargetsAsync(Fault fault, IReadOnlyList<string> targets, Duration now, Func<FaultAim, Duration, Task> action) =>
+        _schedule.Admit(fault, targets, at =>
+        {
+            FaultAim aim = _targets.Aim(fault, targets, at);
+            if (aim.Obstacle is null)
+                return action(aim, at);
+            _records.AddMissed(aim, at);
+            return Task.CompletedTask;
+        })?.Invoke(now) ?? Task.CompletedTask;
 
     /// <summary>Kills those of the nodes that are up.</summary>
     /// <returns>The killed nodes.</returns>

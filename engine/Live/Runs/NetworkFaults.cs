@@ -10,7 +10,7 @@ namespace Aurigraph.Live.Runs;
 internal sealed class NetworkFaults(Deployment deployment)
 {
     private readonly List<Func<NodeId, NodeId, bool>> _cuts = [];
-    private readonly List<(LinkFault Fault, Duration End)> _links = [];
+    private readonly List<(LinkFault Fault, LinkPaths Paths, Duration End)> _links = [];
 
     /// <summary>Cuts all paths for which a condition on sender and receiver holds.</summary>
     /// <returns>Ends the cut.</returns>
@@ -22,11 +22,12 @@ internal sealed class NetworkFaults(Deployment deployment)
 
     /// <summary>Degrades a link.</summary>
     /// <param name="fault">The fault.</param>
+    /// <param name="paths">The paths that it hits.</param>
     /// <param name="now">Time since the start of the run.</param>
     /// <returns>Ends the fault.</returns>
-    public Action Degrade(LinkFault fault, Duration now)
+    public Action Degrade(LinkFault fault, LinkPaths paths, Duration now)
     {
-        (LinkFault, Duration) entry = (fault, now + fault.For);
+        (LinkFault, LinkPaths, Duration) entry = (fault, paths, now + fault.For);
         _links.Add(entry);
         return () => _links.Remove(entry);
     }
@@ -48,7 +49,7 @@ internal sealed class NetworkFaults(Deployment deployment)
     private (Duration? Latency, double? Loss, Bandwidth Bandwidth, Duration End) LinkBetween(NodeId from, NodeId to)
     {
         (Duration? latency, double? loss, Bandwidth bandwidth, Duration end) = (null, null, Bandwidth.Unlimited, Duration.Zero);
-        foreach ((LinkFault fault, Duration faultEnd) in _links.Where(l => Affects(l.Fault, from.ToString(), to.ToString())))
+        foreach ((LinkFault fault, _, Duration faultEnd) in _links.Where(l => l.Paths.Has(from, to)))
         {
             latency = fault.Latency ?? latency;
             loss = fault.Loss ?? loss;
@@ -58,7 +59,4 @@ internal sealed class NetworkFaults(Deployment deployment)
         }
         return (latency, loss, bandwidth, end);
     }
-
-    private static bool Affects(LinkFault fault, string from, string to) =>
-        (fault.From == from && fault.To == to) || (!fault.OneWay && fault.From == to && fault.To == from);
 }

@@ -25,19 +25,17 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     });
 
     /// <inheritdoc/>
-    public Action For(PartitionFault fault) => () =>
+    public Action For(PartitionFault fault) => () => driver.OnTargets(fault, [.. fault.Groups.SelectMany(g => g)], aim =>
     {
-        // "leader" in a group means the current leader. A partition does not wait for a leader.
-        var groups = fault.Groups
-            .Select(g => g.Where(n => n != "rest").SelectMany(driver.Resolve).Select(n => n.Id).Distinct().ToList()).ToList();
+        var groups = aim.GroupsOf(fault).Select(g => g.ToList()).ToList();
         int rest = fault.Groups.ToList().FindIndex(g => g.Contains("rest"));
         if (rest >= 0)
             groups[rest].AddRange(world.Nodes.Select(n => n.Id).Except(groups.SelectMany(g => g)).ToArray());
-        driver.Note(fault, []);
+        driver.Note(aim.Shown, []);
         NetworkFault cut = world.Network.Partition(
             [.. groups.Where(g => g.Count > 0).Select(g => (IReadOnlyList<NodeId>)g)], fault.OneWay);
         driver.After(fault.For, cut.Heal);
-    };
+    });
 
     /// <inheritdoc/>
     public Action For(IsolateFault fault) => () => driver.OnTarget(fault, fault.Target, nodes =>
@@ -62,18 +60,14 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     });
 
     /// <inheritdoc/>
-    public Action For(LinkFault fault) => () =>
+    public Action For(LinkFault fault) => () => driver.OnTargets(fault, [fault.From, fault.To], aim =>
     {
         LatencyModel? latency = fault.Latency is { } value ? new ConstantLatency(value) : null;
-        SimulatedNode from = driver.Resolve(fault.From).Single();
-        SimulatedNode to = driver.Resolve(fault.To).Single();
-        driver.Note(fault, []);
+        driver.Note(aim.Shown, []);
         var degradation = new LinkDegradation(latency, fault.Loss, fault.Bandwidth, world.Kernel.Now + fault.For);
-        List<NetworkFault> degraded = [world.Network.Degrade(from.Id, to.Id, degradation)];
-        if (!fault.OneWay)
-            degraded.Add(world.Network.Degrade(to.Id, from.Id, degradation));
+        NetworkFault[] degraded = [.. aim.Paths!.All.Select(path => world.Network.Degrade(path.From, path.To, degradation))];
         driver.After(fault.For, () => Heal(degraded));
-    };
+    });
 
     /// <inheritdoc/>
     public Action For(StallFault fault) => () => driver.OnTarget(fault, fault.Target, nodes =>
@@ -119,12 +113,17 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     });
 
     /// <inheritdoc/>
-    public Action For(ResetFault fault) => () =>
+    public Action For(ResetFault fault) => () => driver.OnTargets(fault, [fault.From, fault.To], aim =>
     {
-        SimulatedNode[] ends = [.. driver.Resolve(fault.From), .. driver.Resolve(fault.To)];
-        driver.Note(fault, ends);
-        world.Network.Reset(ends[0].Id, ends[1].Id);
-    };
+        driver.Note(aim.Shown, driver.Find(aim.Nodes.SelectMany(end => end)));
+        // A reset breaks both directions, so each pair needs only one.
+        HashSet<(NodeId, NodeId)> done = [];
+        foreach ((NodeId from, NodeId to) in aim.Paths!.All)
+        {
+            if (done.Add((from, to)) && done.Add((to, from)))
+                world.Network.Reset(from, to);
+        }
+    });
 
     /// <inheritdoc/>
     public Action For(DuplicateFault fault) => () => driver.OnTarget(fault, fault.Target, nodes =>
@@ -135,10 +134,11 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     });
 
     /// <inheritdoc/>
-    public Action For(TransferFault fault) => () => driver.OnTarget(fault, "leader", nodes =>
+    public Action For(TransferFault fault) => () => driver.OnTargets(fault, [Fault.Leader, fault.To], aim =>
     {
-        driver.Note(fault, nodes);
-        nodes[0].HandOver(driver.Resolve(fault.To).Single().Id);
+        IReadOnlyList<SimulatedNode> leader = driver.Find(aim.Nodes[0]);
+        driver.Note(aim.Shown, leader);
+        leader[0].HandOver(aim.Nodes[1][0]);
     });
 
     /// <inheritdoc/>

@@ -15,6 +15,7 @@ internal sealed class FaultDriver
     private readonly SimulatedWorld _world;
     private readonly FrozenProcesses _frozen = new();
     private readonly FaultRecords _records = new();
+    private readonly FaultTargets _targets;
     private readonly FaultSchedule<Action> _schedule;
     private readonly Dictionary<NodeId, (VirtualTime UpAt, VirtualTime FrozenUntil)> _starting = [];
     private readonly MemberPlan _members;
@@ -26,8 +27,9 @@ internal sealed class FaultDriver
         world.Recorder.Leadership.LeaderFound += OnLeaderFound;
         _members = new MemberPlan(world.Experiment.FirstVoters, world.Experiment.Joining);
         world.Recorder.Members.Changed += OnMembersChanged;
-        _schedule = new FaultSchedule<Action>(world.Experiment.Deployment, () => world.Recorder.Leadership.Leader,
-            (due, takeStep) => At(VirtualTime.Zero + due, () => takeStep().Invoke()));
+        _targets = new FaultTargets(world.Experiment.Deployment, () => world.Recorder.Leadership.Leader,
+            () => _members.TargetVoters.Where(n => world.Find(n).IsUp));
+        _schedule = new FaultSchedule<Action>(_targets, (due, takeStep) => At(VirtualTime.Zero + due, () => takeStep().Invoke()));
         FaultAppliers appliers = new(this, world);
         foreach (Fault fault in world.Experiment.Faults)
             _schedule.Plan(fault, fault.ApplierIn(appliers));
@@ -41,7 +43,7 @@ internal sealed class FaultDriver
         [.. _records.Spans(end).Concat(_members.Spans.Select(s => s with { EndMs = Math.Min(s.EndMs, end.Milliseconds) }))
             .OrderBy(s => s.StartMs)];
 
-    /// <summary>Warnings about the faults that had no effect because their target was down.</summary>
+    /// <summary>Warnings about the faults that had no effect because their target was down or not found.</summary>
     public IEnumerable<Warning> Warnings => _records.Warnings;
 
     /// <summary>Returns the faults that have fired since the last call, without changes of members.</summary>
@@ -49,10 +51,21 @@ internal sealed class FaultDriver
 
     /// <summary>Passes the nodes of a target to an action, as soon as the schedule admits it.</summary>
     public void OnTarget(Fault fault, string target, Action<IReadOnlyList<SimulatedNode>> action) =>
-        _schedule.Admit(fault, target, () => action(Resolve(target)))?.Invoke();
+        OnTargets(fault, [target], aim => action(Find(aim.Nodes[0])));
 
-    /// <summary>The nodes of a target. Empty for "leader" if there is none.</summary>
-    public IReadOnlyList<SimulatedNode> Resolve(string target) => [.. _schedule.Resolve(target).Select(_world.Find)];
+    /// <summary>Passes the nodes of several targets to an action, as soon as the schedule admits it, unless there is an obstacle.</summary>
+    public void OnTargets(Fault fault, IReadOnlyList<string> targets, Action<FaultAim> action) => _schedule.Admit(fault, targets, () =>
+    {
+        Duration now = _kernel.Now - VirtualTime.Zero;
+        FaultAim aim = _targets.Aim(fault, targets, now);
+        if (aim.Obstacle is null)
+            action(aim);
+        else
+            _records.AddMissed(aim, now);
+    })?.Invoke();
+
+    /// <summary>The nodes with these IDs.</summary>
+    public IReadOnlyList<SimulatedNode> Find(IEnumerable<NodeId> nodes) => [.. nodes.Select(_world.Find)];
 
     /// <summary>Records for the result that a fault begins now. Call it before the fault takes effect.</summary>
     /// <param name="fault">The fault.</param>
@@ -163,6 +176,7 @@ internal sealed class FaultDriver
 
     private void OnLeaderFound(NodeId leader)
     {
+        _targets.NoteLeader();
         if (_schedule.IsAwaitingLeader)
             At(_kernel.Now, InjectNext);
     }

@@ -48,7 +48,7 @@ internal static class FaultAdvice
         return restart is not { } up || up >= fault.At + (fault.Length ?? Duration.Zero);
     }
 
-    /// <summary>Warns if so many named validators crash and stay down that no quorum is left.</summary>
+    /// <summary>Warns if so many named validators and followers crash and stay down that no quorum is left.</summary>
     private static void Quorum(ExperimentDefinition experiment, WarningList warnings)
     {
         Deployment deployment = experiment.Deployment;
@@ -58,6 +58,11 @@ internal static class FaultAdvice
                 .Where(n => n.Role == NodeRole.Validator && !restarts.Any(r => r.At >= c.At && deployment.NodesOf(r.Target).Contains(n))))
             .Distinct().Count();
         int all = deployment.Nodes(NodeRole.Validator).Count();
+        CrashFault[] lasting = [.. experiment.Faults.OfType<CrashFault>().Where(c => c.RestartAfter is null)];
+        // Each is another validator, unless a later fault names it again.
+        int followers = lasting.Count(c => c.Target == Fault.Follower && !restarts.Exists(r => r.At >= c.At)
+            && !Array.Exists(lasting, later => later.At >= c.At && !Fault.IsRole(later.Target)));
+        down = Math.Max(down, Math.Min(down + followers, all - 1));
         int quorum = experiment.Consensus.Quorum.Size(all);
         warnings.When(all - down < quorum, "faults.no-quorum",
             $"{down} of {all} validators crash and stay down, but a quorum needs {quorum}: nothing is committed after that.");

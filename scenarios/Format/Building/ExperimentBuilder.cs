@@ -52,7 +52,7 @@ internal static class ExperimentBuilder
             ModelsProcessMemory = RuntimeMemory.IsModelled(root),
             Machine = Machine(root.Get(ScenarioKeys.Machine)),
             Workload = workload,
-            Faults = [.. root.Get(ScenarioKeys.Faults).Select(f => FaultBuilder.Build(f.Value))],
+            Faults = [.. root.Get(ScenarioKeys.Faults).Select(f => FaultBuilder.Build(f.Value, deployment))],
             Thresholds = thresholds,
             Live = LiveBuilder.Build(root.GetOr(ScenarioKeys.Live, null)),
             SafetyChecks = root.Get(ScenarioKeys.Safety).Get(ScenarioKeys.Checks),

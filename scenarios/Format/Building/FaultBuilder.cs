@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Scenarios.Checks;
 using Aurigraph.Scenarios.Keys;
@@ -10,18 +11,24 @@ namespace Aurigraph.Scenarios.Building;
 internal sealed class FaultBuilder : IFaultFields
 {
     private readonly KeyValues _fault;
+    private readonly Deployment? _deployment;
     private readonly FaultChecks? _checks;
 
-    private FaultBuilder(KeyValues fault, FaultChecks? checks)
+    private FaultBuilder(KeyValues fault, Deployment? deployment, FaultChecks? checks)
     {
-        (_fault, _checks) = (fault, checks);
+        (_fault, _deployment, _checks) = (fault, deployment, checks);
     }
 
     /// <summary>Builds one fault.</summary>
     /// <param name="fault">The entry.</param>
+    /// <param name="deployment">The nodes; null if the deployment has errors.</param>
     /// <param name="checks">Checks the values and receives the errors; null if the entry was checked before.</param>
-    public static Fault Build(KeyValues fault, FaultChecks? checks = null) =>
-        FaultKeys.Kinds.First(k => VariantShape.Is(fault, k.Group)).Read(new FaultBuilder(fault, checks));
+    public static Fault Build(KeyValues fault, Deployment? deployment, FaultChecks? checks = null) =>
+        FaultKeys.Kinds.First(k => VariantShape.Is(fault, k.Group)).Read(new FaultBuilder(fault, deployment, checks));
+
+    /// <summary>The target that a name stands for. A host or region with the name <c>follower</c> keeps it.</summary>
+    public static string TargetOf(string name, Deployment? deployment) =>
+        name == "follower" && deployment?.Places.Contains(name) != true ? Fault.Follower : name;
 
     /// <inheritdoc/>
     public (Duration At, Duration? Every, Duration? Until) Times() => (At(), Optional(FaultKeys.Every), Optional(FaultKeys.Until));
@@ -36,17 +43,17 @@ internal sealed class FaultBuilder : IFaultFields
     public string Target(string key, string meaning)
     {
         _checks?.Target(_fault, KeyOf<string>(key));
-        return _fault.Get(KeyOf<string>(key));
+        return TargetOf(_fault.Get(KeyOf<string>(key)), _deployment);
     }
 
     /// <inheritdoc/>
-    public string Member(string key, string meaning) => _fault.Get(KeyOf<string>(key));
+    public string Member(string key, string meaning) => TargetOf(_fault.Get(KeyOf<string>(key)), _deployment);
 
     /// <inheritdoc/>
     public string Validator(string key, string meaning)
     {
         _checks?.Validator(_fault, KeyOf<string>(key));
-        return _fault.Get(KeyOf<string>(key));
+        return TargetOf(_fault.Get(KeyOf<string>(key)), _deployment);
     }
 
     /// <inheritdoc/>
@@ -55,7 +62,7 @@ internal sealed class FaultBuilder : IFaultFields
         IReadOnlyList<ListItem<IReadOnlyList<ListItem<string>>>> groups =
             _fault.Get(KeyOf<IReadOnlyList<ListItem<IReadOnlyList<ListItem<string>>>>>(key));
         _checks?.Groups(groups);
-        return [.. groups.Select(g => (IReadOnlyList<string>)[.. g.Value.Select(m => m.Value)])];
+        return [.. groups.Select(g => (IReadOnlyList<string>)[.. g.Value.Select(m => TargetOf(m.Value, _deployment))])];
     }
 
     /// <inheritdoc/>
@@ -63,7 +70,7 @@ internal sealed class FaultBuilder : IFaultFields
     {
         KeyValues link = _fault.Get(KeyOf<KeyValues>(key));
         _checks?.Link(link);
-        return (link.Get(FaultKeys.LinkFrom), link.Get(FaultKeys.LinkTo));
+        return (TargetOf(link.Get(FaultKeys.LinkFrom), _deployment), TargetOf(link.Get(FaultKeys.LinkTo), _deployment));
     }
 
     /// <inheritdoc/>

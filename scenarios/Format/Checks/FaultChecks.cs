@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Scenarios.Building;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
@@ -11,15 +12,18 @@ namespace Aurigraph.Scenarios.Checks;
 /// the validators that join and leave.</summary>
 internal sealed class FaultChecks
 {
-    private const string Leader = "leader";
+    /// <summary>Most pairs of nodes between the ends of a link. A simulation keeps a path for each.</summary>
+    private const long PairsMax = 1_000_000;
+
     private const string Rest = "rest";
 
+    private readonly Deployment? _deployment;
     private readonly DeploymentNames? _names;
     private readonly ReadContext _context;
 
     private FaultChecks(Deployment? deployment, ReadContext context)
     {
-        (_names, _context) = (deployment is null ? null : new DeploymentNames(deployment), context);
+        (_deployment, _names, _context) = (deployment, deployment is null ? null : new DeploymentNames(deployment), context);
     }
 
     /// <summary>Adds an error for each problem.</summary>
@@ -28,11 +32,14 @@ internal sealed class FaultChecks
         FaultChecks checks = new(deployment, context);
         Duration? end = root.TryGet(ScenarioKeys.Warmup, out Duration warmup) && root.TryGet(ScenarioKeys.Duration, out Duration duration)
             && root.TryGet(ScenarioKeys.Drain, out Duration drain) ? warmup + duration + drain : null;
+        List<(KeyValues Entry, Fault Fault)> faults = [];
         foreach (ListItem<KeyValues> fault in root.Readable(ScenarioKeys.Faults))
         {
             checks.Time(fault.Value, end);
-            FaultBuilder.Build(fault.Value, checks);
+            faults.Add((fault.Value, FaultBuilder.Build(fault.Value, deployment, checks)));
         }
+        if (end is { } last)
+            RepetitionChecks.Run(root, faults, last, context);
     }
 
     private void Time(KeyValues fault, Duration? end)
@@ -63,7 +70,9 @@ internal sealed class FaultChecks
         string name = fault.Get(key);
         if (name == Rest)
             Add(fault, key, "`rest` is only allowed in partitions");
-        else if (name != Leader)
+        else if (IsFollower(name))
+            Followers(1, fault.At(key), fault.PathOf(key));
+        else if (name != Fault.Leader)
             Known(name, fault.At(key), fault.PathOf(key));
     }
 
@@ -71,34 +80,49 @@ internal sealed class FaultChecks
     public void Validator(KeyValues fault, Key<string> key)
     {
         string name = fault.Get(key);
-        if (!NodeId.TryParse(name, out NodeId node) || node.Role != NodeRole.Validator)
+        if (IsFollower(name))
+            Followers(1, fault.At(key), fault.PathOf(key));
+        else if (!NodeId.TryParse(name, out NodeId node) || node.Role != NodeRole.Validator)
             Add(fault, key, $"`{name}` is not a validator such as `validator-1`");
         else
             Known(name, fault.At(key), fault.PathOf(key));
     }
 
-    /// <summary>Checks that a link is between two different nodes that exist.</summary>
+    /// <summary>Checks that the ends of a link exist, and that there is a path between them.</summary>
     public void Link(KeyValues link)
     {
-        foreach (Key<string> end in new[] { FaultKeys.LinkFrom, FaultKeys.LinkTo })
-        {
-            string name = link.Get(end);
-            if (!NodeId.TryParse(name, out _))
-                Add(link, end, $"`{name}` is not a node; a link fault is between two nodes such as `validator-1` and `validator-2`");
-            else
-                Known(name, link.At(end), link.PathOf(end));
-        }
-        if (link.Get(FaultKeys.LinkFrom) == link.Get(FaultKeys.LinkTo))
+        (string from, string to) = (link.Get(FaultKeys.LinkFrom), link.Get(FaultKeys.LinkTo));
+        (bool hasFrom, bool hasTo) = (End(link, FaultKeys.LinkFrom), End(link, FaultKeys.LinkTo));
+        if (!hasFrom || !hasTo)
+            return;
+        if (IsFollower(from) || IsFollower(to))
+            Followers(from == to ? 2 : 1, link.Node, link.Path);
+        else if (from == to && (from == Fault.Leader || NodeId.TryParse(from, out _)))
             Add(link, FaultKeys.LinkTo, "the link connects a node to itself");
+        else if (_deployment is not null && from != Fault.Leader && to != Fault.Leader)
+            Paths(link, _deployment, _deployment.NodesOf(from), _deployment.NodesOf(to));
+    }
+
+    private void Paths(KeyValues link, Deployment deployment, IReadOnlyList<NodeId> from, IReadOnlyList<NodeId> to)
+    {
+        long pairs = (long)from.Count * to.Count;
+        if (pairs > PairsMax)
+            Add(link, FaultKeys.LinkTo, $"the link joins {NumberFormat.Count(pairs)} pairs of nodes, and the limit is " +
+                $"{NumberFormat.Count(PairsMax)}; name a smaller part of the deployment at one end, such as a container");
+        else if (!new LinkPaths(deployment, from, to, isOneWay: true).All.Any())
+            Add(link, FaultKeys.LinkTo, "both ends are the same node, container or host, with no network between them; name another end");
     }
 
     /// <summary>Checks that the targets in groups exist, and that no node is in two groups.</summary>
     public void Groups(IReadOnlyList<ListItem<IReadOnlyList<ListItem<string>>>> groups)
     {
         Dictionary<string, string> seen = [];
-        foreach (ListItem<string> member in groups.SelectMany(g => g.Value))
+        ListItem<string>[] members = [.. groups.SelectMany(g => g.Value)];
+        if (members.Where(m => IsFollower(m.Value)).ToArray() is [.., var last] followers)
+            Followers(followers.Length, last.Node, last.Path);
+        foreach (ListItem<string> member in members.Where(m => !IsFollower(m.Value)))
         {
-            if (member.Value is not (Leader or Rest) && !Known(member.Value, member.Node, member.Path))
+            if (member.Value is not (Fault.Leader or Rest) && !Known(member.Value, member.Node, member.Path))
                 continue;
             IReadOnlyList<string> nodes = _names?.NodesOf(member.Value) ?? [member.Value];
             string? twice = nodes.FirstOrDefault(seen.ContainsKey);
@@ -110,11 +134,44 @@ internal sealed class FaultChecks
         }
     }
 
+    private bool IsFollower(string name) => FaultBuilder.TargetOf(name, _deployment) == Fault.Follower;
+
+    private void Followers(int needed, SourceNode at, string path)
+    {
+        if (_deployment?.Nodes(NodeRole.Validator).Count() is { } validators && validators <= needed)
+            _context.Errors.Add(at, path, $"the fault needs {Counted.Of(needed, "follower")} beside the leader, " +
+                $"but the deployment has {Counted.Of(validators, "validator")}; add validators, or name another target");
+    }
+
+    /// <summary>Checks one end of a link. Returns whether it is valid.</summary>
+    private bool End(KeyValues link, Key<string> end)
+    {
+        string name = link.Get(end);
+        if (name == Fault.Leader || IsFollower(name))
+            return true;
+        if (name == Rest)
+        {
+            Add(link, end, "`rest` is only allowed in partitions");
+            return false;
+        }
+        if (!Known(name, link.At(end), link.PathOf(end)))
+            return false;
+        IReadOnlyList<Container> all = _deployment?.Containers ?? [];
+        if (!all.Any(c => c.Region == name) || !all.Any(IsMachine) || all.All(c => IsMachine(c) == (c.Region == name)))
+            return true;
+        Add(link, end, $"`{name}` is a region and also a container or host with other nodes; rename the region");
+        return false;
+
+        bool IsMachine(Container container) => container.Id == name || container.HostOnNetwork == name;
+    }
+
     private bool Known(string name, SourceNode at, string path)
     {
         if (_names is null || _names.Has(name))
             return true;
-        _context.Errors.Add(at, path, $"the deployment has no node, container, host or region `{name}`{_names.Hint(name)}");
+        string hint = name.StartsWith("follow", StringComparison.Ordinal)
+            ? "; write `follower`, once for each validator that does not lead and is to be hit" : _names.Hint(name);
+        _context.Errors.Add(at, path, $"the deployment has no node, container, host or region `{name}`{hint}");
         return false;
     }
 

@@ -1,4 +1,6 @@
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Scenarios.Building;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Units;
@@ -11,7 +13,7 @@ internal sealed class MemberChecks(Deployment deployment, ReadContext context)
     private readonly DeploymentNames _names = new(deployment);
     private readonly Dictionary<NodeId, Duration> _joins = [];
     private readonly Dictionary<NodeId, Duration> _leaves = [];
-    private int _leadersThatLeave;
+    private int _unnamedLeaves;
 
     /// <summary>Adds an error for each problem.</summary>
     public static void Run(KeyValues root, Deployment? deployment, ReadContext context)
@@ -32,7 +34,7 @@ internal sealed class MemberChecks(Deployment deployment, ReadContext context)
         if (validators.All(_joins.ContainsKey))
             Add(changes[0], FaultKeys.At,
                 "every validator joins later, so there are no voters at the start; remove one of them from `faults`");
-        if (_leaves.Count + _leadersThatLeave >= validators.Length)
+        if (_leaves.Count + _unnamedLeaves >= validators.Length)
             Add(changes[^1], FaultKeys.At, "every validator leaves, so there are no voters at the end; remove one of them from `faults`");
         if (root.TryGet(ScenarioKeys.Workload, out KeyValues? workload) && workload.TryGet(WorkloadKeys.SubmitTo, out SubmitTarget admits)
             && admits.Role == NodeRole.Validator)
@@ -49,9 +51,9 @@ internal sealed class MemberChecks(Deployment deployment, ReadContext context)
         bool joins = key.Name == "join";
         string name = change.Get(key);
         Duration at = change.Get(FaultKeys.At);
-        if (name == "leader" && !joins)
+        if (Fault.IsRole(FaultBuilder.TargetOf(name, deployment)) && !joins)
         {
-            _leadersThatLeave++;
+            _unnamedLeaves++;
             return;
         }
         if (!NodeId.TryParse(name, out NodeId node) || node.Role != NodeRole.Validator)

@@ -19,8 +19,10 @@ internal static class FaultKeys
 
     public static readonly Key<Duration> For = new("for", Quantities.Time.Positive(), "How long the fault lasts.") { IsRequired = true };
 
-    public static readonly Key<string> LinkFrom = new("from", TextShape.Node, "Node at one end.") { IsRequired = true };
-    public static readonly Key<string> LinkTo = new("to", TextShape.Node, "Node at the other end.") { IsRequired = true };
+    public static readonly Key<string> LinkFrom = new("from", TextShape.Target,
+        "Node, container, host, region, `leader` or `follower` at one end.") { IsRequired = true };
+    public static readonly Key<string> LinkTo = new("to", TextShape.Target,
+        "The other end. The same region at both ends stands for the network within it.") { IsRequired = true };
 
     /// <summary>The kinds with their groups of keys.</summary>
     public static readonly IReadOnlyList<(GroupShape Group, Func<IFaultFields, Fault> Read)> Kinds =

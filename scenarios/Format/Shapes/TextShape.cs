@@ -41,7 +41,7 @@ internal sealed class TextShape : Shape<string>
 
     /// <summary>A node, a container, a host, a region, or <c>leader</c>, which is resolved when the fault fires.</summary>
     public static TextShape Target { get; } = new(
-        "a node such as `validator-3`, a container such as `validator-container-1`, a host, a region, or `leader`",
+        "a node such as `validator-3`, a container such as `validator-container-1`, a host, a region, `leader` or `follower`",
         "target", "^[a-z0-9-]+$", 100);
 
     /// <summary>A region or a node.</summary>

@@ -45,6 +45,22 @@ public sealed class FaultsTests
     }
 
     [Fact]
+    public async Task Followers_are_chosen_when_their_faults_fire()
+    {
+        JsonElement summary = await RunAsync(
+            [
+                "{ at: 1500ms, link: { from: leader, to: follower }, latency: 20ms, for: 500ms }",
+                "{ at: 1500ms, reset: { from: follower, to: follower } }",
+                "{ at: 2500ms, crash: follower, restartAfter: 500ms }",
+            ],
+            "--in-process");
+        Assert.Equal(1, Restarts(summary));
+        string[] texts = [.. summary.GetProperty("faults").EnumerateArray().Select(f => f.GetProperty("text").GetString()!)];
+        Assert.Matches(@"^link leader (validator-\d) to follower (?!\1)validator-\d degraded$", texts[0]);
+        Assert.Matches(@"^follower validator-\d crashed$", texts[2]);
+    }
+
+    [Fact]
     public async Task Leadership_is_handed_over_to_the_validator_that_a_fault_names()
     {
         JsonElement summary = await RunAsync(

@@ -27,8 +27,8 @@ public sealed class NetworkFaultsTests
     [Fact]
     public void The_newest_fault_counts_for_each_property_of_a_link()
     {
-        _faults.Degrade(Link(Duration.FromMilliseconds(80), 0.1), Duration.Zero);
-        Action newest = _faults.Degrade(Link(Duration.FromMilliseconds(20), null), Duration.FromSeconds(1));
+        Degrade(Link(Duration.FromMilliseconds(80), 0.1), Duration.Zero);
+        Action newest = Degrade(Link(Duration.FromMilliseconds(20), null), Duration.FromSeconds(1));
         Assert.Equal((20, 0.1), (RuleOf(A)!.Latency?.Milliseconds, RuleOf(A)!.Loss));
         newest();
         Assert.Equal(80, RuleOf(A)!.Latency?.Milliseconds);
@@ -37,10 +37,22 @@ public sealed class NetworkFaultsTests
     [Fact]
     public void A_one_way_fault_delays_only_one_direction_and_both_know_the_round_trip()
     {
-        _faults.Degrade(Link(Duration.FromMilliseconds(80), null) with { OneWay = true }, Duration.Zero);
+        Degrade(Link(Duration.FromMilliseconds(80), null) with { OneWay = true }, Duration.Zero);
         Assert.Equal((80, null), (RuleOf(A)!.Latency?.Milliseconds, RuleOf(A)!.ReturnLatency));
         Assert.Equal((null, 80), (RuleOf(B)!.Latency, RuleOf(B)!.ReturnLatency?.Milliseconds));
     }
+
+    [Fact]
+    public void A_link_with_the_same_nodes_at_both_ends_degrades_the_paths_among_them()
+    {
+        LinkPaths paths = new(new Deployment("test", [Container(A), Container(B)], default), [A, B], [A, B], isOneWay: false);
+        _faults.Degrade(Link(Duration.FromMilliseconds(80), null), paths, Duration.Zero);
+        Assert.Equal([(A, B), (B, A)], paths.All);
+        Assert.Equal((80, 80), (RuleOf(A)!.Latency?.Milliseconds, RuleOf(B)!.Latency?.Milliseconds));
+    }
+
+    private Action Degrade(LinkFault fault, Duration now) =>
+        _faults.Degrade(fault, new LinkPaths(new Deployment("test", [], default), [A], [B], fault.OneWay), now);
 
     private PathRule? RuleOf(NodeId node) => _faults.RulesOf(node, Duration.FromSeconds(1)).SingleOrDefault();
 
