@@ -64,7 +64,7 @@ internal static class RepetitionChecks
 
     private static double Firings(Fault fault, Duration end)
     {
-        Duration span = Duration.Max(Duration.Zero, Duration.Min(fault.Until ?? end, end) - fault.At);
+        var span = Duration.Max(Duration.Zero, Duration.Min(fault.Until ?? end, end) - fault.At);
         double firings = fault.Every is { } every ? Math.Ceiling((double)span.Nanoseconds / every.Nanoseconds) : 1;
         return firings * (fault is CrashFault crash ? crash.Crashes : 1);
     }
