@@ -47,17 +47,17 @@ public sealed class FaultsTests
     [Fact]
     public async Task Followers_are_chosen_when_their_faults_fire()
     {
-        JsonElement summary = await RunAsync(
+        (JsonElement summary, string log) = await RunWithLogAsync(
             [
                 "{ at: 1500ms, link: { from: leader, to: follower }, latency: 20ms, for: 500ms }",
                 "{ at: 1500ms, reset: { from: follower, to: follower } }",
                 "{ at: 2500ms, crash: follower, restartAfter: 500ms }",
             ],
-            "--in-process");
+            ["--in-process"]);
         Assert.Equal(1, Restarts(summary));
-        string[] texts = [.. summary.GetProperty("faults").EnumerateArray().Select(f => f.GetProperty("text").GetString()!)];
-        Assert.Matches(@"^link leader (validator-\d) to follower (?!\1)validator-\d degraded$", texts[0]);
-        Assert.Matches(@"^follower validator-\d crashed$", texts[2]);
+        Assert.Matches(@"link leader (validator-\d) to follower (?!\1)validator-\d degraded", log);
+        Assert.Matches(@"between follower (validator-\d) and follower (?!\1)validator-\d reset", log);
+        Assert.Matches(@"follower validator-\d crashed", log);
     }
 
     [Fact]
@@ -108,18 +108,22 @@ public sealed class FaultsTests
 
     private static Task<JsonElement> RunAsync(params string[] faults) => RunAsync(faults, []);
 
+    private static async Task<JsonElement> RunAsync(string[] faults, params string[] options) =>
+        (await RunWithLogAsync(faults, options)).Summary;
+
     /// <summary>Runs a small cluster with faults, and checks that nothing was lost and all running nodes agree.</summary>
-    private static async Task<JsonElement> RunAsync(string[] faults, params string[] options)
+    private static async Task<(JsonElement Summary, string Log)> RunWithLogAsync(string[] faults, string[] options)
     {
         using var folder = ScenarioFolder.With("live.yaml",
             LiveScenario.Text.Replace("duration: 4s", "duration: 7s", StringComparison.Ordinal)
                 + $"\nfaults:\n{string.Join('\n', faults.Select(f => $"  - {f}"))}\n");
         (await folder.RunAsProcessAsync(["run", "live.yaml", "--live", "--log", "events.log", .. options])).Exits(0);
-        Assert.Contains("FAULT begins: ", await File.ReadAllTextAsync(folder["events.log"]), StringComparison.Ordinal);
+        string log = await File.ReadAllTextAsync(folder["events.log"]);
+        Assert.Contains("FAULT begins: ", log, StringComparison.Ordinal);
         JsonElement summary = LiveScenario.Summary(folder);
         LiveScenario.AllIsThere(summary);
         LiveScenario.AllAgree(summary);
-        return summary;
+        return (summary, log);
     }
 
     private static int Restarts(JsonElement summary) => summary.GetProperty("health").GetProperty("restarts").GetInt32();
