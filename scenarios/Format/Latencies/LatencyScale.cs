@@ -19,7 +19,7 @@ internal sealed class LatencyScale
 
     private static readonly Dictionary<string, string> Units = new[]
     {
-        "ns nsec nanos nanosecond nanoseconds", "us \u00b5s \u03bcs usec usecs \u00b5sec micros microsecond microseconds",
+        "ns nsec nanos nanosecond nanoseconds", "us \u00b5s usec usecs \u00b5sec micros microsecond microseconds",
         "ms msec msecs millis millisecond milliseconds", "s sec secs second seconds",
     }.SelectMany(names => names.Split(' ').Select(name => (name, names.Split(' ')[0]))).ToDictionary(StringComparer.OrdinalIgnoreCase);
 

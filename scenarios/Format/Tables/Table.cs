@@ -1,11 +1,10 @@
-using System.Text.RegularExpressions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Tables;
 
 /// <summary>A table as people, spreadsheets and dashboards save it. It is the only reader of CSV: it finds the separator and the header,
 /// and leaves out titles, comments, empty rows and columns, repeated headers and a last row of totals.</summary>
-public sealed partial class Table
+public sealed class Table
 {
     private Row? _units;
 
@@ -96,6 +95,9 @@ public sealed partial class Table
         while (body.Count > 1 && TableHead.IsTotal(body[^1]))
             body.RemoveAt(body.Count - 1);
         TableException.ThrowIfAny([.. body.Prepend(header).Select(row => row?.Flaw).OfType<TableError>().Take(TableException.ErrorsMax)]);
+        if (body.Count > 1 && header is not null && body.TrueForAll(row => row.Extent > header.Cells.Count))
+            throw new TableException(header[0].Error("every row has more cells than the header; name each column, "
+                + "and put quotes around numbers with commas"));
         if (body.Count > 0)
             TableException.ThrowIfAny([.. LongRows(header ?? body[0], body, separator, header is not null).Take(TableException.ErrorsMax)]);
         IEnumerable<string> titles = rows.Take(first).Select(row => string.Join(' ', row.Filled.Select(cell => cell.Text)));
@@ -112,7 +114,7 @@ public sealed partial class Table
         List<Row> rows = TableLines.Read(text[..Math.Min(text.Length, 32_000)], TableLines.NoSeparator);
         int first = rows.FindIndex(row => TableHead.IsValue(row[0]));
         return first >= 0 && rows[first..].SkipLast(text.Length > 32_000 ? 1 : 0)
-            .All(row => row[0].IsMissing || OneNumber().IsMatch(row[0].Text))
+            .All(row => row[0].IsMissing || Numeral.Of(row[0].Text) is not null)
             && (first > 0 ? !rows[first - 1][0].Text.Contains(',', StringComparison.Ordinal) : decimalMark == ',');
     }
 
@@ -151,7 +153,4 @@ public sealed partial class Table
                 + $"{(row.Extent > named ? row.Extent : row.Cells.Count)} and {named}; write numbers without thousands separators, "
                 + "and put quotes around a cell that holds the separator"));
     }
-
-    [GeneratedRegex(@"^[-+]?[0-9.\s]*(?:,[0-9]+)?(?:[eE][-+]?[0-9]+)?\s*\p{L}*$")]
-    private static partial Regex OneNumber();
 }

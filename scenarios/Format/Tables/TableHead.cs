@@ -57,8 +57,9 @@ internal static partial class TableHead
     {
         Row row = top[index];
         int header = top.FindIndex(index + 1, r => !HasValues(r) && r.Extent >= Math.Max(2, row.Extent));
-        return row.Filled.Count() <= 2 && !IsValue(row.Filled.First()) && header > 0 && header + 1 < top.Count
-            && (IsValue(top[header + 1][0]) || top[header].Extent > row.Extent);
+        return row.Filled.Count() <= 2 && !IsValue(row.Filled.First()) && header > 0 && top.Skip(header)
+            .FirstOrDefault(HasValues) is { } body
+            && (IsValue(body[0]) || top[header].Extent > row.Extent);
     }
 
     [GeneratedRegex(

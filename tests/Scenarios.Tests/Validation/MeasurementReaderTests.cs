@@ -39,7 +39,7 @@ public sealed class MeasurementReaderTests : IDisposable
     [InlineData(Head, "a,elections,,p101,1,ms,held-out,,x,", 2, 14, "metric", "is not a metric of the election study")]
     [InlineData(Head, "a,s.yaml,,finality.p50,1,MB,held-out,,x,", 2, 26, "unit", "`MB` does not fit `finality.p50`")]
     [InlineData(Head, "a,s.yaml,,throughput.committedTps,1,,held-out,,x,", 2, 37, "unit", "write `/s`")]
-    [InlineData(Head, "a,s.yaml,,finality.p50,1,ms,heldout,,x,", 2, 29, "use", "did you mean `held-out`?")]
+    [InlineData(Head, "a,s.yaml,,finality.p50,1,ms,helt-out,,x,", 2, 29, "use", "did you mean `held-out`?")]
     [InlineData(Head, "a,s.yaml,,finality.p50,1,ms,held-out,120%,x,", 2, 38, "readingError", "a share below 100% was expected")]
     [InlineData(Head, "a,s.yaml,,finality.p50,1,ms,held-out,,,", 2, 39, "source", "state where the measurement was published")]
     [InlineData(Head, "a,,,finality.p50,1,ms,held-out,,x,", 2, 3, "scenario", "write a path relative to the folder of this file")]

@@ -30,7 +30,8 @@ public sealed class PriceFileTests
     [InlineData("core,,5,EUR\n", "", "no row gives the price of `core`; add one")]
     [InlineData("10Gbps", "fast", "prices.csv:4: size:")]
     [InlineData("core,,5,EUR", "core,,5,EUR\ncore,,6,EUR", "prices.csv:3: line 2 prices the same")]
-    [InlineData(",currency", "", "the header has no column `currency`")]
+    [InlineData(",currency", "", "prices.csv:1: every row has more cells than the header")]
+    [InlineData(",currency", ",money", "the header has no column `currency`")]
     public void A_gap_or_another_currency_is_refused_with_its_place(string right, string wrong, string error)
     {
         Assert.Null(Read(Whole.Replace(right, wrong, StringComparison.Ordinal), out IReadOnlyList<string> errors));
