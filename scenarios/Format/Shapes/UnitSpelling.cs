@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Aurigraph.Scenarios.Tables;
 
 namespace Aurigraph.Scenarios.Shapes;
 
@@ -30,9 +31,11 @@ internal static partial class UnitSpelling
         };
     }
 
-    [GeneratedRegex("^(?:(?<prefix>[kKmMgGtT])(?<binary>i)?)?(?:(?<bits>(?i:bits?)|b(?=ps|/))|B|(?i:bytes?))(?<per>ps|/s|/sec|/second)?$")]
+    [GeneratedRegex("^(?:(?<prefix>[kKmMgGtT])(?<binary>i)?)?(?:(?<bits>(?i:bits?)|b(?=ps|/))|B|(?i:bytes?))(?<per>ps|/s|/sec|/second)?$",
+        RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex Data();
 
-    [GeneratedRegex("^(?<prefix>[kKM])?(?i:[trq]ps|(?:tx|txs|txn|transactions|ops|req|requests)?(?:/s|/sec|/second|persecond))$")]
+    [GeneratedRegex("^(?<prefix>[kKM])?(?i:[trq]ps|(?:tx|txs|txn|transactions|ops|req|requests)?(?:/s|/sec|/second|persecond))$",
+        RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex Rate();
 }

@@ -29,9 +29,9 @@ internal sealed partial class Heading
     public bool HasPercentile => Words.Any(word => Percentile().IsMatch(word));
 
     // A capital after a small letter begins a word.
-    [GeneratedRegex(@"%|[\p{L}\p{N}](?:(?<!\p{Ll})[\p{L}\p{N}]|[\p{Ll}\p{N}])*")]
+    [GeneratedRegex(@"%|[\p{L}\p{N}](?:(?<!\p{Ll})[\p{L}\p{N}]|[\p{Ll}\p{N}])*", RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex Word();
 
-    [GeneratedRegex("^(p[0-9]{2,3}|[0-9]{2}th|percentile)$")]
+    [GeneratedRegex("^(?:p[0-9]{2,3}|[0-9]{2}th|percentile)$", RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex Percentile();
 }

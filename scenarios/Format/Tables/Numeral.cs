@@ -56,13 +56,15 @@ internal readonly partial record struct Numeral
     public double Value(char decimalMark) => double.Parse(Plain(decimalMark), NumberStyles.Float, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(
-        @"^(?<sign>[-+]?)(?<digits>[.,]?[0-9]+(?:[.,'\u2019\s][0-9]+)*\.?)(?<exponent>[eE][-+]?[0-9]+)?\s*(?<unit>[\p{L}%/€].*)?$")]
+        @"^(?<sign>[-+]?)(?<digits>[.,]?[0-9]+(?:[.,'\u2019\s][0-9]+)*\.?)(?<exponent>[eE][-+]?[0-9]+)?\s*(?<unit>[\p{L}%/€].*)?$",
+        RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex Parts();
 
     // Groups have three digits; in India, all but the last have two.
-    [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}(?:[,'\u2019\s][0-9]{3})+|[1-9][0-9]?(?:,[0-9]{2})+,[0-9]{3})(?:\.[0-9]*)?$")]
+    [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}(?:[,'\u2019\s][0-9]{3})+|[1-9][0-9]?(?:,[0-9]{2})+,[0-9]{3})(?:\.[0-9]*)?$",
+        RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex WithPoint();
 
-    [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}(?:[.'\u2019\s][0-9]{3})+)(?:,[0-9]+)?$")]
+    [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}(?:[.'\u2019\s][0-9]{3})+)(?:,[0-9]+)?$", RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex WithComma();
 }

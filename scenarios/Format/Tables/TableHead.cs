@@ -8,7 +8,7 @@ internal static partial class TableHead
     private const int TitlesMax = 30;
 
     /// <summary>Whether a cell is a number, a time, a date, or says that there is none. Such cells are no names.</summary>
-    public static bool IsValue(Cell cell) => cell.Text.Length > 0 && (cell.IsMissing || Value().IsMatch(cell.Text));
+    public static bool IsValue(Cell cell) => cell.Text.Length is > 0 and <= 100 && (cell.IsMissing || Value().IsMatch(cell.Text));
 
     /// <summary>The index of the first row with two of some known names; else that of the first row with several cells.</summary>
     public static int ByNames(IReadOnlyList<Row> rows, IReadOnlyCollection<string> names)
@@ -66,13 +66,14 @@ internal static partial class TableHead
         @"^(?:[-+\u2212]?[.,]?[0-9][0-9.,'\u2019\s]*(?:[eE][-+]?[0-9]+)?\s*(?:[nu\u00b5\u03bcm]?s(?:ec)?|[kKMmh%])?(?:\s*\p{L}*/s)?"
         + @"|[0-9]{1,4}[-/.][0-9]{1,2}[-/.][0-9]{1,4}(?:[T ,].*)?|[0-9]{1,3}:[0-9]{2}.*"
         + @"|(?i:(?:\p{L}{3},? )?(?:[0-9]{1,2}[-/. ]+(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}*"
-        + @"|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}* [0-9]{1,2})[-/., ]+[0-9]{2}.*|[-+]?inf(?:inity)?))$")]
+        + @"|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}* [0-9]{1,2})[-/., ]+[0-9]{2}.*|[-+]?inf(?:inity)?))$",
+        RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex Value();
 
     [GeneratedRegex(@"^(?:\(.*\)|\[.*\]|(?:in )?(?:[nu\u00b5\u03bcm]?s(?:ec)?|(?:nano|micro|milli)?seconds|min|h|%|utc|[trq]ps|per \w+"
-        + @"|\w* ?/ ?(?:s|sec|min|h)|hh:mm.*|yyyy.*))$", RegexOptions.IgnoreCase)]
+        + @"|\w* ?/ ?(?:s|sec|min|h)|hh:mm.*|yyyy.*))$", RegexOptions.IgnoreCase, TableLines.MatchMilliseconds)]
     private static partial Regex UnitName();
 
-    [GeneratedRegex("^(?:(?:grand )?totals?|sum|summe|gesamt|average|mean):?$", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^(?:(?:grand )?totals?|sum|summe|gesamt|average|mean):?$", RegexOptions.IgnoreCase, TableLines.MatchMilliseconds)]
     private static partial Regex TotalName();
 }

@@ -22,6 +22,9 @@ internal static partial class TableLines
     /// <summary>Most bytes in a cell.</summary>
     public const int CellBytesMax = 32_767;
 
+    /// <summary>Time limit of the patterns that read tables. Their input is bounded, so only a stalled machine comes near it.</summary>
+    public const int MatchMilliseconds = 600_000;
+
     private const int SampleCharacters = 32_000;
 
     /// <summary>The separator that yields the most whole cells in the first lines. Commas come last, since numbers and names have them,
@@ -31,7 +34,7 @@ internal static partial class TableLines
     public static char SeparatorOf(string text, bool mayBeOneColumn)
     {
         if (Hint().Match(text) is { Success: true } hint)
-            return hint.Groups[1].Value[0];
+            return hint.Groups["separator"].Value[0];
         string sample = text[..Math.Min(text.Length, SampleCharacters)];
         (char separator, int cells) = "\t;|,".Select(s => (s, WholeCells(sample, s))).MaxBy(found => found.Item2);
         if (cells > 0)
@@ -139,12 +142,12 @@ internal static partial class TableLines
                 c.Text.Length > 2 && !c.Text.AsSpan().ContainsAnyExcept("-:=")));
     }
 
-    [GeneratedRegex("\\A\"?(?i:sep)=([\t ,;|:~^])\"?[,;\t]*(?:\r|\n|\\z)")]
+    [GeneratedRegex("\\A\"?(?i:sep)=(?<separator>[\t ,;|:~^])\"?[,;\t]*(?:\r|\n|\\z)", RegexOptions.None, MatchMilliseconds)]
     private static partial Regex Hint();
 
-    [GeneratedRegex("[\t;|\"]|(?<![0-9]),|,(?![0-9])")]
+    [GeneratedRegex("[\t;|\"]|(?<![0-9]),|,(?![0-9])", RegexOptions.None, MatchMilliseconds)]
     private static partial Regex OtherSeparator();
 
-    [GeneratedRegex("[0-9a-z] +[0-9][0-9.]* *(?:\r|\n|\\z)")]
+    [GeneratedRegex("[0-9a-z] +[0-9][0-9.]* *(?:\r|\n|\\z)", RegexOptions.None, MatchMilliseconds)]
     private static partial Regex NumbersBetweenSpaces();
 }

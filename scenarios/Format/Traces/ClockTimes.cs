@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Aurigraph.Scenarios.Tables;
 
 namespace Aurigraph.Scenarios.Traces;
 
@@ -63,23 +64,25 @@ internal static partial class ClockTimes
     }
 
     [GeneratedRegex(@"^(?<first>[0-9]{1,3}):(?<second>[0-5]?[0-9])(?::(?<third>[0-5]?[0-9]))?(?<fraction>[.,][0-9]{1,12})?"
-        + @"\s*(?:(?<half>[aApP])\.?[mM]\.?|Z|UTC)?$")]
+        + @"\s*(?:(?<half>[aApP])\.?[mM]\.?|Z|UTC)?$", RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex Clock();
 
-    [GeneratedRegex("^(?<first>[0-9]{1,2})(?<mark>[-/.])(?<second>[0-9]{1,2})[-/.](?<year>[0-9]{4}|[0-9]{2})(?![0-9])")]
+    [GeneratedRegex("^(?<first>[0-9]{1,2})(?<mark>[-/.])(?<second>[0-9]{1,2})[-/.](?<year>[0-9]{4}|[0-9]{2})(?![0-9])",
+        RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex YearLast();
 
     // The parser would take today for a date or a year that is left out.
-    [GeneratedRegex(@"^[0-9]{1,4}[-/.][0-9]{1,2}[-/.][0-9]{1,4}|\p{L}{3}.*[0-9]{4}|[0-9]{4}.*\p{L}{3}|^[0-9]{1,2}-\p{L}{3}-[0-9]{2}")]
+    [GeneratedRegex(@"^[0-9]{1,4}[-/.][0-9]{1,2}[-/.][0-9]{1,4}|\p{L}{3}.*[0-9]{4}|[0-9]{4}.*\p{L}{3}|^[0-9]{1,2}-\p{L}{3}-[0-9]{2}",
+        RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex HasDate();
 
-    [GeneratedRegex("(?<offset> [-+][0-9]{2}:?[0-9]{2})? (?<name>[A-Z]{3,4})$")]
+    [GeneratedRegex("(?<offset> [-+][0-9]{2}:?[0-9]{2})? (?<name>[A-Z]{3,4})$", RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex Zone();
 
-    [GeneratedRegex("(?<=:[0-9]{2}),(?=[0-9])")]
+    [GeneratedRegex("(?<=:[0-9]{2}),(?=[0-9])", RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex FractionComma();
 
     // Access logs have a colon there, and Kibana has an at sign.
-    [GeneratedRegex("(?<=/[0-9]{4}):| @ ")]
+    [GeneratedRegex("(?<=/[0-9]{4}):| @ ", RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex BeforeTime();
 }

@@ -42,7 +42,7 @@ internal static class LoadColumn
             return Unnamed(table, source, numeric);
         int best = named.Max(i => Rank(table.HeadingOf(i)));
         int[] likely = [.. named.Where(i => Rank(table.HeadingOf(i)) == best)];
-        Dictionary<int, double[]> values = likely.Take(30).ToDictionary(i => i,
+        var values = likely.Take(30).ToDictionary(i => i,
             i => table.Rows.Take(1_000).Select(row => Numeral.Of(row[i].Text)?.Value(table.Separator == ';' ? ',' : '.') ?? 0).ToArray());
         // Load tools write a running total beside the rate.
         likely = values.Keys.Where(i => !Counter.Rises(values[i])).ToArray() is { Length: > 0 } plain ? plain : [.. values.Keys];

@@ -127,7 +127,8 @@ internal sealed partial record LoadTrace(IReadOnlyList<double> Rates, TableReadi
     }
 
     // Dashboards export values as they show them, such as "1.2 K req/s".
-    [GeneratedRegex(@"^[kKM]?\s*(?:(?i:[trq]ps|(?:reqs?|requests|ops?|tx|c)?\s*/\s*s(?:ec)?))?$")]
+    [GeneratedRegex(@"^[kKM]?\s*(?:(?i:[trq]ps|(?:reqs?|requests|ops?|tx|c)?\s*/\s*s(?:ec)?))?$",
+        RegexOptions.None, TableLines.MatchMilliseconds)]
     private static partial Regex LoadUnit();
 
     private readonly record struct Line(Row Row, long Time, double? Load);
