@@ -45,7 +45,7 @@ internal static class ArrivalChecks
 
     private static void Trace(KeyValues group, IReadOnlyList<ListItem<double>> rates, Duration loadTime, ReadContext context)
     {
-        string path = group.PathOf(WorkloadKeys.Rates);
+        string path = group.PathOf(group.At(WorkloadKeys.Rates) is Yaml.ScalarNode ? WorkloadKeys.Trace : WorkloadKeys.Rates);
         long needed = (loadTime.Nanoseconds + 999_999_999) / 1_000_000_000;
         if (rates.Count < needed)
             context.Errors.Add(group.At(WorkloadKeys.Rates), path,

@@ -49,7 +49,7 @@ internal static class LatencyColumn
     {
         if (name.Has(OtherThings))
             return -1;
-        bool isLatency = name.Has(Latencies) || LatencyScale.UnitOf(name) is not null;
+        bool isLatency = name.Has(Latencies) || name.Says("response time") || LatencyScale.UnitOf(name) is not null;
         bool isSure = isLatency || name.Words.Count == 1 || name.Has("time");
         return name.Has(Averages) ? isSure ? 6 : 2 : name.Has(Medians) ? isSure ? 5 : 2
             : name.Has(Extremes) || name.HasPercentile ? 1 : !isLatency ? 0 : name.Has("time", "elapsed") && !name.Has(Latencies) ? 3 : 4;

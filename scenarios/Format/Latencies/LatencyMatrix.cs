@@ -22,7 +22,10 @@ internal static class LatencyMatrix
     {
         Row header = table.Header ?? table.Rows[0];
         Row[] body = [.. table.Rows.Skip(table.Header is null ? 1 : 0)];
-        Cell[] heads = [.. header.Cells.Take(header.Extent).Skip(1)];
+        int width = header.Extent;
+        while (width > 2 && IsRemark(header[width - 1], body, width - 1))
+            width--;
+        Cell[] heads = [.. header.Cells.Take(width).Skip(1)];
         if (heads.Length is 0 or > RegionsMax || body.Length > RegionsMax || stated.Source.Column is not null)
         {
             throw new TableException(header[0].Error(heads.Length == 0 ? "the header names no region; write one such as `from/to,eu,us`"
@@ -30,7 +33,7 @@ internal static class LatencyMatrix
                 : $"there are {Math.Max(heads.Length, body.Length)} regions, but at most {RegionsMax} are allowed"));
         }
         TableException.ThrowIfAny([.. NameErrors(heads)]);
-        Cell[] cells = [.. body.SelectMany(row => row.Cells.Take(header.Extent).Skip(1)).Where(cell => !cell.IsMissing)];
+        Cell[] cells = [.. body.SelectMany(row => row.Cells.Take(width).Skip(1)).Where(cell => !cell.IsMissing)];
         MeasuredLatencies.CheckCount(table, cells.Length);
         string[] regions = [.. heads.Select(head => PlaceName.Of(head.Text))], names = [.. body.Select(row => PlaceName.Of(row[0].Text))];
         int[] places = [.. names.Select(name => Array.IndexOf(regions, name))];
@@ -44,14 +47,21 @@ internal static class LatencyMatrix
                 $"the region {row[0].Shown} is not in the header, which has {NearestName.List(regions.Take(30))}")),
             .. heads.Where((_, j) => !places.Contains(j))
                 .Select(h => h.Error($"the region {h.Shown} has no row; add one, whose cells may be empty")),
-            .. body.Where((row, i) => row.Cells.Count < header.Extent && (isAbove || row.Cells.Count <= places[i]) && row.Extent > 1)
-                .Select(row => row.Cells[^1].Error($"the row has {row.Cells.Count} cells, but the header has {header.Extent}")),
+            .. body.Where((row, i) => row.Cells.Count < width && (isAbove || row.Cells.Count <= places[i]) && row.Extent > 1)
+                .Select(row => row.Cells[^1].Error($"the row has {row.Cells.Count} cells, but the header has {width}")),
         ];
         var scale = new LatencyScale(table, stated, 0, cells, isMatrix: true);
         List<MeasuredLink> links = [.. body.SelectMany((row, i) => regions.SelectMany((to, j) => row[j + 1].IsMissing ? []
             : MeasuredLatencies.Both(names[i], to, scale.Read(row[j + 1]), isSymmetric: isAbove != isBelow)))];
+        if (table.HeadingOf(0).Says("to from"))
+            links = [.. links.Select(link => link with { From = link.To, To = link.From })];
         return new MeasuredLatencies(links, scale.Finish(table, null, errors));
     }
+
+    /// <summary>Whether a column has neither a row nor a latency.</summary>
+    private static bool IsRemark(Cell head, Row[] body, int column) => body.Take(RegionsMax + 1).All(row =>
+        (row[column].IsMissing || !TableHead.IsValue(row[column])) && !TableHead.IsSame(row[0].Text, head.Text))
+        && body.Take(RegionsMax + 1).Any(row => !row[column].IsMissing);
 
     private static IEnumerable<TableError> NameErrors(IEnumerable<Cell> names)
     {

@@ -13,10 +13,15 @@ internal sealed record LatencySamples(IReadOnlyList<Duration> Samples, TableRead
     /// <exception cref="TableException">A cell is no latency, or there are no samples or too many.</exception>
     public static LatencySamples Read(string text, LatencySource stated)
     {
+        if (text.Contains("icmp_seq=", StringComparison.Ordinal))
+            throw new TableException(new TableError(1, 1,
+                "the file is the output of ping; keep the numbers after `time=`, one per line, below the header `rtt_ms`"));
         var table = Table.Read(text, mayBeOneColumn: true, stated.Source.DecimalMark);
         TableError none = table.Start.Error("there is no sample; write one latency in milliseconds per line");
         if (table.Rows.Count == 0)
             throw new TableException(none);
+        if (table.IndexOf("hop") >= 0 && table.Column(table.IndexOf("hop")).DistinctBy(cell => cell.Text).Count() > 1)
+            throw new TableException(table.Start.Error("the file has a row for each hop of a route; keep those of the last hop"));
         if (table.Rows.Count > LatencyKeys.MaxSamples)
             throw new TableException(table.Rows[LatencyKeys.MaxSamples][0].Error(
                 $"the file has {table.Rows.Count} samples; at most {LatencyKeys.MaxSamples} are allowed: keep every n-th"));

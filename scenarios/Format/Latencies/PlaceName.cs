@@ -14,7 +14,7 @@ internal static class PlaceName
     {
         ArgumentNullException.ThrowIfNull(name);
         var region = new StringBuilder();
-        foreach (char c in name.ToLowerInvariant())
+        foreach (char c in name.ToLowerInvariant().Where(c => c is < '\u0300' or > '\u036f'))
         {
             int accented = Accented.IndexOf(c, StringComparison.Ordinal);
             char plain = accented < 0 ? c : Plain[accented];

@@ -53,8 +53,9 @@ public sealed class NumberForm
             .Where(number => number.Unit.Length == 0)) is { } nearby && (nearby == mark || !isUsual || table.Separator != ','))
             return new NumberForm(nearby);
         double[] whole = [.. numbers.Where(n => n.Number.OpenMark is null).Select(n => n.Number.Value('.')).Where(v => v > 0)];
+        bool areThousands = !isUsual && (table.Separator == ',' || open.All(n => n.Number.EndsWithZero));
         return whole.Length > 0 ? BySize(open, whole, isUsual, table.Separator)
-            : new NumberForm(mark == ',' && table.Separator == ',' ? other : mark, isUsual || isScaleFree ? null : open[0].Cell);
+            : new NumberForm(areThousands ? other : mark, isUsual || isScaleFree ? null : open[0].Cell);
     }
 
     /// <summary>Reads a cell as a number and a unit.</summary>

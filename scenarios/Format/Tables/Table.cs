@@ -64,6 +64,9 @@ public sealed class Table
     /// <summary>The cells of a column, from the top.</summary>
     public IReadOnlyList<Cell> Column(int index) => [.. Rows.Select(row => row[index])];
 
+    /// <summary>The same table with some of its rows.</summary>
+    internal Table Where(Func<Row, bool> isKept) => new(Separator, Header, [.. Rows.Where(isKept)]) { _units = _units, Titles = Titles };
+
     /// <summary>The name of a column together with its unit, if a row below the header has one.</summary>
     internal Heading HeadingOf(int column) => new($"{Header?[column].Text} {_units?[column].Text}".Trim());
 

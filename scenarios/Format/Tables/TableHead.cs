@@ -29,6 +29,9 @@ internal static partial class TableHead
             return (widest, widest);
         }
         int width = top[body].Extent;
+        // In a single column, a spoilt first value would pass for the header.
+        while (width == 1 && body > 1 && Spoilt().IsMatch(top[body - 1][0].Text))
+            body--;
         int[] above = [.. Enumerable.Range(0, body).Where(i => !HasValues(top[i]))];
         int[] wide = [.. above.Where(i => top[i].Extent >= width)];
         int header = wide.LastOrDefault(i => (!wide.Contains(i - 1) || !IsUnits(top[i])) && top[i].Filled.Count() * 2 >= width,
@@ -37,7 +40,7 @@ internal static partial class TableHead
     }
 
     /// <summary>Whether a row has nothing but units, such as <c>[ms]</c> or <c>1/s</c>.</summary>
-    public static bool IsUnits(Row row) => row.Filled.All(cell => UnitName().IsMatch(cell.Text));
+    public static bool IsUnits(Row row) => row.Filled.All(cell => cell.Text == "-" || UnitName().IsMatch(cell.Text));
 
     /// <summary>Whether a row sums up the rows above it.</summary>
     public static bool IsTotal(Row row) => TotalName().IsMatch(row.Filled.First().Text) && row.Filled.Skip(1).All(IsValue)
@@ -76,4 +79,7 @@ internal static partial class TableHead
 
     [GeneratedRegex("^(?:(?:grand )?totals?|sum|summe|gesamt|average|mean):?$", RegexOptions.IgnoreCase, TableLines.MatchMilliseconds)]
     private static partial Regex TotalName();
+
+    [GeneratedRegex(@"^#|^\S{0,10} ?(?<![\p{L}0-9_])[0-9][0-9.,]*\S{0,3}$", RegexOptions.None, TableLines.MatchMilliseconds)]
+    private static partial Regex Spoilt();
 }

@@ -48,7 +48,8 @@ internal static partial class TableLines
     {
         CheckSize(text, separator);
         List<Row> rows = [];
-        using CsvReader csv = Open(text, separator);
+        // An error of a spreadsheet at the start of a line is no comment.
+        using CsvReader csv = Open(SpreadsheetError().Replace(text, " #"), separator);
         while (csv.Read())
         {
             if (RowOf(csv, separator) is { } row && row.Extent > 0 && !IsDecoration(row))
@@ -122,12 +123,16 @@ internal static partial class TableLines
                 flaw ??= at.Error("text follows the closing quote; put the whole cell in quotes, and double any quotes within it");
             if (raw.Length > CellBytesMax)
                 throw new TableException(at.Error($"the cell has {raw.Length} bytes; at most {CellBytesMax} are allowed"));
-            cells[i] = at with { Text = Unguarded(csv.GetString(i).Trim()) };
+            cells[i] = at with { Text = Unguarded(Narrow(csv.GetString(i).Trim())) };
             column += Encoding.UTF8.GetCharCount(raw) + 1;
         }
         cells = separator == ' ' ? [.. cells.Where(c => c.Text.Length > 0)] : cells;
         return cells.Length == 0 ? null : new Row(cells) { Flaw = flaw };
     }
+
+    /// <summary>Replaces the wide digits and letters of East Asian keyboards.</summary>
+    private static string Narrow(string text) => !text.AsSpan().ContainsAnyInRange('\uff01', '\uff5e') ? text
+        : string.Concat(text.Select(c => c is >= '\uff01' and <= '\uff5e' ? (char)(c - 0xfee0) : c));
 
     /// <summary>Removes the apostrophe that keeps a spreadsheet from taking a text as a formula.</summary>
     private static string Unguarded(string text) =>
@@ -144,6 +149,9 @@ internal static partial class TableLines
 
     [GeneratedRegex("\\A\"?(?i:sep)=(?<separator>[\t ,;|:~^])\"?[,;\t]*(?:\r|\n|\\z)", RegexOptions.None, MatchMilliseconds)]
     private static partial Regex Hint();
+
+    [GeneratedRegex(@"(?<=[\r\n])#(?=DIV/0!|VALUE!|REF!|NUM!|NAME\?|N/A)", RegexOptions.None, MatchMilliseconds)]
+    private static partial Regex SpreadsheetError();
 
     [GeneratedRegex("[\t;|\"]|(?<![0-9]),|,(?![0-9])", RegexOptions.None, MatchMilliseconds)]
     private static partial Regex OtherSeparator();

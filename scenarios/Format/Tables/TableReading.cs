@@ -9,7 +9,7 @@ namespace Aurigraph.Scenarios.Tables;
 /// <param name="Rows">Number of rows with values.</param>
 /// <param name="Min">The smallest value that the scenario gets, in <paramref name="Unit"/>.</param>
 /// <param name="Max">The largest such value.</param>
-/// <param name="Unit"><c>ms</c> for one-way latencies, <c>/s</c> for loads.</param>
+/// <param name="Unit"><c>ms</c> for one-way latencies, <c>/s</c> or <c>/min</c> for loads.</param>
 /// <param name="ReadAs">What the cells were taken to be, such as "round trips in us".</param>
 public sealed record TableReading(string File, string? Column, int Rows, double Min, double Max, string Unit, string ReadAs)
 {

@@ -67,7 +67,11 @@ internal static class LoadColumn
         int[] possible =
             [.. numeric.Where(i => Rank(table.HeadingOf(i)) == 0 && (table.Header is null || table.Header[i].Text.Length > 0))];
         if (possible is [var only])
+        {
+            source.Doubt(numeric.Length > 1, $"no column is named like a load; `{table.NameOf(only)}` is used",
+                $"column: {table.NameOf(only)}");
             return only;
+        }
         if (table.Width == 2 && numeric is [var other])
         {
             source.Doubt(Rank(table.HeadingOf(other)) < 0,

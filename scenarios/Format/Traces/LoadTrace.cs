@@ -28,10 +28,14 @@ internal sealed partial record LoadTrace(IReadOnlyList<double> Rates, TableReadi
         if (table.Rows.Count == 0 || table.Width < 2)
             throw new TableException(table.Start.Error($"the trace {(table.Rows.Count == 0 ? "is empty" : "has one column")}; "
                 + "write a header such as `time,requests`, then a line with a time and a number for each interval"));
+        table = TraceSeries.One(table);
         var times = new TraceTimes(table, source);
         int column = LoadColumn.Find(table, source, times);
         long[] ticks = times.Read(isDayFirst);
         (Line[] lines, bool hasRateUnits) = Lines(table, source, column, ticks);
+        // Only full dates and Unix times are certain enough to be sorted.
+        if (ticks[0] >= 1e8 * Second)
+            lines = [.. lines.OrderBy(line => line.Time)];
         CheckOrder(lines, times);
         LoadValues kind = stated
             ?? Counter.Decide([.. lines.Select(l => l.Load).OfType<double>()], table.HeadingOf(column), hasRateUnits, source);
@@ -46,7 +50,8 @@ internal sealed partial record LoadTrace(IReadOnlyList<double> Rates, TableReadi
         if (times.AreSeconds && kind == LoadValues.Rates && distances.All(d => d == Second))
             rates = [.. lines.Take(rates.Length).Select(l => l.Load ?? 0)];
         string every = (usual / (double)Second).ToString("0.###", CultureInfo.InvariantCulture);
-        return new LoadTrace(rates, new TableReading(source.Name, table.NameOf(column), table.Rows.Count, rates.Min(), rates.Max(), "/s",
+        string per = kind == LoadValues.Rates && table.HeadingOf(column).Has("min", "minute") ? "/min" : "/s";
+        return new LoadTrace(rates, new TableReading(source.Name, table.NameOf(column), table.Rows.Count, rates.Min(), rates.Max(), per,
             $"{(kind == LoadValues.Counter ? "a counter" : kind == LoadValues.Rates ? "rates" : "counts")}, {every} s apart"));
     }
 
@@ -81,7 +86,7 @@ internal sealed partial record LoadTrace(IReadOnlyList<double> Rates, TableReadi
     private static void CheckOrder(Line[] lines, TraceTimes times) => TableException.ThrowIfAny([.. lines.Skip(1)
         .Where((line, before) => line.Time <= lines[before].Time).Take(1).Select(line => times.Of(line.Row))
         .Select(cell =>
-            cell.Error($"{cell.Shown} is out of order, or the time of two lines; sort the lines by time and keep one for each"))]);
+            cell.Error($"{cell.Shown} is out of order, or the time of two lines; sort the lines by time, and add up those of one time"))]);
 
     /// <summary>Gives each line the count until the next. A counter that falls has started again at 0.</summary>
     private static Line[] Differences(Line[] lines, Table table)

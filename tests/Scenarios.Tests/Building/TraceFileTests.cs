@@ -5,7 +5,7 @@ namespace Aurigraph.Scenarios.Tests.Building;
 
 public sealed class TraceFileTests
 {
-    private const string Unsorted = "is out of order, or the time of two lines; sort the lines by time and keep one for each";
+    private const string Unsorted = "is out of order, or the time of two lines; sort the lines by time, and add up those of one time";
     private const string Remedy = "; write a header such as `time,requests`, then a line with a time and a number for each interval";
 
     [Fact]

@@ -47,6 +47,7 @@ public class LatencyMatrixTests
     [InlineData(",eu,us\neu,,1.5ms\nus,2250 us,")]
     [InlineData("from;to;avg [us]\neu;us;1500\nus;eu;2250")]
     [InlineData("avg_us,destination region,source region,max_us\n1500,US,EU,9\n2250,EU,US,9")]
+    [InlineData("To \\ From,us,eu\nus,,1.5\neu,2.25,")]
     [InlineData("eu,us,1.5\nus,eu,2.25")]
     public void Separators_units_and_lists_of_pairs_are_understood(string text) =>
         Assert.Equal([Rule("eu", "us", 1.5), Rule("us", "eu", 2.25)], Read(text));
@@ -72,7 +73,7 @@ public class LatencyMatrixTests
     [InlineData("Round-trip times\n\nms,Oslo,Rome\nOslo,,50\nRome,,", null, 25, "network.round-trips-halved")]
     public void Half_of_a_round_trip_is_the_latency_of_each_direction(string text, bool? areRoundTrips, double ms, string? warning)
     {
-        MeasuredLatencies measured = MeasuredLatencies.Read(text, new LatencySource(Source, null, areRoundTrips));
+        var measured = MeasuredLatencies.Read(text, new LatencySource(Source, null, areRoundTrips));
         Assert.Equal([Rule("oslo", "rome", ms), Rule("rome", "oslo", ms)], measured.Links);
         Assert.Equal(warning, _warnings.Warnings.SingleOrDefault()?.Code);
     }
@@ -92,6 +93,7 @@ public class LatencyMatrixTests
     [InlineData("from;to;latency\n;;[\u00b5s]\nOslo;Lima;95.000,0")]
     [InlineData("# from,to,latency_s\nOslo,Lima,0.095")]
     [InlineData("| From | To | ms |\n| --- | --- | ---: |\n| Oslo | Lima | 95 |")]
+    [InlineData("ms,Oslo,Lima,Remarks\n,-,-,\nOslo,,\uff19\uff15,at night\nLi\u0301ma,95,,")]
     [InlineData("ms,Oslo,Lima,\nOslo,,95,\nLima,95,,\n,,,")]
     [InlineData(",Our sites,,\n,,,\n,,Oslo,Lima\n,Oslo,-,95 ms\n,Lima,95 ms,-")]
     public void The_latency_is_told_from_other_figures_without_a_word(string text)

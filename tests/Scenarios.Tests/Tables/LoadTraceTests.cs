@@ -27,6 +27,8 @@ public class LoadTraceTests
     [InlineData("when,hits\n2/3/31 23:59:58,900\n2/3/31 23:59:59,900\n2/4/31 0:00:00,8100\n2/4/31 0:00:01,900\n")]
     [InlineData("time,requests\n47517.6041666667,900\n47517.6041782407,900\n47517.6041898148,8100\n47517.6042013889,900\n")]
     [InlineData("time,requests\n59:58.0,900\n59:59.0,900\n00:00.0,8100\n00:01.0,900\n")]
+    [InlineData("ts,sum\n1900000002,8100\n1900000000,900\n1900000003,900\n1900000001,900\n")]
+    [InlineData("time,name,rps\n0,/a,1\n0,Aggregated,900\n1,/a,1\n1,Aggregated,900\n2,Aggregated,8100\n3,Aggregated,900\n")]
     [InlineData("time  requests\n0  900\n1  900\n2 8100\n3  900\n")]
     public void An_ordinary_file_gives_its_load_without_a_word(string text)
     {
@@ -50,7 +52,7 @@ public class LoadTraceTests
     [Fact]
     public void Keys_settle_each_choice()
     {
-        LoadTrace trace = LoadTrace.Read("day\trate\ttps\n01/02/2031\t1\t100\n02/02/2031\t9\t8,125\n",
+        var trace = LoadTrace.Read("day\trate\ttps\n01/02/2031\t1\t100\n02/02/2031\t9\t8,125\n",
             Source with { Column = "TPS", DecimalMark = '.' }, LoadValues.Counter, isDayFirst: false);
         Assert.Equal(8025 / (31 * 86_400.0), trace.Rates[0], 8);
         Assert.Empty(_warnings.Warnings);
@@ -63,6 +65,8 @@ public class LoadTraceTests
     [InlineData("time,requests\n0,\"1\n1,2\n", 2, "not closed")]
     [InlineData("time,requests\n0,1\n1,#DIV/0!\n", 3, "a number was expected")]
     [InlineData("time,requests\n0,1\n1,12,34.5\n", 3, "more cells")]
+    [InlineData("time,instance,x_total\n0,a,5\n7,b,900\n15,a,6\n22,b,950\n", 1, "several series, such as `a`, `b`")]
+    [InlineData("timeStamp,elapsed,responseCode,Connect\n1900000000000,5,200,1\n", 1, "a row for each request")]
     [InlineData("PK\u0003\u0004", 1, "save a workbook as CSV")]
     public void A_file_that_would_be_misread_is_refused(string text, int line, string says)
     {
