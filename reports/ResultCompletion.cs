@@ -20,6 +20,7 @@ public static class ResultCompletion
         RunResult rated = result with
         {
             Slowdown = experiment.Live.Slowdown,
+            Software = experiment.Costs.Software,
             Consensus = result.Consensus with { ElectionsPerHour = rate },
         };
         return rated with { Thresholds = ThresholdEvaluator.Evaluate(rated, experiment), Warnings = Warnings(rated, experiment) };

@@ -15,6 +15,10 @@ public sealed partial record CostTable
     /// <summary>The machine it was measured on; null if the table does not say.</summary>
     public string? Machine { get; init; }
 
+    /// <summary>The other software that the costs were fitted to, and that this project's node stands in for; null if they are those of
+    /// this project's node.</summary>
+    public string? Software { get; init; }
+
     /// <summary>CPU time per network message at each end, nanoseconds.</summary>
     public required double MessageConstantNs { get; init; }
 

@@ -18,6 +18,9 @@ public sealed record RunResult
     /// <summary>The factor by which the run was a slowed scale model; 1 at full speed. Figures are as measured.</summary>
     public double Slowdown { get; init; } = 1;
 
+    /// <summary>The other software that the cost table describes; null for this project's node.</summary>
+    public string? Software { get; init; }
+
     /// <summary>Version of the program.</summary>
     public required string Version { get; init; }
 

@@ -26,6 +26,7 @@ public static class CapacityText
             lines.Add($"  {recommendation.Take}");
         if (CapacityVerdict.Outside(view) is { Length: > 0 } outside)
             lines.Add($"  {outside}");
+        lines.AddRange(StandIn.Lines(view.StandIn));
         if (study.ServiceLevelReason.Length > 0)
             lines.Add($"  service level {ServiceLevel.Explained(study)}");
         if (view.WithKnee.Count > 1)

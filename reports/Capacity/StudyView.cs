@@ -39,6 +39,9 @@ internal sealed class StudyView
     /// <summary>The view of <see cref="CapacityStudy.Subject"/>.</summary>
     public ScenarioView? Subject => Scenarios.FirstOrDefault(s => ReferenceEquals(s.Capacity, Study.Subject));
 
+    /// <summary>The notice if a scenario has the costs of other software; otherwise null.</summary>
+    public StandIn? StandIn => StandIn.Of(Study.Scenarios.Select(s => s.Experiment));
+
     public IReadOnlyList<ScenarioView> WithKnee => [.. Scenarios.Where(s => s.Capacity.Knee is not null)];
 
     public static StudyView Of(CapacityStudy study, CapacityReportOptions options) => new(study, options);

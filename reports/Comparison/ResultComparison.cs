@@ -170,6 +170,8 @@ public sealed class ResultComparison
             if ((of.Document["safety"] as JsonObject)?["violations"] is JsonArray { Count: > 0 })
                 notes.Add($"{label} violated safety.");
         }
+        (StandIn? ofA, StandIn? ofB) = (StandIn.In(a.Document), StandIn.In(b.Document));
+        notes.AddRange(ofA == ofB ? StandIn.Lines(ofA, "") : [.. StandIn.Lines(ofA, "A: "), .. StandIn.Lines(ofB, "B: ")]);
         return notes;
 
         void Differs(string field, string what)

@@ -62,7 +62,9 @@ internal static class PageLists
                 + $"{NumberFormat.Short(costs.ApplyPerTransactionNs / 1e3)} µs, message "
                 + $"{NumberFormat.Short(costs.MessageConstantNs / 1e3)} µs, sync {costs.DiskSyncLatency}";
         StringBuilder html = new("<div>\n<h2>Environment</h2>\n<dl class=\"facts\">\n");
-        Fact(html, result.Mode == Live ? "Measured" : "Projected", "Aurigraph.Sim’s own node; the original software was never measured");
+        Fact(html, result.Mode == Live ? "Measured" : "Projected", result.Software is not { } software
+            ? "Aurigraph.Sim’s own node; the original software was never measured"
+            : $"Aurigraph.Sim’s own node, {(result.Mode == Live ? "not" : "with costs fitted to")} {software}");
         string machine = result.Cluster.Count > 0 ? "First host" : "Machine";
         Fact(html, machine, string.Join(", ", new[] { Counted.Of(result.Environment.Cores, "core"),
             result.Environment.Cpu, result.Environment.Os,

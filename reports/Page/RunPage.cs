@@ -22,7 +22,7 @@ internal static class RunPage
         html.Append("<main>\n").Append(KeyFigures.First(result, experiment));
         html.Append("<h1 class=\"verdict\">").Append(Page.Html.Headline(verdict.Sentence)).Append("</h1>\n<p class=\"beneath\">")
             .Append(Page.Html.Prose($"{verdict.Beneath} {FirstFull.Sentence(result, experiment)}".Trim())).Append("</p>\n");
-        html.Append(RunIntervals.OutsideHtml(result));
+        html.Append(RunIntervals.OutsideHtml(result)).Append(StandIn.Paragraph(StandIn.Of(result)));
         if (result.Slowdown != 1)
             html.Append("<p class=\"scale\"><b>This is a scale model.</b> ").Append(Page.Html.Prose(ScaleModelText.Meaning(result)))
                 .Append("</p>\n");

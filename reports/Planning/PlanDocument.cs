@@ -63,7 +63,7 @@ public static class PlanDocument
                     ["condition"] = o.Condition } : null,
             ["simulation"] = answer.IsSimulated ? new JsonArray([.. tried.Select(p => Run(p, p.Trial!))]) : null,
         };
-        return JsonText.Of(document);
+        return JsonText.Of(StandIn.AddTo(document, StandIn.Of(answer.Scenario)));
     }
 
     private static JsonObject Design(Plan plan) => new()

@@ -23,6 +23,7 @@ public static class PlanPage
             .Append($"<main>\n<h1 class=\"verdict\">{Html.Prose(DesignWords.Headline(answer))}</h1>\n");
         foreach (string remark in PlanText.Remarks(answer))
             html.Append($"<p class=\"beneath\">{Html.Prose(char.ToUpperInvariant(remark[0]) + remark[1..])}.</p>\n");
+        html.Append(StandIn.Paragraph(StandIn.Of(answer.Scenario)));
         html.Append("<section>\n").Append(PriceDrawing.Of(answer).Figure()).Append("</section>\n<section class=\"designs\">\n");
         foreach (Plan design in answer.Designs)
             Design(html, DesignWords.Name(design), design);

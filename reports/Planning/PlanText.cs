@@ -27,6 +27,7 @@ public static class PlanText
             $"{answer.Scenario.Name}: {target}{DesignWords.Demands(answer.Rules)}",
             DesignWords.Headline(answer),
             .. Remarks(answer),
+            .. StandIn.Lines(StandIn.Of(answer.Scenario), ""),
             .. answer.Designs.Count > 1 ? ["", .. Overview(answer)] : Array.Empty<string>(),
             .. answer.Designs.SelectMany((d, i) => Design(DesignWords.Name(d), d, listsChanges: i == 0)),
             .. answer.Nearest is { } nearest ? Design($"nearest, for {DesignWords.Rate(nearest.Target.Tps)}", nearest, true) : [],

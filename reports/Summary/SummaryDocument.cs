@@ -104,6 +104,7 @@ public static class SummaryDocument
             },
             ["thresholds"] = List(result.Thresholds, Of),
         };
+        StandIn.AddTo(document, StandIn.Of(result));
         if (result.Slowdown != 1)
             document.Insert(document.IndexOf("version"), "slowdown", result.Slowdown);
         if (result.FinalityCorrected is { } corrected)

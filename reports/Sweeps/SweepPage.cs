@@ -24,6 +24,7 @@ internal static class SweepPage
             .Append(Html.Prose(SweepText.Verdict(result))).Append("</h1>\n");
         if (plan.Description.Length > 0)
             html.Append("<p class=\"beneath\">").Append(Html.Prose(plan.Description)).Append("</p>\n");
+        html.Append(StandIn.Paragraph(result.StandIn));
         foreach (string warning in SweepText.Warnings(result))
             html.Append("<p class=\"scale\">").Append(Html.Prose(warning)).Append("</p>\n");
         AppendTable(html, Rows(result));

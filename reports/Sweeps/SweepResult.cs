@@ -17,6 +17,9 @@ public sealed record SweepResult(SweepPlan Plan, string Build, IReadOnlyList<Swe
     /// <summary>Whether runs are missing, because the sweep was cancelled.</summary>
     public bool IsPartial => Runs.Count < Plan.Runs.Count || Unchanged.Count < Plan.Unchanged.Count;
 
+    /// <summary>The notice for runs with the costs of other software; null if there are none.</summary>
+    internal StandIn? StandIn => StandIn.Named(Runs.Concat(Unchanged).Select(r => StandIn.In(r.Summary)?.Software));
+
     /// <summary>Runs in which a threshold of the scenario failed.</summary>
     public int Failed => Runs.Count(r => r.FailedThresholds > 0);
 

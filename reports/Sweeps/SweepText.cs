@@ -19,6 +19,7 @@ public static class SweepText
     public static IReadOnlyList<string> Lines(SweepResult result, string folder) =>
     [
         Verdict(result),
+        .. StandIn.Lines(result.StandIn, "  stand-in  "),
         .. Warnings(result).Select(w => $"  warning  {w}"),
         .. Rows(result),
         .. result.Plan.Figures.Select(f => $"  effect  {Finding(f, MainEffect.Of(result, f))}"),

@@ -32,6 +32,7 @@ public static class ConsoleSummary
         List<string> lines =
         [
             Plain(verdict.Sentence),
+            .. StandIn.Lines(StandIn.Of(result)).Select(Plain),
             .. result.Slowdown == 1 ? [] : (string[])[$"  scale       {ScaleModelText.Meaning(result)}"],
             $"  committed   {NumberFormat.Short(t.CommittedTps)} TPS of {NumberFormat.Short(t.OfferedTps)} offered; rejected "
                 + NumberFormat.Count(t.Rejected)

@@ -15,7 +15,8 @@ public sealed record ErrorLedger(int Designs, IReadOnlyList<MetricError> Metrics
 
     /// <summary>The shipped ledger if it applies to an experiment, otherwise null. It was measured with this project's node, so it says
     /// nothing about cost tables that describe other software.</summary>
-    public static ErrorLedger? For(ExperimentDefinition experiment) => experiment.Costs.Node.IsStated ? Shipped : null;
+    public static ErrorLedger? For(ExperimentDefinition experiment) =>
+        experiment.Costs is { Node.IsStated: true, Software: null } ? Shipped : null;
 
     /// <summary>The interval of a metric; null if it has too few rows.</summary>
     public ErrorFactors? FactorsOf(LedgerMetric metric) => Metrics.FirstOrDefault(m => m.Metric == metric)?.Factors;

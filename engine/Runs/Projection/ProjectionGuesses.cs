@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Reports;
 using Aurigraph.Units;
 using static System.FormattableString;
 
@@ -18,6 +19,7 @@ internal static class ProjectionGuesses
         List<string> guesses =
         [
             pilot?.ToString() ?? $"The costs are those of the table `{costs.Name}`; no pilot ran.",
+            .. StandIn.Lines(StandIn.Of(projected), ""),
             projected.Live.EmulateNetwork ? "Loopback adds nothing to the emulated network."
                 : Invariant($"Loopback takes {ProjectedScenario.LoopbackMicroseconds} us one way, ")
                     + Invariant($"at {ProjectedScenario.LoopbackGbps} Gb/s."),

@@ -158,7 +158,7 @@ internal static class CapacityPage
         html.Append("<section class=\"columns\">\n<div>\n<h2>Method</h2>\n<ul class=\"limits\">\n");
         foreach ((string name, string text) in MethodNotes.Of(view))
             html.Append("<li><b>").Append(Html.Escape(name)).Append(":</b> ").Append(Html.Escape(text)).Append("</li>\n");
-        html.Append("</ul>\n<h2 class=\"next\">Limits</h2>\n<ul class=\"limits\">\n<li>").Append(Html.Escape(CapacityVerdict.Scope))
+        html.Append("</ul>\n<h2 class=\"next\">Limits</h2>\n<ul class=\"limits\">\n<li>").Append(Html.Escape(CapacityVerdict.Scope(view)))
             .Append("</li>\n")
             .Append(
                 "<li>Costs measured on another machine are only roughly valid; run <code>aurigraph-sim calibrate"

@@ -12,15 +12,16 @@ namespace Aurigraph.Reports.Capacity.Wording;
 internal sealed record CapacityVerdict(string Sentence, string Measurement, string Beneath)
 {
     /// <summary>The scope, which every capacity report states on its first page.</summary>
-    public const string Scope = "Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.";
+    public static string Scope(StudyView view) => view.StandIn?.Text
+        ?? "Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.";
 
     /// <summary>The verdict on a study.</summary>
     public static CapacityVerdict Of(StudyView view)
     {
         if (view.Subject is not { } subject)
-            return new CapacityVerdict("No scenario was studied.", "", Scope);
+            return new CapacityVerdict("No scenario was studied.", "", Scope(view));
         string[] beneath =
-            [Misfits(view, subject), Limit(subject), DrawnWords.Binding(subject.Capacity.Drawn), Best(view), Outside(view), Scope];
+            [Misfits(view, subject), Limit(subject), DrawnWords.Binding(subject.Capacity.Drawn), Best(view), Outside(view), Scope(view)];
         return new CapacityVerdict((view.Study.Partial ? "Incomplete study: " : "") + Subject(view, subject),
             DrawnWords.Measurement(subject.Capacity.Drawn) + DrawnWords.Doubt(subject.Capacity),
             string.Join(' ', beneath.Where(s => s.Length > 0)));

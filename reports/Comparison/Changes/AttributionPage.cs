@@ -17,8 +17,8 @@ public static class AttributionPage
         PageFrame.Open(html, $"From {attribution.NameA} to {attribution.NameB}", ["page.css"]);
         html.Append("<header><span><b>Aurigraph.Sim</b> what each change gave</span><span>")
             .Append(Html.Escape($"{attribution.NameA} to {attribution.NameB}, simulated")).Append("</span></header>\n<main>\n")
-            .Append("<h1 class=\"verdict\">").Append(Html.Headline(AttributionText.Headline(attribution))).Append("</h1>\n<section>\n")
-            .Append(TableHtml.Render(Table(attribution)));
+            .Append("<h1 class=\"verdict\">").Append(Html.Headline(AttributionText.Headline(attribution))).Append("</h1>\n")
+            .Append(StandIn.Paragraph(attribution.StandIn)).Append("<section>\n").Append(TableHtml.Render(Table(attribution)));
         foreach (string note in AttributionText.Notes(attribution))
             html.Append("<p class=\"note\">").Append(Html.Prose(note)).Append("</p>\n");
         html.Append("</section>\n");

@@ -23,6 +23,7 @@ public static class AttributionText
         return
         [
             Headline(attribution),
+            .. StandIn.Lines(attribution.StandIn, "  "),
             .. TextTable.Lines("lrrrl", [["change", .. AttributedFigure.All.Select(f => f.Name), "values"], .. rows], indent: 2),
             .. Notes(attribution).Select(note => $"  {note}"),
             .. outcomes.Select(o => $"  {(o.Applies ? "FAIL" : "ok  ")}  {o.Rule.Expression}: {o.Text}"),

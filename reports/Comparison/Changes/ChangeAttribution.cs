@@ -11,6 +11,9 @@ namespace Aurigraph.Reports.Comparison.Changes;
 public sealed record ChangeAttribution(string NameA, string NameB, IReadOnlyList<ulong> Seeds, IReadOnlyList<TriedRun> A,
     IReadOnlyList<TriedRun> B, IReadOnlyList<TriedChange> Changes)
 {
+    /// <summary>The notice if a scenario has the costs of other software; otherwise null.</summary>
+    public StandIn? StandIn { get; init; }
+
     /// <summary>Each scenario with a safety violation: its name, the seed and the violation.</summary>
     public IReadOnlyList<string> Violations => [.. Tried.SelectMany(t => t.Runs.Zip(Seeds).Where(r => r.First.Violation is not null).Take(1)
         .Select(r => $"{t.Name}, seed {r.Second}: {r.First.Violation}"))];

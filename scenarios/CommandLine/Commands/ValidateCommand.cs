@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Reports;
 using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
 using Aurigraph.Units;
@@ -45,6 +46,7 @@ internal static class ValidateCommand
             Console.Out.WriteLine($"{file}: valid; {scenario.Experiment.Name}, " +
                 $"{Counted.Of(scenario.Experiment.Deployment.AllNodes.Count(), "node")} in " +
                 Counted.Of(scenario.Experiment.Deployment.Containers.Count, "container"));
+            Terminal.Print(StandIn.Lines(StandIn.Of(scenario.Experiment), "  "));
             Terminal.Print(scenario.Reading.Tables.Select(table => $"  read {table}"));
             Terminal.Print(Warnings(scenario.Reading).Select(w => $"  warning {w.Code}: {w.Text}"));
         }
@@ -56,7 +58,7 @@ internal static class ValidateCommand
     private static int PrintDocument(IReadOnlyList<string> files, IReadOnlyList<string> overrides)
     {
         List<ScenarioReading> readings = [.. files.Select(f => ScenarioReader.Read(f, overrides))];
-        Console.Out.Write(JsonText.Of(new JsonArray([.. files.Zip(readings, (file, reading) => new JsonObject
+        Console.Out.Write(JsonText.Of(new JsonArray([.. files.Zip(readings, (file, reading) => StandIn.AddTo(new JsonObject
         {
             ["file"] = file,
             ["valid"] = reading.IsValid,
@@ -71,7 +73,7 @@ internal static class ValidateCommand
                 ["unit"] = t.Unit,
             })]),
             ["warnings"] = new JsonArray([.. Warnings(reading).Select(w => new JsonObject { ["code"] = w.Code, ["text"] = w.Text })]),
-        })])));
+        }, reading.Experiment is { } experiment ? StandIn.Of(experiment) : null))])));
         return readings.TrueForAll(r => r.IsValid) ? ExitCode.Done : ExitCode.Usage;
     }
 }

@@ -15,15 +15,17 @@ internal static class CostAdvice
     {
         KeyValues table = root.Get(ScenarioKeys.Costs);
         string name = experiment.Costs.Name;
+        bool isOurs = experiment.Costs.Software is null;
         // Only `calibrate` writes kernels, so tables of other systems get no warning.
-        warnings.When(table.IsWritten(CostKeys.Kernel) && !CostKeys.OfNode.Any(table.IsWritten), "costs.incomplete",
+        warnings.When(isOurs && table.IsWritten(CostKeys.Kernel) && !CostKeys.OfNode.Any(table.IsWritten), "costs.incomplete",
             $"The cost table {name} lacks the costs of a running node: wake-ups, syncs, checkpoints, idle work, garbage collection and "
             + $"memory. {(experiment.Costs.Node.IsStated ? "They come from its base, which is another machine" : "Without them, "
             + "finality and CPU time are far too low")}. {Remedy}");
         string? version = table.GetOr(CostKeys.Version, null);
-        warnings.When(version is not null && version != ProgramRelease.Version, "costs.other-release",
+        warnings.When(isOurs && version is not null && version != ProgramRelease.Version, "costs.other-release",
             $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");
         warnings.When(!experiment.Costs.Node.IsStated && (experiment.StartsCold || experiment.Workload.ClientHost is not null),
-            "costs.without-node", $"`runtime.start` and `workload.client.host` have no effect with the cost table {name}. {Remedy}");
+            "costs.without-node", $"`runtime.start` and `workload.client.host` have no effect with the cost table {name}. "
+            + (isOurs ? Remedy : "Remove them, or fit the table again with `aurigraph-sim calibrate --prometheus`."));
     }
 }

@@ -24,7 +24,9 @@ internal static class MemoryAdvice
             warnings.When(!fits, "memory.does-not-fit",
                 $"{names}: {Text(needed)} are used before the first transaction ({parts}), but the limit is {Text(container.Memory)}; " +
                 "nothing can run there.");
-            string? shortage = fits ? ProcessBudget.Shortage(experiment, same.MaxBy(c => c.Nodes.Count)!) : null;
+            // The budget is that of this project's node.
+            string? shortage = fits && experiment.Costs.Software is null
+                ? ProcessBudget.Shortage(experiment, same.MaxBy(c => c.Nodes.Count)!) : null;
             warnings.When(shortage is not null, "memory.too-little-for-live", $"{shortage}. The simulation runs it with the stated sizes.");
             warnings.When(fits && (container.Memory - needed).Bytes < container.Memory.Bytes / 10, "memory.little-left",
                 $"{names}: only {Text(container.Memory - needed)} of {Text(container.Memory)} are left for the load, " +

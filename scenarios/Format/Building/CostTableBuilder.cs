@@ -42,6 +42,7 @@ internal static class CostTableBuilder
             Name = table.Get(CostKeys.Name),
             Date = table.GetOr(CostKeys.Date, null),
             Machine = table.GetOr(CostKeys.MeasuredOn, null),
+            Software = table.GetOr(CostKeys.Software, null),
             MessageConstantNs = Ns(CostKeys.MessageConstant),
             MessagePerByteNs = Ns(CostKeys.MessagePerByte),
             CompressPerByteNs = Ns(CostKeys.CompressPerByte),

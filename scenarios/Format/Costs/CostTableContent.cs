@@ -6,6 +6,9 @@ public sealed record CostTableContent
     /// <summary>Name of the table: lower-case letters, digits and hyphens.</summary>
     public required string Name { get; init; }
 
+    /// <summary>The other software that it was fitted to; null for this project's node.</summary>
+    public string? Software { get; init; }
+
     /// <summary>When it was measured, such as <c>2026-11-30</c>; null if not stated.</summary>
     public string? Date { get; init; }
 

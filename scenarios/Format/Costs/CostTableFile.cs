@@ -67,6 +67,7 @@ public static class CostTableFile
         return new CostTableContent
         {
             Name = table.Get(CostKeys.Name),
+            Software = table.GetOr(CostKeys.Software, null),
             Date = table.GetOr(CostKeys.Date, null),
             Machine = table.GetOr(CostKeys.MeasuredOn, null),
             Version = table.GetOr(CostKeys.Version, null),
@@ -110,6 +111,8 @@ public static class CostTableFile
         KeyValues byScheme = new(CostKeys.ByScheme, nowhere, CostKeys.VerifySignature.Name);
         KeyValues kernel = new(KernelKeys.Group, nowhere, CostKeys.Kernel.Name);
         table.Set(CostKeys.Name, content.Name, null);
+        if (content.Software is { } software)
+            table.Set(CostKeys.Software, software, null);
         if (content.Date is { } date)
             table.Set(CostKeys.Date, date, null);
         if (content.Machine is { } machine)

@@ -20,7 +20,10 @@ internal sealed class ScenarioMix(string resolvedA, string resolvedB)
 
     /// <summary>Labels and judgements, which do not change a run. The caller chooses the seed.</summary>
     private static readonly string[] Ignored =
-        ["name", "description", "seed", "thresholds", "deployment.name", "costs.name", "costs.date", "costs.machine", "costs.version"];
+    [
+        "name", "description", "seed", "thresholds", "deployment.name", "costs.name", "costs.date", "costs.machine", "costs.version",
+        "costs.software",
+    ];
 
     private readonly MappingNode _a = Load(resolvedA), _b = Load(resolvedB);
 

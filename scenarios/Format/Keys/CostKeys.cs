@@ -32,6 +32,9 @@ internal static class CostKeys
         "Machine that the costs were measured on.") { DefaultNote = FromBase };
     public static readonly Key<string> Version = new("version", TextShape.Free,
         "Release of the node that the costs were measured with.") { DefaultNote = FromBase };
+    public static readonly Key<string> Software = new("software", TextShape.Words,
+        "Other software that the costs were fitted to. Reports then say that the node of this project stands in for it.")
+        { DefaultNote = "from `base`, else the node of this project" };
     public static readonly Key<KeyValues> Kernel = new("kernel", KernelKeys.Group,
         "Reference timings of that machine. `aurigraph-sim calibrate --quick` compares another machine with them. " +
         "Runs ignore them.") { DefaultNote = FromBase };
@@ -109,7 +112,7 @@ internal static class CostKeys
     public static readonly IReadOnlyList<Key> Required = [.. Costs.Except(Derived).Except(OfNode)];
 
     /// <summary>Optional facts about the origin of a table.</summary>
-    public static readonly IReadOnlyList<Key> Origins = [Date, MeasuredOn, Version, Kernel];
+    public static readonly IReadOnlyList<Key> Origins = [Software, Date, MeasuredOn, Version, Kernel];
 
     public static readonly GroupShape Group = new("a cost table", [Name, Base, .. Origins, .. Costs]);
 
