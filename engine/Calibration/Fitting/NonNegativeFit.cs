@@ -39,7 +39,7 @@ public static class NonNegativeFit
                 Ninety * scatter * Math.Sqrt(covariance[i, i]) * u.Spread,
                 [.. unknowns.Where((_, k) => k != i && Math.Abs(covariance[i, k])
                     > CorrelationMax * Math.Sqrt(covariance[i, i] * covariance[k, k])).Select(other => other.Key)]))],
-            [.. observations.Select((o, i) => residuals[i] * o.Error)]);
+            [.. observations.Select((o, i) => residuals[i] * o.Error)]) { Scatter = scatter };
     }
 
     /// <summary>Frees one variable after the other, always the one that improves the fit most, and fixes at 0 what would turn

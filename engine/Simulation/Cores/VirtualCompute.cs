@@ -104,6 +104,9 @@ internal sealed class VirtualCompute(
             case ComputeKind.VerifySignatures:
                 meter.Count(Operation.VerifySignature, job.Items);
                 return 0;
+            case ComputeKind.ReceiveRequests:
+                meter.Count(Operation.RequestPerTransaction, job.Items);
+                return 0;
             case ComputeKind.CloseBatch:
                 Driver?.OnBatch();
                 meter.Count(Operation.BatchPerTransaction, job.Items, isOnLoop);

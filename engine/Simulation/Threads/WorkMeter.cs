@@ -74,4 +74,5 @@ internal enum Operation
     StoreReadCpu,
     StoreMissCpu,
     StoreMergePerByte,
+    RequestPerTransaction,
 }

@@ -18,6 +18,9 @@ public static class CostTableFile
         ? content
         : throw new InvalidOperationException($"The reference table of the catalog has errors: {string.Join("; ", errors)}");
 
+    /// <summary>The key of a signature scheme under <c>verifySignature</c>.</summary>
+    public static string KeyOf(SignatureScheme scheme) => CostKeys.Schemes.First(known => known.Scheme == scheme).Name;
+
     /// <summary>Reads a table from the catalog or from a file.</summary>
     /// <param name="file">A name from the catalog, or a path.</param>
     /// <param name="content">The table; null if it has errors.</param>

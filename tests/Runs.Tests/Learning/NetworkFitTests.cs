@@ -1,0 +1,84 @@
+using Aurigraph.Calibration.Monitoring;
+using Aurigraph.Measurement;
+using Aurigraph.Measurement.Learning;
+using Aurigraph.Runs.Learning;
+
+namespace Aurigraph.Runs.Tests.Learning;
+
+[Trait("Category", "slow")]
+public sealed class NetworkFitTests : IDisposable
+{
+    private static readonly int[] Loads = [300, 0, 1200, 80, 600, 900];
+
+    private readonly KnownNetwork _network = new();
+
+    [Fact]
+    public void Costs_from_a_varying_load_project_a_larger_network_at_twice_the_load()
+    {
+        (LearnedNetwork learned, string table) = Fit(_network.History(Loads));
+        Assert.True(learned.IsWellDescribed, string.Join(", ", learned.Errors));
+        Assert.Equal(["tps", "finality", "cpu", "memory"], learned.Errors.Select(error => error.Figure));
+        Assert.Contains(learned.Open, text => text.Contains("`messagePerByte`") && text.Contains("All transactions had one size"));
+        string[] five = ["deployment.containers[0].count=5"];
+        RunResult real = _network.Run(KnownNetwork.TrueCosts, 2400, five), projected = _network.Run(_network.Save(table), 2400, five);
+        Assert.InRange(projected.Containers.Sum(c => c.CpuUtilisation) / real.Containers.Sum(c => c.CpuUtilisation), 0.9, 1.1);
+        Assert.InRange((projected.Finality.P50 / real.Finality.P50)!.Value, 0.8, 1.2);
+    }
+
+    [Fact]
+    public void One_constant_load_cannot_separate_the_costs_and_the_intervals_hold_the_truth()
+    {
+        LearnedNetwork learned = Fit(_network.History(500, 500, 500)).Learned;
+        Assert.Contains("cannot separate the costs", learned.Open[0]);
+        Assert.All(KnownNetwork.Truth, truth =>
+        {
+            LearnedCost cost = learned.Costs.Single(c => c.Key == truth.Key);
+            Assert.False(cost.IsDetermined);
+            Assert.InRange(truth.Value, cost.Low, cost.High);
+        });
+    }
+
+    [Fact]
+    public void A_restart_and_a_gap_change_no_cost_by_more_than_five_percent()
+    {
+        NetworkHistory whole = _network.History(Loads);
+        HistoryStep Damaged(HistoryStep step, int i) => step with
+        {
+            IsSteady = i is not (9 or 10 or 17 or 18),
+            Containers = [.. step.Containers.Select((c, k) => k == 2 && i >= 10
+                ? c with { Cores = c.Cores * 1.5, MemoryBytes = 40e6, Uptime = TimeSpan.FromSeconds(15 * (i - 9)) } : c)],
+        };
+        Assert.All(Fit(whole).Learned.Costs.Zip(Fit(whole with { Steps = [.. whole.Steps.Select(Damaged)] }).Learned.Costs), pair =>
+            Assert.True(Math.Abs(pair.Second.Value - pair.First.Value) <= 0.05 * pair.First.Value, $"{pair}"));
+    }
+
+    [Fact]
+    public void Held_out_steps_do_not_reach_their_projection_and_large_errors_are_admitted()
+    {
+        NetworkHistory usual = _network.History(Loads);
+        LearnedNetwork before = Fit(usual).Learned, after = Fit(usual with
+        {
+            Steps = [.. usual.Steps.Select(step => step.End <= before.FittedUntil ? step
+                : step with { FinalityMs = 50, Containers = [.. step.Containers.Select(c => c with { Cores = 2 * c.Cores })] })],
+        }).Learned;
+        Assert.Equal(before.Steps.Select(step => step.Projected), after.Steps.Select(step => step.Projected));
+        Assert.Equal(["finality", "cpu"], after.Errors.Where(error => error.IsLarge).Select(error => error.Figure));
+    }
+
+    [Fact]
+    public void A_history_without_steady_steps_is_refused()
+    {
+        NetworkHistory history = _network.History(0);
+        Assert.Contains("choose a longer range",
+            Assert.Throws<MonitoringException>(() => Fit(history with { Steps = [history.Steps[0]] })).Message);
+    }
+
+    [Fact]
+    public void An_idle_network_gives_a_table_that_says_so() =>
+        Assert.Contains("about 0 TPS", Fit(_network.History(0)).Learned.Open[0]);
+
+    public void Dispose() => _network.Dispose();
+
+    private (LearnedNetwork Learned, string TableText) Fit(NetworkHistory history) =>
+        NetworkFit.Run(_network.Scenario(), history, "learned", null, CancellationToken.None);
+}
