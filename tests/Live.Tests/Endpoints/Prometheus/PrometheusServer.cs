@@ -47,6 +47,8 @@ internal sealed class PrometheusServer : IAsyncDisposable
     /// <summary>Path of the program; null where it is not installed.</summary>
     public static string? Program { get; } = ProgramOnPath.Find("prometheus");
 
+    public Uri Address => _client.BaseAddress!;
+
     /// <summary>Starts a server that scrapes every second.</summary>
     /// <param name="nodes">Addresses of the nodes' endpoints.</param>
     public static Task<PrometheusServer> StartAsync(params Uri[] nodes) => StartAsync(Configuration(nodes));
@@ -54,12 +56,15 @@ internal sealed class PrometheusServer : IAsyncDisposable
     /// <summary>Starts a server and waits until it is ready. If another process takes the port in the meantime, it tries another
     /// one.</summary>
     /// <param name="configuration">The text of its configuration file.</param>
-    public static async Task<PrometheusServer> StartAsync(string configuration)
+    /// <param name="fill">Writes past data into the data folder that it is given; null for none.</param>
+    public static async Task<PrometheusServer> StartAsync(string configuration, Func<string, Task>? fill = null)
     {
         for (int attempt = 1; ; attempt++)
         {
             DirectoryInfo folder = Directory.CreateTempSubdirectory("aurigraph-prometheus-");
             await File.WriteAllTextAsync(ConfigurationIn(folder), configuration);
+            if (fill is not null)
+                await fill(Path.Combine(folder.FullName, "data"));
             PrometheusServer server = new(folder, FreePort());
             server._process.Start();
             server._process.BeginOutputReadLine();

@@ -1,0 +1,13 @@
+# The metrics of this project's node. See docs/reference/mappings.md.
+schema: aurigraph.sim/mapping/1
+settle: 30s  # the runtime compiles the hot code in this time
+nodes: aurigraph_consensus_is_leader
+transactions: { query: aurigraph_transactions_committed_total, unit: count }
+batches: { query: aurigraph_consensus_commit_index, unit: count, combine: leader }  # an entry of the log holds one batch
+sentBytes: { query: aurigraph_network_sent_bytes_total, unit: bytes }
+cpu: { query: process_cpu_seconds_total, unit: seconds }
+memory: { query: "max_over_time(aurigraph_container_memory_bytes[$step])", unit: bytes, per: container }
+finality: { query: aurigraph_finality_seconds_sum, count: aurigraph_finality_seconds_count, unit: seconds }
+leader: { query: aurigraph_consensus_is_leader, unit: flag }
+elections: { query: aurigraph_consensus_elections_total, unit: count }
+started: { query: process_start_time_seconds, unit: seconds }
