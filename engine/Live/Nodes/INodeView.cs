@@ -147,6 +147,12 @@ public sealed record NodeReading
     /// <summary>Number of durable writes.</summary>
     public required long Syncs { get; init; }
 
+    /// <summary>Total time of the durable writes, in seconds.</summary>
+    public double SyncSeconds { get; init; }
+
+    /// <summary>Messages sent to other nodes.</summary>
+    public long SentMessages { get; init; }
+
     /// <summary>Lookups in the state store, and the blocks read for them.</summary>
     public StoreUse Store { get; init; }
 

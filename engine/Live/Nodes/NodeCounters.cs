@@ -28,6 +28,8 @@ internal sealed class NodeCounters(
             RefusedConnections = counts.Refusals.ToDictionary(r => r.Key.ToString().ToLowerInvariant(), r => r.Value),
             WrittenBytes = storage.Counters.BytesWritten,
             Syncs = storage.Counters.Syncs,
+            SyncSeconds = storage.Counters.SyncNanoseconds / 1e9,
+            SentMessages = counts.Lanes.Sum(l => l.SentMessages),
             Store = StoreUsed(),
             Unreachable = membership.Unreachable,
             Up = membership.Up,

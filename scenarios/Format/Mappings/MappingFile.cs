@@ -43,7 +43,7 @@ public static class MappingFile
         foreach ((MappedFigure figure, Key<KeyValues> key, _) in MappingKeys.Figures)
         {
             if (queries.GetValueOrDefault(figure)?.Combine == NodeCombination.Leader && !queries.ContainsKey(MappedFigure.Leader))
-                errors.Add(values.At(key), key.Name, "`combine: leader` needs to know the leader; add the key `leader`, or use `mean`");
+                errors.Add(values.At(key), key.Name, "`combine: leader` needs to know the leader; add the key `leader`, or use `median`");
         }
         string nodes = values.Get(MappingKeys.Nodes).Trim();
         if (!QueryUnits.IsSelector(nodes))

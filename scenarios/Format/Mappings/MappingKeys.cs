@@ -10,7 +10,8 @@ internal static class MappingKeys
     public static readonly Key<string> ValueUnit = new("unit", TextShape.Words, "Unit of the values.") { IsRequired = true };
     public static readonly Key<string> Count = new("count", TextShape.Words, "Counter of the timed events.") { IsRequired = true };
     public static readonly Key<NodeCombination> Combine = new("combine",
-        new ChoiceShape<NodeCombination>(("sum", NodeCombination.Sum), ("mean", NodeCombination.Mean), ("leader", NodeCombination.Leader)),
+        new ChoiceShape<NodeCombination>(
+            ("sum", NodeCombination.Sum), ("median", NodeCombination.Median), ("leader", NodeCombination.Leader)),
         "How the counters of the nodes give that of the network.");
     public static readonly Key<bool> Per = new("per", new ChoiceShape<bool>(("process", false), ("container", true)),
         "What the value of a node covers.");

@@ -51,8 +51,8 @@ public enum NodeCombination
     /// <summary>Each event is counted by one node.</summary>
     Sum,
 
-    /// <summary>Each event is counted by every node that has the counter.</summary>
-    Mean,
+    /// <summary>Each event is counted by every node that has the counter. The median ignores a node that lags or catches up.</summary>
+    Median,
 
     /// <summary>Only the counter of the leader counts.</summary>
     Leader,

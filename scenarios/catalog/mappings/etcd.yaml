@@ -4,7 +4,7 @@ software: etcd
 describedBy: [consensus.dissemination=leader, batching.policy=waiting, storage.engine=memory, crypto.scheme=none]
 settle: 5s
 nodes: etcd_server_is_leader
-transactions: { query: etcd_server_proposals_committed_total, unit: count, combine: mean }  # every member counts all of them
+transactions: { query: etcd_server_proposals_committed_total, unit: count, combine: median }  # every member counts all of them
 batches: { query: etcd_disk_wal_fsync_duration_seconds_count, unit: count, combine: leader }
 transactionBytes: { query: etcd_network_client_grpc_received_bytes_total, unit: bytes }
 sentBytes: { query: etcd_network_peer_sent_bytes_total, unit: bytes }

@@ -14,10 +14,13 @@ public sealed class HistoryReaderTests
         Assert.Equal(TimeSpan.FromSeconds(5), history.Step);
         Assert.InRange(history.Steps.Count(s => s.IsSteady), 57, 60);
         Assert.Null(history.Software);
+        Assert.Empty(history.Notes);
         AssertExact(history);
         Assert.All(history.Steps.Where(s => s.IsSteady), step =>
         {
             Assert.Equal(25, step.FinalityMs!.Value, 6);
+            Assert.Equal(1.5, step.SyncMs!.Value, 6);
+            Assert.Equal(200, step.Messages!.Value, 6);
             Assert.Equal(50_000, step.SentBytes!.Value, 3);
             Assert.Equal([true, false, false, false], step.Containers.Select(c => c.HasLeader));
             Assert.All(step.Containers, c => Assert.Equal(MadeUpNetwork.Memory, c.MemoryBytes));
@@ -39,6 +42,17 @@ public sealed class HistoryReaderTests
 
         Assert.Empty(history.Notes);
         Assert.Equal(36, history.Steps.Count(s => s.IsSteady));
+    }
+
+    [Fact]
+    public void Nodes_of_a_release_without_the_newer_counters_are_read()
+    {
+        NetworkHistory history = Read(
+            new MadeUpNetwork().WithLedger().Without("aurigraph_disk_sync_seconds_total").Without("aurigraph_network_sent_messages_total"));
+
+        AssertExact(history);
+        Assert.All(history.Steps, step => Assert.Null(step.SyncMs ?? step.Messages));
+        Assert.Equal(2, history.Notes.Count);
     }
 
     [Fact]

@@ -46,6 +46,9 @@ internal sealed class MadeUpNetwork
             Counter(index, "aurigraph_finality_seconds_sum", labels, share * 0.025);
             Counter(index, "aurigraph_network_sent_bytes_total", labels + ",class=bulk", 9_000);
             Counter(index, "aurigraph_network_sent_bytes_total", labels + ",class=control", 1_000);
+            Counter(index, "aurigraph_network_sent_messages_total", labels, 40);
+            Counter(index, "aurigraph_disk_syncs_total", labels, 100);
+            Counter(index, "aurigraph_disk_sync_seconds_total", labels, 0.15);
             Counter(index, "process_cpu_seconds_total", labels, Cores(Math.Min(index, 3)));
             Add(index, "aurigraph_consensus_elections_total", labels, _ => 1);
             Add(index, "aurigraph_consensus_commit_index", labels, t => (t + 1_000) * Batches);

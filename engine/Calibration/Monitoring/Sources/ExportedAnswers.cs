@@ -67,7 +67,7 @@ internal static class ExportedAnswers
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new MonitoringException($"--export: `{file}` cannot be written: {e.Message.TrimEnd('.')}. Name another file.", e);
+            throw new MonitoringException($"--export: `{file}` cannot be written: {e.Message.TrimEnd('.')}. Name another file.");
         }
     }
 
@@ -90,11 +90,11 @@ internal static class ExportedAnswers
         catch (JsonException e)
         {
             throw new MonitoringException(
-                $"{file}:{e.LineNumber + 1}:{e.BytePositionInLine + 1}: this is not the JSON of an export, or it is cut off. {Remedy}", e);
+                $"{file}:{e.LineNumber + 1}:{e.BytePositionInLine + 1}: this is not the JSON of an export, or it is cut off. {Remedy}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new MonitoringException($"{file}: the file cannot be read: {e.Message.TrimEnd('.')}. Check its permissions.", e);
+            throw new MonitoringException($"{file}: the file cannot be read: {e.Message.TrimEnd('.')}. Check its permissions.");
         }
     }
 

@@ -55,8 +55,7 @@ internal sealed class HistoryBuilder
         double[] finality = MeanMs(MappedFigure.Finality), sync = MeanMs(MappedFigure.Sync), roundTrip = MeanMs(MappedFigure.RoundTrip);
         double[] elections = Total(MappedFigure.Elections);
         ContainerStep[][] containers = Containers();
-        List<int> scraped = [.. Times.Where(k => AllNodes.Any(node => !double.IsNaN(_nodes.ScrapedAt(node, k))))];
-        int[] range = scraped.Count == 0 ? [] : [.. Enumerable.Range(scraped[0] + 1, scraped[^1] - scraped[0])];
+        List<int> range = Range();
         SteadySteps steady = new(_nodes, _grid, range)
         {
             HasElection = k => elections[k] > 0 || (_leaders is not null && (_leaders[k] < 0 || _leaders[k] != _leaders[k - 1])),
@@ -91,6 +90,14 @@ internal sealed class HistoryBuilder
     }
 
     private static double? Known(double value) => double.IsFinite(value) ? value : null;
+
+    /// <summary>The steps with data. Nodes are scraped in turn, so a step at an end may lack some of them without being a gap.</summary>
+    private List<int> Range()
+    {
+        List<int> scraped = [.. Times.Where(k => AllNodes.Any(node => !double.IsNaN(_nodes.ScrapedAt(node, k))))];
+        return scraped is not [int first, .., int last] ? [] : [.. Enumerable.Range(first + 1, last - first)
+            .Where(k => (k > first + 1 && k < last) || AllNodes.All(node => _nodes.IsWhole[node][k]))];
+    }
 
     private IEnumerable<string> ServerNotes() => _answers.ByQuery
         .SelectMany(a => (a.Value.Warnings ?? []).Concat(a.Value.Infos ?? []).OfType<string>().Select(text => (Query: a.Key, Text: text)))
@@ -129,7 +136,7 @@ internal sealed class HistoryBuilder
         return [.. Times.Select(k => entry.Combine switch
         {
             NodeCombination.Sum => known.Sum(node => node[k]),
-            NodeCombination.Mean => known.Average(node => node[k]),
+            NodeCombination.Median => TimeGrid.Median(known.Select(node => node[k])),
             _ => k > 0 && _leaders is not null && _leaders[k] >= 0 && _leaders[k] == _leaders[k - 1]
                 ? rates[_leaders[k]]?[k] ?? double.NaN : double.NaN,
         })];

@@ -28,7 +28,7 @@ internal sealed partial class NodeMatch
         if (names.Count != nodes.Count)
             throw Refusal($"finds {Counted.Of(names.Count, "node")} ({Some(names)}), but the scenario has {nodes.Count}");
         List<NodeId> ids = isNamed ? [.. targets.Select(IdOf)] : InOrder(targets, nodes);
-        if (ids.Except(nodes).ToList() is [_, ..] unknown)
+        if (ids.Except(nodes).Order().ToList() is [_, ..] unknown)
         {
             throw Refusal($"finds {Some(unknown.Select(id => id.ToString()))}, where the scenario has "
                 + Some(nodes.Except(ids).Select(id => id.ToString())));

@@ -22,6 +22,8 @@ public sealed partial class MetricsTests
         RefusedConnections = new Dictionary<string, long> { ["handshake"] = 2 },
         WrittenBytes = 4_096,
         Syncs = 3,
+        SyncSeconds = 0.25,
+        SentMessages = 17,
     };
 
     [Theory]
@@ -47,6 +49,8 @@ public sealed partial class MetricsTests
     [InlineData("aurigraph_network_refused_total", "kind=\"handshake\"", 2)]
     [InlineData("aurigraph_disk_written_bytes_total", "", 4_096)]
     [InlineData("aurigraph_disk_syncs_total", "", 3)]
+    [InlineData("aurigraph_disk_sync_seconds_total", "", 0.25)]
+    [InlineData("aurigraph_network_sent_messages_total", "", 17)]
     [InlineData("aurigraph_endpoint_failures_total", "", 0)]
     [InlineData("process_start_time_seconds", "", 1_893_553_445)]
     [InlineData("process_open_fds", "", 200)]
