@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Aurigraph.Calibration;
 using Aurigraph.Calibration.CostTables;
+using Aurigraph.Calibration.Monitoring;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
@@ -15,12 +16,13 @@ using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
-/// <summary><c>calibrate</c>: measures the costs of this machine for cost tables.</summary>
+/// <summary><c>calibrate</c>: measures the costs of this machine, or of a running network, for cost tables.</summary>
 internal static class CalibrateCommand
 {
     private const string Description = """
         Measures the cost of a node's operations on this machine, in up to 10 minutes. It runs small reference networks on loopback.
         --out writes a cost table that scenarios use as `costs: FILE`. --quick prints the `machine` factors, in 20 seconds.
+        --prometheus fits the costs to the metrics of a running network instead, and writes a page beside the table that checks them.
         """;
 
     /// <summary>Creates the command.</summary>
@@ -48,6 +50,7 @@ internal static class CalibrateCommand
         };
         var command = new Command("calibrate", Description) { output, folder, quick, json, ids };
         var hosts = new HostOptions(command, "Measures the machines of workers instead, and the latency and bandwidth between them", null);
+        var monitoring = new MonitoringOptions(command, output, quick, folder, hosts.Cluster);
         command.Validators.Add(parsed =>
         {
             if (parsed.GetValue(quick) && parsed.GetResult(output) is not null)
@@ -59,7 +62,9 @@ internal static class CalibrateCommand
             if (parsed.GetValue(ids) is { } named && (!parsed.GetValue(hosts.Cluster) || !named.Split(',').All(HostOffer.IsId)))
                 parsed.AddError("--hosts: it needs --cluster, and IDs of hosts with commas between them, such as h1,h2,h3.");
         });
-        command.SetAction(parsed => parsed.GetValue(hosts.Cluster)
+        command.SetAction(parsed => monitoring.Read(parsed) is { } request
+            ? Guarded(interrupt => NetworkCalibration.Run(request, parsed.GetValue(json), interrupt))
+            : parsed.GetValue(hosts.Cluster)
             ? Guarded(interrupt => OfCluster(() => hosts.Listen(parsed), parsed.GetValue(ids)?.Split(',').Distinct().ToArray(),
                 parsed.GetValue(output), parsed.GetValue(quick), parsed.GetValue(json), interrupt))
             : parsed.GetValue(quick)
@@ -78,6 +83,10 @@ internal static class CalibrateCommand
         catch (Exception problem) when (problem is CostTableTargetException or LiveRunException)
         {
             return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
+        }
+        catch (MonitoringException problem)
+        {
+            return Terminal.Refuse(problem.Message.Split('\n').Select(line => $"aurigraph-sim: {line}"));
         }
         catch (OperationCanceledException)
         {

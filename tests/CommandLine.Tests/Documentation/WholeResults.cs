@@ -19,6 +19,7 @@ internal static class WholeResults
         RunResult result = SampleResult.Result with
         {
             Slowdown = 2,
+            Software = "etcd",
             FinalityCorrected = SampleResult.Result.Finality,
             Operations = SampleResult.Operations,
             Projection = Projection,
@@ -54,6 +55,7 @@ internal static class WholeResults
             Scenarios = [.. study.Scenarios.Select(s => s with
             {
                 RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)], Horizon = SampleDecisions.Horizon,
+                Experiment = s.Experiment with { Costs = s.Experiment.Costs with { Software = "etcd" } },
             })],
         };
         var live = new LiveComparison("live", new DateOnly(2030, 1, 2), study.Environment, Projection);

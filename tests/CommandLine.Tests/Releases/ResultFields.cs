@@ -6,8 +6,10 @@ using Aurigraph.CommandLine.Tests.Documentation;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Load;
+using Aurigraph.Reports.Learning;
 using Aurigraph.Reports.Rehearsal;
 using Aurigraph.Reports.Tests;
+using Aurigraph.Reports.Tests.Learning;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Driving;
 using Aurigraph.Runs.Tests;
@@ -112,6 +114,7 @@ internal static class ResultFields
             ("drive.json", DriveDocument.Text(drive, driven, partial: false)),
             ("metastability --json", MetastabilityDocument.Text(storm)),
             ("calibrate --json", CalibrationDocument.Text(calibration, costs, ".")),
+            ("calibrate --prometheus --json", LearnedDocument.Text(SampleNetwork.Short, SampleNetwork.Files)),
             ("calibrate --quick --json", CalibrationDocument.Text(new MeasuredMachine(1, 1, 0, calibration.Kernels), costs)),
         ];
     }
