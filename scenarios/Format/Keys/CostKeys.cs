@@ -34,7 +34,7 @@ internal static class CostKeys
         "Release of the node that the costs were measured with.") { DefaultNote = FromBase };
     public static readonly Key<string> Software = new("software", TextShape.Words,
         "Other software that the costs were fitted to. Reports then say that the node of this project stands in for it.")
-        { DefaultNote = "from `base`, else the node of this project" };
+        { DefaultNote = "none, unless `base` has it" };
     public static readonly Key<KeyValues> Kernel = new("kernel", KernelKeys.Group,
         "Reference timings of that machine. `aurigraph-sim calibrate --quick` compares another machine with them. " +
         "Runs ignore them.") { DefaultNote = FromBase };
