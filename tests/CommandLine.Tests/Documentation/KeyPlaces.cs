@@ -28,6 +28,7 @@ internal static class KeyPlaces
         ("network.regions", null, ["network=FOLDER/net.yaml"]),
         ("network.", null, ["network={}"]),
         ("LATENCY(exponential).", "network.default.latency.", ["network.default.latency={ distribution: exponential, mean: 1ms }"]),
+        ("LATENCY(empirical).", "network.default.latency.",
             ["network.default.latency={ distribution: empirical, file: FOLDER/pings.csv }"]),
         ("costs.diskReadBandwidth", null, [Disk]),
         ("costs.diskBandwidth", null, ["costs={ diskReadBandwidth: 7MB/s }"]),

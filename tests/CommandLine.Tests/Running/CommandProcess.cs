@@ -114,17 +114,17 @@ internal sealed partial class CommandProcess : IDisposable
         Assert.Equal(0, kill.ExitCode);
     }
 
-    /// <summary>Waits for the end of the command.</summary>
-    public async Task<CommandOutcome> EndAsync()
+    /// <summary>Waits for the end of the command, for three minutes unless a time is given.</summary>
+    public async Task<CommandOutcome> EndAsync(TimeSpan? within = null)
     {
         try
         {
-            await _process.WaitForExitAsync().WaitAsync(Deadline);
+            await _process.WaitForExitAsync().WaitAsync(within ?? Deadline);
         }
         catch (TimeoutException)
         {
             _process.Kill(entireProcessTree: true);
-            Assert.Fail($"The command did not end within {Deadline}.\n{await _output}\n{await _error}");
+            Assert.Fail($"The command did not end within {within ?? Deadline}.\n{await _output}\n{await _error}");
         }
         return new CommandOutcome(_process.ExitCode, await _output, await _error);
     }

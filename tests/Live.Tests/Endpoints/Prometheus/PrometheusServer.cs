@@ -113,6 +113,26 @@ internal sealed class PrometheusServer : IAsyncDisposable
         return last.Value;
     }
 
+    /// <summary>Where it answers queries, without a final slash.</summary>
+    public string Url => _client.BaseAddress!.GetLeftPart(UriPartial.Authority);
+
+    /// <summary>Freezes the server, so that it misses scrapes.</summary>
+    public void Freeze() => Aurigraph.Live.Runs.ProcessSignal.Freeze(_process);
+
+    public void Continue() => Aurigraph.Live.Runs.ProcessSignal.Continue(_process);
+
+    /// <summary>Copies what it has scraped to a folder, which another server can take as <c>--storage.tsdb.path</c>.</summary>
+    public void SaveData(string folder)
+    {
+        string data = Path.Combine(_folder.FullName, "data");
+        foreach (string file in Directory.EnumerateFiles(data, "*", SearchOption.AllDirectories).Where(f => Path.GetFileName(f) != "lock"))
+        {
+            string copy = Path.Combine(folder, Path.GetRelativePath(data, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy, overwrite: true);
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (!_process.HasExited)

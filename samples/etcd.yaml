@@ -1,0 +1,45 @@
+# Other software than this project's node: three members of etcd on one machine, each with a CPU quota. The file says how they are
+# deployed and how etcd works. What its work costs comes from the Prometheus that scrapes them (start etcd with --metrics extensive):
+#
+#   aurigraph-sim calibrate --prometheus http://127.0.0.1:9090 --scenario samples/etcd.yaml --mapping etcd --out costs.yaml
+#
+# Then put that table under `costs`, and ask "what if": --set "deployment.containers[0].count=5"
+schema: aurigraph.sim/1
+name: etcd
+description: Three members of etcd on one machine take writes of 256 bytes
+warmup: 4s
+duration: 6s
+drain: 1s
+
+# Describe your own cluster here.
+deployment:
+  hosts:
+    - { id: here, cores: 2, memory: 16GB }
+  containers:
+    - { role: validator, count: 3, cores: 0.3, cpuLimit: quota, memory: 2GB, host: here }
+
+network:                                # loopback; a guess
+  nic: 25Gbps
+  default: { latency: 10us }
+  local: { latency: 10us }
+
+costs: free                             # no work takes time, until the table replaces this
+
+workload:
+  transactionSize: 264B                 # a key of 8 B and its value
+  accounts: { count: 4K }               # keys
+  submitTo: leader
+  client: { latency: 100us }            # half the time of a trivial request, as a client measures it
+  stages:
+    - { rate: 0/s, for: 3s }            # the first election takes up to 2 s
+    - { rate: 500/s, for: rest }
+
+# How etcd works, with its default settings. Values travel in the leader's appends, and a request does not wait for others.
+consensus:
+  dissemination: leader
+  electionTimeout: { min: 1s, max: 2s }
+  heartbeat: 100ms
+  maxAppendBytes: 1MB
+batching: { policy: waiting, underWay: 512, maxBytes: 1MB }
+storage: { engine: memory }
+crypto: { scheme: none }

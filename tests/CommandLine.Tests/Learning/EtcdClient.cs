@@ -1,0 +1,61 @@
+using System.Buffers.Binary;
+using System.Net;
+using System.Net.Http;
+using System.Net.Http.Headers;
+using System.Text;
+using Google.Protobuf;
+
+namespace Aurigraph.CommandLine.Tests.Learning;
+
+/// <summary>Calls one member of etcd by gRPC, over one connection. A call that fails throws.</summary>
+internal sealed class EtcdClient(EtcdMember member) : IDisposable
+{
+    public const int KeyBytes = 8;
+
+    private const int Keys = 4000;
+    private const int PrefixBytes = 5; // Of a gRPC message: whether it is compressed, and its length.
+
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, UseCookies = false });
+    private readonly Uri _put = new($"http://{member.At}/etcdserverpb.KV/Put");
+    private readonly Uri _check = new($"http://{member.At}/grpc.health.v1.Health/Check");
+
+    /// <summary>Writes a random value under a random key.</summary>
+    public Task PutAsync(Random random, int valueBytes)
+    {
+        byte[] value = new byte[valueBytes];
+        random.NextBytes(value);
+        byte[] key = Encoding.ASCII.GetBytes($"key{random.Next(Keys):00000}");
+        return CallAsync(_put, [.. Field(1, key), .. Field(2, value)]);
+    }
+
+    /// <summary>A request that the member answers without any work.</summary>
+    public Task CheckAsync() => CallAsync(_check, []);
+
+    public void Dispose() => _http.Dispose();
+
+    private static byte[] Field(int number, byte[] content)
+    {
+        byte[] field = new byte[CodedOutputStream.ComputeTagSize(number) + CodedOutputStream.ComputeLengthSize(content.Length) + content.Length];
+        using var writer = new CodedOutputStream(field);
+        writer.WriteTag(number, WireFormat.WireType.LengthDelimited);
+        writer.WriteBytes(UnsafeByteOperations.UnsafeWrap(content));
+        return field;
+    }
+
+    private async Task CallAsync(Uri method, byte[] message)
+    {
+        byte[] body = new byte[PrefixBytes + message.Length];
+        BinaryPrimitives.WriteInt32BigEndian(body.AsSpan(1), message.Length);
+        message.CopyTo(body, PrefixBytes);
+        using var request = new HttpRequestMessage(HttpMethod.Post, method)
+        {
+            Version = HttpVersion.Version20,
+            VersionPolicy = HttpVersionPolicy.RequestVersionExact,
+            Content = new ByteArrayContent(body) { Headers = { ContentType = new MediaTypeHeaderValue("application/grpc") } },
+        };
+        // The test framework's context has few threads, and a wait for one would count as latency.
+        using HttpResponseMessage reply = await _http.SendAsync(request).ConfigureAwait(false);
+        if (!reply.TrailingHeaders.NonValidated.TryGetValues("grpc-status", out HeaderStringValues status) || status.ToString() != "0")
+            throw new HttpRequestException($"{method} failed: {reply.Headers}{reply.TrailingHeaders}");
+    }
+}
