@@ -29,7 +29,7 @@ workload:
   transactionSize: 264B                 # a key of 8 B and its value
   accounts: { count: 4K }               # keys
   submitTo: leader
-  client: { latency: 100us }            # half the time of a trivial request, as a client measures it
+  client: { latency: 200us }            # a trivial request there and back, so that finality is what a client measures
   stages:
     - { rate: 0/s, for: 3s }            # the first election takes up to 2 s
     - { rate: 500/s, for: rest }

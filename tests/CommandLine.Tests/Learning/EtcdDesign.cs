@@ -19,7 +19,7 @@ internal sealed record EtcdDesign(string Name, int Members, double Quota, int Va
     ];
 
     /// <summary>The text of samples/etcd.yaml, changed to this machine and design.</summary>
-    /// <param name="roundTripMs">Time of a trivial request.</param>
+    /// <param name="roundTripMs">Time of a trivial request. All of it counts as the way there, because finality ends at the node.</param>
     /// <param name="costs">Name or file of the cost table.</param>
     public string Scenario(double roundTripMs, string costs)
     {
@@ -30,7 +30,7 @@ internal sealed record EtcdDesign(string Name, int Members, double Quota, int Va
                 $"cores: {Environment.ProcessorCount}, memory: {GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 1_000_000}MB"),
             ("count: 3, cores: 0.3", $"count: {Members}, cores: {Quota}"),
             ("264B", $"{EtcdClient.KeyBytes + ValueBytes}B"),
-            ("latency: 100us", $"latency: {roundTripMs * 1000 / 2:0}us"),
+            ("latency: 200us", $"latency: {roundTripMs * 1000:0}us"),
             ("rate: 500/s", $"rate: {Rate!.Value}/s"),
             ("costs: free                             # no work takes time, until the table replaces this", $"costs: {costs}")])
         {
