@@ -40,6 +40,7 @@ consensus:
   electionTimeout: { min: 1s, max: 2s }
   heartbeat: 100ms
   maxAppendBytes: 1MB
+  retainedEntries: 100K                 # --snapshot-count
 batching: { policy: waiting, underWay: 512, maxBytes: 1MB }
 storage: { engine: memory }
 crypto: { scheme: none }

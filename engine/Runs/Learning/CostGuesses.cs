@@ -28,7 +28,7 @@ internal sealed record CostGuesses(string Base, IReadOnlyList<GuessedCost> Cpu, 
     private static readonly (string Key, double Value)[] OtherCpu =
     [
         ("requestPerTransaction", 50e3), ("applyPerTransaction", 15e3), ("messageConstant", 10e3), ("messagePerByte", 2), ("syncCpu", 80e3),
-        ("coldSync", 80e3), ("writePerByte", 4), ("wakeUp", 20e3), ("coldWakeUp", 300e3), ("idlePerProcess", 5e6),
+        ("batchConstant", 60e3), ("coldSync", 80e3), ("writePerByte", 4), ("wakeUp", 20e3), ("coldWakeUp", 300e3), ("idlePerProcess", 5e6),
     ];
 
     private static readonly (string Key, double Value)[] OtherMemory =

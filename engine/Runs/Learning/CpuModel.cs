@@ -13,6 +13,9 @@ internal sealed record CpuModel(LoadGrid Grid, ContainerKinds Kinds, LevelRun[] 
     /// <summary>Guess: the error of the model at one load, as a share and in nanoseconds per second. More steps do not lower it.</summary>
     private static readonly (double Share, double Least) Error = (0.05, 0.5e6);
 
+    /// <summary>Costs that a node pays once for all requests that have waited together.</summary>
+    private static readonly string[] PerRound = ["wakeUp", "syncCpu", "batchConstant", "messageConstant"];
+
     /// <summary>One observation for each kind of container and each point of the grid: the mean of the steps around the point. So an hour
     /// at one load says no more than a minute, and a gap changes little.</summary>
     /// <param name="steps">Steady steps.</param>
@@ -24,7 +27,7 @@ internal sealed record CpuModel(LoadGrid Grid, ContainerKinds Kinds, LevelRun[] 
             .Where(kind => Runs[0].Work.ContainsKey(kind.Key)).SelectMany(kind =>
             {
                 double cores = kind.GroupBy(c => isRestarted(step, c.Index)).MinBy(g => g.Key)!.Average(c => c.Item.Cores!.Value);
-                Dictionary<string, double> counts = Counts(step, kind.Key);
+                Dictionary<string, double> counts = AsMeasured(step, Counts(step, kind.Key));
                 return Grid.Around(step).Where(at => at.Weight > 0).Select(at => (Kind: kind.Key, at.Point, at.Weight, cores, counts));
             }))
             .GroupBy(part => (part.Kind, part.Point)).OrderBy(g => g.Key).Select(parts =>
@@ -49,6 +52,14 @@ internal sealed record CpuModel(LoadGrid Grid, ContainerKinds Kinds, LevelRun[] 
     /// <summary>What the simulations carry of the load of a step.</summary>
     public double Tps(HistoryStep step) => Grid.Around(step).Where(at => at.Weight > 0 && Runs[at.Point].IsOverloaded)
         .Select(at => Runs[at.Point].Tps).Append(step.Tps!.Value).Min();
+
+    /// <summary>A server that gathers waiting requests uses all of its quota at any high load, so that CPU time says nothing there. The
+    /// number of its rounds does. With that number in the counts, costs rise until the simulation makes as few.</summary>
+    private Dictionary<string, double> AsMeasured(HistoryStep step, Dictionary<string, double> counts)
+    {
+        double ratio = step.Batches / At(step, run => run.Rounds) is > 0 and var measured ? Math.Clamp(measured, 0.2, 5) : 1;
+        return counts.ToDictionary(count => count.Key, count => count.Value * (PerRound.Contains(count.Key) ? ratio : 1));
+    }
 
     private Dictionary<string, double> Counts(HistoryStep step, string kind) =>
         Sum(Grid.Around(step, Runs).Select(at => (Runs[at.Point].Work.GetValueOrDefault(kind) ?? [], at.Weight)))

@@ -23,6 +23,9 @@ internal sealed record LevelRun(
     /// <summary>Bytes per second that the nodes sent to each other.</summary>
     public double SentBytes { get; private init; }
 
+    /// <summary>Groups of batches per second that the leader made durable together; null if batches close by age.</summary>
+    public double? Rounds { get; private init; }
+
     /// <summary>Whether the nodes fell behind.</summary>
     public bool IsOverloaded { get; private init; }
 
@@ -46,10 +49,15 @@ internal sealed record LevelRun(
             .ToDictionary(kind => kind.Key, kind => kind.SelectMany(c => c.Item.Nodes).Select(n => end.Nodes[n].Since(start.Nodes[n]))
                 .SelectMany(counts => counts.OnLoop.Concat(counts.Elsewhere)).GroupBy(count => count.Key)
                 .ToDictionary(cost => cost.Key, cost => cost.Sum(count => count.Value) / seconds / kind.Count()));
+        double Paid(NodeId node, string cost) => end.Nodes[node].Since(start.Nodes[node]) is var counts
+            ? counts.OnLoop.GetValueOrDefault(cost) + counts.Elsewhere.GetValueOrDefault(cost) : 0;
         Throughput carried = result.Throughput;
         return new LevelRun(rate, carried.CommittedTps, result.Batches.Count / seconds, result.Finality.Mean, work)
         {
-            SentBytes = result.Nodes.Sum(node => (double)node.EgressBytes) / seconds,
+            // Both ends count the bytes of a message, and the admitting node those of a transaction.
+            SentBytes = ((end.Nodes.Keys.Sum(node => Paid(node, "messagePerByte")) / seconds) - (carried.OfferedTps * size.Bytes)) / 2,
+            Rounds = network.Batching.Policy == BatchingPolicy.Waiting && leader is { } leading
+                ? Math.Min(result.Batches.Count, Paid(leading, "syncCpu")) / seconds : null,
             IsOverloaded = carried.OfferedTps * seconds > 200 && carried.CommittedTps < 0.85 * carried.OfferedTps,
         };
     }

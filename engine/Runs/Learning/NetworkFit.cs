@@ -85,6 +85,7 @@ public sealed class NetworkFit
             model = Simulate(network);
             _wakeUps ??= WakeUpsOnPath(network, model, first);
         }
+        if (Environment.GetEnvironmentVariable("DBG") is not null) foreach (var r in model.Runs) Console.Error.WriteLine($"{r.Tps:0} b {r.Batches:0} r {r.Rounds:0} f {r.FinalityMs:0.00} " + string.Join(" ", r.Work.First().Value.Select(c => $"{c.Key}={c.Value:0}"))); // DBG
         CheckedStep[] steps = [.. Project(network, model, Solve(first, network, model, fitsDelay: false))];
         LearnedCost[] learned = [.. Solve(_steady, network, model, fitsDelay: true).Select(LearnedTable.Judged)];
         With(learned);

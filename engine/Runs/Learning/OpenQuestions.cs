@@ -47,8 +47,10 @@ internal static class OpenQuestions
             yield return $"Transactions had about {string.Join(" to ", model.Grid.Sizes.Select(size => Invariant($"{size:0}")))} B, "
                 + $"which the fit used; `workload.transactionSize` is {network.Workload.TransactionSize}.";
         }
-        if (Ratio(steady, step => step.RoundTripMs, _ => 2 * network.Network.Default.Latency.Mean.Milliseconds) is { } trips
-            && network.Network.Links.Count == 0 && IsFar(trips) && Math.Abs(trips.Measured - trips.Simulated) > 2)
+        // The shortest round trips count, because the others include waits for a core.
+        (double Measured, double Simulated) trips =
+            (steady.Min(step => step.RoundTripMs) ?? double.NaN, 2 * network.Network.Default.Latency.Mean.Milliseconds);
+        if (network.Network.Links.Count == 0 && IsFar(trips) && Math.Abs(trips.Measured - trips.Simulated) > 2)
         {
             yield return Invariant($"Round trips took {trips.Measured:0.##} ms, and take {trips.Simulated:0.##} ms in the scenario. ")
                 + "Set `network.default.latency` to half of the measured time.";
@@ -58,7 +60,7 @@ internal static class OpenQuestions
             yield return Invariant($"Nodes sent {bytes.Measured / 1e3:0.#} KB/s, and send {bytes.Simulated / 1e3:0.#} KB/s in the ")
                 + "simulation. Check `workload.transactionSize` and `consensus.dissemination` before you project the network's limit.";
         }
-        if (Ratio(steady, step => step.Batches, step => model.At(step, run => run.Batches)) is { } batches && IsFar(batches))
+        if (Ratio(steady, step => step.Batches, step => model.At(step, run => run.Rounds ?? run.Batches)) is { } batches && IsFar(batches))
         {
             yield return Invariant(
                 $"The network made {batches.Measured:0.#} batches a second, and its simulation {batches.Simulated:0.#}. ")
@@ -72,6 +74,7 @@ internal static class OpenQuestions
     {
         _ when key.StartsWith("memory", StringComparison.Ordinal) =>
             "A range that begins with the start of the nodes, and goes on under load for an hour, would narrow that.",
+        NetworkFit.Sync => "Syncs took very different times, as when they wait for a core.",
         "wakeUpLatency" => "That needs a metric of finality, at a load where timers are a small part of it.",
         _ when key.EndsWith("PerByte", StringComparison.Ordinal) && grid.Sizes.Count == 1 =>
             "All transactions had one size. A load with ten times that size would narrow that.",
