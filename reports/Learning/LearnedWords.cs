@@ -56,7 +56,11 @@ internal static class LearnedWords
         if (learned.Errors.Count == 0)
             return "It is unknown how well this network is described: no held-out step could be compared.";
         if (learned.IsWellDescribed)
-            return $"This network is well described: at worst, projected {Off(learned.Errors.MaxBy(error => error.MeanAbsolute)!)}.";
+        {
+            PastError most = learned.Errors.MaxBy(error => error.MeanAbsolute)!;
+            return $"This network is well described: the largest mean error is {NumberFormat.Percent(most.MeanAbsolute)}, "
+                + $"in {LearnedFigure.For(most).Name}.";
+        }
         IEnumerable<PastError> large = learned.Errors.Where(error => error.IsLarge).OrderByDescending(e => e.MeanAbsolute / e.Limit);
         return $"This network is not well described: projected {Listed([.. large.Select(Off)])}.";
     }

@@ -29,7 +29,7 @@ public sealed class LearnedReportTests
 
     [Fact]
     public void A_good_verdict_names_the_largest_error_and_how_many_costs_are_determined() => BeginsWith(
-        "This network is well described: at worst, projected finality is off by 11 %. The data determines 2 of 3 costs.",
+        "This network is well described: the largest mean error is 11 %, in finality. The data determines 2 of 3 costs.",
         SampleNetwork.Short);
 
     [Fact]
