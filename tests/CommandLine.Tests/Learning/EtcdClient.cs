@@ -35,7 +35,8 @@ internal sealed class EtcdClient(EtcdMember member) : IDisposable
 
     private static byte[] Field(int number, byte[] content)
     {
-        byte[] field = new byte[CodedOutputStream.ComputeTagSize(number) + CodedOutputStream.ComputeLengthSize(content.Length) + content.Length];
+        int head = CodedOutputStream.ComputeTagSize(number) + CodedOutputStream.ComputeLengthSize(content.Length);
+        byte[] field = new byte[head + content.Length];
         using var writer = new CodedOutputStream(field);
         writer.WriteTag(number, WireFormat.WireType.LengthDelimited);
         writer.WriteBytes(UnsafeByteOperations.UnsafeWrap(content));

@@ -14,6 +14,7 @@ internal sealed class EtcdCluster : IDisposable
     private readonly HttpClient _scraper =
         new(new SocketsHttpHandler { UseProxy = false, AutomaticDecompression = DecompressionMethods.GZip });
 
+    /// <summary>Prepares the members without starting them.</summary>
     /// <param name="members">Their number.</param>
     /// <param name="quota">Cores of each; null for no limit, which needs no control groups.</param>
     public EtcdCluster(int members, double? quota)

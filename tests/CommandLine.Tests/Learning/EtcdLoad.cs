@@ -12,7 +12,8 @@ namespace Aurigraph.CommandLine.Tests.Learning;
 internal sealed record EtcdFigures(double Tps, double P50Ms, double MeanMs, IReadOnlyList<double> Cores)
 {
     public override string ToString() =>
-        $"{Tps:0.0}/s, p50 {P50Ms:0.000} ms, mean {MeanMs:0.000} ms, {Cores.Sum():0.0000} cores ({string.Join(' ', Cores.Select(c => $"{c:0.0000}"))})";
+        $"{Tps:0.0}/s, p50 {P50Ms:0.000} ms, mean {MeanMs:0.000} ms, " +
+        $"{Cores.Sum():0.0000} cores ({string.Join(' ', Cores.Select(c => $"{c:0.0000}"))})";
 }
 
 /// <summary>Sends requests to a cluster, and measures them after a warm-up.</summary>

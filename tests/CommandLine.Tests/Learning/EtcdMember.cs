@@ -24,7 +24,8 @@ internal sealed class EtcdMember(IControlGroup? group, IReadOnlyList<EtcdMember>
     /// <summary>Name and release, such as <c>etcd 3.4.23</c>.</summary>
     public static async Task<string> VersionAsync()
     {
-        using Process process = Process.Start(new ProcessStartInfo(Program!, "--version") { RedirectStandardOutput = true })!;
+        using Process process =
+            Process.Start(new ProcessStartInfo(Program!, "--version") { RedirectStandardOutput = true, UseShellExecute = false })!;
         string text = await process.StandardOutput.ReadToEndAsync();
         return text.Split('\n')[0].Replace(" Version:", "", StringComparison.Ordinal);
     }

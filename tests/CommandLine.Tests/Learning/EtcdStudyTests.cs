@@ -20,7 +20,8 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     private static readonly EtcdDesign Monitored = new("base", Members: 3, Quota: 0.3, ValueBytes: 256, Rate: null);
 
     private static readonly Metric Cpu = new("cpu", "container.cpuUtilisation.sum", "ratio", Goal: 0.20,
-        summary => summary["containers"]!.AsArray().Sum(c => (double)c!["cpuUtilisation"]!), (d, figures) => figures.Cores.Sum() / d.Quota);
+        summary => summary["containers"]!.AsArray().Sum(c => (double)c!["cpuUtilisation"]!),
+        (d, figures) => figures.Cores.Sum() / d.Quota);
 
     private static readonly Metric P50 = new("p50", "finality.p50", "ms", Goal: 0.25,
         summary => (double?)summary["finality"]?["p50"] ?? 0, (_, figures) => figures.P50Ms);
@@ -47,7 +48,10 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
             mean with { Name = "half-quota", Quota = mean.Quota / 2 },
         ];
         EtcdDesign[] designs =
-            [mean with { Name = "twice-the-load", Rate = 2 * mean.Rate }, .. changed, Monitored, .. changed.Select(d => d with { Rate = null })];
+        [
+            mean with { Name = "twice-the-load", Rate = 2 * mean.Rate }, .. changed,
+            Monitored, .. changed.Select(d => d with { Rate = null }),
+        ];
         List<JsonNode> projections = [];
         foreach (EtcdDesign design in StudyFolder.OnlyRecords ? [] : designs)
             projections.Add(await ProjectAsync(study, design));
@@ -64,7 +68,7 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
             new Row(d.Item, m, m.Projected(projections[d.Index]), m.Measured(d.Item, measurements[d.Index]))))];
         await WriteLedgerAsync(study, rows);
         foreach (Row row in rows)
-            study.Note($"{row.Name}: projected {row.Projected:G5}, measured {row.Measured:G5} {row.Metric.Unit}, error {row.Error:+0.0%;-0.0%}");
+            study.Note($"{row.Name}: projected {row.Projected:G5}, measured {row.Measured:G5}, error {row.Error:+0.0%;-0.0%}");
         (Metric Metric, double Error)[] errors = [.. rows.GroupBy(r => r.Metric).Select(g => (g.Key, g.Average(r => Math.Abs(r.Error))))];
         foreach ((Metric metric, double error) in errors)
             study.Note($"mean error of {metric.Name}: {error:0.0%}; goal {metric.Goal:0%}");
@@ -110,13 +114,14 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
         prometheus.SaveData(study["prometheus"]);
         if (!StudyFolder.OnlyRecords)
         {
-            await study.RunAsync("calibrate", "calibrate", "--prometheus", prometheus.Url, "--scenario", "monitored.yaml", "--mapping", "etcd",
-                "--from", from, "--to", to, "--out", "ledger/etcd-costs.yaml");
+            await study.RunAsync("calibrate", "calibrate", "--prometheus", prometheus.Url, "--scenario", "monitored.yaml",
+                "--mapping", "etcd", "--from", from, "--to", to, "--out", "ledger/etcd-costs.yaml");
         }
     }
 
     /// <summary>Three more steps: one with a restart, one without scrapes, and a quiet one.</summary>
-    private static async Task DisturbAsync(StudyFolder study, PrometheusServer prometheus, EtcdMember follower, Func<Task<EtcdFigures>> step)
+    private static async Task DisturbAsync(
+        StudyFolder study, PrometheusServer prometheus, EtcdMember follower, Func<Task<EtcdFigures>> step)
     {
         Task<EtcdFigures> loaded = step();
         study.Note($"restarting {follower.At}");
@@ -145,14 +150,14 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
         await File.WriteAllLinesAsync(study["ledger/etcd-learned.csv"],
         [
             "row,scenario,set,metric,measured,unit,use,source,note",
-            .. rows.Select(r => $"{r.Name},etcd-learned.yaml,\"{string.Join("; ", r.Design.Overrides)}\",{r.Metric.Key},{r.Measured:0.####}," +
-                $"{r.Metric.Unit},held-out,{source},projected before the run: {r.Projected:0.####}"),
+            .. rows.Select(r => $"{r.Name},etcd-learned.yaml,\"{string.Join("; ", r.Design.Overrides)}\",{r.Metric.Key}," +
+                $"{r.Measured:0.####},{r.Metric.Unit},held-out,{source},projected before the run: {r.Projected:0.####}"),
         ]);
     }
 
     /// <summary>A compared figure. Its goal is the largest mean error.</summary>
-    private sealed record Metric(
-        string Name, string Key, string Unit, double Goal, Func<JsonNode, double> Projected, Func<EtcdDesign, EtcdFigures, double> Measured);
+    private sealed record Metric(string Name, string Key, string Unit, double Goal,
+        Func<JsonNode, double> Projected, Func<EtcdDesign, EtcdFigures, double> Measured);
 
     private sealed record Row(EtcdDesign Design, Metric Metric, double Projected, double Measured)
     {

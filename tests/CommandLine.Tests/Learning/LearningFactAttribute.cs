@@ -7,6 +7,7 @@ namespace Aurigraph.CommandLine.Tests.Learning;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class LearningFactAttribute : FactAttribute
 {
+    /// <summary>Looks for what the test needs.</summary>
     /// <param name="etcd">Whether it starts etcd.</param>
     /// <param name="study">Whether it needs the whole machine, with control groups, for minutes. It then runs only on request.</param>
     public LearningFactAttribute(bool etcd, bool study)

@@ -27,8 +27,8 @@ public sealed class MonitoredEtcdTests
             foreach (double rate in (double[])[100, 20, 200, 60])
                 await load.OpenAsync(random => client.PutAsync(random, design.ValueBytes), rate, 0, 5);
 
-            (await folder.RunAsProcessAsync("calibrate", "--prometheus", prometheus.Url, "--scenario", "monitored.yaml", "--mapping", "etcd",
-                "--from", from, "--to", StudyFolder.TextOf(DateTimeOffset.UtcNow), "--out", "costs.yaml")).Exits(0);
+            (await folder.RunAsProcessAsync("calibrate", "--prometheus", prometheus.Url, "--scenario", "monitored.yaml",
+                "--mapping", "etcd", "--from", from, "--to", StudyFolder.TextOf(DateTimeOffset.UtcNow), "--out", "costs.yaml")).Exits(0);
         }
 
         Assert.Contains("costs.html", folder.Entries);

@@ -34,8 +34,8 @@ public sealed class ScaleModelStudyTests(ITestOutputHelper output)
             .. StudyFolder.Sets(["duration=800ms", "workload.stages=[{ rate: 3K/s, for: rest }]", ports])]);
 
         JsonArray figures = JsonNode.Parse(await File.ReadAllTextAsync(study["results/option-c/summary.json"]))!["projection"]!.AsArray();
-        foreach (JsonNode? figure in figures)
-            study.Note($"{figure!["metric"]}: projected {figure["projected"]}, measured {figure["measured"]}, error {figure["errorPercent"]} %");
+        foreach (JsonNode? f in figures)
+            study.Note($"{f!["metric"]}: projected {f["projected"]}, measured {f["measured"]}, error {f["errorPercent"]} %");
         Assert.All((string[])["cpu.cores", "node.memoryPeak.mean"], metric =>
             Assert.InRange((double)figures.Single(f => (string?)f!["metric"] == metric)!["errorPercent"]!, -GoalPercent, GoalPercent));
     }
@@ -44,7 +44,8 @@ public sealed class ScaleModelStudyTests(ITestOutputHelper output)
     {
         (string ports, string configuration) = Monitoring("option-b");
         string steps = string.Join(", ", StudyFolder.Loads(300, 6000, 6).Select(rate => $"{{ rate: {rate}/s, for: 350ms }}"));
-        string[] model = [.. Model, .. StudyFolder.Sets(["duration=2100ms", $"workload.stages=[{{ rate: 3K/s, for: 400ms }}, {steps}]", ports])];
+        string[] model =
+            [.. Model, .. StudyFolder.Sets(["duration=2100ms", $"workload.stages=[{{ rate: 3K/s, for: 400ms }}, {steps}]", ports])];
         await File.WriteAllTextAsync(study["prometheus.yml"], configuration);
         await using PrometheusServer prometheus = await PrometheusServer.StartAsync(configuration);
         await study.RunAsync("option-b", ["run", "option-b", "--live", .. model]);
@@ -78,8 +79,10 @@ public sealed class ScaleModelStudyTests(ITestOutputHelper output)
             from node in container.Nodes
             let role = node.Role.ToString().ToLowerInvariant()
             let http = addresses.Http(node)
-            group $"{{ targets: ['{http.Host}:{http.Port}'], labels: {{ node: {node}, role: {role}, container: {container.Id} }} }}" by role into job
-            select $"  - {{ job_name: {job.Key}, metrics_path: /q/metrics, honor_labels: true, static_configs: [{string.Join(", ", job)}] }}\n";
+            group $"{{ targets: ['{http.Host}:{http.Port}'], labels: {{ node: {node}, role: {role}, container: {container.Id} }} }}"
+                by role into job
+            select $"  - {{ job_name: {job.Key}, metrics_path: /q/metrics, honor_labels: true, " +
+                $"static_configs: [{string.Join(", ", job)}] }}\n";
         return (ports, "global: { scrape_interval: 5s, scrape_timeout: 5s }\nscrape_configs:\n" + string.Concat(jobs));
     }
 }
