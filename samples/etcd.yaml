@@ -34,13 +34,13 @@ workload:
     - { rate: 0/s, for: 3s }            # the first election takes up to 2 s
     - { rate: 500/s, for: rest }
 
-# How etcd works, with its default settings. Values travel in the leader's appends, and a request does not wait for others.
+# How etcd works, with its default settings. Values travel in the leader's appends, and the requests that wait go together in the next round.
 consensus:
   dissemination: leader
   electionTimeout: { min: 1s, max: 2s }
   heartbeat: 100ms
   maxAppendBytes: 1MB
   retainedEntries: 100K                 # --snapshot-count
-batching: { policy: waiting, underWay: 512, maxBytes: 1MB }
+batching: { policy: waiting, maxBytes: 1MB }
 storage: { engine: memory }
 crypto: { scheme: none }

@@ -21,6 +21,10 @@ public static class FactorFit
     private const int Steps = 40;
     private const double Ninety = 1.645;
 
+    /// <summary>Guesses are mostly closer than their factor, and sometimes not. So values allow them this share of their logarithmic
+    /// width, which keeps noise from moving a cost far, and intervals allow them all of it.</summary>
+    private const double Leaning = 0.5;
+
     /// <summary>Solves for the costs that some observation pays.</summary>
     /// <param name="guesses">The guesses.</param>
     /// <param name="observations">The measurements.</param>
@@ -36,15 +40,17 @@ public static class FactorFit
             .Select(o => Math.Log(o.Measured / paid.Sum(g => g.Value * o.Counts.GetValueOrDefault(g.Key))))
             .Where(double.IsFinite).DefaultIfEmpty(0).Average()) : 1;
         double[] values = [.. paid.Select(g => g.Value * speed)];
-        FitResult fit = Step();
+        FitResult fit = Step(Leaning);
         for (int step = 0; step < Steps; step++)
         {
             // Half steps, because the linear form holds only near the values that it was taken at.
             values = [.. values.Zip(fit.Costs, (now, next) => now * Math.Exp(Math.Clamp((next.Value / now) - 1, -1, 1) / 2))];
-            fit = Step();
+            fit = Step(Leaning);
         }
+        double[] residuals = [.. fit.Residuals];
+        fit = Step(1);
         // Guesses carry much of the fit, so about half of the observations are left to show its errors.
-        double scatter = Math.Max(1, Math.Sqrt(2 * observations.Zip(fit.Residuals, (o, r) => Math.Pow(r / o.Error, 2)).Average()));
+        double scatter = Math.Max(1, Math.Sqrt(2 * observations.Zip(residuals, (o, r) => Math.Pow(r / o.Error, 2)).Average()));
         return [.. paid.Select((guess, i) =>
         {
             double factor = Math.Min(guess.Factor, Math.Exp(fit.Costs[i].HalfWidth / fit.Scatter * scatter / values[i]));
@@ -55,8 +61,8 @@ public static class FactorFit
                 fit.Costs[i].MixedWith);
         })];
 
-        FitResult Step() => NonNegativeFit.Solve([.. paid.Select((guess, i) => new UnknownCost(
-            guess.Key, values[i] * (1 + Math.Log(guess.Value * speed / values[i])), values[i] * Math.Log(guess.Factor) / Ninety))],
+        FitResult Step(double width) => NonNegativeFit.Solve([.. paid.Select((guess, i) => new UnknownCost(
+            guess.Key, values[i] * (1 + Math.Log(guess.Value * speed / values[i])), width * values[i] * Math.Log(guess.Factor) / Ninety))],
                 observations);
     }
 }

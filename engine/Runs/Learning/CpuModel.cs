@@ -57,7 +57,7 @@ internal sealed record CpuModel(LoadGrid Grid, ContainerKinds Kinds, LevelRun[] 
     /// number of its rounds does. With that number in the counts, costs rise until the simulation makes as few.</summary>
     private Dictionary<string, double> AsMeasured(HistoryStep step, Dictionary<string, double> counts)
     {
-        double ratio = step.Batches / At(step, run => run.Rounds) is > 0 and var measured ? Math.Pow(Math.Clamp(measured, 0.2, 5), double.Parse(Environment.GetEnvironmentVariable("EXP") ?? "1", System.Globalization.CultureInfo.InvariantCulture)) : 1;
+        double ratio = step.Batches / At(step, run => run.Rounds) is > 0 and var measured ? Math.Clamp(measured, 0.2, 5) : 1;
         return counts.ToDictionary(count => count.Key, count => count.Value * (PerRound.Contains(count.Key) ? ratio : 1));
     }
 

@@ -12,7 +12,7 @@ namespace Aurigraph.Runs.Learning;
 /// <summary>Fits the costs with which simulations of a scenario use what its running network used.
 /// <para>Simulations count the work at a few loads, and the metrics say what it took. The counts depend on the costs, so simulating and
 /// solving take turns, on the first two thirds of the history. The last simulations project the rest, which has given them nothing but
-/// its load. Only then does one more solution use all steps.</para></summary>
+/// its load. Only then are the costs fitted to all steps.</para></summary>
 public sealed class NetworkFit
 {
     /// <summary>Key of the time of a durable write.</summary>
@@ -77,16 +77,18 @@ public sealed class NetworkFit
             .. Syncs(first), new(Waking, Delay.Expected, Delay.Expected, Delay.Expected, [])];
         ExperimentDefinition network = With(costs);
         CpuModel model = Simulate(network);
-        // Large networks batch by time, so that their counts hardly depend on costs.
-        for (int round = network.Deployment.AllNodes.Count() > 20 ? 1 : 4; round > 0; round--)
+        // Where batches close by age, the counts hardly depend on the costs.
+        bool isSettled = network.Batching.Policy == BatchingPolicy.Age && network.Deployment.AllNodes.Count() > 20;
+        for (int round = isSettled ? 1 : 4; round > 0; round--)
         {
             costs = Solve(first, network, model, fitsDelay: _wakeUps is not null);
             network = With(costs);
             model = Simulate(network);
             _wakeUps ??= WakeUpsOnPath(network, model, first);
         }
-        if (Environment.GetEnvironmentVariable("DBG") is not null) foreach (var r in model.Runs) Console.Error.WriteLine($"{r.Tps:0} b {r.Batches:0} r {r.Rounds:0} f {r.FinalityMs:0.00} " + string.Join(" ", r.Work.First().Value.Select(c => $"{c.Key}={c.Value:0}"))); // DBG
         CheckedStep[] steps = [.. Project(network, model, Solve(first, network, model, fitsDelay: false))];
+        for (int round = isSettled ? 0 : 2; round > 0; round--)
+            model = Simulate(network = With(Solve(_steady, network, model, fitsDelay: true)));
         LearnedCost[] learned = [.. Solve(_steady, network, model, fitsDelay: true).Select(LearnedTable.Judged)];
         With(learned);
         return (new LearnedNetwork
@@ -168,7 +170,7 @@ public sealed class NetworkFit
 
     private IEnumerable<CheckedStep> Project(ExperimentDefinition network, CpuModel model, BoundedCost[] fitted)
     {
-        var costs = fitted.ToDictionary(cost => cost.Key, cost => cost.Value);
+        Dictionary<string, double> costs = fitted.ToDictionary(cost => cost.Key, cost => cost.Value);
         var memory = new MemoryModel(_history, network, model);
         bool knowsMemory = costs.Keys.Any(key => key.StartsWith("memory", StringComparison.Ordinal));
         static double? All(HistoryStep step, Func<ContainerStep, double?> figure) =>

@@ -75,7 +75,7 @@ internal static class OpenQuestions
         _ when key.StartsWith("memory", StringComparison.Ordinal) =>
             "A range that begins with the start of the nodes, and goes on under load for an hour, would narrow that.",
         NetworkFit.Sync => "Syncs took very different times, as when they wait for a core.",
-        "wakeUpLatency" => "That needs a metric of finality, at a load where timers are a small part of it.",
+        "wakeUpLatency" => "Only finality shows it, at a load where timers and queues are a small part of that.",
         _ when key.EndsWith("PerByte", StringComparison.Ordinal) && grid.Sizes.Count == 1 =>
             "All transactions had one size. A load with ten times that size would narrow that.",
         _ when key.StartsWith("idle", StringComparison.Ordinal) && low > high / 50 => "Some minutes without load would narrow that.",

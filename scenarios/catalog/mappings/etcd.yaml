@@ -1,7 +1,7 @@
 # The metrics of etcd 3.4 and later. See docs/reference/mappings.md.
 schema: aurigraph.sim/mapping/1
 software: etcd
-describedBy: [consensus.dissemination=leader, batching.policy=waiting, storage.engine=memory, crypto.scheme=none]
+describedBy: [consensus.dissemination=leader, batching.policy=waiting, batching.underWay=1, storage.engine=memory, crypto.scheme=none]
 settle: 5s
 nodes: etcd_server_is_leader
 transactions: { query: etcd_server_proposals_committed_total, unit: count, combine: median }  # every member counts all of them

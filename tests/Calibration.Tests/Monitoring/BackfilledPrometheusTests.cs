@@ -54,7 +54,8 @@ public sealed class BackfilledPrometheusTests
 
     private static async Task RunAsync(ScenarioFolder folder, string program, params string[] arguments)
     {
-        ProcessStartInfo start = new(program, arguments) { WorkingDirectory = folder.Path, RedirectStandardError = true, UseShellExecute = false };
+        ProcessStartInfo start =
+            new(program, arguments) { WorkingDirectory = folder.Path, RedirectStandardError = true, UseShellExecute = false };
         start.Environment["no_proxy"] = "127.0.0.1";
         using Process process = Process.Start(start)!;
         string errors = await process.StandardError.ReadToEndAsync();

@@ -77,7 +77,8 @@ public sealed class ExportedAnswersTests : IDisposable
         JsonObject answers = [];
         foreach (string query in new[]
         {
-            "timestamp(aurigraph_consensus_is_leader)", "count_over_time(aurigraph_consensus_is_leader[$step])", "process_cpu_seconds_total",
+            "timestamp(aurigraph_consensus_is_leader)", "count_over_time(aurigraph_consensus_is_leader[$step])",
+                "process_cpu_seconds_total",
             "aurigraph_transactions_committed_total", "aurigraph_consensus_commit_index", "aurigraph_consensus_is_leader",
         })
         {

@@ -147,7 +147,8 @@ public sealed class HistoryReaderTests
     }
 
     [Fact]
-    public void Other_roles_are_refused() => Assert.Contains("finds business-1, business-2, where the scenario has validator-4, validator-5",
+    public void Other_roles_are_refused() =>
+        Assert.Contains("finds business-1, business-2, where the scenario has validator-4, validator-5",
         Assert.Throws<MonitoringException>(() => Read(new MadeUpNetwork().WithLedger(), "aurigraph", MadeUpNetwork.Members(5))).Message);
 
     [Theory]
@@ -208,7 +209,8 @@ public sealed class HistoryReaderTests
         Assert.Contains(history.Steps, s => s.IsSteady);
         Assert.All(history.Steps, step =>
         {
-            Assert.True(!step.IsSteady || (step.Tps is not null && step.Batches is not null && step.Containers.All(c => c.Cores is not null)));
+            Assert.True(!step.IsSteady || (
+                step.Tps is not null && step.Batches is not null && step.Containers.All(c => c.Cores is not null)));
             Assert.Equal(MadeUpNetwork.Tps, step.Tps ?? MadeUpNetwork.Tps, 3);
             Assert.Equal(MadeUpNetwork.Batches, step.Batches ?? MadeUpNetwork.Batches, 3);
             Assert.All(step.Containers.Index().Where(c => c.Item.Cores is not null),

@@ -73,7 +73,8 @@ public sealed class MappingTests
 
     /// <summary>The first block of the manual's page with a heading.</summary>
     internal static string Block(string heading) =>
-        File.ReadAllText(Path.Combine(RepositoryFolder.Root, "docs", "reference", "mappings.md")).Split($"```{heading}\n")[1].Split("```")[0];
+        File.ReadAllText(Path.Combine(RepositoryFolder.Root, "docs", "reference", "mappings.md"))
+            .Split($"```{heading}\n")[1].Split("```")[0];
 
     internal static MadeUpNetwork JavaService()
     {
@@ -109,7 +110,8 @@ public sealed class MappingTests
         Assert.DoesNotContain(history.Notes, note => note.Contains("is not known"));
         HistoryStep step = history.Steps.First(s => s.IsSteady);
         Assert.Equal([40, 500, 3e5, 600, 3, 0.5, 200e6],
-            new[] { step.FinalityMs, step.TransactionBytes, step.SentBytes, step.Messages, step.SyncMs, step.RoundTripMs, step.Containers[0].MemoryBytes }
+            new[] { step.FinalityMs, step.TransactionBytes, step.SentBytes, step.Messages, step.SyncMs, step.RoundTripMs,
+                step.Containers[0].MemoryBytes }
                 .Select(value => Math.Round(value!.Value, 3)));
     }
 }

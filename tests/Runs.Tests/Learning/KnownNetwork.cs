@@ -21,7 +21,7 @@ internal sealed class KnownNetwork : IDisposable
         duration: 2s
         deployment: { containers: [ { role: validator, count: 3, cores: 2, memory: 1GB } ] }
         consensus: { dissemination: leader }
-        batching: { policy: waiting, underWay: 512 }
+        batching: { policy: waiting }
         storage: { engine: memory }
         crypto: { scheme: none }
         workload: { submitTo: leader, accounts: { count: 1K }, stages: [ { rate: 0/s, for: 700ms }, { rate: 100/s, for: rest } ] }
