@@ -20,7 +20,7 @@ internal sealed class MonitoringOptions
     private readonly Option<string> _export = Text("--export", "FILE",
         "With --prometheus: saves the answers, so that --prometheus FILE needs no connection.");
     private readonly Option<string> _trace = Text("--trace", "FILE",
-        "With --prometheus: writes the observed load as a CSV file for `workload.arrival.trace`.");
+        "With --prometheus: writes the observed load as a CSV file, a trace for `workload.arrival`.");
     private readonly Option<string[]> _set = CommonArguments.Set();
     private readonly SlowdownOption _slowdown = new(takesAuto: false);
     private readonly Option<string> _output;
