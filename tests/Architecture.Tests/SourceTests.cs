@@ -47,7 +47,8 @@ public sealed class SourceTests
     [Fact]
     public void One_class_writes_CSV_so_that_no_text_becomes_a_formula() =>
         Assert.DoesNotContain(
-            Product.SelectMany(f => Offences(f, @"\bCsvWriter\b|(Join\((','|"",""),|\},\{[^ ]*\},\{).*\\n|Replace\(""\\"""", ""\\""\\""""")),
+            Product.SelectMany(f => Offences(f,
+                @"\bCsvWriter\b|(Join\((','|"",""),|\},\{[^ ]*\},\{).*\\n|Replace\(""\\"""", ""\\""\\""""")),
             o => !o.StartsWith("reports/Tables/Csv.cs:", StringComparison.Ordinal));
 
     private static IEnumerable<string> Offences(string folder, string pattern) =>

@@ -23,7 +23,8 @@ public class LoadTraceTests
     [InlineData("\uFEFFsep=,\r\n\"Time\",\"web\"\r\n0,900 req/s\r\n1,900 req/s\r\n2,8.10K req/s\r\n3,900 req/s\r\n")]
     [InlineData("# gateway, \"Monday\ntime,requests\n0,900\n,\n1,900\n# lunch\n2,8100\ntime,requests\n3,900\n")]
     [InlineData("Report,Gateway\nInterval,1\n\ntime,requests\n[s],[1/s]\n0,900\n1,900\n2,8100\n3,900\n")]
-    [InlineData("date,time,requests\n31/12/2030,23:59:58,900\n31/12/2030,23:59:59,900\n01/01/2031,00:00:00,8100\n01/01/2031,00:00:01,900\n")]
+    [InlineData("date,time,requests\n31/12/2030,23:59:58,900\n31/12/2030,23:59:59,900\n"
+        + "01/01/2031,00:00:00,8100\n01/01/2031,00:00:01,900\n")]
     [InlineData("when,hits\n2/3/31 23:59:58,900\n2/3/31 23:59:59,900\n2/4/31 0:00:00,8100\n2/4/31 0:00:01,900\n")]
     [InlineData("time,requests\n47517.6041666667,900\n47517.6041782407,900\n47517.6041898148,8100\n47517.6042013889,900\n")]
     [InlineData("time,requests\n59:58.0,900\n59:59.0,900\n00:00.0,8100\n00:01.0,900\n")]

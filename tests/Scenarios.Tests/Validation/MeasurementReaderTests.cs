@@ -72,7 +72,8 @@ public sealed class MeasurementReaderTests : IDisposable
 
     [Theory]
     [InlineData("Row;Scenario;Metric;Measured;Unit;Use;Source\r\n=a;s.yaml;finality.p50;9,5;ms;held-out;own notes\r\n;;;;;;")]
-    [InlineData("Office\nrow\tscenario\tmetric\tmeasured\tunit\tuse\tsource\twho\t\n'=a\ts.yaml\tfinality.p50\t9 500\t\u00b5s\tHeld out\tx\ty")]
+    [InlineData("Office\nrow\tscenario\tmetric\tmeasured\tunit\tuse\tsource\twho\t\n"
+        + "'=a\ts.yaml\tfinality.p50\t9 500\t\u00b5s\tHeld out\tx\ty")]
     [InlineData("# 2031\nsource,use,unit,measured,metric,scenario,row\n\"two\nlines\",held-out,sec,9.5E-03,finality.p50,s.yaml,=a")]
     public void A_table_is_read_as_a_spreadsheet_saves_it(string text)
     {
