@@ -32,7 +32,8 @@ public sealed class ClusterSecretTests : IDisposable
         PeerRefused refused = pair.Events.OfType<PeerRefused>().First();
         Assert.Equal(RefusalKind.Secret, refused.Kind);
         Assert.Contains("give both the same `live.secret`", refused.Text, StringComparison.Ordinal);
-        Assert.True(pair.NetworkB.Counts.Refusals[RefusalKind.Secret] >= 1);
+        // The listener counts a refusal once the other side has closed, which may be after that side has logged it.
+        await Wait.UntilAsync(() => pair.NetworkB.Counts.Refusals.ContainsKey(RefusalKind.Secret), "it is counted");
         Assert.Equal(0, pair.InboxB.Count);
     }
 

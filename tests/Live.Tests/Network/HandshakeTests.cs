@@ -35,8 +35,8 @@ public sealed class HandshakeTests
         await Wait.UntilAsync(() => Counts(pair.NetworkA).Sum(l => l.FailedAttempts) >= 3, "the connection is retried");
         PeerRefused refused = Assert.Single(pair.Events.OfType<PeerRefused>());
         Assert.Equal((Pair.B, kind, string.Format(null, text, pair.NetworkB.EndPoint)), (refused.Peer, refused.Kind, refused.Text));
-        Assert.True(pair.NetworkB.Counts.Refusals[kind] >= 2);
-        Assert.Contains(pair.Events.OfType<ConnectionRefused>(), e => e.Kind == kind);
+        await Wait.UntilAsync(() => pair.NetworkB.Counts.Refusals.GetValueOrDefault(kind) >= 2, "each attempt is counted");
+        await Wait.UntilAsync(() => pair.Events.OfType<ConnectionRefused>().Any(e => e.Kind == kind), "the listener logs it");
         Assert.Empty(pair.InboxB.Numbers(TrafficClass.Bulk));
     }
 
