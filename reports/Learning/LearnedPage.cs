@@ -54,6 +54,11 @@ public static class LearnedPage
     }
 
     private static string Sentences(string title, IReadOnlyList<string> sentences) => sentences.Count == 0 ? ""
-        : $"<div>\n<h2>{title}</h2>\n<ul class=\"lines\">\n{string.Concat(sentences.Select(s => $"<li>{Html.Prose(s)}</li>\n"))}</ul>\n"
+        : $"<div>\n<h2>{title}</h2>\n<ul class=\"lines\">\n{string.Concat(sentences.Select(s => $"<li>{WithCode(s)}</li>\n"))}</ul>\n"
             + "</div>\n";
+
+    /// <summary>Sentences put keys and queries between backticks. A sentence with an odd number of them stays as it is.</summary>
+    private static string WithCode(string sentence) => sentence.Split('`') is { Length: var count } parts && count % 2 == 1
+        ? string.Concat(parts.Select((part, i) => i % 2 == 0 ? Html.Prose(part) : $"<code>{Html.Escape(part)}</code>"))
+        : Html.Prose(sentence);
 }

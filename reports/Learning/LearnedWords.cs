@@ -79,9 +79,9 @@ internal static class LearnedWords
 
     private static string Amount(LearnedCost cost, double value)
     {
-        if (cost.Unit == "bytes")
-            return NumberFormat.Bytes(value);
-        (double scale, string unit) = value switch { >= 1e9 => (1e9, "s"), >= 1e6 => (1e6, "ms"), >= 1e3 => (1e3, "us"), _ => (1, "ns") };
+        string[] units = cost.Unit == "bytes" ? ["B", "KB", "MB", "GB"] : ["ns", "us", "ms", "s"];
+        (double scale, string unit) =
+            value switch { >= 1e9 => (1e9, units[3]), >= 1e6 => (1e6, units[2]), >= 1e3 => (1e3, units[1]), _ => (1, units[0]) };
         string digits = (value / scale) switch { >= 100 => "0", >= 10 => "0.#", >= 1 => "0.##", _ => "0.###" };
         return $"{(value / scale).ToString(digits, CultureInfo.InvariantCulture)} {unit}";
     }

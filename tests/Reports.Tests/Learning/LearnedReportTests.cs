@@ -53,6 +53,12 @@ public sealed class LearnedReportTests
     public void Page_and_terminal_say_the_same(string expected) => Assert.All([Page(SampleNetwork.Short), Text(SampleNetwork.Short)],
         report => Assert.Contains(expected, report, StringComparison.Ordinal));
 
+    [Theory]
+    [InlineData("The query `up{a=\"<b>\"}` is empty.", "The query <code>up{a=&quot;&lt;b&gt;&quot;}</code> is empty.")]
+    [InlineData("One ` stays <b>.", "One ` stays &lt;b&gt;.")]
+    public void Keys_and_queries_are_shown_as_code_and_stay_text(string note, string html) =>
+        Assert.Contains($"<li>{html}</li>", Page(SampleNetwork.Short with { Notes = [note] }), StringComparison.Ordinal);
+
     [Fact]
     public void Our_own_node_stands_in_for_nothing()
     {
