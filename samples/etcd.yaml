@@ -35,12 +35,13 @@ workload:
     - { rate: 500/s, for: rest }
 
 # How etcd works, with its default settings. Values travel in the leader's appends, and the requests that wait go together in the next round.
+# The leader writes one round while the followers write the one before.
 consensus:
   dissemination: leader
   electionTimeout: { min: 1s, max: 2s }
   heartbeat: 100ms
   maxAppendBytes: 1MB
   retainedEntries: 100K                 # --snapshot-count
-batching: { policy: waiting, maxBytes: 1MB }
+batching: { policy: waiting, underWay: 2, maxBytes: 1MB }
 storage: { engine: memory }
 crypto: { scheme: none }

@@ -12,6 +12,9 @@ public sealed record NetworkHistory
     /// <summary>Overrides <c>path=value</c> with which a scenario describes how that software works.</summary>
     public IReadOnlyList<string> DescribedBy { get; init; } = [];
 
+    /// <summary>Whether <see cref="HistoryStep.FinalityMs"/> leaves out the time until a transaction is admitted.</summary>
+    public bool IsTimedFromAdmission { get; init; }
+
     /// <summary>Length of each step; above 0.</summary>
     public required TimeSpan Step { get; init; }
 
@@ -50,7 +53,7 @@ public sealed record HistoryStep
     /// <summary>Mean finality at the admitting nodes, in milliseconds.</summary>
     public double? FinalityMs { get; init; }
 
-    /// <summary>Mean time of a durable write, in milliseconds.</summary>
+    /// <summary>Mean time of a durable write on the median node, in milliseconds.</summary>
     public double? SyncMs { get; init; }
 
     /// <summary>Mean round trip between nodes, in milliseconds.</summary>

@@ -24,11 +24,12 @@ internal sealed record CostGuesses(string Base, IReadOnlyList<GuessedCost> Cpu, 
         "storeMissCpu", "storeMergePerByte",
     ];
 
-    /// <summary>Orders of magnitude for a server that takes each transaction as a request of its own.</summary>
+    /// <summary>Orders of magnitude for a server that takes each transaction as a request of its own. They were chosen with
+    /// runs of etcd in view.</summary>
     private static readonly (string Key, double Value)[] OtherCpu =
     [
-        ("requestPerTransaction", 50e3), ("applyPerTransaction", 15e3), ("messageConstant", 10e3), ("messagePerByte", 2), ("syncCpu", 80e3),
-        ("batchConstant", 60e3), ("coldSync", 80e3), ("writePerByte", 4), ("wakeUp", 20e3), ("coldWakeUp", 300e3), ("idlePerProcess", 5e6),
+        ("requestPerTransaction", 35e3), ("applyPerTransaction", 8e3), ("messageConstant", 10e3), ("messagePerByte", 1), ("syncCpu", 80e3),
+        ("batchConstant", 60e3), ("coldSync", 80e3), ("writePerByte", 3), ("wakeUp", 20e3), ("coldWakeUp", 300e3), ("idlePerProcess", 5e6),
     ];
 
     private static readonly (string Key, double Value)[] OtherMemory =

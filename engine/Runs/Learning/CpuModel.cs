@@ -21,14 +21,17 @@ internal sealed record CpuModel(LoadGrid Grid, ContainerKinds Kinds, LevelRun[] 
     /// <param name="steps">Steady steps.</param>
     /// <param name="isRestarted">Whether a container has restarted before a step. It then works differently for long, so it counts only if
     /// its kind has no other.</param>
-    public IReadOnlyList<Observation> Observations(IReadOnlyList<HistoryStep> steps, Func<HistoryStep, int, bool> isRestarted) =>
+    /// <param name="weightOf">How much a step counts, above 0 and at most 1.</param>
+    public IReadOnlyList<Observation> Observations(IReadOnlyList<HistoryStep> steps, Func<HistoryStep, int, bool> isRestarted,
+        Func<HistoryStep, double> weightOf) =>
     [
         .. steps.SelectMany(step => step.Containers.Index().GroupBy(c => Kinds.Of(c.Index, c.Item.HasLeader))
             .Where(kind => Runs[0].Work.ContainsKey(kind.Key)).SelectMany(kind =>
             {
                 double cores = kind.GroupBy(c => isRestarted(step, c.Index)).MinBy(g => g.Key)!.Average(c => c.Item.Cores!.Value);
                 Dictionary<string, double> counts = AsMeasured(step, Counts(step, kind.Key));
-                return Grid.Around(step).Where(at => at.Weight > 0).Select(at => (Kind: kind.Key, at.Point, at.Weight, cores, counts));
+                return Grid.Around(step).Where(at => at.Weight > 0)
+                    .Select(at => (Kind: kind.Key, at.Point, Weight: at.Weight * weightOf(step), cores, counts));
             }))
             .GroupBy(part => (part.Kind, part.Point)).OrderBy(g => g.Key).Select(parts =>
             {

@@ -20,6 +20,12 @@ internal sealed record LevelRun(
     /// <summary>About this many messages are measured, so that large networks take no longer than small ones.</summary>
     private const double Messages = 120_000;
 
+    /// <summary>The part of <see cref="FinalityMs"/> until a transaction is admitted.</summary>
+    public double AdmissionMs { get; private init; }
+
+    /// <summary>Messages per second that the nodes sent to each other.</summary>
+    public double SentMessages { get; private init; }
+
     /// <summary>Bytes per second that the nodes sent to each other.</summary>
     public double SentBytes { get; private init; }
 
@@ -54,7 +60,9 @@ internal sealed record LevelRun(
         Throughput carried = result.Throughput;
         return new LevelRun(rate, carried.CommittedTps, result.Batches.Count / seconds, result.Finality.Mean, work)
         {
-            // Both ends count the bytes of a message, and the admitting node those of a transaction.
+            AdmissionMs = result.Phases.Admission.Mean ?? 0,
+            // Both ends count a message and its bytes, and the admitting node the bytes of a transaction.
+            SentMessages = end.Nodes.Keys.Sum(node => Paid(node, "messageConstant")) / seconds / 2,
             SentBytes = ((end.Nodes.Keys.Sum(node => Paid(node, "messagePerByte")) / seconds) - (carried.OfferedTps * size.Bytes)) / 2,
             Rounds = network.Batching.Policy == BatchingPolicy.Waiting && leader is { } leading
                 ? Math.Min(result.Batches.Count, Paid(leading, "syncCpu")) / seconds : null,

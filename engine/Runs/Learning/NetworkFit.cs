@@ -18,11 +18,7 @@ public sealed class NetworkFit
     /// <summary>Key of the time of a durable write.</summary>
     internal const string Sync = "diskSyncLatency";
 
-    private const string Waking = "wakeUpLatency";
     private const int StepsMin = 3;
-
-    /// <summary>Guesses in nanoseconds: the delay of a wake-up, how far it may be from that, and the step for its effect.</summary>
-    private static readonly (double Expected, double Spread, double Step) Delay = (10e3, 150e3, 100e3);
 
     private readonly LoadedScenario _scenario;
     private readonly NetworkHistory _history;
@@ -32,7 +28,7 @@ public sealed class NetworkFit
     private readonly LoadGrid _grid;
     private readonly ContainerKinds _kinds;
     private readonly DateTimeOffset[] _restarts;
-    private double? _wakeUps;
+    private readonly FinalityModel _finality;
 
     private NetworkFit(LoadedScenario scenario, NetworkHistory history, string tableName, CancellationToken cancellation)
     {
@@ -45,6 +41,7 @@ public sealed class NetworkFit
         }
         string scheme = CostTableFile.KeyOf(scenario.Experiment.Crypto.Scheme);
         _table = new LearnedTable(tableName, history, CostGuesses.For(history.Software is null, scheme), scheme);
+        _finality = new FinalityModel(history.IsTimedFromAdmission);
         _grid = new LoadGrid(_steady, scenario.Experiment);
         _kinds = new ContainerKinds(scenario.Experiment.Deployment, _steady.All(step => step.Containers.Count(c => c.HasLeader) == 1));
         _restarts = [.. _steady[0].Containers.Select((_, i) => _steady
@@ -74,23 +71,25 @@ public sealed class NetworkFit
         HistoryStep[] first = _steady[..(_steady.Length * 2 / 3)];
         BoundedCost[] costs =
             [.. _table.Guesses.Cpu.Concat(_table.Guesses.Memory).Select(g => new BoundedCost(g.Key, g.Value, g.Value, g.Value, [])),
-            .. Syncs(first), new(Waking, Delay.Expected, Delay.Expected, Delay.Expected, [])];
+            .. Syncs(first), FinalityModel.Guess];
         ExperimentDefinition network = With(costs);
         CpuModel model = Simulate(network);
         // Where batches close by age, the counts hardly depend on the costs.
         bool isSettled = network.Batching.Policy == BatchingPolicy.Age && network.Deployment.AllNodes.Count() > 20;
         for (int round = isSettled ? 1 : 4; round > 0; round--)
         {
-            costs = Solve(first, network, model, fitsDelay: _wakeUps is not null);
+            costs = Solve(first, network, model, fitsDelay: _finality.KnowsWakeUps);
             network = With(costs);
             model = Simulate(network);
-            _wakeUps ??= WakeUpsOnPath(network, model, first);
+            if (!_finality.KnowsWakeUps)
+                _finality.CountWakeUps(network, model, first, _cancellation);
         }
         CheckedStep[] steps = [.. Project(network, model, Solve(first, network, model, fitsDelay: false))];
         for (int round = isSettled ? 0 : 2; round > 0; round--)
             model = Simulate(network = With(Solve(_steady, network, model, fitsDelay: true)));
         LearnedCost[] learned = [.. Solve(_steady, network, model, fitsDelay: true).Select(LearnedTable.Judged)];
         With(learned);
+        string?[] doubts = [new BusySteps(_steady, network.Batching.Policy).Warning, _finality.Warning(_steady, model)];
         return (new LearnedNetwork
         {
             Scenario = network.Name,
@@ -99,7 +98,7 @@ public sealed class NetworkFit
             Steps = steps,
             FittedUntil = first[^1].End,
             Errors = [.. PastErrors.Of(steps.Where(step => step.IsSteady && step.End > first[^1].End))],
-            Open = [.. OpenQuestions.Of(learned, _steady, _grid)],
+            Open = [.. OpenQuestions.Of(learned, _steady, _grid), .. doubts.OfType<string>()],
             Notes = [.. OpenQuestions.Differences(_scenario with { Experiment = network }, _history, _steady, model), .. _history.Notes],
         }, _table.Text(learned));
     }
@@ -125,10 +124,12 @@ public sealed class NetworkFit
             FactorFit.Solve(_table.Guesses.Memory, new MemoryModel(_history, network, model).Observations(steps, IsRestarted),
                 sharesSpeed: false);
         double delay = network.Costs.Node.Of(NodeCost.WakeUpLatency);
+        var busy = new BusySteps(steps, network.Batching.Policy);
+        HistoryStep[] quiet = [.. steps.Where(step => !busy.IsBusy(step))];
         return
         [
-            .. FactorFit.Solve(_table.Guesses.Cpu, model.Observations(steps, IsRestarted), sharesSpeed: true),
-            fitsDelay ? FitDelay(steps, model, delay) : new BoundedCost(Waking, delay, delay, delay, []), .. Syncs(steps), .. memory,
+            .. FactorFit.Solve(_table.Guesses.Cpu, model.Observations(steps, IsRestarted, busy.Weight), sharesSpeed: true),
+            fitsDelay ? _finality.FitDelay(quiet, model, delay) : FinalityModel.Fixed(delay), .. Syncs(steps), .. memory,
         ];
     }
 
@@ -137,36 +138,6 @@ public sealed class NetworkFit
     private static IEnumerable<BoundedCost> Syncs(HistoryStep[] steps) =>
         steps.Select(step => step.SyncMs * 1e6).OfType<double>().Where(time => time > 0).ToArray() is { Length: > 0 } times
             ? [new BoundedCost(Sync, Quantile.Of(times, 0.25), 0.9 * Quantile.Of(times, 0.05), 1.1 * Quantile.Of(times, 0.75), [])] : [];
-
-    /// <summary>How many wake-ups a transaction waits for, at the load that the steps have least of a queue at.</summary>
-    private double WakeUpsOnPath(ExperimentDefinition network, CpuModel model, HistoryStep[] steps)
-    {
-        int point = Array.FindIndex(model.Runs, run => run.FinalityMs is not null);
-        if (point < 0 || !Array.Exists(steps, step => step.FinalityMs is not null))
-            return 0;
-        NodeCosts slower = network.Costs.Node.With(NodeCost.WakeUpLatency, network.Costs.Node.Of(NodeCost.WakeUpLatency) + Delay.Step);
-        double? later =
-            _grid.Simulate(point, network with { Costs = network.Costs with { Node = slower } }, _kinds, _cancellation).FinalityMs;
-        // Chance moves a long finality by more than the step does. A transaction passes at least three threads, and at most some twenty.
-        return Math.Clamp((later - model.Runs[point].FinalityMs).GetValueOrDefault() * 1e6 / Delay.Step, 3, 20);
-    }
-
-    /// <summary>The delay of a wake-up is the only cost that is fitted to finality. Where the model is far off, a queue is the cause, so
-    /// such loads count little.</summary>
-    private BoundedCost FitDelay(HistoryStep[] steps, CpuModel model, double delay)
-    {
-        double wakeUps = _wakeUps.GetValueOrDefault();
-        Observation[] finality = [.. steps.Where(step => step.FinalityMs > 0 && model.At(step, run => run.FinalityMs) is not null)
-            .GroupBy(step => _grid.Around(step).MaxBy(at => at.Weight).Point).OrderBy(level => level.Key).Select(level =>
-            {
-                double measured = 1e6 * Quantile.Median([.. level.Select(step => step.FinalityMs!.Value)]);
-                double simulated = 1e6 * Quantile.Median([.. level.Select(step => model.At(step, run => run.FinalityMs)!.Value)]);
-                return new Observation($"{level.Key}", new Dictionary<string, double> { [Waking] = wakeUps },
-                    measured - simulated + (wakeUps * delay), (0.1 * Math.Max(measured, simulated)) + (Math.Abs(measured - simulated) / 2));
-            })];
-        FittedCost fitted = NonNegativeFit.Solve([new UnknownCost(Waking, Delay.Expected, Delay.Spread)], finality).Costs[0];
-        return new BoundedCost(Waking, fitted.Value, Math.Max(0, fitted.Value - fitted.HalfWidth), fitted.Value + fitted.HalfWidth, []);
-    }
 
     private IEnumerable<CheckedStep> Project(ExperimentDefinition network, CpuModel model, BoundedCost[] fitted)
     {
@@ -177,7 +148,7 @@ public sealed class NetworkFit
             step.Containers.All(c => figure(c) is not null) ? step.Containers.Sum(figure) : null;
         return _history.Steps.Select(step => new CheckedStep(step.End, step.IsSteady,
             new StepFigures(step.Tps, step.FinalityMs, All(step, c => c.Cores), All(step, c => c.MemoryBytes)),
-            !step.IsSteady ? default : new StepFigures(model.Tps(step), step.Tps > 0 ? model.At(step, run => run.FinalityMs) : null,
+            !step.IsSteady ? default : new StepFigures(model.Tps(step), step.Tps > 0 ? model.At(step, _finality.Of) : null,
                 model.Cores(step, costs), knowsMemory ? memory.Bytes(step, costs) : null)));
     }
 }

@@ -47,10 +47,11 @@ internal static class OpenQuestions
             yield return $"Transactions had about {string.Join(" to ", model.Grid.Sizes.Select(size => Invariant($"{size:0}")))} B, "
                 + $"which the fit used; `workload.transactionSize` is {network.Workload.TransactionSize}.";
         }
-        // The shortest round trips count, because the others include waits for a core.
+        // The shortest round trips count, because the others include waits for a core. So do all that take longer than a transaction.
         (double Measured, double Simulated) trips =
             (steady.Min(step => step.RoundTripMs) ?? double.NaN, 2 * network.Network.Default.Latency.Mean.Milliseconds);
-        if (network.Network.Links.Count == 0 && IsFar(trips) && Math.Abs(trips.Measured - trips.Simulated) > 2)
+        if (network.Network.Links.Count == 0 && IsFar(trips) && Math.Abs(trips.Measured - trips.Simulated) > 2
+            && !steady.Any(step => step.FinalityMs < trips.Measured))
         {
             yield return Invariant($"Round trips took {trips.Measured:0.##} ms, and take {trips.Simulated:0.##} ms in the scenario. ")
                 + "Set `network.default.latency` to half of the measured time.";
@@ -59,6 +60,11 @@ internal static class OpenQuestions
         {
             yield return Invariant($"Nodes sent {bytes.Measured / 1e3:0.#} KB/s, and send {bytes.Simulated / 1e3:0.#} KB/s in the ")
                 + "simulation. Check `workload.transactionSize` and `consensus.dissemination` before you project the network's limit.";
+        }
+        if (Ratio(steady, step => step.Messages, step => model.At(step, run => run.SentMessages)) is { } messages && IsFar(messages))
+        {
+            yield return Invariant($"Nodes sent {messages.Measured:0.#} messages a second, and send {messages.Simulated:0.#} in the ")
+                + "simulation. Check the keys of `batching` and `consensus.heartbeat` before you project more nodes.";
         }
         if (Ratio(steady, step => step.Batches, step => model.At(step, run => run.Rounds ?? run.Batches)) is { } batches && IsFar(batches))
         {
@@ -75,7 +81,7 @@ internal static class OpenQuestions
         _ when key.StartsWith("memory", StringComparison.Ordinal) =>
             "A range that begins with the start of the nodes, and goes on under load for an hour, would narrow that.",
         NetworkFit.Sync => "Syncs took very different times, as when they wait for a core.",
-        "wakeUpLatency" => "Only finality shows it, at a load where timers and queues are a small part of that.",
+        FinalityModel.Waking => "Only finality shows it, at a load where timers and queues are a small part of that.",
         _ when key.EndsWith("PerByte", StringComparison.Ordinal) && grid.Sizes.Count == 1 =>
             "All transactions had one size. A load with ten times that size would narrow that.",
         _ when key.StartsWith("idle", StringComparison.Ordinal) && low > high / 50 => "Some minutes without load would narrow that.",

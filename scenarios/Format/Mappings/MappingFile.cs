@@ -91,6 +91,7 @@ public static class MappingFile
         return new MappedQuery(key, $"{at.File.Name}:{at.Line}:{at.Column}", query, unit, QueryUnits.Factor(unit))
         {
             Count = count,
+            IsFromAdmission = entry.GetOr(MappingKeys.From, false),
             Combine = entry.GetOr(MappingKeys.Combine, NodeCombination.Sum),
             IsPerContainer = entry.GetOr(MappingKeys.Per, false),
         };

@@ -15,6 +15,8 @@ internal static class MappingKeys
         "How the counters of the nodes give that of the network.");
     public static readonly Key<bool> Per = new("per", new ChoiceShape<bool>(("process", false), ("container", true)),
         "What the value of a node covers.");
+    public static readonly Key<bool> From = new("from", new ChoiceShape<bool>(("arrival", false), ("admission", true)),
+        "When the timer of a transaction starts.");
 
     /// <summary>The key of each figure, with the units that it takes.</summary>
     public static readonly IReadOnlyList<(MappedFigure Figure, Key<KeyValues> Key, string[] Units)> Figures =
@@ -26,7 +28,7 @@ internal static class MappingKeys
         (MappedFigure.Messages, Entry("messages"), [QueryUnits.Count]),
         (MappedFigure.Cpu, Entry("cpu", Per), [.. QueryUnits.Times, MappedQuery.Cores]),
         (MappedFigure.Memory, Entry("memory", Per), QueryUnits.Sizes),
-        (MappedFigure.Finality, Entry("finality", Count), QueryUnits.Times),
+        (MappedFigure.Finality, Entry("finality", Count, From), QueryUnits.Times),
         (MappedFigure.Sync, Entry("sync", Count), QueryUnits.Times),
         (MappedFigure.RoundTrip, Entry("roundTrip", Count), QueryUnits.Times),
         (MappedFigure.Leader, Entry("leader"), [QueryUnits.Flag]),

@@ -43,6 +43,9 @@ public sealed record MappedQuery(string Key, string Place, string Query, string 
 
     /// <summary>Whether each node reports the value of its whole container, and not that of its process.</summary>
     public bool IsPerContainer { get; init; }
+
+    /// <summary>For finality: whether the timer starts only when the node has read and admitted the transaction.</summary>
+    public bool IsFromAdmission { get; init; }
 }
 
 /// <summary>How the counters of the nodes give that of the network.</summary>

@@ -1,7 +1,7 @@
 # The metrics of etcd 3.4 and later. See docs/reference/mappings.md.
 schema: aurigraph.sim/mapping/1
 software: etcd
-describedBy: [consensus.dissemination=leader, batching.policy=waiting, batching.underWay=1, storage.engine=memory, crypto.scheme=none]
+describedBy: [consensus.dissemination=leader, batching.policy=waiting, batching.underWay=2, storage.engine=memory, crypto.scheme=none]
 settle: 5s
 nodes: etcd_server_is_leader
 transactions: { query: etcd_server_proposals_committed_total, unit: count, combine: median }  # every member counts all of them
@@ -14,6 +14,7 @@ finality:  # etcd has these only with --metrics extensive
   query: grpc_server_handling_seconds_sum{grpc_method=~"Put|Txn"}
   count: grpc_server_handling_seconds_count{grpc_method=~"Put|Txn"}
   unit: seconds
+  from: admission  # the timer leaves out the wait in the socket
 sync: { query: etcd_disk_wal_fsync_duration_seconds_sum, count: etcd_disk_wal_fsync_duration_seconds_count, unit: seconds }
 roundTrip: { query: etcd_network_peer_round_trip_time_seconds_sum, count: etcd_network_peer_round_trip_time_seconds_count, unit: seconds }
 leader: { query: etcd_server_is_leader, unit: flag }

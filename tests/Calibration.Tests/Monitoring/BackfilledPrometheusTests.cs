@@ -16,7 +16,7 @@ public sealed class BackfilledPrometheusTests
         using var folder = ScenarioFolder.With("java.yaml", MappingTests.Block("yaml file=java.yaml"));
         await File.WriteAllTextAsync(folder["wrong.yaml"], "base: aurigraph\ncpu: { query: 'sum(cpu', unit: seconds }");
         await using PrometheusServer server = await StartAsync(networks, folder);
-        HistoryRequest request = new(server.Address.ToString());
+        HistoryRequest request = new(server.Url);
 
         NetworkHistory ledger = Read(request with { ExportFile = folder["metrics.json"] });
 
@@ -36,7 +36,7 @@ public sealed class BackfilledPrometheusTests
         using ScenarioFolder folder = new();
         MadeUpNetwork network = new MadeUpNetwork { Seconds = 3_000, Interval = 15 }.WithLedger();
         await using PrometheusServer server = await StartAsync(network, folder);
-        string script = MappingTests.Block("bash").Replace("http://localhost:9090", server.Address.GetLeftPart(UriPartial.Authority));
+        string script = MappingTests.Block("bash").Replace("http://localhost:9090", server.Url);
 
         await RunAsync(folder, "bash", "-ec", script);
 

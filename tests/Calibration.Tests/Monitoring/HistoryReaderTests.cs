@@ -127,6 +127,20 @@ public sealed class HistoryReaderTests
     }
 
     [Fact]
+    public void The_timer_of_etcd_starts_with_admission_and_that_of_this_node_with_arrival()
+    {
+        MadeUpNetwork network = new MadeUpNetwork().WithEtcd().WithLedger();
+        network.Counter(0, "grpc_server_handling_seconds_sum", "job=etcd,instance=10.0.0.9:2379,grpc_method=Put", 6);
+        network.Counter(0, "grpc_server_handling_seconds_count", "job=etcd,instance=10.0.0.9:2379,grpc_method=Put", MadeUpNetwork.Tps);
+
+        NetworkHistory etcd = Read(network, "etcd", MadeUpNetwork.Members(3));
+
+        Assert.Equal(3, etcd.Steps.First(s => s.IsSteady).FinalityMs!.Value, 6);
+        Assert.True(etcd.IsTimedFromAdmission);
+        Assert.False(Read(network).IsTimedFromAdmission);
+    }
+
+    [Fact]
     public void One_of_two_networks_is_chosen_by_a_mapping_with_a_base()
     {
         MadeUpNetwork both = new MadeUpNetwork().WithLedger().WithLedger("staging");

@@ -69,7 +69,8 @@ internal sealed class MadeUpNetwork
             string labels = $"job={job},instance=10.0.0.{9 + index}:2379";
             Add(index, "etcd_server_proposals_committed_total", labels, t => (t + 5_000) * Tps);
             Counter(index, "etcd_disk_wal_fsync_duration_seconds_count", labels, Batches * (index + 1));
-            Counter(index, "etcd_disk_wal_fsync_duration_seconds_sum", labels, Batches * (index + 1) * 0.002);
+            // The syncs of the first member include pauses at its quota.
+            Counter(index, "etcd_disk_wal_fsync_duration_seconds_sum", labels, Batches * (index + 1) * (index == 0 ? 0.009 : 0.002));
             Counter(index, "etcd_network_client_grpc_received_bytes_total", labels, index == 1 ? Tps * 300 : 0);
             Counter(index, "process_cpu_seconds_total", labels, Cores(index));
             Add(index, "process_resident_memory_bytes", labels, _ => Memory);

@@ -66,6 +66,43 @@ public sealed class NetworkFitTests : IDisposable
     }
 
     [Fact]
+    public void A_host_that_is_busy_during_a_high_load_is_named_and_not_taken_for_a_cost_of_transactions()
+    {
+        NetworkHistory quiet = _network.History([.. Loads, 1200]);
+        HistoryStep Slowed(HistoryStep step, int i) => i is < 8 or > 11 ? step
+            : step with { SyncMs = 3 * step.SyncMs, Containers = [.. step.Containers.Select(c => c with { Cores = 1.6 * c.Cores })] };
+        LearnedNetwork before = Fit(quiet).Learned, after = Fit(quiet with { Steps = [.. quiet.Steps.Select(Slowed)] }).Learned;
+        Assert.InRange(after.Costs.Single(IsRequest).Value / before.Costs.Single(IsRequest).Value, 0.95, 1.05);
+        Assert.Contains(after.Open, text => text.StartsWith("In 4 of 28 steps, syncs were much slower", StringComparison.Ordinal));
+        Assert.DoesNotContain(before.Open, text => text.Contains("busy host"));
+
+        static bool IsRequest(LearnedCost cost) => cost.Key == "requestPerTransaction";
+    }
+
+    [Fact]
+    public void A_timer_that_starts_with_admission_is_compared_with_the_rest_of_finality()
+    {
+        NetworkHistory history = _network.History(Loads);
+        history = history with { Steps = [.. history.Steps.Select(step => step with { FinalityMs = null })] };
+        LearnedNetwork whole = Fit(history).Learned, rest = Fit(history with { IsTimedFromAdmission = true }).Learned;
+        Assert.All(whole.Steps.Zip(rest.Steps).Where(pair => pair.First.Measured.Tps > 0),
+            pair => Assert.InRange((pair.Second.Projected.FinalityMs / pair.First.Projected.FinalityMs)!.Value, 0.4, 0.95));
+    }
+
+    [Fact]
+    public void Messages_and_round_trips_that_the_scenario_does_not_explain_are_noted()
+    {
+        NetworkHistory history = _network.History(500);
+        IReadOnlyList<string> Notes(double finalityMs) => Fit(history with
+        {
+            Steps = [.. history.Steps.Select(step => step with { Messages = 90_000, RoundTripMs = 20, FinalityMs = finalityMs })],
+        }).Learned.Notes;
+        Assert.Collection(Notes(25),
+            note => Assert.Contains("Round trips took 20 ms", note), note => Assert.Contains("Nodes sent 90000 messages a second", note));
+        Assert.DoesNotContain(Notes(2), note => note.Contains("Round trips"));
+    }
+
+    [Fact]
     public void A_history_without_steady_steps_is_refused()
     {
         NetworkHistory history = _network.History(0);

@@ -52,7 +52,7 @@ internal sealed class HistoryBuilder
     {
         double[] tps = Total(MappedFigure.Transactions), batches = Total(MappedFigure.Batches), sent = Total(MappedFigure.SentBytes);
         double[] received = Total(MappedFigure.TransactionBytes), messages = Total(MappedFigure.Messages);
-        double[] finality = MeanMs(MappedFigure.Finality), sync = MeanMs(MappedFigure.Sync), roundTrip = MeanMs(MappedFigure.RoundTrip);
+        double[] finality = MeanMs(MappedFigure.Finality), sync = SyncMs(), roundTrip = MeanMs(MappedFigure.RoundTrip);
         double[] elections = Total(MappedFigure.Elections);
         ContainerStep[][] containers = Containers();
         List<int> range = Range();
@@ -83,6 +83,7 @@ internal sealed class HistoryBuilder
             Mapping = _mapping.Name,
             Software = _mapping.Software,
             DescribedBy = _mapping.DescribedBy,
+            IsTimedFromAdmission = _queries.GetValueOrDefault(MappedFigure.Finality) is { IsFromAdmission: true },
             Step = TimeSpan.FromSeconds(_grid.Step),
             Steps = steps,
             Notes = [.. _notes.Select(PrintableText.Of)],
@@ -144,6 +145,16 @@ internal sealed class HistoryBuilder
 
     private double[] MeanMs(MappedFigure figure) => _queries.TryGetValue(figure, out MappedQuery? entry)
         ? [.. Total(figure).Zip(Total(entry, entry.Count!, 1), (seconds, events) => 1e3 * seconds / events)] : Total(figure);
+
+    /// <summary>A node that its CPU quota stops counts that pause as part of a sync. This mostly hits the leader, and not the median
+    /// node.</summary>
+    private double[] SyncMs()
+    {
+        if (!_queries.TryGetValue(MappedFigure.Sync, out MappedQuery? entry))
+            return Total(MappedFigure.Sync);
+        double[]?[] seconds = _nodes.Rates(entry, entry.Query, entry.Factor), syncs = _nodes.Rates(entry, entry.Count!, 1);
+        return [.. Times.Select(k => TimeGrid.Median(AllNodes.Select(node => 1e3 * seconds[node]?[k] / syncs[node]?[k] ?? double.NaN)))];
+    }
 
     /// <summary>The figures of the containers, by time.</summary>
     private ContainerStep[][] Containers()

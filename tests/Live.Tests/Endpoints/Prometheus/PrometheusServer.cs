@@ -47,8 +47,6 @@ internal sealed class PrometheusServer : IAsyncDisposable
     /// <summary>Path of the program; null where it is not installed.</summary>
     public static string? Program { get; } = ProgramOnPath.Find("prometheus");
 
-    public Uri Address => _client.BaseAddress!;
-
     /// <summary>Starts a server that scrapes every second.</summary>
     /// <param name="nodes">Addresses of the nodes' endpoints.</param>
     public static Task<PrometheusServer> StartAsync(params Uri[] nodes) => StartAsync(Configuration(nodes));
