@@ -40,13 +40,13 @@ internal sealed record EtcdDesign(string Name, int Members, double Quota, int Va
         return text;
     }
 
-    /// <summary>Measures a new cluster for 10 s, after a warm-up of 3 s.</summary>
+    /// <summary>Measures a new cluster for 8 s, after a warm-up of 2 s.</summary>
     public async Task<EtcdFigures> MeasureAsync(int seed)
     {
         using var cluster = new EtcdCluster(Members, Quota);
         using var client = new EtcdClient(await cluster.StartAsync());
         var load = new EtcdLoad(cluster.Members, seed);
         Task Put(Random random) => client.PutAsync(random, ValueBytes);
-        return await cluster.ScrapeDuringAsync(Rate is { } rate ? load.OpenAsync(Put, rate, 3, 10) : load.ClosedAsync(Put, 3, 10));
+        return await cluster.ScrapeDuringAsync(Rate is { } rate ? load.OpenAsync(Put, rate, 2, 8) : load.ClosedAsync(Put, 2, 8));
     }
 }

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Live;
-using Aurigraph.Live.Tests.Endpoints.Prometheus;
 using Xunit.Abstractions;
 
 namespace Aurigraph.CommandLine.Tests.Learning;
@@ -11,8 +10,7 @@ namespace Aurigraph.CommandLine.Tests.Learning;
 [Collection(SerialCollection.Name)]
 public sealed class EtcdStudyTests(ITestOutputHelper output)
 {
-    private const int Steps = 10;
-    private const int StepSeconds = 15;
+    private const int Steps = 30;
     private const double LowestShare = 0.02;
     private const double HighestShare = 0.45;
 
@@ -39,7 +37,7 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
         EtcdDesign mean = Monitored with { Rate = Math.Round(loads.Average()) };
         await File.WriteAllTextAsync(study["monitored.yaml"], mean.Scenario(roundTripMs, "free"));
         await File.WriteAllTextAsync(study["ledger/etcd-learned.yaml"], mean.Scenario(roundTripMs, "etcd-costs.yaml"));
-        await LearnAsync(study, loads);
+        EtcdTables tables = await EtcdTables.LearnAsync(study, Monitored, loads);
 
         EtcdDesign[] changed =
         [
@@ -53,26 +51,20 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
             Monitored, .. changed.Select(d => d with { Rate = null }),
         ];
         List<JsonNode> projections = [];
-        foreach (EtcdDesign design in StudyFolder.OnlyRecords ? [] : designs)
-            projections.Add(await ProjectAsync(study, design));
-        List<EtcdFigures> measurements = [];
         foreach (EtcdDesign design in designs)
-        {
-            measurements.Add(await design.MeasureAsync(StudyFolder.Seed));
-            study.Note($"measured {design.Name}: {measurements[^1]}; {string.Join("; ", design.Overrides)}");
-        }
-        if (StudyFolder.OnlyRecords)
-            return;
+            projections.Add(await ProjectAsync(study, design));
+        ILookup<EtcdDesign, EtcdFigures> measurements = await MeasureAsync(study, designs);
 
-        Row[] rows = [.. designs.Index().SelectMany(d => MetricsOf(d.Item).Select(m =>
-            new Row(d.Item, m, m.Projected(projections[d.Index]), m.Measured(d.Item, measurements[d.Index]))))];
+        Row[] rows = [.. designs.Zip(projections).SelectMany(d => MetricsOf(d.First).Select(m =>
+            new Row(d.First, m, m.Projected(d.Second), [.. measurements[d.First].Select(run => m.Measured(d.First, run)).Order()])))];
         await WriteLedgerAsync(study, rows);
         foreach (Row row in rows)
-            study.Note($"{row.Name}: projected {row.Projected:G5}, measured {row.Measured:G5}, error {row.Error:+0.0%;-0.0%}");
+            study.Note($"{row.Name}: projected {row.Projected:G5}, measured {row.Measured:G5} ({row.Spread}): {row.Error:+0.0%;-0.0%}");
         (Metric Metric, double Error)[] errors = [.. rows.GroupBy(r => r.Metric).Select(g => (g.Key, g.Average(r => Math.Abs(r.Error))))];
         foreach ((Metric metric, double error) in errors)
             study.Note($"mean error of {metric.Name}: {error:0.0%}; goal {metric.Goal:0%}");
-        Assert.All(errors, e => Assert.True(e.Error <= e.Metric.Goal, $"The mean error of {e.Metric.Name} is {e.Error:0.0%}."));
+        Assert.Multiple(tables.SurviveARestartAndAGap, tables.AdmitWhatOneLoadLeavesOpen,
+            () => Assert.All(errors, e => Assert.True(e.Error <= e.Metric.Goal, $"The mean error of {e.Metric.Name} is {e.Error:0.0%}.")));
     }
 
     private static Metric[] MetricsOf(EtcdDesign design) => design.Rate is null ? [Highest] : [Cpu, P50];
@@ -90,49 +82,20 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
         return (limit.Tps, trivial.P50Ms);
     }
 
-    private static async Task LearnAsync(StudyFolder study, double[] loads)
+    /// <summary>At a quota, p50 differs up to twofold between runs of one design. So each runs several times, and the designs take turns,
+    /// which spreads a slow minute of the machine over all of them.</summary>
+    private static async Task<ILookup<EtcdDesign, EtcdFigures>> MeasureAsync(StudyFolder study, EtcdDesign[] designs)
     {
-        using var cluster = new EtcdCluster(Monitored.Members, Monitored.Quota);
-        EtcdMember leader = await cluster.StartAsync();
-        await using PrometheusServer prometheus = await cluster.MonitorAsync();
-        using var client = new EtcdClient(leader);
-        Task Put(Random random) => client.PutAsync(random, Monitored.ValueBytes);
-        var load = new EtcdLoad(cluster.Members, StudyFolder.Seed);
-        study.Note($"members: {string.Join(' ', cluster.Members.Select(m => m.At))}; leader: {leader.At}");
-
-        string from = StudyFolder.TextOf(DateTimeOffset.UtcNow);
-        foreach (double rate in loads)
-            study.Note($"end of a step at {rate}/s: {await load.OpenAsync(Put, rate, 0, StepSeconds)}");
-        string to = StudyFolder.TextOf(DateTimeOffset.UtcNow);
-        study.Note($"range: --from {from} --to {to}");
-        if (StudyFolder.OnlyRecords)
+        List<(EtcdDesign Design, EtcdFigures Figures)> runs = [];
+        for (int round = 0; round < 5; round++)
         {
-            var steady = new EtcdLoad([leader], StudyFolder.Seed);
-            await DisturbAsync(study, prometheus, cluster.Members.First(m => m != leader),
-                () => steady.OpenAsync(Put, Math.Round(loads.Average()), 0, StepSeconds));
+            foreach (EtcdDesign design in designs.Where(d => d.Rate is not null || round % 2 == 0))
+            {
+                runs.Add((design, await design.MeasureAsync((100 * StudyFolder.Seed) + round)));
+                study.Note($"measured {design.Name}: {runs[^1].Figures}; {string.Join("; ", design.Overrides)}");
+            }
         }
-        prometheus.SaveData(study["prometheus"]);
-        if (!StudyFolder.OnlyRecords)
-        {
-            await study.RunAsync("calibrate", "calibrate", "--prometheus", prometheus.Url, "--scenario", "monitored.yaml",
-                "--mapping", "etcd", "--from", from, "--to", to, "--out", "ledger/etcd-costs.yaml");
-        }
-    }
-
-    /// <summary>Three more steps: one with a restart, one without scrapes, and a quiet one.</summary>
-    private static async Task DisturbAsync(
-        StudyFolder study, PrometheusServer prometheus, EtcdMember follower, Func<Task<EtcdFigures>> step)
-    {
-        Task<EtcdFigures> loaded = step();
-        study.Note($"restarting {follower.At}");
-        follower.Kill();
-        await follower.StartAsync();
-        study.Note($"pausing Prometheus after a step with only the leader's CPU time: {await loaded}");
-        prometheus.Freeze();
-        EtcdFigures unseen = await step();
-        prometheus.Continue();
-        study.Note($"Prometheus continues after: {unseen}");
-        study.Note($"end of the disturbed range after: {await step()}");
+        return runs.ToLookup(run => run.Design, run => run.Figures);
     }
 
     private static async Task<JsonNode> ProjectAsync(StudyFolder study, EtcdDesign design)
@@ -151,7 +114,7 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
         [
             "row,scenario,set,metric,measured,unit,use,source,note",
             .. rows.Select(r => $"{r.Name},etcd-learned.yaml,\"{string.Join("; ", r.Design.Overrides)}\",{r.Metric.Key}," +
-                $"{r.Measured:0.####},{r.Metric.Unit},held-out,{source},projected before the run: {r.Projected:0.####}"),
+                $"{r.Measured:0.####},{r.Metric.Unit},held-out,{source},median of {r.Spread}; projected before: {r.Projected:0.####}"),
         ]);
     }
 
@@ -159,8 +122,13 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     private sealed record Metric(string Name, string Key, string Unit, double Goal,
         Func<JsonNode, double> Projected, Func<EtcdDesign, EtcdFigures, double> Measured);
 
-    private sealed record Row(EtcdDesign Design, Metric Metric, double Projected, double Measured)
+    /// <summary>One figure of one design. Its runs are an odd number, in rising order.</summary>
+    private sealed record Row(EtcdDesign Design, Metric Metric, double Projected, double[] Runs)
     {
+        public double Measured => Runs[Runs.Length / 2];
+
+        public string Spread => $"{Runs.Length} runs from {Runs[0]:G4} to {Runs[^1]:G4}";
+
         public string Name => $"{Design.Name}-{Metric.Name}";
 
         public double Error => (Projected - Measured) / Measured;

@@ -24,8 +24,6 @@ public sealed class ScaleModelStudyTests(ITestOutputHelper output)
     {
         var study = new StudyFolder("options", output);
         await LearnAsync(study);
-        if (StudyFolder.OnlyRecords)
-            return;
 
         // Scrapes cost CPU time and memory, which are part of what was learned.
         (string ports, string configuration) = Monitoring("option-c");
@@ -53,11 +51,8 @@ public sealed class ScaleModelStudyTests(ITestOutputHelper output)
 
         string from = await TimeWithAllUpAsync(prometheus, "min"), to = await TimeWithAllUpAsync(prometheus, "max");
         study.Note($"range: --from {from} --to {to}");
-        if (!StudyFolder.OnlyRecords)
-        {
-            await study.RunAsync("calibrate", ["calibrate", "--prometheus", prometheus.Url, "--scenario", "option-b", .. model,
-                "--from", from, "--to", to, "--out", "costs.yaml"]);
-        }
+        await study.RunAsync("calibrate", ["calibrate", "--prometheus", prometheus.Url, "--scenario", "option-b", .. model,
+            "--from", from, "--to", to, "--export", "metrics.json", "--out", "costs.yaml"]);
     }
 
     private static async Task<string> TimeWithAllUpAsync(PrometheusServer prometheus, string end)

@@ -12,6 +12,7 @@ internal sealed class StudyFolder
     private static readonly TimeSpan CommandDeadline = TimeSpan.FromMinutes(15);
 
     private readonly ITestOutputHelper _output;
+    private (long Stolen, long All) _ticks = Ticks();
 
     /// <summary>Creates the folder NAME-SEED below <see cref="Root"/>. An earlier study is never overwritten.</summary>
     public StudyFolder(string name, ITestOutputHelper output)
@@ -27,9 +28,6 @@ internal sealed class StudyFolder
 
     /// <summary>Decides the order of the loads, and the arrivals.</summary>
     public static int Seed => int.Parse(Environment.GetEnvironmentVariable("AURIGRAPH_LEARNING_SEED") ?? "1", CultureInfo.InvariantCulture);
-
-    /// <summary>Whether studies only collect data for work on the fit, and neither fit nor project.</summary>
-    public static bool OnlyRecords => Environment.GetEnvironmentVariable("AURIGRAPH_LEARNING_RECORD") == "1";
 
     public string Folder { get; }
 
@@ -48,9 +46,12 @@ internal sealed class StudyFolder
 
     public static IEnumerable<string> Sets(IEnumerable<string> overrides) => overrides.SelectMany(o => (string[])["--set", o]);
 
+    /// <summary>Adds a line, with the share of CPU time that a hypervisor has withheld since the last one.</summary>
     public void Note(string text)
     {
-        string line = $"{TextOf(DateTimeOffset.UtcNow)} {text}";
+        (long stolen, long all) = Ticks();
+        string line = $"{TextOf(DateTimeOffset.UtcNow)} steal {100 * (stolen - _ticks.Stolen) / Math.Max(1, all - _ticks.All),2} % {text}";
+        _ticks = (stolen, all);
         _output.WriteLine(line);
         File.AppendAllText(this["study.txt"], line + "\n");
     }
@@ -63,5 +64,14 @@ internal sealed class StudyFolder
         CommandOutcome outcome = await process.EndAsync(CommandDeadline);
         await File.WriteAllTextAsync(this[$"{name}.log"], outcome.Error + outcome.Output);
         return outcome.Exits(0);
+    }
+
+    private static (long Stolen, long All) Ticks()
+    {
+        if (!OperatingSystem.IsLinux())
+            return (0, 0);
+        long[] ticks = [.. File.ReadLines("/proc/stat").First().Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..9]
+            .Select(field => long.Parse(field, CultureInfo.InvariantCulture))];
+        return (ticks[^1], ticks.Sum());
     }
 }
