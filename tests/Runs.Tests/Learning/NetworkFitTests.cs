@@ -80,6 +80,16 @@ public sealed class NetworkFitTests : IDisposable
     }
 
     [Fact]
+    public void A_host_that_is_mostly_busy_is_not_described_by_its_best_moments()
+    {
+        NetworkHistory quiet = _network.History(300, 900);
+        HistoryStep Slowed(HistoryStep step, int i) => i % 4 == 0 ? step
+            : step with { SyncMs = 3 * step.SyncMs, Containers = [.. step.Containers.Select(c => c with { Cores = 1.6 * c.Cores })] };
+        CheckedStep last = Fit(quiet with { Steps = [.. quiet.Steps.Select(Slowed)] }).Learned.Steps[^1];
+        Assert.InRange((last.Projected.Cores / last.Measured.Cores)!.Value, 0.75, 1.1);
+    }
+
+    [Fact]
     public void A_timer_that_starts_with_admission_is_compared_with_the_rest_of_finality()
     {
         NetworkHistory history = _network.History(Loads);
