@@ -78,6 +78,9 @@ public sealed class ReferenceTests
                 .Where(c => c[1] == "held-out")
                 .Select(c => (c[0], Number(c[2]), Number(c[3]), Number(c[4]), Number(c[5]))),
         ];
+        ILookup<bool, string[]> cells = tables.ToLookup(t => IsLearned(t.Name),
+            t => new[] { t.Name, $"{t.Rows}", $"{t.Mean:0} %", $"{t.Bias:+0;-0} %", $"{t.Worst:+0;-0} %" });
+        tables = [.. tables.Where(t => !IsLearned(t.Name))];
         double rows = tables.Sum(t => t.Rows);
         string total = $"Predictions are off by **{tables.Sum(t => t.Rows * t.Mean) / rows:0} % on average** and " +
             $"**{tables.Max(t => Math.Abs(t.Worst)):0} % at worst**, over {rows} published measurements that they were not fitted to.";
@@ -85,8 +88,11 @@ public sealed class ReferenceTests
         const string Heading = "Errors for other systems";
         int line = Array.IndexOf(page.Lines, "## " + Heading) + 2;
         page.Is([.. page.Lines[..line], total, .. page.Lines[(line + 1)..]]);
-        page.HasTable(Heading, ["table", "measurements", "mean error", "bias", "worst"],
-            tables.Select(t => new[] { t.Name, $"{t.Rows}", $"{t.Mean:0} %", $"{t.Bias:+0;-0} %", $"{t.Worst:+0;-0} %" }));
+        string[] columns = ["table", "measurements", "mean error", "bias", "worst"];
+        page.HasTable(Heading, columns, cells[false]);
+        page.HasTable("Costs from metrics", columns, cells[true]);
+
+        static bool IsLearned(string table) => table.StartsWith("learned-", StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,12 +31,12 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     public async Task Costs_from_the_metrics_of_etcd_project_designs_that_never_ran()
     {
         var study = new StudyFolder("etcd", output);
-        Directory.CreateDirectory(study["ledger"]);
+        Directory.CreateDirectory(study["ledger/learned"]);
         (double limit, double roundTripMs) = await ProbeAsync(study);
         double[] loads = StudyFolder.Loads(LowestShare * limit, HighestShare * limit, Steps);
         EtcdDesign mean = Monitored with { Rate = Math.Round(loads.Average()) };
         await File.WriteAllTextAsync(study["monitored.yaml"], mean.Scenario(roundTripMs, "free"));
-        await File.WriteAllTextAsync(study["ledger/etcd-learned.yaml"], mean.Scenario(roundTripMs, "etcd-costs.yaml"));
+        await File.WriteAllTextAsync(study["ledger/learned/etcd.yaml"], mean.Scenario(roundTripMs, "etcd-costs.yaml"));
         EtcdTables tables = await EtcdTables.LearnAsync(study, Monitored, loads);
 
         EtcdDesign[] changed =
@@ -102,7 +102,7 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     {
         string name = $"projected-{design.Name}{(design.Rate is null ? "-highest" : "")}";
         JsonNode summary = JsonNode.Parse((await study.RunAsync(name,
-            ["run", "ledger/etcd-learned.yaml", "--json", "--out", name, .. StudyFolder.Sets(design.Overrides)])).Output)!;
+            ["run", "ledger/learned/etcd.yaml", "--json", "--out", name, .. StudyFolder.Sets(design.Overrides)])).Output)!;
         study.Note($"{name}: {string.Join(", ", MetricsOf(design).Select(m => $"{m.Name} {m.Projected(summary):G5} {m.Unit}"))}");
         return summary;
     }
@@ -110,12 +110,16 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     private static async Task WriteLedgerAsync(StudyFolder study, Row[] rows)
     {
         string source = $"live run of {await EtcdMember.VersionAsync()} on {Environment.ProcessorCount} cores";
-        await File.WriteAllLinesAsync(study["ledger/etcd-learned.csv"],
-        [
-            "row,scenario,set,metric,measured,unit,use,source,note",
-            .. rows.Select(r => $"{r.Name},etcd-learned.yaml,\"{string.Join("; ", r.Design.Overrides)}\",{r.Metric.Key}," +
-                $"{r.Measured:0.####},{r.Metric.Unit},held-out,{source},median of {r.Spread}; projected before: {r.Projected:0.####}"),
-        ]);
+        // A table for each metric, so that the small errors of CPU time do not hide the others in a mean.
+        foreach (IGrouping<Metric, Row> table in rows.GroupBy(r => r.Metric))
+        {
+            await File.WriteAllLinesAsync(study[$"ledger/learned-etcd-{table.Key.Name}.csv"],
+            [
+                "row,scenario,set,metric,measured,unit,use,source,note",
+                .. table.Select(r => $"{r.Name},learned/etcd.yaml,\"{string.Join("; ", r.Design.Overrides)}\",{r.Metric.Key}," +
+                    $"{r.Measured:0.####},{r.Metric.Unit},held-out,{source},median of {r.Spread}; projected before: {r.Projected:0.####}"),
+            ]);
+        }
     }
 
     /// <summary>A compared figure. Its goal is the largest mean error.</summary>

@@ -5,7 +5,7 @@ namespace Aurigraph.CommandLine.Tests.Learning;
 
 /// <summary>What <c>calibrate --prometheus --json</c> learns from three ranges in the life of one cluster of etcd.</summary>
 /// <param name="Constant">From one constant load.</param>
-/// <param name="Varying">From the varying load that follows. Its table is <c>ledger/etcd-costs.yaml</c> in the study.</param>
+/// <param name="Varying">From the varying load that follows. Its table is in the ledger of the study.</param>
 /// <param name="Disturbed">From that load, and a restart and a gap in the scrapes after it.</param>
 internal sealed record EtcdTables(JsonNode Constant, JsonNode Varying, JsonNode Disturbed)
 {
@@ -45,7 +45,8 @@ internal sealed record EtcdTables(JsonNode Constant, JsonNode Varying, JsonNode 
             "--from", first, "--to", last, "--export", $"metrics-{name}.json", "--json", "--out", table)).Output)!;
         prometheus.SaveData(study["prometheus"]);
         return new EtcdTables(await FitAsync("constant", start, from, "costs-constant.yaml"),
-            await FitAsync("varying", from, to, "ledger/etcd-costs.yaml"), await FitAsync("disturbed", from, end, "costs-disturbed.yaml"));
+            await FitAsync("varying", from, to, "ledger/learned/etcd-costs.yaml"),
+            await FitAsync("disturbed", from, end, "costs-disturbed.yaml"));
     }
 
     public void SurviveARestartAndAGap() => Assert.All(CostsOf(Varying), cost =>
