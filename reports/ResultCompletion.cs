@@ -21,6 +21,7 @@ public static class ResultCompletion
         {
             Slowdown = experiment.Live.Slowdown,
             Software = experiment.Costs.Software,
+            FailedCheck = experiment.Costs.FailedCheck,
             Consensus = result.Consensus with { ElectionsPerHour = rate },
         };
         return rated with { Thresholds = ThresholdEvaluator.Evaluate(rated, experiment), Warnings = Warnings(rated, experiment) };

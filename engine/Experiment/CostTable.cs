@@ -19,6 +19,9 @@ public sealed partial record CostTable
     /// this project's node.</summary>
     public string? Software { get; init; }
 
+    /// <summary>What was far off when the costs were checked against the past of their network; null if nothing was.</summary>
+    public string? FailedCheck { get; init; }
+
     /// <summary>CPU time per network message at each end, nanoseconds.</summary>
     public required double MessageConstantNs { get; init; }
 

@@ -21,6 +21,9 @@ public sealed record RunResult
     /// <summary>The other software that the cost table describes; null for this project's node.</summary>
     public string? Software { get; init; }
 
+    /// <summary>What was far off when the costs were checked against the past of their network; null if nothing was.</summary>
+    public string? FailedCheck { get; init; }
+
     /// <summary>Version of the program.</summary>
     public required string Version { get; init; }
 

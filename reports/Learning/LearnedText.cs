@@ -33,6 +33,14 @@ public static class LearnedText
         return [.. lines.Select(PrintableText.Of)];
     }
 
+    /// <summary>The value of the key <c>failedCheck</c> of the cost table; null if no error is large.</summary>
+    /// <param name="learned">What was learned.</param>
+    public static string? FailedCheck(LearnedNetwork learned)
+    {
+        ArgumentNullException.ThrowIfNull(learned);
+        return LearnedWords.LargeErrors(learned);
+    }
+
     private static IEnumerable<string> Table(string columns, ReportTable table) => table.Rows.Count == 0 ? []
         : TextTable.Lines(columns, table.Rows.Prepend([.. table.Columns.Select(c => c.Name.ToLowerInvariant())]), indent: 2).Prepend("");
 }

@@ -29,7 +29,12 @@ internal static class LearnedWords
     public static TimeSpan StepOf(LearnedNetwork learned) =>
         learned.Steps is [var first, var second, ..] ? second.End - first.End : default;
 
-    public static StandIn? StandInOf(LearnedNetwork learned) => StandIn.Named(learned.Software);
+    public static StandIn? StandInOf(LearnedNetwork learned) => StandIn.Of(learned.Software, failedCheck: null);
+
+    /// <summary>The large errors, the worst first; null if there is none.</summary>
+    public static string? LargeErrors(LearnedNetwork learned) => learned.IsWellDescribed ? null
+        : "projected " + Listed([.. learned.Errors.Where(error => error.IsLarge).OrderByDescending(e => e.MeanAbsolute / e.Limit)
+            .Select(error => $"{LearnedFigure.For(error).Name} is off by {NumberFormat.Percent(error.MeanAbsolute)}")]);
 
     public static ReportTable Errors(LearnedNetwork learned) => new("errors", "Errors on the held-out part",
         "Projected minus measured, relative to measured; a positive bias means that the projection is too high",
@@ -42,7 +47,7 @@ internal static class LearnedWords
         })]);
 
     public static ReportTable Costs(LearnedNetwork learned) => new("costs", Determined(learned),
-        "Keys of the cost table; a cost that is not determined is mostly a guess, and keeps a wide interval",
+        "Keys of the cost table, with idle costs per second; a cost that is not determined is mostly a guess, and keeps a wide interval",
         [new("Cost", ColumnKind.Head), new("Value", ColumnKind.Strong), new("90 % interval", ColumnKind.Number), new("Determined")],
         [.. learned.Costs.Select(cost => new[]
         {
@@ -52,7 +57,6 @@ internal static class LearnedWords
 
     private static string Described(LearnedNetwork learned)
     {
-        static string Off(PastError error) => $"{LearnedFigure.For(error).Name} is off by {NumberFormat.Percent(error.MeanAbsolute)}";
         if (learned.Errors.Count == 0)
             return "It is unknown how well this network is described: no held-out step could be compared.";
         if (learned.IsWellDescribed)
@@ -61,8 +65,7 @@ internal static class LearnedWords
             return $"This network is well described: the largest mean error is {NumberFormat.Percent(most.MeanAbsolute)}, "
                 + $"in {LearnedFigure.For(most).Name}.";
         }
-        IEnumerable<PastError> large = learned.Errors.Where(error => error.IsLarge).OrderByDescending(e => e.MeanAbsolute / e.Limit);
-        return $"This network is not well described: projected {Listed([.. large.Select(Off)])}.";
+        return $"This network is not well described: {LargeErrors(learned)}.";
     }
 
     private static string Determined(LearnedNetwork learned)

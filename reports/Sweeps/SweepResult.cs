@@ -18,7 +18,7 @@ public sealed record SweepResult(SweepPlan Plan, string Build, IReadOnlyList<Swe
     public bool IsPartial => Runs.Count < Plan.Runs.Count || Unchanged.Count < Plan.Unchanged.Count;
 
     /// <summary>The notice for runs with the costs of other software; null if there are none.</summary>
-    internal StandIn? StandIn => StandIn.Named(Runs.Concat(Unchanged).Select(r => StandIn.In(r.Summary)?.Software));
+    internal StandIn? StandIn => StandIn.Joined(Runs.Concat(Unchanged).Select(r => StandIn.In(r.Summary)));
 
     /// <summary>Runs in which a threshold of the scenario failed.</summary>
     public int Failed => Runs.Count(r => r.FailedThresholds > 0);

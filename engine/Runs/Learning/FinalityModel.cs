@@ -69,8 +69,9 @@ internal sealed class FinalityModel(bool isTimedFromAdmission)
     /// <summary>Says in how many steps the timer misses much of finality; null if in none.</summary>
     public string? Warning(HistoryStep[] steps, CpuModel model) =>
         steps.Count(step => step.FinalityMs > 0 && SeenShare(step, model) < Seen) is > 0 and var blind
-            ? $"In {blind} of {steps.Length} steps, transactions wait long before the network's timer starts, as at a CPU quota. The timer "
-                + "sees an unknown part of that wait, so the check of finality is rough there. Clients wait longer than the page shows."
+            ? $"At the loads of {blind} of {steps.Length} steps, simulated transactions wait long before they are admitted, as at a CPU "
+                + "quota. If the real ones do, the network's timer misses an unknown part of that wait: the check of finality is then "
+                + "rough, and clients wait longer than the page shows."
             : null;
 
     private double? SeenShare(HistoryStep step, CpuModel model) => model.At(step, Of) / model.At(step, run => run.FinalityMs);

@@ -17,10 +17,13 @@ internal sealed record LearnedTable(string Name, NetworkHistory History, CostGue
     private const double DeterminedSpan = 3;
 
     /// <summary>The text of the file.</summary>
-    public string Text(IEnumerable<LearnedCost> costs) =>
+    /// <param name="costs">The costs.</param>
+    /// <param name="failedCheck">What was far off in the check against the past; null if nothing was.</param>
+    public string Text(IEnumerable<LearnedCost> costs, string? failedCheck) =>
         "# Costs of a running network, fitted to its metrics. Written by `aurigraph-sim calibrate --prometheus`.\n"
         + "# Ranges are 90 % intervals. Costs whose source begins with `guess` are those that the metrics do not determine.\n"
-        + string.Concat(Entries([.. costs]).Select(entry => entry + "\n"));
+        + string.Concat(Entries([.. costs]).Select(entry => entry + "\n"))
+        + (failedCheck is null ? "" : $"failedCheck: {Quoted(failedCheck)}\n");
 
     /// <summary>The override that gives a scenario this table.</summary>
     public string Override(IEnumerable<LearnedCost> costs) => $"costs={{ {string.Join(", ", Entries([.. costs]))} }}";

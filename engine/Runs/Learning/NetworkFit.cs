@@ -2,6 +2,7 @@ using Aurigraph.Calibration.Fitting;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement.Learning;
+using Aurigraph.Reports.Learning;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Costs;
@@ -90,7 +91,7 @@ public sealed class NetworkFit
         LearnedCost[] learned = [.. Solve(_steady, network, model, fitsDelay: true).Select(LearnedTable.Judged)];
         With(learned);
         string?[] doubts = [new BusySteps(_steady, network.Batching.Policy).Warning, _finality.Warning(_steady, model)];
-        return (new LearnedNetwork
+        var result = new LearnedNetwork
         {
             Scenario = network.Name,
             Software = _history.Software,
@@ -100,7 +101,8 @@ public sealed class NetworkFit
             Errors = [.. PastErrors.Of(steps.Where(step => step.IsSteady && step.End > first[^1].End))],
             Open = [.. OpenQuestions.Of(learned, _steady, _grid), .. doubts.OfType<string>()],
             Notes = [.. OpenQuestions.Differences(_scenario with { Experiment = network }, _history, _steady, model), .. _history.Notes],
-        }, _table.Text(learned));
+        };
+        return (result, _table.Text(learned, LearnedText.FailedCheck(result)));
     }
 
     private ExperimentDefinition With(IEnumerable<BoundedCost> costs) => With(costs.Select(LearnedTable.Judged));

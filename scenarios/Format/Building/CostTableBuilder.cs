@@ -43,6 +43,7 @@ internal static class CostTableBuilder
             Date = table.GetOr(CostKeys.Date, null),
             Machine = table.GetOr(CostKeys.MeasuredOn, null),
             Software = table.GetOr(CostKeys.Software, null),
+            FailedCheck = table.GetOr(CostKeys.FailedCheck, null),
             MessageConstantNs = Ns(CostKeys.MessageConstant),
             MessagePerByteNs = Ns(CostKeys.MessagePerByte),
             CompressPerByteNs = Ns(CostKeys.CompressPerByte),

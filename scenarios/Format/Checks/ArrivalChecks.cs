@@ -52,7 +52,9 @@ internal static class ArrivalChecks
                 $"the trace ends after {rates.Count}s; it must cover warmup and duration, {loadTime}");
         else if (rates.Take((int)needed).All(r => r.Value == 0))
             context.Errors.Add(group.At(WorkloadKeys.Rates), path,
-                $"the trace is 0 throughout warmup and duration, {loadTime}; at least one rate must be above 0");
+                $"the trace is 0 throughout warmup and duration, {loadTime}; at least one rate must be above 0"
+                + (rates.TakeWhile(r => r.Value == 0).Count() is var idle && idle < rates.Count
+                    ? $". Its load begins after {idle}s, so make `duration` longer" : ""));
     }
 
     private static void Retry(KeyValues workload, ReadContext context)

@@ -9,6 +9,9 @@ public sealed record CostTableContent
     /// <summary>The other software that it was fitted to; null for this project's node.</summary>
     public string? Software { get; init; }
 
+    /// <summary>What was far off when the costs were checked against the past of their network; null if nothing was.</summary>
+    public string? FailedCheck { get; init; }
+
     /// <summary>When it was measured, such as <c>2026-11-30</c>; null if not stated.</summary>
     public string? Date { get; init; }
 

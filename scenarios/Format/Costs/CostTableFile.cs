@@ -71,6 +71,7 @@ public static class CostTableFile
         {
             Name = table.Get(CostKeys.Name),
             Software = table.GetOr(CostKeys.Software, null),
+            FailedCheck = table.GetOr(CostKeys.FailedCheck, null),
             Date = table.GetOr(CostKeys.Date, null),
             Machine = table.GetOr(CostKeys.MeasuredOn, null),
             Version = table.GetOr(CostKeys.Version, null),
@@ -116,6 +117,8 @@ public static class CostTableFile
         table.Set(CostKeys.Name, content.Name, null);
         if (content.Software is { } software)
             table.Set(CostKeys.Software, software, null);
+        if (content.FailedCheck is { } failed)
+            table.Set(CostKeys.FailedCheck, failed, null);
         if (content.Date is { } date)
             table.Set(CostKeys.Date, date, null);
         if (content.Machine is { } machine)

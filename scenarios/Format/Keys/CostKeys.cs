@@ -35,6 +35,9 @@ internal static class CostKeys
     public static readonly Key<string> Software = new("software", TextShape.Words,
         "Other software that the costs were fitted to. Reports then say that the node of this project stands in for it.")
         { DefaultNote = "none, unless `base` has it" };
+    public static readonly Key<string> FailedCheck = new("failedCheck", TextShape.Free,
+        "What was far off when `calibrate --prometheus` checked the costs against the past of their network. Reports repeat it.")
+        { DefaultNote = "none, unless `base` has it" };
     public static readonly Key<KeyValues> Kernel = new("kernel", KernelKeys.Group,
         "Reference timings of that machine. `aurigraph-sim calibrate --quick` compares another machine with them. " +
         "Runs ignore them.") { DefaultNote = FromBase };
@@ -112,7 +115,7 @@ internal static class CostKeys
     public static readonly IReadOnlyList<Key> Required = [.. Costs.Except(Derived).Except(OfNode)];
 
     /// <summary>Optional facts about the origin of a table.</summary>
-    public static readonly IReadOnlyList<Key> Origins = [Software, Date, MeasuredOn, Version, Kernel];
+    public static readonly IReadOnlyList<Key> Origins = [Software, FailedCheck, Date, MeasuredOn, Version, Kernel];
 
     public static readonly GroupShape Group = new("a cost table", [Name, Base, .. Origins, .. Costs]);
 

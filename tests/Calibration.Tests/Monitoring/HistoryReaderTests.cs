@@ -141,6 +141,16 @@ public sealed class HistoryReaderTests
     }
 
     [Fact]
+    public void More_cores_than_the_scenario_has_are_noted_even_if_only_the_high_loads_use_them()
+    {
+        MadeUpNetwork network = new MadeUpNetwork().WithEtcd().WithLedger()
+            .Change("process_cpu_seconds_total", (t, seconds) => seconds + (2.15 * Math.Max(0, t - 240)));
+
+        Assert.Contains(Read(network, "etcd", MadeUpNetwork.Members(3)).Notes,
+            note => note.Contains("gives 2 containers less than was in use: validator-container-2 used 2.35 cores, and has 2."));
+    }
+
+    [Fact]
     public void One_of_two_networks_is_chosen_by_a_mapping_with_a_base()
     {
         MadeUpNetwork both = new MadeUpNetwork().WithLedger().WithLedger("staging");

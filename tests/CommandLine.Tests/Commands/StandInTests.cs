@@ -43,6 +43,26 @@ public sealed class StandInTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData("run own.yaml", "report.html summary.json")]
+    [InlineData("run small.yaml", "report.html summary.json")]
+    [InlineData("capacity own.yaml --seeds 1", "report.html report.md capacity.json")]
+    [InlineData("plan own.yaml --target 1K/s --no-verify --out designs", "plan.html plan.json")]
+    public async Task A_failed_check_of_the_costs_is_repeated_also_for_our_node(string line, string files)
+    {
+        const string Failed = "projected memory is far off";
+        string output = (await _folder.RunAsync([.. line.Split(' '), "--set", $"costs.failedCheck={Failed}"])).Exits(0).Output;
+
+        Assert.Contains($"The costs failed their check against the network’s past: {Failed}.", output, StringComparison.Ordinal);
+        Assert.Equal(line.Contains("small", StringComparison.Ordinal), output.Contains("stands in", StringComparison.Ordinal));
+        foreach (string name in files.Split(' '))
+        {
+            string text = await File.ReadAllTextAsync(_folder[_folder.Entries.Single(entry => Path.GetFileName(entry) == name)]);
+            Assert.Contains(name.EndsWith(".json", StringComparison.Ordinal) ? $"\"failedCheck\": \"{Failed}" : $"past: {Failed}", text,
+                StringComparison.Ordinal);
+        }
+    }
+
     [Fact]
     public async Task A_comparison_of_results_says_which_of_them_is_a_stand_in()
     {

@@ -20,6 +20,7 @@ internal static class WholeResults
         {
             Slowdown = 2,
             Software = "etcd",
+            FailedCheck = "projected memory is off by 20 %",
             FinalityCorrected = SampleResult.Result.Finality,
             Operations = SampleResult.Operations,
             Projection = Projection,
@@ -55,7 +56,7 @@ internal static class WholeResults
             Scenarios = [.. study.Scenarios.Select(s => s with
             {
                 RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)], Horizon = SampleDecisions.Horizon,
-                Experiment = s.Experiment with { Costs = s.Experiment.Costs with { Software = "etcd" } },
+                Experiment = s.Experiment with { Costs = s.Experiment.Costs with { Software = "etcd", FailedCheck = "all" } },
             })],
         };
         var live = new LiveComparison("live", new DateOnly(2030, 1, 2), study.Environment, Projection);

@@ -56,11 +56,14 @@ public sealed class NetworkFitTests : IDisposable
     public void Held_out_steps_do_not_reach_their_projection_and_large_errors_are_admitted()
     {
         NetworkHistory usual = _network.History(Loads);
-        LearnedNetwork before = Fit(usual).Learned, after = Fit(usual with
+        (LearnedNetwork before, string passed) = Fit(usual);
+        (LearnedNetwork after, string failed) = Fit(usual with
         {
             Steps = [.. usual.Steps.Select(step => step.End <= before.FittedUntil ? step
                 : step with { FinalityMs = 50, Containers = [.. step.Containers.Select(c => c with { Cores = 2 * c.Cores })] })],
-        }).Learned;
+        });
+        Assert.Null(FailedCheck(passed));
+        Assert.StartsWith("projected finality is off by 9", FailedCheck(failed));
         Assert.Equal(before.Steps.Select(step => step.Projected), after.Steps.Select(step => step.Projected));
         Assert.Equal(["finality", "cpu"], after.Errors.Where(error => error.IsLarge).Select(error => error.Figure));
     }
@@ -82,7 +85,7 @@ public sealed class NetworkFitTests : IDisposable
     [Fact]
     public void A_host_that_is_mostly_busy_is_not_described_by_its_best_moments()
     {
-        NetworkHistory quiet = _network.History(300, 900);
+        NetworkHistory quiet = _network.History(300, 900, 300, 900, 300, 900);
         HistoryStep Slowed(HistoryStep step, int i) => i % 4 == 0 ? step
             : step with { SyncMs = 3 * step.SyncMs, Containers = [.. step.Containers.Select(c => c with { Cores = 1.6 * c.Cores })] };
         CheckedStep last = Fit(quiet with { Steps = [.. quiet.Steps.Select(Slowed)] }).Learned.Steps[^1];
@@ -125,6 +128,8 @@ public sealed class NetworkFitTests : IDisposable
         Assert.Contains("about 0 TPS", Fit(_network.History(0)).Learned.Open[0]);
 
     public void Dispose() => _network.Dispose();
+
+    private string? FailedCheck(string table) => _network.Scenario($"costs={_network.Save(table)}").Experiment.Costs.FailedCheck;
 
     private (LearnedNetwork Learned, string TableText) Fit(NetworkHistory history) =>
         NetworkFit.Run(_network.Scenario(), history, "learned", null, CancellationToken.None);

@@ -31,7 +31,7 @@ internal static class ExportedAnswers
             if ((query == times || query == counts) && answers.GetValueOrDefault(query)?.Series.Any() != true)
             {
                 throw new MonitoringException($"{file}: the query `{query}` has no series. Give the --mapping that the export was made "
-                    + $"with; this is `{mapping.Name}`. {Remedy}");
+                    + $"with, which does not seem to be `{mapping.Name}`. {Remedy}");
             }
         }
         TimeGrid all = GridOf(file, times, answers);

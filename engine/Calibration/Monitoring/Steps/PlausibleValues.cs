@@ -23,15 +23,22 @@ internal static class PlausibleValues
         List<string> over = [];
         foreach ((int index, Container container) in deployment.Containers.Index())
         {
-            double cores = Within(MappedFigure.Cpu, s => s.Containers[index].Cores, 0, 8 * container.WholeCores,
+            Within(MappedFigure.Cpu, s => s.Containers[index].Cores, 0, 8 * container.WholeCores,
                 $"cores for {container.Id}, which has {container.Cores} in the scenario");
             double bytes = Within(MappedFigure.Memory, s => s.Containers[index].MemoryBytes, 1e6, 50.0 * container.Memory.Bytes,
                 $"bytes for {container.Id}, which has {NumberFormat.Bytes(container.Memory.Bytes)} in the scenario");
-            if (cores > 1.25 * container.Cores || bytes > 1.25 * container.Memory.Bytes)
-                over.Add(container.Id);
+            // A limit shows at the high loads. A single step may exceed it by the timing of its scrapes.
+            double cores = Quantile.Of([.. steps.Select(s => s.Containers[index].Cores.GetValueOrDefault())], 0.9);
+            if (cores > 1.15 * container.Cores)
+                over.Add($"{container.Id} used {Number(cores)} cores, and has {Number(container.Cores)}");
+            else if (bytes > 1.25 * container.Memory.Bytes)
+                over.Add($"{container.Id} used {NumberFormat.Bytes(bytes)}, and has {NumberFormat.Bytes(container.Memory.Bytes)}");
         }
         if (over.Count > 0)
-            notes.Add($"More cores or memory are in use than the scenario gives to {NodeMatch.Some(over)}. Check its `deployment`.");
+        {
+            notes.Add($"The scenario gives {Counted.Of(over.Count, "container")} less than was in use: {over[0]}. "
+                + "Correct `cores` and `memory` in its `deployment`, and fit again.");
+        }
         Within(MappedFigure.Cpu, s => s.Tps > 0 ? 1e6 * s.Containers.Sum(c => c.Cores) / s.Tps : null, 0.5, double.MaxValue,
             "microseconds of CPU time for a transaction on all nodes together");
         Within(MappedFigure.TransactionBytes, s => s.TransactionBytes, 1, 1e8, "bytes for a transaction");
