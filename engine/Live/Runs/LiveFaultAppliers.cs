@@ -61,11 +61,7 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
     public LiveFaultApplier? For(IsolateFault fault) => (run, now) => run.OnTargetAsync(fault, fault.Target, now, (nodes, at) =>
     {
         run.Note(fault, nodes, at);
-        bool isContainer = fault.Target.Contains("-container-", StringComparison.Ordinal); // Its nodes still reach each other.
-        return CutAsync(run, at, fault.For, (from, to) =>
-            !(isContainer && nodes.Contains(from) && nodes.Contains(to))
-            && ((nodes.Contains(from) && fault.Direction != TrafficDirection.Inbound)
-                || (nodes.Contains(to) && fault.Direction != TrafficDirection.Outbound)));
+        return CutAsync(run, at, fault.For, (from, to) => fault.Direction.Cuts(nodes.Contains(from), nodes.Contains(to)));
     });
 
     /// <inheritdoc/>

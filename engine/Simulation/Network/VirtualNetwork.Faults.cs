@@ -48,8 +48,8 @@ public sealed partial class VirtualNetwork
     public NetworkFault Isolate(IReadOnlyList<NodeId> nodes, TrafficDirection direction)
     {
         HashSet<NetworkNode> inside = [.. nodes.Select(Find)];
-        return Cut($"isolate {string.Join(' ', nodes)} {direction}", (from, to) => inside.Contains(from) != inside.Contains(to)
-            && direction != (inside.Contains(from) ? TrafficDirection.Inbound : TrafficDirection.Outbound));
+        return Cut($"isolate {string.Join(' ', nodes)} {direction}",
+            (from, to) => direction.Cuts(inside.Contains(from), inside.Contains(to)));
     }
 
     /// <summary>Breaks all connections between two nodes. Messages queued or under way are lost; the next ones open new

@@ -32,6 +32,16 @@ public sealed class FaultsTests
         Assert.True(Elections(await RunAsync([cut], "--in-process")) > 0, "nobody replaced the leader");
 
     [Fact]
+    public async Task The_nodes_of_a_region_that_is_cut_off_still_reach_each_other()
+    {
+        string east = LiveScenario.Text.Replace("role: validator,", "role: validator, region: east,", StringComparison.Ordinal)
+            .Replace("role: business,", "role: business, region: east,", StringComparison.Ordinal)
+            .Replace("electionTimeout: 800ms", "electionTimeout: 1500ms", StringComparison.Ordinal);
+        (JsonElement summary, _) = await RunWithLogAsync(["{ at: 1500ms, isolate: east, for: 5s }"], ["--in-process"], east);
+        Assert.Equal(0, Elections(summary));
+    }
+
+    [Fact]
     public async Task Slow_links_and_reset_connections_lose_nothing()
     {
         JsonElement summary = await RunAsync(
@@ -112,10 +122,11 @@ public sealed class FaultsTests
         (await RunWithLogAsync(faults, options)).Summary;
 
     /// <summary>Runs a small cluster with faults, and checks that nothing was lost and all running nodes agree.</summary>
-    private static async Task<(JsonElement Summary, string Log)> RunWithLogAsync(string[] faults, string[] options)
+    private static async Task<(JsonElement Summary, string Log)> RunWithLogAsync(
+        string[] faults, string[] options, string scenario = LiveScenario.Text)
     {
         using var folder = ScenarioFolder.With("live.yaml",
-            LiveScenario.Text.Replace("duration: 4s", "duration: 7s", StringComparison.Ordinal)
+            scenario.Replace("duration: 4s", "duration: 7s", StringComparison.Ordinal)
                 + $"\nfaults:\n{string.Join('\n', faults.Select(f => $"  - {f}"))}\n");
         (await folder.RunAsProcessAsync(["run", "live.yaml", "--live", "--log", "events.log", .. options])).Exits(0);
         string log = await File.ReadAllTextAsync(folder["events.log"]);
