@@ -10,6 +10,9 @@ public static class MappingFile
 {
     private const string Folder = "mappings";
 
+    /// <summary>Names of the mappings in the catalog.</summary>
+    public static IReadOnlyList<string> Names => Catalog.BuiltIn.Parts(Folder);
+
     /// <summary>Reads a mapping from the catalog or from a file.</summary>
     /// <param name="file">A name from the catalog, or a path.</param>
     /// <param name="mapping">The mapping; null if it has errors.</param>

@@ -132,6 +132,14 @@ public sealed class TraceFileTests
         Assert.EndsWith("scenario.yaml", error.File, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_load_that_begins_after_the_run_says_when_it_begins()
+    {
+        using TemporaryFolder folder = new();
+        ScenarioError error = Assert.Single(Read(folder, "second,rate\n0,0\n1,0\n2,0\n3,0\n4,7\n").Errors);
+        Assert.EndsWith("Its load begins after 4s, so make `duration` longer", error.Message, StringComparison.Ordinal);
+    }
+
     private static IReadOnlyList<double> Rates(string trace, string column = "")
     {
         using TemporaryFolder folder = new();
