@@ -16,8 +16,12 @@ internal sealed class FinalityModel(bool isTimedFromAdmission)
     /// <summary>Guess: a timer that sees this share of finality can be compared with a simulation.</summary>
     private const double Seen = 0.7;
 
-    /// <summary>Guesses in nanoseconds: the delay, how far it may be from that, and the step for its effect.</summary>
-    private static readonly (double Expected, double Spread, double Step) Delay = (10e3, 150e3, 100e3);
+    /// <summary>Guess: a change of finality by less than this share is noise.</summary>
+    private const double Noise = 0.05;
+
+    /// <summary>Guesses in nanoseconds: the delay, as in the reference table; how far it may be from that; the step for its
+    /// effect.</summary>
+    private static readonly (double Expected, double Spread, double Step) Delay = (0, 150e3, 100e3);
 
     private double? _wakeUps;
 
@@ -47,14 +51,18 @@ internal sealed class FinalityModel(bool isTimedFromAdmission)
         _wakeUps = Math.Clamp((Of(later) - Of(model.Runs[point])).GetValueOrDefault() * 1e6 / Delay.Step, 3, 20);
     }
 
-    /// <summary>Fits the delay. Where the model is far off, a queue is the cause, so such loads count little.</summary>
+    /// <summary>Fits the delay. Where the model is far off, a queue is the cause, so such loads count little. The delay is a small
+    /// difference of two noisy times, and would jump with every step. So it keeps its guess if the timer sees finality in under a
+    /// quarter of the steps, or if the fit would hardly change finality.</summary>
     /// <param name="steps">Steady steps.</param>
     /// <param name="model">Simulations.</param>
     /// <param name="delay">The delay in those, in nanoseconds.</param>
     public BoundedCost FitDelay(HistoryStep[] steps, CpuModel model, double delay)
     {
         double wakeUps = _wakeUps.GetValueOrDefault();
-        Observation[] finality = [.. steps.Where(step => step.FinalityMs > 0 && SeenShare(step, model) >= Seen)
+        HistoryStep[] timed = [.. steps.Where(step => step.FinalityMs > 0)];
+        HistoryStep[] seen = [.. timed.Where(step => SeenShare(step, model) >= Seen)];
+        Observation[] finality = [.. (4 * seen.Length < timed.Length ? [] : seen)
             .GroupBy(step => model.Grid.Around(step).MaxBy(at => at.Weight).Point).OrderBy(level => level.Key).Select(level =>
             {
                 double measured = 1e6 * Quantile.Median([.. level.Select(step => step.FinalityMs!.Value)]);
@@ -63,7 +71,11 @@ internal sealed class FinalityModel(bool isTimedFromAdmission)
                     measured - simulated + (wakeUps * delay), (0.1 * Math.Max(measured, simulated)) + (Math.Abs(measured - simulated) / 2));
             })];
         FittedCost fitted = NonNegativeFit.Solve([new UnknownCost(Waking, Delay.Expected, Delay.Spread)], finality).Costs[0];
-        return new BoundedCost(Waking, fitted.Value, Math.Max(0, fitted.Value - fitted.HalfWidth), fitted.Value + fitted.HalfWidth, []);
+        double changeMs = Math.Abs(fitted.Value - Delay.Expected) * wakeUps / 1e6;
+        double value = seen.Length > 0 && changeMs > Noise * Quantile.Median([.. seen.Select(step => step.FinalityMs!.Value)])
+            ? fitted.Value : Delay.Expected;
+        return new BoundedCost(Waking, value, Math.Clamp(fitted.Value - fitted.HalfWidth, 0, value),
+            Math.Max(value, fitted.Value + fitted.HalfWidth), []);
     }
 
     /// <summary>Says in how many steps the timer misses much of finality; null if in none.</summary>

@@ -92,6 +92,18 @@ public sealed class NetworkFitTests : IDisposable
         Assert.InRange((last.Projected.Cores / last.Measured.Cores)!.Value, 0.75, 1.1);
     }
 
+    [Theory]
+    [InlineData(1.03, false)]
+    [InlineData(1.4, true)]
+    public void The_delay_of_a_wake_up_leaves_its_guess_only_for_more_than_noise(double longer, bool leaves)
+    {
+        NetworkHistory history = _network.History(80, 300, 900);
+        history = history with { Steps = [.. history.Steps.Select(step => step with { FinalityMs = longer * step.FinalityMs })] };
+        LearnedCost delay = Fit(history).Learned.Costs.Single(cost => cost.Key == "wakeUpLatency");
+        Assert.InRange(delay.Value, leaves ? 20e3 : 0, leaves ? 200e3 : 0);
+        Assert.InRange(delay.Value, delay.Low, delay.High);
+    }
+
     [Fact]
     public void A_timer_that_starts_with_admission_is_compared_with_the_rest_of_finality()
     {
