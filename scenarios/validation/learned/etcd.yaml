@@ -23,18 +23,19 @@ workload:
   transactionSize: 264B                 # a key of 8 B and its value
   accounts: { count: 4K }               # keys
   submitTo: leader
-  client: { latency: 506us }            # a trivial request there and back, so that finality is what a client measures
+  client: { latency: 660us }            # a trivial request there and back, so that finality is what a client measures
   stages:
     - { rate: 0/s, for: 3s }            # the first election takes up to 2 s
-    - { rate: 747/s, for: rest }
+    - { rate: 633/s, for: rest }
 
 # How etcd works, with its default settings. Values travel in the leader's appends, and the requests that wait go together in the next round.
+# The leader writes one round while the followers write the one before.
 consensus:
   dissemination: leader
   electionTimeout: { min: 1s, max: 2s }
   heartbeat: 100ms
   maxAppendBytes: 1MB
   retainedEntries: 100K                 # --snapshot-count
-batching: { policy: waiting, maxBytes: 1MB }
+batching: { policy: waiting, underWay: 2, maxBytes: 1MB }
 storage: { engine: memory }
 crypto: { scheme: none }
