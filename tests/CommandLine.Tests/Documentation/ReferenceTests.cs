@@ -79,7 +79,7 @@ public sealed class ReferenceTests
                 .Select(c => (c[0], Number(c[2]), Number(c[3]), Number(c[4]), Number(c[5]))),
         ];
         ILookup<bool, string[]> cells = tables.ToLookup(t => IsLearned(t.Name),
-            t => new[] { t.Name, $"{t.Rows}", $"{t.Mean:0} %", $"{t.Bias:+0;-0} %", $"{t.Worst:+0;-0} %" });
+            t => new[] { t.Name, $"{t.Rows}", $"{t.Mean:0} %", $"{t.Bias:+0;-0;0} %", $"{t.Worst:+0;-0} %" });
         tables = [.. tables.Where(t => !IsLearned(t.Name))];
         double rows = tables.Sum(t => t.Rows);
         string total = $"Predictions are off by **{tables.Sum(t => t.Rows * t.Mean) / rows:0} % on average** and " +

@@ -27,16 +27,18 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     private static readonly Metric Highest = new("highest", "throughput.committedTps", "/s", Goal: 0.20,
         summary => (double)summary["throughput"]!["committedTps"]!, (_, figures) => figures.Tps);
 
+    private static string ScenarioFile => $"{EtcdTables.Folder}/etcd.yaml";
+
     [LearningFact(etcd: true, study: true)]
     public async Task Costs_from_the_metrics_of_etcd_project_designs_that_never_ran()
     {
         var study = new StudyFolder("etcd", output);
-        Directory.CreateDirectory(study["ledger/learned"]);
+        Directory.CreateDirectory(study[$"ledger/{EtcdTables.Folder}"]);
         (double limit, double roundTripMs) = await ProbeAsync(study);
         double[] loads = StudyFolder.Loads(LowestShare * limit, HighestShare * limit, Steps);
         EtcdDesign mean = Monitored with { Rate = Math.Round(loads.Average()) };
         await File.WriteAllTextAsync(study["monitored.yaml"], mean.Scenario(roundTripMs, "free"));
-        await File.WriteAllTextAsync(study["ledger/learned/etcd.yaml"], mean.Scenario(roundTripMs, "etcd-costs.yaml"));
+        await File.WriteAllTextAsync(study[$"ledger/{ScenarioFile}"], mean.Scenario(roundTripMs, "etcd-costs.yaml"));
         EtcdTables tables = await EtcdTables.LearnAsync(study, Monitored, loads);
 
         EtcdDesign[] changed =
@@ -102,7 +104,7 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     {
         string name = $"projected-{design.Name}{(design.Rate is null ? "-highest" : "")}";
         JsonNode summary = JsonNode.Parse((await study.RunAsync(name,
-            ["run", "ledger/learned/etcd.yaml", "--json", "--out", name, .. StudyFolder.Sets(design.Overrides)])).Output)!;
+            ["run", $"ledger/{ScenarioFile}", "--json", "--out", name, .. StudyFolder.Sets(design.Overrides)])).Output)!;
         study.Note($"{name}: {string.Join(", ", MetricsOf(design).Select(m => $"{m.Name} {m.Projected(summary):G5} {m.Unit}"))}");
         return summary;
     }
@@ -116,8 +118,9 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
             await File.WriteAllLinesAsync(study[$"ledger/learned-etcd-{table.Key.Name}.csv"],
             [
                 "row,scenario,set,metric,measured,unit,use,source,note",
-                .. table.Select(r => $"{r.Name},learned/etcd.yaml,\"{string.Join("; ", r.Design.Overrides)}\",{r.Metric.Key}," +
-                    $"{r.Measured:0.####},{r.Metric.Unit},held-out,{source},median of {r.Spread}; projected before: {r.Projected:0.####}"),
+                .. table.Select(r => $"{r.Name}-seed-{StudyFolder.Seed},{ScenarioFile},\"{string.Join("; ", r.Design.Overrides)}\"," +
+                    $"{r.Metric.Key},{r.Measured:0.####},{r.Metric.Unit},held-out,{source}," +
+                    $"median of {r.Spread}; projected before: {r.Projected:0.####}"),
             ]);
         }
     }

@@ -11,6 +11,9 @@ internal sealed record EtcdTables(JsonNode Constant, JsonNode Varying, JsonNode 
 {
     private const int StepSeconds = 15;
 
+    /// <summary>Where the ledger has the scenario and its costs. Each seed has its own, so that ledgers can be joined.</summary>
+    public static string Folder => $"learned/seed-{StudyFolder.Seed}";
+
     /// <summary>Loads a new cluster for a step at each rate, and for six steps at their mean.</summary>
     public static async Task<EtcdTables> LearnAsync(StudyFolder study, EtcdDesign design, double[] rates)
     {
@@ -45,7 +48,7 @@ internal sealed record EtcdTables(JsonNode Constant, JsonNode Varying, JsonNode 
             "--from", first, "--to", last, "--export", $"metrics-{name}.json", "--json", "--out", table)).Output)!;
         prometheus.SaveData(study["prometheus"]);
         return new EtcdTables(await FitAsync("constant", start, from, "costs-constant.yaml"),
-            await FitAsync("varying", from, to, "ledger/learned/etcd-costs.yaml"),
+            await FitAsync("varying", from, to, $"ledger/{Folder}/etcd-costs.yaml"),
             await FitAsync("disturbed", from, end, "costs-disturbed.yaml"));
     }
 
