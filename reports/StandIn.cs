@@ -7,8 +7,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports;
 
-/// <summary>The notice of every report whose costs stand in for a running network only with a reservation: it runs other software, or the
-/// costs failed their check against its past. At least one of both is stated.</summary>
+/// <summary>The notice that a report carries if its costs were fitted to other software, failed their check against the network's past,
+/// or both.</summary>
 /// <param name="Software">Name of that software, as its cost table states it; null for this project's node.</param>
 /// <param name="FailedCheck">What was far off in that check; null if nothing was.</param>
 /// <param name="IsLive">Whether the figures were measured, and so owe nothing to those costs.</param>
@@ -63,6 +63,12 @@ public sealed record StandIn(string? Software, string? FailedCheck, bool IsLive 
     /// <param name="label">What comes before it; null for the label of a summary.</param>
     public static IEnumerable<string> Lines(StandIn? notice, string? label = null) =>
         notice is null ? [] : [(label ?? (notice.Software is null ? "  doubt       " : "  stand-in    ")) + notice.Text];
+
+    /// <summary>What a report is about. A failed check adds to the scope; only other software replaces it.</summary>
+    /// <param name="notice">The notice.</param>
+    /// <param name="ofOwnNode">The sentence for a report on this project's node.</param>
+    internal static string Scope(StandIn? notice, string ofOwnNode) =>
+        notice is null ? ofOwnNode : notice.Software is null ? $"{ofOwnNode} {notice.Text}" : notice.Text;
 
     /// <summary>The paragraph for the top of a page; empty without a notice.</summary>
     internal static string Paragraph(StandIn? notice) => notice is null ? "" : $"<p class=\"scale\">{Html.Prose(notice.Text)}</p>\n";

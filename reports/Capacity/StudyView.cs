@@ -39,7 +39,7 @@ internal sealed class StudyView
     /// <summary>The view of <see cref="CapacityStudy.Subject"/>.</summary>
     public ScenarioView? Subject => Scenarios.FirstOrDefault(s => ReferenceEquals(s.Capacity, Study.Subject));
 
-    /// <summary>The notice if a scenario has the costs of other software; otherwise null.</summary>
+    /// <summary>The notice about the costs of the scenarios; null if none needs one.</summary>
     public StandIn? StandIn => StandIn.Of(Study.Scenarios.Select(s => s.Experiment));
 
     public IReadOnlyList<ScenarioView> WithKnee => [.. Scenarios.Where(s => s.Capacity.Knee is not null)];

@@ -17,7 +17,7 @@ public sealed record SweepResult(SweepPlan Plan, string Build, IReadOnlyList<Swe
     /// <summary>Whether runs are missing, because the sweep was cancelled.</summary>
     public bool IsPartial => Runs.Count < Plan.Runs.Count || Unchanged.Count < Plan.Unchanged.Count;
 
-    /// <summary>The notice for runs with the costs of other software; null if there are none.</summary>
+    /// <summary>The notice about the costs of the runs; null if none needs one.</summary>
     internal StandIn? StandIn => StandIn.Joined(Runs.Concat(Unchanged).Select(r => StandIn.In(r.Summary)));
 
     /// <summary>Runs in which a threshold of the scenario failed.</summary>

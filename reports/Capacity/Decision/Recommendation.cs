@@ -120,8 +120,8 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
             : scenario.Drawn is { Count: > 0 } drawn ? (drawn.Reaching(need), drawn.Count) : null;
         string guesses = design?.RestsOn is [_, ..] most
             ? $" Confirm these first: {string.Join(", ", most.Take(3).Select(g => $"{g.Input.Path} ({g.Input.Nominal})"))}." : "";
-        return (StandIn.Of(scenario.Experiment)?.Text
-                ?? "It is a projection for this project’s own node; the original software was never measured.")
+        return StandIn.Scope(StandIn.Of(scenario.Experiment),
+                "It is a projection for this project’s own node; the original software was never measured.")
             + (outside is null ? "" : $" It is {LedgerWords.Outside(outside)}.")
             + (draws is var (reached, all) && (design is not null || scenario.Sustains(need))
                 ? $" It carries the load with the inputs as stated, "

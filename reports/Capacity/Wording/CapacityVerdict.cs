@@ -12,8 +12,8 @@ namespace Aurigraph.Reports.Capacity.Wording;
 internal sealed record CapacityVerdict(string Sentence, string Measurement, string Beneath)
 {
     /// <summary>The scope, which every capacity report states on its first page.</summary>
-    public static string Scope(StudyView view) => view.StandIn?.Text
-        ?? "Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.";
+    public static string Scope(StudyView view) => StandIn.Scope(view.StandIn,
+        "Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.");
 
     /// <summary>The verdict on a study.</summary>
     public static CapacityVerdict Of(StudyView view)

@@ -11,7 +11,7 @@ namespace Aurigraph.Reports.Comparison.Changes;
 public sealed record ChangeAttribution(string NameA, string NameB, IReadOnlyList<ulong> Seeds, IReadOnlyList<TriedRun> A,
     IReadOnlyList<TriedRun> B, IReadOnlyList<TriedChange> Changes)
 {
-    /// <summary>The notice if a scenario has the costs of other software; otherwise null.</summary>
+    /// <summary>The notice about the costs of the scenarios; null if none needs one.</summary>
     public StandIn? StandIn { get; init; }
 
     /// <summary>Each scenario with a safety violation: its name, the seed and the violation.</summary>

@@ -64,6 +64,15 @@ public sealed class StandInTests : IDisposable
     }
 
     [Fact]
+    public async Task A_failed_check_does_not_replace_the_scope_of_a_capacity_report()
+    {
+        (await _folder.RunAsync("capacity", "own.yaml", "--seeds", "1", "--out", "c", "--set", "costs.failedCheck=far off")).Exits(0);
+
+        Assert.Contains("the original software was never measured. The costs failed their check",
+            await File.ReadAllTextAsync(_folder["c/report.html"]), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_comparison_of_results_says_which_of_them_is_a_stand_in()
     {
         (await _folder.RunAsync("run", "own.yaml", "--out", "a")).Exits(0);
