@@ -10,6 +10,10 @@ internal static class CostAdvice
 {
     private const string Remedy = "Measure the machine again with `aurigraph-sim calibrate`.";
 
+    /// <summary>The releases whose node does the same work for each transaction, batch and message. A release that changes that work must
+    /// be alone in this list.</summary>
+    private static readonly string[] ReleasesWithTheseCosts = ["0.2.0", ProgramRelease.Version];
+
     /// <summary>Adds these warnings.</summary>
     public static void Give(ExperimentDefinition experiment, KeyValues root, WarningList warnings)
     {
@@ -22,7 +26,7 @@ internal static class CostAdvice
             + $"memory. {(experiment.Costs.Node.IsStated ? "They come from its base, which is another machine" : "Without them, "
             + "finality and CPU time are far too low")}. {Remedy}");
         string? version = table.GetOr(CostKeys.Version, null);
-        warnings.When(isOurs && version is not null && version != ProgramRelease.Version, "costs.other-release",
+        warnings.When(isOurs && version is not null && !ReleasesWithTheseCosts.Contains(version), "costs.other-release",
             $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");
         warnings.When(!experiment.Costs.Node.IsStated && (experiment.StartsCold || experiment.Workload.ClientHost is not null),
             "costs.without-node", $"`runtime.start` and `workload.client.host` have no effect with the cost table {name}. "
