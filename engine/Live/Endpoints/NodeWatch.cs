@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Tracing;
 using Aurigraph.Node.Events;
@@ -27,8 +28,7 @@ internal sealed class NodeWatch : INodeProbe, IAsyncDisposable
         (_node, _experiment, _contracts) = (node, options.Experiment, state.Contracts);
         if (_experiment.Live.Services.Jaeger is not { } jaeger)
             return;
-        _export = new SpanExport(
-            jaeger, new SpanSource(node, _experiment.Live.Cluster, options.Version), text => options.Log($"{node}: {text}"));
+        _export = new SpanExport(jaeger, new SpanSource(node, _experiment.Live.Cluster, options.Version), options.Logs.For(node));
         _tracer = new BatchTracer(node, _export.Add);
     }
 

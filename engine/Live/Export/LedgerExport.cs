@@ -5,6 +5,7 @@ using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Export;
 
@@ -27,7 +28,7 @@ internal sealed class LedgerExport
 
     /// <summary>Reads the password.</summary>
     /// <exception cref="ServiceException">Its file cannot be used.</exception>
-    public LedgerExport(PostgresSettings settings, Action<string> log)
+    public LedgerExport(PostgresSettings settings, ILogger log)
     {
         (_settings, _service) = (settings, Service.Of(settings));
         _password = _service.ReadPassword(settings.PasswordFile);

@@ -3,9 +3,11 @@ using System.Net.Sockets;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Membership;
 
@@ -25,7 +27,7 @@ internal sealed class ClusterMembership : IAsyncDisposable
     private readonly IReadOnlyList<NodeId> _nodes;
     private readonly AddressBook _addresses;
     private readonly NodeCredentials _credentials;
-    private readonly Action<string> _log;
+    private readonly ILogger _log;
     private readonly TaskCompletionSource _following = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _running;
@@ -39,7 +41,7 @@ internal sealed class ClusterMembership : IAsyncDisposable
     /// <param name="log">Receives log lines.</param>
     public ClusterMembership(
         ExperimentDefinition experiment, IReadOnlyList<NodeId> nodes, AddressBook addresses, NodeCredentials credentials,
-        Action<string> log)
+        ILogger log)
     {
         (_experiment, _nodes, _addresses, _credentials, _log) = (experiment, nodes, addresses, credentials, log);
         _running = RunAsync();
@@ -98,7 +100,7 @@ internal sealed class ClusterMembership : IAsyncDisposable
                 await system.Terminate().ConfigureAwait(false);
                 return;
             }
-            _log($"{_nodes[0]}: the cluster removed this member; it rejoins in {RejoinAfter.TotalSeconds:0} s. Its nodes keep running.");
+            _log.Warn($"the cluster removed this member; it rejoins in {RejoinAfter.TotalSeconds:0} s. Its nodes keep running.");
             View.SetOthers([], []);
             await Task.WhenAny(Task.Delay(RejoinAfter, _stop.Token)).ConfigureAwait(false);
         }

@@ -12,13 +12,18 @@ public abstract record NetworkEvent(string Text);
 /// <param name="Peer">The peer.</param>
 /// <param name="Class">The lane.</param>
 /// <param name="Text">The log line.</param>
-public sealed record PeerConnected(NodeId Peer, TrafficClass Class, string Text) : NetworkEvent(Text);
+public sealed record PeerConnected(NodeId Peer, TrafficClass Class, string Text) : NetworkEvent(Text)
+{
+    /// <summary>The end of the line, if the peer has an older protocol version or another release; otherwise empty.</summary>
+    public string Differences { get; init; } = "";
+}
 
 /// <summary>A lane to a peer went down. The node reconnects.</summary>
 /// <param name="Peer">The peer.</param>
 /// <param name="Class">The lane.</param>
-/// <param name="Text">The log line.</param>
-public sealed record PeerLost(NodeId Peer, TrafficClass Class, string Text) : NetworkEvent(Text);
+/// <param name="Reason">Why, as a clause.</param>
+public sealed record PeerLost(NodeId Peer, TrafficClass Class, string Reason)
+    : NetworkEvent($"the {Class} lane to {Peer} is down: {Reason}; reconnecting");
 
 /// <summary>No connection to a peer could be made. Reported once, until the reason changes or a connection is made. The node keeps
 /// trying.</summary>
@@ -26,7 +31,11 @@ public sealed record PeerLost(NodeId Peer, TrafficClass Class, string Text) : Ne
 /// <param name="Class">The lane.</param>
 /// <param name="Kind">Kind of refusal.</param>
 /// <param name="Text">The log line: the reason, and what to do.</param>
-public sealed record PeerRefused(NodeId Peer, TrafficClass Class, RefusalKind Kind, string Text) : NetworkEvent(Text);
+public sealed record PeerRefused(NodeId Peer, TrafficClass Class, RefusalKind Kind, string Text) : NetworkEvent(Text)
+{
+    /// <summary>Whether the peer has never listened yet, which is normal while nodes start one after another.</summary>
+    public bool IsStarting { get; init; }
+}
 
 /// <summary>An incoming connection was refused or closed. Reported for the first of a kind, the tenth, the hundredth and so on.</summary>
 /// <param name="Remote">Address it came from; null if it is no longer known.</param>

@@ -153,8 +153,12 @@ internal sealed class PeerLane
         int version = Math.Min(versions.Newest, answer.Version);
         NetworkAgreement? agreement = _class == TrafficClass.Control ? _options.Agreement : null;
         agreement?.LaneUp(_peer, version);
-        _network.Log(new PeerConnected(_peer, _class, $"the {_class} lane to {_peer} at {address} is up"
-            + $"{(version < Handshake.Version ? $" with protocol version {version}" : "")}{Handshake.ReleaseNote(answer.Release)}"));
+        string olderVersion = version < Handshake.Version ? $" with protocol version {version}" : "";
+        string differences = olderVersion + Handshake.ReleaseNote(answer.Release);
+        _network.Log(new PeerConnected(_peer, _class, $"the {_class} lane to {_peer} at {address} is up{differences}")
+        {
+            Differences = differences,
+        });
         Exception? why = null;
         try
         {
@@ -169,7 +173,7 @@ internal sealed class PeerLane
             ? "its packets get no answer"
             : why?.Message ?? "the other side closed it";
         if (!stop.IsCancellationRequested)
-            _network.Log(new PeerLost(_peer, _class, $"the {_class} lane to {_peer} at {address} is down: {reason}; reconnecting"));
+            _network.Log(new PeerLost(_peer, _class, reason));
     }
 
     /// <summary>Reports why there is no connection, unless the reason is the same as before.</summary>
@@ -178,7 +182,8 @@ internal sealed class PeerLane
         if (failure.Message == _lastReport)
             return;
         _lastReport = failure.Message;
-        _network.Log(new PeerRefused(_peer, _class, failure.Kind,
-            IsStarting(failure) ? $"the {_class} lane waits for {_peer} to start at {_network.AddressOf(_peer)}" : failure.Message));
+        bool isStarting = IsStarting(failure);
+        string text = isStarting ? $"waits for {_peer} to start at {_network.AddressOf(_peer)}" : failure.Message;
+        _network.Log(new PeerRefused(_peer, _class, failure.Kind, text) { IsStarting = isStarting });
     }
 }

@@ -1,15 +1,17 @@
 using Aurigraph.Live.Load;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Nodes;
 
 /// <summary>Passes submissions of load drivers to the node, and tells the driver when transactions are final or rejected. If the answers
 /// fill the buffer, the driver has fallen behind and its connection is closed, because no answer may be lost on an open
 /// connection.</summary>
-internal sealed class ClientSessions(Action<TransactionGroup> submit, int transactionSize, Action<string> log) : IClientArrivals
+internal sealed class ClientSessions(Action<TransactionGroup> submit, int transactionSize, ILogger log) : IClientArrivals
 {
     /// <inheritdoc/>
     public void Opened(ClientConnection connection)
@@ -30,7 +32,7 @@ internal sealed class ClientSessions(Action<TransactionGroup> submit, int transa
         }
         catch (FormatException problem)
         {
-            log($"the connection to the driver at {connection.Remote} is closed: {problem.Message}");
+            log.Warn($"the connection to the driver at {connection.Remote} is closed: {problem.Message}");
             connection.Dispose();
         }
     }

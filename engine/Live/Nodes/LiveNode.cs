@@ -3,6 +3,7 @@ using Akka.Actor;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Journal;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Network.Agreement;
@@ -25,6 +26,7 @@ using Aurigraph.Units;
 using Aurigraph.Worlds;
 using Aurigraph.Worlds.Journal;
 using Aurigraph.Worlds.Load;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Nodes;
 
@@ -40,15 +42,22 @@ internal sealed class LiveNode : IAsyncDisposable
     private readonly OpenParts _opened = new();
     private readonly DeferredNetwork _port = new();
     private readonly NodeFaults? _faults;
+    private readonly ILogger _log;
+    private readonly PeerLog _peerLog;
 
+    private NodeMeter? _meter; // Set once the node has started.
     private NodeEntry? _entry;
     private SocketNetwork? _network;
     private LoopPause? _pause;
     private volatile bool _hasCrashed;
     private int _isBroken;
 
-    private LiveNode(NodeId id, NodeHostOptions options, SharedParts shared) =>
+    private LiveNode(NodeId id, NodeHostOptions options, SharedParts shared)
+    {
         (Id, _options, _shared, _faults) = (id, options, shared, options.TakesFaults ? new NodeFaults() : null);
+        _log = options.Logs.For(id);
+        _peerLog = new PeerLog(_log);
+    }
 
     /// <summary>The node.</summary>
     public NodeId Id { get; }
@@ -106,38 +115,46 @@ internal sealed class LiveNode : IAsyncDisposable
     public void Break(Exception cause)
     {
         _port.Close(); // Stopping takes seconds. Heartbeats of a leader that cannot write would prevent an election meanwhile.
-        if (Interlocked.Exchange(ref _isBroken, 1) == 0 && !_hasCrashed)
-            _options.Broken(Id, cause is OutOfMemoryException ? OutOfHeap() : cause);
+        if (Interlocked.Exchange(ref _isBroken, 1) != 0 || _hasCrashed)
+            return;
+        Exception reason = cause is OutOfMemoryException ? OutOfHeap() : cause;
+        _log.Fail($"the node stopped: {reason.Message}");
+        _options.Broken(Id, reason);
     }
 
     /// <summary>Cuts the node off from its peers and its disk at once. Dispose of it next.</summary>
     public void Crash()
     {
         _hasCrashed = true;
+        _log.Warn("crashes, as the run orders");
         _port.Close();
         _faults?.Disk.Cut();
     }
 
     /// <summary>Closes endpoints and network, then the stores.</summary>
-    public ValueTask DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
+        NodeMeter? running = _hasCrashed || IsBroken ? null : Interlocked.Exchange(ref _meter, null);
+        if (running is not null)
+            _log.Inform("stops on request");
         _pause?.Set(isPaused: false);
         if (!_hasCrashed)
             _faults?.Disk.Set(DiskTroubles.None); // The stores complete their writes before they close.
-        return _opened.DisposeAsync();
+        await _opened.DisposeAsync().ConfigureAwait(false);
+        if (running is { State: var (applied, hash) })
+            _log.Inform($"has stopped at entry {applied}, state {hash:x16}");
     }
 
     private async Task StartAsync()
     {
         ExperimentDefinition experiment = _options.Experiment;
         NodeCredentials credentials = _opened.Add(NodeCredentials.Load(experiment.Live, Id));
-        var services = new NodeServices(experiment, Id, Log);
+        var services = new NodeServices(experiment, Id, _log);
         var addresses = new AddressBook(experiment);
         Container container = experiment.Deployment.ContainerOf(Id);
         NodeSettings settings = SettingsOf(experiment, container);
         var meter = new NodeMeter(experiment.Live.Slowdown);
         meter.Broken += Break;
-        meter.MembershipStatusReported += Log;
         _ = meter.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
 
         // The journal closes last: the stores write to it until they have closed.
@@ -145,6 +162,8 @@ internal sealed class LiveNode : IAsyncDisposable
         NodeStorage storage = OpenStorage(container, settings);
         LedgerState state = storage.State.Recover() ?? LedgerState.Empty;
         meter.StartFrom(state);
+        _log.Inform($"starts with release {ProgramRelease.Text} in {_options.DataFolder(Id)}, " + (state.Applied == LogIndex.Zero
+            ? "without a checkpoint" : $"from its checkpoint at entry {state.Applied}, state {state.Hash:x16}"));
         ArchiveFeed? feed = settings is { Executes: false, Follow: StreamContent.Full } ? storage.FeedArchive(state) : null;
         NodeWatch watch = _opened.Add(new NodeWatch(Id, _options, state));
         JournalProbe? journal = file is null ? null : OpenJournal(file, storage, state);
@@ -157,6 +176,7 @@ internal sealed class LiveNode : IAsyncDisposable
         INodeProbe probe = new ProbeChain(nonces is null ? meter : new ProbeChain(meter, nonces), new SubmitterProbe());
         if (feed is not null)
             probe = new ProbeChain(probe, feed);
+        probe = new ProbeChain(new NodeEventLog(_log, TimeProvider.System), probe);
         probe = new ProbeChain(watch, probe); // First, so that a status that is final has its trace.
         var gate = new AdmissionGate(
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
@@ -176,14 +196,14 @@ internal sealed class LiveNode : IAsyncDisposable
             Probe = gate,
             Signatures = _shared.Verifier,
         });
-        var arrivals = new NodeArrivals();
+        var arrivals = new NodeArrivals(_log);
         arrivals.Bind(entry.Receiver, meter);
-        var agreement = new NetworkAgreement(experiment, Id, _options.DataFolder(Id), entry.AdmitValidators, Log);
+        var agreement = new NetworkAgreement(experiment, Id, _options.DataFolder(Id), entry.AdmitValidators, _log);
         agreement.Found(storage.Log.DiskGeneration);
         _ = meter.Following.ContinueWith(_ => agreement.Found(storage.Log.DiskGeneration), TaskScheduler.Default);
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, arrivals,
-            settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, Log) : null);
+            settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, _log) : null);
 
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
         system.ActorOf(entry.Props, "node");
@@ -203,6 +223,8 @@ internal sealed class LiveNode : IAsyncDisposable
             Services = services,
         };
         await OpenEndpointsAsync(view, addresses, credentials, watch).ConfigureAwait(false);
+        _meter = meter;
+        _log.Inform($"is up; peers and drivers use port {addresses.Peers(Id).Port}, and HTTP uses {addresses.Http(Id).Port}");
 
         void Submit(TransactionGroup group)
         {
@@ -227,7 +249,7 @@ internal sealed class LiveNode : IAsyncDisposable
         stored = stored with { Disk = _faults?.Disk, State = stored.State with { SharedCache = _shared.Cache, WholeAccounts = whole } };
         NodeStorage storage = _opened.Add(StorageProvider.Open(_options.DataFolder(Id), stored, Break, TimeProvider.System));
         foreach (RecoveryNote note in storage.RecoveryNotes)
-            Log(note.ToString());
+            _log.Warn(note.ToString());
         return storage;
     }
 
@@ -252,7 +274,7 @@ internal sealed class LiveNode : IAsyncDisposable
             Token = credentials.Token,
             SubmissionTimeout = EndpointSettings.UsualSubmissionTimeout * _options.Experiment.Live.Slowdown,
             OtlpEndpoint = _options.OtlpEndpoint,
-            Failed = problem => Log($"an endpoint failed: {problem}"),
+            Failed = problem => _log.Fail($"an endpoint failed: {problem}"),
         })).ConfigureAwait(false));
 
     private MemoryLimitException OutOfHeap() => new($"its process has filled the {ProcessBudget.Text(_shared.Budget.Heap)} that a limit of "
@@ -260,12 +282,10 @@ internal sealed class LiveNode : IAsyncDisposable
 
     private void OnNetworkEvent(NetworkEvent what)
     {
-        Log(what.Text);
+        _peerLog.On(what);
         if (what is PeerConnected { Class: TrafficClass.Control, Peer: var peer })
             _entry?.Connected(peer);
     }
-
-    private void Log(string text) => _options.Log($"{Id}: {text}");
 
     /// <summary>Returns the accounts for a state store on disk; null if the scenario keeps accounts in memory, or the node keeps
     /// none.</summary>

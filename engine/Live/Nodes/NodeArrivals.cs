@@ -1,13 +1,15 @@
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Nodes;
 
 /// <summary>Passes messages from the network to a node. The number of messages that wait for an actor is limited by what peers may have in
 /// flight: windows of bodies and of the committed stream, and unanswered appends.</summary>
-internal sealed class NodeArrivals : IArrivals
+internal sealed class NodeArrivals(ILogger log) : IArrivals
 {
     private INetworkReceiver? _receiver;
     private NodeMeter? _meter;
@@ -30,10 +32,10 @@ internal sealed class NodeArrivals : IArrivals
         switch (arrival.Message)
         {
             case LeaderAnnouncement announcement:
-                _meter!.LeaderHeard(announcement.Term, arrival.From);
+                OnLeader(announcement.Term, arrival.From);
                 break;
             case StreamRefused { Leader.IsNone: false } refused:
-                _meter!.LeaderHeard(refused.Term, refused.Leader);
+                OnLeader(refused.Term, refused.Leader);
                 break;
             case StreamBatch batch:
                 _meter!.OnStreamReceived(batch.Applied);
@@ -41,6 +43,12 @@ internal sealed class NodeArrivals : IArrivals
             default:
                 break;
         }
+    }
+
+    private void OnLeader(Term term, NodeId leader)
+    {
+        if (_meter!.LeaderHeard(term, leader))
+            log.Inform($"hears that {leader} leads in term {term}");
     }
 
     /// <inheritdoc/>

@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Compute;
 using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Membership;
 using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
@@ -31,7 +32,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
     private volatile bool _isClosed;
 
     /// <summary>Whether an exception of <see cref="StartAsync"/> means that the settings, the data or the machine do not let the node
-    /// start. Its message then says what to do.</summary>
+    /// start. Its message then says what to do, and is in the log.</summary>
     public static bool IsRefusal(Exception problem) => problem is StorageException or ListenException or CertificateException
         or ClusterSecretException or EndpointsUnavailableException or MemoryLimitException or ServiceException;
 
@@ -55,6 +56,11 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
             _shared ??= Share();
             _running[node] = await LiveNode.StartAsync(node, options, _shared).ConfigureAwait(false);
             _shared.Membership.SetRunning(node, isRunning: true);
+        }
+        catch (Exception refused) when (IsRefusal(refused))
+        {
+            options.Logs.For(node).Fail($"does not start: {refused.Message}");
+            throw;
         }
         finally
         {
@@ -105,7 +111,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
             _opened.Add(new StoreCache(budget.Cache)),
             _opened.Add(new ThreadedCompute(threads, BreakAll)),
             Verifier(nodes),
-            _opened.Add(new ClusterMembership(experiment, nodes, addresses, credentials, options.Log)),
+            _opened.Add(new ClusterMembership(experiment, nodes, addresses, credentials, options.Logs.For(nodes))),
             options.JournalFolder is null ? null : _opened.Add(new UsageSampler()));
     }
 
@@ -113,7 +119,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
     private async Task WarnOfJaegerAsync(NodeAddress jaeger, NodeId[] nodes, CancellationToken stop)
     {
         if (await ServiceChecks.JaegerAsync(jaeger, stop).ConfigureAwait(false) is { } problem)
-            options.Log($"{string.Join(", ", nodes)}: {problem}");
+            options.Logs.For(nodes).Warn(problem);
     }
 
     private ProcessBudget Budget(NodeId[] nodes, Container[] containers)
@@ -127,7 +133,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
         if (options.OwnsProcess)
             ProcessMemory.LimitHeap(budget.Heap);
         if (BudgetCuts.Of(options.Experiment, nodes, budget) is { } cuts)
-            options.Log($"{string.Join(", ", nodes)}: {cuts}");
+            options.Logs.For(nodes).Warn(cuts);
         return budget;
     }
 

@@ -1,5 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Aurigraph.Live.Nodes;
 
@@ -42,6 +44,6 @@ public sealed record NodeHostOptions
     /// <summary>Called, from any thread, when a node cannot continue. The node is silent from then on, and should be stopped.</summary>
     public Action<NodeId, Exception> Broken { get; init; } = (_, _) => { };
 
-    /// <summary>Receives log lines.</summary>
-    public Action<string> Log { get; init; } = _ => { };
+    /// <summary>The log of the nodes. The caller disposes of it after the nodes.</summary>
+    public ILoggerFactory Logs { get; init; } = NullLoggerFactory.Instance;
 }

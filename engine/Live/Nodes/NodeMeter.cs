@@ -4,7 +4,6 @@ using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
-using Aurigraph.Ordering.Members;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Nodes;
@@ -46,9 +45,6 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
 
     /// <summary>Raised when an invariant is violated.</summary>
     public event Action<Exception>? Broken;
-
-    /// <summary>Raised when the membership status of a validator changes, with a description.</summary>
-    public event Action<string>? MembershipStatusReported;
 
     /// <summary>Last applied index, and the state hash there.</summary>
     public (LogIndex Index, ulong Hash) State
@@ -107,7 +103,8 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
                 OnLeader(view.Term, view.Leader);
                 break;
             case MembershipStatusChanged { Status: var status }:
-                OnMembershipStatus(status);
+                lock (_gate)
+                    _obstacle = status.Obstacle;
                 break;
             case NodeFailed failed:
                 Broken?.Invoke(failed.Cause);
@@ -118,14 +115,18 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
     }
 
     /// <summary>A business or slim node learned of a leader.</summary>
-    public void LeaderHeard(Term term, NodeId leader)
+    /// <returns>Whether that is news.</returns>
+    public bool LeaderHeard(Term term, NodeId leader)
     {
+        bool isNews;
         lock (_gate)
         {
-            if ((term > _term && term.IsWithinReachOf(_term)) || (term == _term && _leader.IsNone))
+            isNews = (term > _term && term.IsWithinReachOf(_term)) || (term == _term && _leader.IsNone);
+            if (isNews)
                 (_term, _leader, _elections) = (term, leader, _elections + 1);
         }
         _following.TrySetResult();
+        return isNews;
     }
 
     /// <summary>A validator sends the committed stream to this business or slim node.</summary>
@@ -210,15 +211,6 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
         }
         if (!leader.IsNone)
             _following.TrySetResult();
-    }
-
-    private void OnMembershipStatus(MembershipStatus status)
-    {
-        string? before;
-        lock (_gate)
-            (before, _obstacle) = (_obstacle, status.Obstacle);
-        if (before != status.Obstacle)
-            MembershipStatusReported?.Invoke(status.Obstacle ?? "it is a voter");
     }
 
     private void OnRestored(LedgerState state)

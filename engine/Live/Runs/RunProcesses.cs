@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Budgets;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Runs;
 
@@ -41,7 +43,7 @@ internal sealed class RunProcesses
         JournalsMessages = options.JournalsMessages,
         TakesFaults = true,
         Version = options.Identity.Version,
-        Log = options.Log,
+        Logs = NodeLogs.To(options.Log, LogLevel.Warning),
     });
 
     private ChildProcess Child(

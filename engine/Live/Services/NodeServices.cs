@@ -1,9 +1,11 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Statuses;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Services;
 
@@ -17,7 +19,7 @@ internal sealed class NodeServices : IAsyncDisposable
 
     /// <summary>Reads the passwords that this node needs, and connects to nothing yet.</summary>
     /// <exception cref="ServiceException">A password file cannot be used.</exception>
-    public NodeServices(ExperimentDefinition experiment, NodeId node, Action<string> log)
+    public NodeServices(ExperimentDefinition experiment, NodeId node, ILogger log)
     {
         _rules = LedgerRules.Of(experiment);
         if (experiment.Live.Services.Postgres is { } postgres && postgres.ExporterIn(experiment.Deployment) == node)
@@ -26,7 +28,7 @@ internal sealed class NodeServices : IAsyncDisposable
             return;
         // Without notices, the node would never hear which ledger it belongs to.
         if (experiment.Live.ProtocolVersion < ProtocolVersions.WithNotices)
-            log(Service.Of(redis).Says(
+            log.Warn(Service.Of(redis).Says(
                 $"is not used below protocol version {ProtocolVersions.WithNotices}; remove `live.protocolVersion`"));
         else
             Statuses = new SharedStatuses(redis, experiment.Live.Cluster, node, log);

@@ -1,7 +1,10 @@
+using Aurigraph.Live.Logging;
+using Microsoft.Extensions.Logging;
+
 namespace Aurigraph.Live.Services;
 
 /// <summary>Counts the failures of a service, and logs each outage once and its end once. Thread-safe.</summary>
-internal sealed class ServiceHealth(Service service, Action<string> log)
+internal sealed class ServiceHealth(Service service, ILogger log)
 {
     private readonly Lock _lock = new();
     private bool? _isUp;
@@ -14,7 +17,7 @@ internal sealed class ServiceHealth(Service service, Action<string> log)
         lock (_lock)
         {
             if (_isUp == false)
-                log(service.Says("is in use again"));
+                log.Inform(service.Says("is in use again"));
             (_isUp, _lastObstacle) = (true, null);
         }
     }
@@ -28,7 +31,7 @@ internal sealed class ServiceHealth(Service service, Action<string> log)
         {
             _errors++;
             if (_isUp != false || (isObstacle && problem != _lastObstacle))
-                log(problem);
+                log.Warn(problem);
             (_isUp, _lastObstacle) = (false, isObstacle ? problem : _lastObstacle);
         }
     }

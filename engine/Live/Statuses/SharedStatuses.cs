@@ -4,6 +4,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Services;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Statuses;
 
@@ -39,7 +40,7 @@ internal sealed class SharedStatuses
 
     /// <summary>Reads the password.</summary>
     /// <exception cref="ServiceException">Its file cannot be used.</exception>
-    public SharedStatuses(RedisSettings settings, string cluster, NodeId node, Action<string> log)
+    public SharedStatuses(RedisSettings settings, string cluster, NodeId node, ILogger log)
     {
         (_settings, _cluster, _node) = (settings, cluster, node);
         _password = Service.Of(settings).ReadPassword(settings.PasswordFile);

@@ -1,6 +1,8 @@
 using System.Net.Http;
 using System.Net.Http.Headers;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Logging;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Tracing;
 
@@ -21,7 +23,7 @@ internal sealed class SpanExport : IAsyncDisposable
     private readonly CancellationTokenSource _abandon = new();
     private readonly Uri _address;
     private readonly SpanSource _source;
-    private readonly Action<string> _log;
+    private readonly ILogger _log;
     private readonly Task _sending;
     private List<BatchSpan> _queue = [];
     private long _dropped;
@@ -32,7 +34,7 @@ internal sealed class SpanExport : IAsyncDisposable
     /// <param name="collector">The OTLP/HTTP port.</param>
     /// <param name="source">The node.</param>
     /// <param name="log">Gets a line when the export begins to fail, when it works again, and when the queue first overflows.</param>
-    public SpanExport(NodeAddress collector, SpanSource source, Action<string> log)
+    public SpanExport(NodeAddress collector, SpanSource source, ILogger log)
     {
         (_address, _source, _log) = (new UriBuilder(Uri.UriSchemeHttp, collector.Host, collector.Port, "/v1/traces").Uri, source, log);
         _sending = RunAsync();
@@ -82,16 +84,16 @@ internal sealed class SpanExport : IAsyncDisposable
             Interlocked.Add(ref _dropped, spans.Count);
         if (failure is not null && !_isFailing)
         {
-            _log($"spans are dropped, because Jaeger at {_address} does not take them: {failure}; start it, or correct `live.jaeger`.");
+            _log.Warn($"spans are dropped, because Jaeger at {_address} does not take them: {failure}; start it, or correct `live.jaeger`.");
         }
         else if (failure is null && _isFailing)
         {
-            _log($"Jaeger takes spans again; {Dropped} were dropped so far.");
+            _log.Inform($"Jaeger takes spans again; {Dropped} were dropped so far.");
         }
         else if (failure is null && spans.Count == QueueMax && !_hasOverflowed)
         {
             _hasOverflowed = true;
-            _log($"spans beyond {QueueMax} a second are dropped, so some traces are incomplete.");
+            _log.Warn($"spans beyond {QueueMax} a second are dropped, so some traces are incomplete.");
         }
         _isFailing = failure is not null;
     }

@@ -1,8 +1,10 @@
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Runs;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Runs.Live;
 
@@ -33,8 +35,8 @@ public sealed record NodeProcess
     /// <summary>Whether the process runs nothing else, so that the nodes may limit its memory.</summary>
     public bool OwnsProcess { get; init; }
 
-    /// <summary>Receives log lines.</summary>
-    public required Action<string> Log { get; init; }
+    /// <summary>The log. It also says why a node does not start, or stops by itself.</summary>
+    public required ILoggerFactory Logs { get; init; }
 
     /// <summary>Runs all nodes. If one of them cannot continue, all stop. See <see cref="NodeHost.StartAsync"/> for the errors.</summary>
     /// <param name="up">Called when all nodes are up.</param>
@@ -44,7 +46,10 @@ public sealed record NodeProcess
     {
         ArgumentNullException.ThrowIfNull(up);
         if (Scenario.Experiment.Live.EmulateNetwork && Parent is null)
-            Log($"The scenario's network is emulated, but only the nodes of this process share its bandwidths. {NetworkNotes.Limits}");
+        {
+            Logs.For(Nodes).Warn(
+                $"The scenario's network is emulated, but only the nodes of this process share its bandwidths. {NetworkNotes.Limits}");
+        }
         var broken = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var host = new NodeHost(Options() with { Broken = (_, cause) => broken.TrySetResult(cause) });
         foreach (NodeId node in Nodes)
@@ -79,7 +84,7 @@ public sealed record NodeProcess
         OwnsProcess = OwnsProcess,
         Version = ThisMachine.Version,
         OtlpEndpoint = OtlpEndpoint,
-        Log = Log,
+        Logs = Logs,
     };
 
     private string FolderOf(string folder, NodeId id) => Nodes.Count == 1 ? folder : Path.Combine(folder, id.ToString());
@@ -106,7 +111,7 @@ public sealed record NodeProcess
                 while (input.ReadLine() is { } line)
                 {
                     if (!take(line))
-                        Log($"standard input: '{line}' was not understood; an order of the live run was expected");
+                        Logs.For(Nodes).Warn($"standard input: '{line}' was not understood; an order of the live run was expected");
                 }
             },
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default));

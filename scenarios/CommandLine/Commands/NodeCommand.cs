@@ -9,6 +9,7 @@ using Aurigraph.Runs;
 using Aurigraph.Runs.Live;
 using Aurigraph.Storage;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -72,6 +73,8 @@ internal static class NodeCommand
         };
         var slowdown = new SlowdownOption(takesAuto: false);
         slowdown.AddTo(command);
+        var log = new NodeLogOptions();
+        log.AddTo(command);
         command.SetAction(parsed =>
         {
             if (ScenarioLoading.Load(parsed.GetValue(config)!, [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)])
@@ -87,6 +90,7 @@ internal static class NodeCommand
                     ? NodeVerdicts.Print(scenario.Experiment, named, parsed.GetValue(data)!, parsed.GetValue(json))
                     : Terminal.Refuse("aurigraph-sim: --verify does not read --run-folder; name the data folder with --data.");
             }
+            using ILoggerFactory logs = log.Open(parsed, parsed.GetValue(json));
             var nodes = new NodeProcess
             {
                 Scenario = scenario,
@@ -97,7 +101,7 @@ internal static class NodeCommand
                 OtlpEndpoint = parsed.GetValue(otlp) is { } url ? new Uri(url) : null,
                 Parent = parsed.GetValue(parent) || run is not null ? Console.OpenStandardInput() : null,
                 OwnsProcess = ThisProcess.IsProgram,
-                Log = text => Terminal.Warn(text),
+                Logs = logs,
             };
             return run is null ? Run(nodes, parsed.GetValue(json) ? """{ "up": true }""" : "up") : RunAsOrdered(nodes, run);
         });
@@ -131,11 +135,9 @@ internal static class NodeCommand
         try
         {
             Exception? cause = nodes.RunAsync(() => Console.Out.WriteLine(upLine), interrupt.Token).GetAwaiter().GetResult();
-            if (cause is null)
-                return ExitCode.Done;
-            Terminal.Warn($"aurigraph-sim: the node stopped: {cause.Message}");
             return cause switch
             {
+                null => ExitCode.Done,
                 StoreFailedException => ExitCode.Internal,
                 StorageException => ExitCode.Usage,
                 _ => ExitCode.Violation,
@@ -143,7 +145,7 @@ internal static class NodeCommand
         }
         catch (Exception problem) when (NodeHost.IsRefusal(problem))
         {
-            return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
+            return ExitCode.Usage; // The log has the cause and the remedy.
         }
     }
 }

@@ -11,6 +11,7 @@ using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Aurigraph.Benchmarks.Replication;
 
@@ -61,7 +62,7 @@ internal sealed class RaftMember : IMember
             Probe = probe,
         });
         origin.Bind(entry.Receiver);
-        var arrivals = new NodeArrivals();
+        var arrivals = new NodeArrivals(NullLogger.Instance);
         var meter = new NodeMeter();
         var network = new SocketNetwork(
             OwnSettings.Network(self, validators, ports) with { Loop = NodeActorSystem.LoopOf(system) }, arrivals, null,

@@ -69,7 +69,7 @@ public sealed class NodeCommandTests : IDisposable
 
         string error = (await NodeAsync()).Exits(ExitCode.Usage).Error;
 
-        Assert.Matches("^aurigraph-sim: data(/identity)?: ", error);
+        Assert.Matches("^\\S+Z error +validator-1: does not start: data(/identity)?: ", error);
         Assert.Contains(expected, error, StringComparison.Ordinal);
         Assert.Equal(identity, await File.ReadAllTextAsync(_folder["data/identity"]));
         Assert.Equal(entries, _folder.Entries);

@@ -8,6 +8,7 @@ using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Rehearsal;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 
@@ -78,7 +79,7 @@ public sealed class ContractNetworkTests
         await survey.AskAsync(nodes.Addresses, CancellationToken.None);
         using ClientConnection driver = await ClientConnection.ConnectAsync(LiveNode.EndPointOf(nodes.Addresses.Peers(First)), First,
             new ClientOptions { Cluster = nodes.Experiment.Live.Cluster, ScenarioDigest = nodes.Digest, HandshakeTimeout = Patience },
-            new ClientSessions(_ => { }, size, _ => { }), CancellationToken.None);
+            new ClientSessions(_ => { }, size, NullLogger.Instance), CancellationToken.None);
         driver.Send(ClientFrames.Submit, (byte[])[.. ClientFrames.WriteSubmit(1, [0, 0]), .. transactions]);
         await driver.Completion.WaitAsync(Patience);
 

@@ -5,10 +5,12 @@ using System.Net.Http;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 
@@ -77,7 +79,7 @@ internal sealed class RunningNodes : IAsyncDisposable
             DataFolder = FolderOf,
             Version = "0",
             Broken = (_, cause) => _failures.Enqueue($"{node} stopped: {cause}"),
-            Log = _log.Enqueue,
+            Logs = NodeLogs.To(_log.Enqueue, LogLevel.Information),
         });
         _nodes.Add((node, host));
         return host.StartAsync(node);

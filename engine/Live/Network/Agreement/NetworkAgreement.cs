@@ -1,9 +1,11 @@
 using System.Threading.Channels;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Logging;
 using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Network.Agreement;
 
@@ -23,7 +25,7 @@ internal sealed class NetworkAgreement
     private readonly int _newest;
     private readonly int _validators;
     private readonly Action<int> _admit;
-    private readonly Action<string> _log;
+    private readonly ILogger _log;
     private StoredVersions _stored;
     private int _admitted;
     private long _ownLedger;
@@ -36,7 +38,7 @@ internal sealed class NetworkAgreement
     /// <param name="admit">Learns how many validators all nodes know, whenever that changes.</param>
     /// <param name="log">Receives log lines.</param>
     /// <exception cref="DataFolderException">The node has promised a version that it would not speak now.</exception>
-    public NetworkAgreement(ExperimentDefinition experiment, NodeId self, string folder, Action<int> admit, Action<string> log)
+    public NetworkAgreement(ExperimentDefinition experiment, NodeId self, string folder, Action<int> admit, ILogger log)
     {
         (_self, _folder, _admit, _log) = (self, folder, admit, log);
         _newest = experiment.Live.ProtocolVersion ?? ProtocolVersions.Newest;
@@ -145,12 +147,12 @@ internal sealed class NetworkAgreement
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             if (failure.Message != _lastFailure)
-                _log($"cannot record protocol version {next.Promised} in {_folder}, and keeps trying: {failure.Message}");
+                _log.Warn($"cannot record protocol version {next.Promised} in {_folder}, and keeps trying: {failure.Message}");
             _lastFailure = failure.Message;
             return false;
         }
         if (next.State > _stored.State)
-            _log($"all nodes speak protocol version {next.State}; the network uses it from now on, and cannot go back");
+            _log.Inform($"all nodes speak protocol version {next.State}; the network uses it from now on, and cannot go back");
         lock (_gate)
         {
             _stored = next;

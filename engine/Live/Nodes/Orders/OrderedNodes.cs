@@ -97,9 +97,5 @@ public sealed class OrderedNodes : IAsyncDisposable
         _answer($"{node} {RunLines.Down}");
     }
 
-    private void Fail(NodeId node, string word, Exception cause)
-    {
-        _options.Log($"{node}: {cause.Message}");
-        _answer($"{node} {word} {cause.Message.ReplaceLineEndings(" ")}");
-    }
+    private void Fail(NodeId node, string word, Exception cause) => _answer($"{node} {word} {cause.Message.ReplaceLineEndings(" ")}");
 }

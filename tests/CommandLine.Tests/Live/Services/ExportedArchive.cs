@@ -3,6 +3,7 @@ using Akka.Actor;
 using Aurigraph.Consensus.Log;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Services;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
@@ -12,6 +13,7 @@ using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.CommandLine.Tests.Live.Services;
 
@@ -77,7 +79,7 @@ internal sealed class ExportedArchive : IAsyncDisposable
     public async Task ExportAsync(PostgresSettings database, AccountSettings? accounts = null)
     {
         await StopAsync();
-        LedgerExport export = _export = new LedgerExport(database, _log.Enqueue);
+        LedgerExport export = _export = new LedgerExport(database, NodeLogs.To(_log.Enqueue, LogLevel.Information).CreateLogger("slim-1"));
         _work = new BackgroundWork(stop => export.RunAsync(_feed, new LedgerRules("net", accounts ?? Accounts, Transfer.MinSize), stop));
     }
 

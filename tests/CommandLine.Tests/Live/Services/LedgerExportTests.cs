@@ -121,7 +121,8 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
 
         await IsWholeAsync(25);
         Assert.Equal(2, archive.Log.Count);
-        Assert.StartsWith($"live.postgres: PostgreSQL at {server.At} does not answer", archive.Log.First(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"slim-1: live.postgres: PostgreSQL at {server.At} does not answer", archive.Log.First(), StringComparison.Ordinal);
     }
 
     [PostgresFact]

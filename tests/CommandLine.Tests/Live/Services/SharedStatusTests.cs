@@ -5,6 +5,7 @@ using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging.Abstractions;
 using StackExchange.Redis;
 using static Aurigraph.CommandLine.Tests.Live.Services.ServedNetwork;
 
@@ -124,7 +125,7 @@ public sealed class SharedStatusTests
         using var redis = new TestRedis();
         await redis.StartAsync();
         ConcurrentQueue<IStatusSource> remembered = new();
-        var statuses = new SharedStatuses(redis.Settings, "net", First, _ => { });
+        var statuses = new SharedStatuses(redis.Settings, "net", First, NullLogger.Instance);
         await using var work = new BackgroundWork(stop => statuses.RunAsync(() => [.. remembered], Task.FromResult(1L), stop));
         await Eventually.HoldsAsync(() => statuses.Read().IsUp, () => "Redis is in use");
         redis.Pause();

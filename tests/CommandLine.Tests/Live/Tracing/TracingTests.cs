@@ -8,6 +8,7 @@ using Aurigraph.Node.Events;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Runs.Live;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Aurigraph.CommandLine.Tests.Live.Tracing;
 
@@ -78,7 +79,8 @@ public sealed class TracingTests
         using TcpListener collector = new(IPAddress.Loopback, 0);
         collector.Start();
         SpanExport export = new(
-            new NodeAddress("127.0.0.1", ((IPEndPoint)collector.LocalEndpoint).Port), new SpanSource(Origin, "lab", "0"), _ => { });
+            new NodeAddress("127.0.0.1", ((IPEndPoint)collector.LocalEndpoint).Port), new SpanSource(Origin, "lab", "0"),
+            NullLogger.Instance);
         BatchSpan span = new("apply", Batch(1), default, default);
         export.Add(span);
         using TcpClient hanging = await collector.AcceptTcpClientAsync().WaitAsync(TimeSpan.FromMinutes(1));
