@@ -193,7 +193,8 @@ public sealed class MemberConfiguration
     {
         string outgoing = IsJoint ? $" and {string.Join(' ', VotersOutgoing)}{(AutoLeave ? ", left automatically" : "")}" : "";
         string next = _learnersNext.Length > 0 ? $"; next {string.Join(' ', _learnersNext)}" : "";
-        return $"voters {string.Join(' ', Voters)}{outgoing}; learners {string.Join(' ', _learners)}{next}; {Rule}";
+        string learners = _learners.Length > 0 ? $"; learners {string.Join(' ', _learners)}" : "";
+        return $"voters {string.Join(' ', Voters)}{outgoing}{learners}{next}; {Rule}";
     }
 
     private static void RequireEachOnce(NodeId[] nodes, string parameter)
