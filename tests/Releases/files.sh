@@ -1,10 +1,12 @@
 #!/bin/bash
 # Lets a release write the files that users keep, and copies them to a folder. See README.md.
-# Usage: files.sh PROGRAM FOLDER
+# Usage: files.sh PROGRAM FOLDER [COSTS]
+# COSTS is a cost table that came with the release. Without it, the release calibrates this machine.
 set -euo pipefail
 program=$(realpath "$1")
 mkdir -p "$2/result"
 target=$(realpath "$2")
+costs=${3:+$(realpath "$3")}
 
 # A history records the folder of each result, so its name must say nothing about this machine.
 work=/tmp/aurigraph-release
@@ -17,7 +19,7 @@ has() { [[ $("$program" --help) =~ $'\n'\ +$1\  ]]; }
 
 "$program" record small.yaml
 "$program" run small.yaml
-"$program" calibrate --out costs.yaml
+if [ -n "$costs" ]; then cp "$costs" costs.yaml; else "$program" calibrate --out costs.yaml; fi
 "$program" run small.yaml --set costs=costs.yaml --out calibrated
 cp small.golden.json costs.yaml "$target"
 cp results/small/{summary.json,scenario.yaml} "$target/result"

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Lets a release write the data folders of cluster.yaml, and keeps them with what its nodes reported. See README.md."""
 import argparse
+import base64
 import json
 import socket
 import subprocess
@@ -19,6 +20,7 @@ LAGGING, ORIGIN = "validator-3", "business-1"
 PORTS_PER_NODE = 3
 CHECKPOINT_SECONDS = 0.8
 DEADLINE_SECONDS = 60
+CONTRACT_VERSION = 4
 
 
 class Cluster:
@@ -29,6 +31,7 @@ class Cluster:
         self.overrides = [f"live.basePort={base_port}", *overrides]
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.transfers: list[dict[str, int]] = []
+        self.contracts: list[str] = []
         self.reported: dict[str, dict[str, Any]] = {}
         self.http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -60,9 +63,19 @@ class Cluster:
 
     def post(self, transfer: dict[str, int]) -> None:
         """Posts over HTTP, where a transaction is padded with zeros. Each transfer becomes an entry of its own."""
-        path = "/api/v11/transactions/" + self.ask(ORIGIN, "/api/v11/transactions", transfer)["id"]
-        self.wait(f"{transfer} is final", lambda: self.ask(ORIGIN, path)["status"] == "FINALIZED")
+        self.finalize(transfer)
         self.transfers.append(transfer)
+
+    def deploy(self, code: str) -> None:
+        """The payer is an account that makes no transfer."""
+        self.wait("the network takes contracts", lambda: self.ask(ORIGIN, "/api/v11/info")["protocol"]["stateVersion"] >= CONTRACT_VERSION)
+        data = base64.b64encode(code.encode()).decode()
+        self.finalize({"transactionType": "SMART_CONTRACT", "fromAddress": 99, "nonce": len(self.contracts) + 1, "data": data})
+        self.contracts.append(code)
+
+    def finalize(self, transaction: dict[str, Any]) -> None:
+        path = "/api/v11/transactions/" + self.ask(ORIGIN, "/api/v11/transactions", transaction)["id"]
+        self.wait(f"{transaction} is final", lambda: self.ask(ORIGIN, path)["status"] == "FINALIZED")
 
     def post_around_checkpoint(self) -> None:
         """The first entry after a pause causes a checkpoint. The next ones are only in the log."""
@@ -73,7 +86,7 @@ class Cluster:
         reply = self.ask(node, "/api/v11/state/hash")
         return {name: reply.get(name) for name in ("lastApplied", "stateHash", "balancesHash")}
 
-    def ask(self, node: str, path: str, body: dict[str, int] | None = None) -> Any:
+    def ask(self, node: str, path: str, body: dict[str, Any] | None = None) -> Any:
         port = self.base_port + NODES.index(node) * PORTS_PER_NODE + 2
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", data, {"Content-Type": "application/json"})
@@ -92,10 +105,12 @@ class Cluster:
         sys.exit(f"This did not happen within {DEADLINE_SECONDS} s: {what}{problem}")
 
 
-def run(cluster: Cluster, program: Path, repeats: bool) -> None:
+def run(cluster: Cluster, program: Path, repeats: bool, deploys: bool) -> None:
     """Leaves nodes with checkpoints at different indexes, entries after them, and a validator that lags."""
     cluster.start(program, NODES)
     cluster.post_new(8)
+    if deploys:
+        cluster.deploy("in every checkpoint")
     cluster.post_around_checkpoint()
     cluster.stop([LAGGING])
     cluster.post_new(8)
@@ -105,6 +120,8 @@ def run(cluster: Cluster, program: Path, repeats: bool) -> None:
         cluster.start(program, [ORIGIN])
         cluster.post(cluster.transfers[-1])
     cluster.post_around_checkpoint()
+    if deploys:
+        cluster.deploy("after the last checkpoint")
     cluster.stop(list(cluster.processes))
 
 
@@ -123,7 +140,8 @@ def pack(cluster: Cluster, overrides: list[str], target: Path) -> None:
                 if private.encode() in content:
                     sys.exit(f"{name} contains '{private}'. Run this script as README.md shows.")
             archive.writestr(zipfile.ZipInfo(name), content, zipfile.ZIP_DEFLATED)
-    kept = {"overrides": overrides, "nodes": cluster.reported, "transfers": cluster.transfers, "lengths": lengths}
+    kept = {"overrides": overrides, "nodes": cluster.reported, "transfers": cluster.transfers, "contracts": cluster.contracts,
+            "lengths": lengths}
     target.with_suffix(".json").write_text(json.dumps(kept, indent=1) + "\n")
 
 
@@ -133,14 +151,15 @@ def main() -> None:
     parser.add_argument("target", type=Path, help="writes TARGET.zip and TARGET.json")
     parser.add_argument("--after", type=Path, help="an earlier aurigraph-sim that runs on the folders first")
     parser.add_argument("--set", action="append", default=[], help="overrides a key of the scenario")
+    parser.add_argument("--contracts", action="store_true", help="also deploys two contracts")
     parser.add_argument("--base-port", type=int, default=7700)
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         cluster = Cluster(Path(folder), arguments.base_port, arguments.set)
         try:
             if arguments.after:
-                run(cluster, arguments.after.resolve(), repeats=False)
-            run(cluster, arguments.program.resolve(), repeats=True)
+                run(cluster, arguments.after.resolve(), repeats=False, deploys=False)
+            run(cluster, arguments.program.resolve(), repeats=True, deploys=arguments.contracts)
         finally:
             cluster.terminate(list(cluster.processes))
         arguments.target.parent.mkdir(exist_ok=True)
