@@ -15,5 +15,5 @@ public static class ProtocolVersions
     public static int Oldest => 3;
 
     /// <summary>The newest version that this release speaks.</summary>
-    public static int Newest => 4;
+    public static int Newest => 5;
 }
