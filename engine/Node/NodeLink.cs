@@ -80,11 +80,36 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     }
 
     /// <summary>Sends a message to another node, or delivers it directly if it is for this node.</summary>
+    /// <exception cref="InvariantException">The message fits into no frame, and cannot be split.</exception>
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass)
     {
-        if (to != _self)
+        if (to == _self)
+        {
+            Receive(_self, message, trafficClass);
+            return SendResult.Accepted;
+        }
+        long largest = settings.Frames.Of(trafficClass).Bytes;
+        if (message.WireSize <= largest)
             return network.Send(to, message, trafficClass);
-        Receive(_self, message, trafficClass);
+        return message switch
+        {
+            Proposal { Body: null } proposal => SendInParts(to, proposal.References, part => new Proposal(part, null), trafficClass),
+            BodyPull pull => SendInParts(to, pull.References, part => new BodyPull(part), trafficClass),
+            _ => throw new InvariantException(_self, $"a {message.GetType().Name} for {to} has {message.WireSize} bytes, but the largest "
+                + $"frame has {largest}; if `batching.maxBytes` was lowered while the log holds larger batches, raise it again"),
+        };
+    }
+
+    /// <summary>Sends a long list of references as several messages. After a refusal the caller sends the whole list again; receivers
+    /// ignore what they have.</summary>
+    private SendResult SendInParts(
+        NodeId to, IReadOnlyList<BatchReference> references, Func<BatchReference[], NetworkMessage> messageOf, TrafficClass trafficClass)
+    {
+        foreach (BatchReference[] part in references.Chunk(settings.Frames.References))
+        {
+            if (network.Send(to, messageOf(part), trafficClass) == SendResult.Full)
+                return SendResult.Full;
+        }
         return SendResult.Accepted;
     }
 

@@ -1,5 +1,6 @@
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
+using Aurigraph.Node.Wire;
 using Aurigraph.Ordering;
 using Aurigraph.Units;
 
@@ -47,6 +48,9 @@ public sealed record NodeSettings
 
     /// <summary>The smallest <see cref="StreamWindow"/> of any observer; zero if there is none.</summary>
     public ByteCount ObserverWindow { get; init; }
+
+    /// <summary>The largest messages. A node that sends a larger one stops.</summary>
+    public FrameLimits Frames { get; init; } = FrameLimits.Default;
 
     /// <summary>Settings for consensus.</summary>
     public required ReplicaSettings Replica { get; init; }

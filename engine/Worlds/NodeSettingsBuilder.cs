@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node;
+using Aurigraph.Node.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Worlds;
@@ -18,6 +19,7 @@ public sealed class NodeSettingsBuilder
     private readonly ILookup<NodeId, NodeId> _children;
     private readonly ByteCount _window;
     private readonly ByteCount _observerWindow;
+    private readonly FrameLimits _frames;
 
     /// <summary>Prepares the settings for one experiment.</summary>
     public NodeSettingsBuilder(ExperimentDefinition experiment)
@@ -44,7 +46,13 @@ public sealed class NodeSettingsBuilder
         _direct = [.. _subscribers.Where(s => !_parents.ContainsKey(s))];
         _window = LoadWindows.OfBodies(experiment);
         _observerWindow = LoadWindows.OfObservers(experiment);
+        _frames = FramesOf(experiment);
     }
+
+    /// <summary>Returns the largest frames of an experiment.</summary>
+    public static FrameLimits FramesOf(ExperimentDefinition experiment) => FrameLimits.Of(
+        experiment.Network.PeerBuffer, experiment.Batching.MaxBytes, experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize,
+        experiment.Consensus);
 
     /// <summary>Returns the settings of the node with this index, from 0, in a container.</summary>
     public NodeSettings Build(Container container, int index) => Build(container, index, WholeCheckpoint.Of(_experiment, container));
@@ -71,11 +79,12 @@ public sealed class NodeSettingsBuilder
         StateBytesPerTransaction = _experiment.Costs.StateBytesPerTransaction,
         StreamWindow = LoadWindows.OfStream(_experiment, container),
         StateSize = whole is null ? _experiment.Storage.DataSize : new ByteCount(whole.Bytes),
+        Frames = _frames,
         Replica = Replica(container, index),
         Origin = Origin(container),
     };
 
-    private ReplicaSettings Replica(Container container, int index) => new(_experiment.Consensus)
+    private ReplicaSettings Replica(Container container, int index) => new(_frames.Fit(_experiment.Consensus))
     {
         MaxInflightBytes = _experiment.Network.Window,
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Leader ? _experiment.Mempool.MaxInFlight : 0,
@@ -100,7 +109,7 @@ public sealed class NodeSettingsBuilder
         MempoolBytes = _experiment.Mempool.MaxBytes,
         BatchTransactions = BatchTransactions,
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Node ? _experiment.Mempool.MaxInFlight : 0,
-        BatchBytes = _experiment.Batching.MaxBytes,
+        BatchBytes = ByteCount.Min(_experiment.Batching.MaxBytes, FrameLimits.BatchMax),
         BatchDelay = _experiment.Batching.MaxDelay,
         BatchesUnderWay = _experiment.Batching.Policy == BatchingPolicy.Waiting ? _experiment.Batching.UnderWay : 0,
         RequestsCost = _experiment.Costs.RequestPerTransactionNs > 0,

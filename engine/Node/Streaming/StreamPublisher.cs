@@ -8,7 +8,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Streaming;
 
 /// <summary>Sends the committed stream from a validator to its subscribers, within their credit. Collects entries briefly and sends them
-/// together. Subscribers that fall behind are served from disk, one window at a time.</summary>
+/// together. Subscribers that fall behind are served from disk, one message at a time.</summary>
 internal sealed class StreamPublisher(
     NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, IActorContext context, LogIndex applied,
     Action<NodeId> sendState)
@@ -42,7 +42,7 @@ internal sealed class StreamPublisher(
         {
             LogIndex lowest = _applied.Next;
             foreach (Subscriber subscriber in _subscribers.Values)
-                lowest = LogIndex.Min(lowest, subscriber.Next);
+                lowest = LogIndex.Min(lowest, subscriber.FirstUnsent);
             return lowest;
         }
     }
@@ -83,7 +83,7 @@ internal sealed class StreamPublisher(
             link.Send(node, new StreamRefused(core.Term, settings.Self), TrafficClass.Control);
             return;
         }
-        var subscriber = new Subscriber(node, subscribe, ports.Clock.Now);
+        var subscriber = new Subscriber(node, subscribe, settings.Frames.StreamBytes, ports.Clock.Now);
         _subscribers[node] = subscriber;
         link.Send(node, new StreamBatch([], _applied, StreamContent.None, ports.Clock.Now), TrafficClass.Control);
         CatchUp(subscriber);
@@ -108,8 +108,10 @@ internal sealed class StreamPublisher(
         for (int i = 0; i < _subscribers.Count; i++)
         {
             Subscriber subscriber = _subscribers.GetValueAtIndex(i);
-            if (subscriber.Next != applied.Entry.Index || subscriber.Reading
-                || !subscriber.HasCredit(StreamBatch.BytesOf(applied.Entry, subscriber.Content)))
+            long bytes = StreamBatch.BytesOf(applied.Entry, subscriber.Content);
+            if (subscriber.Next != applied.Entry.Index || subscriber.Reading || !subscriber.HasCredit(bytes))
+                continue;
+            if (!subscriber.HasRoom(bytes) && !Send(subscriber))
                 continue;
             if (subscriber.Content == StreamContent.Full && BatchPayload.LacksBody(applied.Entry))
             {
@@ -165,8 +167,7 @@ internal sealed class StreamPublisher(
         if (_subscribers.GetValueOrDefault(subscriber.Node) != subscriber || !subscriber.Reading)
             return;
         subscriber.Reading = false;
-        subscriber.AttachBodies(bodies);
-        if (Send(subscriber))
+        if (subscriber.AttachBodies(bodies) && Send(subscriber))
             CatchUp(subscriber);
     }
 
@@ -183,28 +184,34 @@ internal sealed class StreamPublisher(
             sendState(subscriber.Node);
             return;
         }
+        do
+        {
+            if (Collect(subscriber, end) is [_, ..] missing)
+            {
+                subscriber.Reading = true;
+                ports.Log.ReadBodies(missing, link.Replica, bodies => new Continuation(() => OnRead(subscriber, bodies)));
+                return;
+            }
+        }
+        while (subscriber.PendingBytes > 0 && Send(subscriber));
+    }
+
+    /// <summary>Fills the next message from the log. Returns the bodies that must be read for it.</summary>
+    private List<BatchReference> Collect(Subscriber subscriber, LogIndex end)
+    {
         VirtualTime now = ports.Clock.Now;
         List<BatchReference> missing = [];
         while (subscriber.Next <= end)
         {
             LogEntry entry = core.Entry(subscriber.Next);
-            if (!subscriber.HasCredit(StreamBatch.BytesOf(entry, subscriber.Content)))
+            long bytes = StreamBatch.BytesOf(entry, subscriber.Content);
+            if (!subscriber.HasCredit(bytes) || !subscriber.HasRoom(bytes))
                 break;
             subscriber.Add(entry, now);
             if (subscriber.Content == StreamContent.Full && entry.Payload is BatchPayload { Body: null } batch)
                 missing.Add(batch.Reference);
         }
-        if (subscriber.PendingBytes == 0)
-            return;
-        if (missing.Count > 0)
-        {
-            subscriber.Reading = true;
-            ports.Log.ReadBodies(missing, link.Replica, bodies => new Continuation(() => OnRead(subscriber, bodies)));
-        }
-        else
-        {
-            Send(subscriber);
-        }
+        return missing;
     }
 
     private bool Send(Subscriber subscriber)

@@ -5,7 +5,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Streaming;
 
 /// <summary>A subscriber of the committed stream: its position and its remaining credit. Pure.</summary>
-internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, VirtualTime now)
+internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, long messageBytesMax, VirtualTime now)
 {
     private readonly StreamWindow _window = new(subscription.Window);
     private readonly List<LogEntry> _pending = [];
@@ -18,6 +18,9 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
 
     /// <summary>The next entry to send.</summary>
     public LogIndex Next { get; private set; } = subscription.After.Next;
+
+    /// <summary>The first entry that has not left this node.</summary>
+    public LogIndex FirstUnsent => _pending.Count > 0 ? _pending[0].Index : Next;
 
     /// <summary>When the last message was sent.</summary>
     public VirtualTime SentAt { get; set; } = now;
@@ -37,6 +40,9 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
     /// <summary>Whether credit allows an entry of this size. It always does when nothing is uncredited.</summary>
     public bool HasCredit(long bytes) => _window.Allows(bytes);
 
+    /// <summary>Whether the next message has room for an entry of this size. An empty one always has.</summary>
+    public bool HasRoom(long bytes) => PendingBytes == 0 || PendingBytes + bytes <= messageBytesMax;
+
     /// <summary>Adds an entry to the next message.</summary>
     public void Add(LogEntry entry, VirtualTime committedAt)
     {
@@ -51,7 +57,8 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
 
     /// <summary>Adds the bodies to the pending entries that lack them.</summary>
     /// <param name="bodies">Bodies read from disk, in the order of these entries.</param>
-    public void AttachBodies(IReadOnlyList<BatchBody> bodies)
+    /// <returns>Whether all have their bodies now. If not, the log has dropped some, and the entries are no longer pending.</returns>
+    public bool AttachBodies(IReadOnlyList<BatchBody> bodies)
     {
         int next = 0;
         for (int i = 0; i < _pending.Count && next < bodies.Count; i++)
@@ -59,6 +66,10 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
             if (BatchPayload.LacksBody(_pending[i]))
                 _pending[i] = BatchPayload.Carrying(_pending[i], bodies[next++]);
         }
+        if (!_pending.Exists(BatchPayload.LacksBody))
+            return true;
+        Rewind(FirstUnsent);
+        return false;
     }
 
     /// <summary>Returns the pending entries as one message and clears them.</summary>
@@ -72,12 +83,15 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, Virt
     }
 
     /// <summary>Reverts <see cref="Take"/> after the network refused the message: its entries are sent again later.</summary>
-    public void Restore(StreamBatch batch)
-    {
-        Next = batch.Entries[0].Index;
-        _window.Revert(Next);
-    }
+    public void Restore(StreamBatch batch) => Rewind(batch.Entries[0].Index);
 
     /// <summary>Releases the credit of entries up to an applied index.</summary>
     public void Credit(LogIndex applied) => _window.Credit(applied);
+
+    private void Rewind(LogIndex first)
+    {
+        _pending.Clear();
+        (Next, PendingBytes) = (first, 0);
+        _window.Revert(first);
+    }
 }

@@ -7,6 +7,9 @@ namespace Aurigraph.Node.Wire;
 /// <summary>Committed entries for a business or slim node, in log order. Without entries, it is a keep-alive.</summary>
 public sealed class StreamBatch : NetworkMessage
 {
+    /// <summary>Bytes of a message without entries.</summary>
+    internal const int Header = WireFormat.Frame + 17;
+
     /// <summary>Creates a message with these entries.</summary>
     /// <exception cref="InvariantException">The content includes bodies, but an entry lacks its own.</exception>
     public StreamBatch(IReadOnlyList<LogEntry> entries, LogIndex applied, StreamContent content, VirtualTime committedAt)
@@ -15,7 +18,7 @@ public sealed class StreamBatch : NetworkMessage
         Applied = applied;
         Content = content;
         CommittedAt = committedAt;
-        long bytes = WireFormat.Frame + 17;
+        long bytes = Header;
         for (int i = 0; i < entries.Count; i++)
         {
             LogEntry entry = entries[i];

@@ -45,6 +45,36 @@ public sealed class StreamPublisherTests : IDisposable
         Assert.Equal([1L, 2L, 3L, 4L], Streamed());
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(12)]
+    public void A_backlog_or_a_burst_that_is_larger_than_a_frame_leaves_in_several_messages(int backlog)
+    {
+        var frame = new ByteCount(5_000);
+        using var node = new NodeBench(Given.Node(Given.V2) with { Frames = new FrameLimits(frame, frame, frame) });
+        LogEntry[] entries = [.. Enumerable.Range(1, 12).Select(i => Entry(i))];
+        foreach (LogEntry entry in entries)
+            node.Push(((BatchPayload)entry.Payload!).Reference);
+        node.Append(0, backlog, entries);
+        node.Receive(Given.S1, new StreamSubscribe(LogIndex.Zero, StreamContent.Full, new ByteCount(1_000_000)));
+        node.Append(12, 12);
+        node.Run(10);
+        node.AssertSound();
+        Assert.Equal(entries.Select(e => e.Index.Value), Streamed(node));
+        Assert.All(node.Sent<StreamBatch>(Given.S1), message => Assert.InRange(message.WireSize, 0, frame.Bytes));
+    }
+
+    [Fact]
+    public void A_node_that_sends_more_than_a_frame_holds_stops_as_a_live_one_does()
+    {
+        var frame = new ByteCount(1_000);
+        using var node = new NodeBench(Given.Node(Given.V2) with { Frames = new FrameLimits(frame, frame, frame) });
+        node.Push(Given.Reference(Given.B1, 1));
+        node.Append(0, 1, Entry(1));
+        node.Receive(Given.S1, new StreamSubscribe(LogIndex.Zero, StreamContent.Full, new ByteCount(1_000_000)));
+        Assert.Contains("the largest frame has 1000", Assert.Single(node.Probe.Failures).ToString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_refused_stream_batch_is_sent_when_there_is_room()
     {

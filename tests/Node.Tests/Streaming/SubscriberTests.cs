@@ -70,5 +70,5 @@ public sealed class SubscriberTests
         });
 
     private static Subscriber Following(StreamContent content = StreamContent.Full, long after = 0, long window = 100_000) =>
-        new(Given.S1, new StreamSubscribe(new LogIndex(after), content, new ByteCount(window)), default);
+        new(Given.S1, new StreamSubscribe(new LogIndex(after), content, new ByteCount(window)), long.MaxValue, default);
 }
