@@ -17,6 +17,9 @@ internal static class ProtocolChecks
             Add(consensus, key);
         foreach (ListItem<KeyValues> fault in root.Readable(ScenarioKeys.Faults))
         {
+            // The `disk` of a slow node is a speed. It only shares its name with what a crash does to the disk.
+            if (fault.Value.Group.Keys.Any(k => k.Name == "slow"))
+                continue;
             foreach (Key key in fault.Value.Group.Keys.Where(k => protocol.UnknownFaults.Contains(k.Name)
                 && fault.Value.IsWritten(k) && !fault.Value.HasDefault(k, context)))
                 Add(fault.Value, key);
