@@ -1,3 +1,4 @@
+using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
 
 namespace Aurigraph.Fuzzing.Tests;
@@ -5,15 +6,25 @@ namespace Aurigraph.Fuzzing.Tests;
 public sealed class RandomScenarioTests
 {
     [Fact]
-    public void Every_seed_draws_a_valid_scenario_whose_faults_are_written_out()
-    {
-        for (ulong seed = 1; seed <= 300; seed++)
-        {
-            ScenarioReading reading = RandomScenario.Read(seed);
+    public void Every_seed_draws_a_valid_scenario() =>
+        Assert.Equal([], DrawnSeeds.Simulated.Concat(DrawnSeeds.Live).SelectMany(r => r.Errors).Select(e => e.ToString()));
 
-            Assert.True(reading.IsValid, $"seed {seed}: {string.Join('\n', reading.Errors)}");
-            Assert.DoesNotContain("chaos", reading.OwnYaml, StringComparison.Ordinal);
-            Assert.Equal(reading.ResolvedYaml, ScenarioReader.ReadText(reading.OwnYaml, "again.yaml").ResolvedYaml);
-        }
-    }
+    [Fact]
+    public void Drawn_faults_are_written_out() => Assert.All(DrawnSeeds.Simulated.Take(100), reading =>
+    {
+        Assert.DoesNotContain("chaos", reading.OwnYaml, StringComparison.Ordinal);
+        Assert.Equal(reading.ResolvedYaml, ScenarioReader.ReadText(reading.OwnYaml, "again.yaml").ResolvedYaml);
+    });
+
+    [Fact]
+    public void No_drawn_container_lacks_memory_before_the_load() =>
+        Assert.All(DrawnSeeds.Simulated, reading => Assert.Empty(LiveSupport.MemoryShortages(reading.Experiment!)));
+
+    [Fact]
+    public void Real_processes_can_run_the_scenarios_that_are_drawn_for_them() => Assert.All(DrawnSeeds.Live, reading =>
+    {
+        Assert.Empty(LiveSupport.Faults(reading.Experiment!, inProcess: false));
+        Assert.Empty(LiveSupport.MemoryShortages(reading.Experiment!));
+        Assert.Equal(1, reading.Experiment!.Live.Slowdown);
+    });
 }

@@ -1,0 +1,125 @@
+namespace Aurigraph.Fuzzing.Drawing;
+
+/// <summary>Draws changes of members and faults that a network must survive.</summary>
+/// <param name="swarm">Receives the keys.</param>
+/// <param name="outline">The nodes and the length of the load.</param>
+internal sealed class DrawnFaults(Swarm swarm, Outline outline)
+{
+    private static readonly string[] Kinds =
+    [
+        "crash", "partition", "isolate", "slow", "pause", "stall", "diskError", "clock", "memory", "link", "reset", "duplicate", "transfer",
+    ];
+
+    private int Validators => outline.Validators.Nodes;
+
+    /// <summary>Draws the entries of <c>faults</c>.</summary>
+    public void DrawPlanned()
+    {
+        List<string> faults = [.. Members(), .. Storm(), .. Lag(), .. Flapping()];
+        swarm.Keys.Set("faults", faults);
+    }
+
+    /// <summary>Draws <c>chaos</c>, and the keys that depend on its kinds.</summary>
+    public void DrawChaos()
+    {
+        bool isBeyond = outline.IsStorm || outline.IsLive || outline.HasSequencer;
+        string[] allowed = [.. Kinds.Except(Unfit(isBeyond), StringComparer.Ordinal)];
+        string[] some = [.. allowed.Where(kind => swarm.Chance($"kind {kind}", 0.5))];
+        string[] kinds = some.Length > 0 ? some : allowed;
+        swarm.Keys.Set("chaos.kinds", kinds);
+        swarm.Keys.Set("chaos.beyond", isBeyond);
+        if (outline.IsFullSize)
+            swarm.Always("chaos.every", outline.IsLive ? "1s" : "200ms", "1s", "3s");
+        else
+            swarm.Always("chaos.every", "50ms", "100ms", "200ms", "400ms");
+        swarm.Always("chaos.longest", "100ms", "300ms", "1s", "2s");
+        // A drawn crash may be a power failure, which loses what was not synced.
+        if (!kinds.Contains("crash", StringComparer.Ordinal) && swarm.Chance("no syncs", 0.1))
+            swarm.Always("storage.sync", "none");
+    }
+
+    private IEnumerable<string> Unfit(bool isBeyond) =>
+    [
+        // Without a budget, these could destroy data, break leases or keep a quorum down.
+        .. isBeyond ? ["crash", "clock", "memory"] : Array.Empty<string>(),
+
+        // The budget expects that this fault hits one validator, and that the load leaves half of the free memory.
+        .. outline.IsFullSize || outline.Validators.NodesEach > 1 ? ["memory"] : Array.Empty<string>(),
+        .. outline.IsLive ? ["slow", "duplicate"] : Array.Empty<string>(),
+        .. outline.HasSequencer ? ["diskError"] : Array.Empty<string>(),
+    ];
+
+    private IEnumerable<string> Members()
+    {
+        if (outline.HasSequencer || outline.SubmitTo is "validator" or "leader")
+            yield break;
+        if (Validators > 3 && swarm.Chance("join", 0.25))
+            yield return $"{{ at: {100 + swarm.Below("join", 1_500)}ms, join: validator-{Validators} }}";
+        if (Validators > 4 && !outline.NeedsSupermajority && swarm.Chance("leave", 0.35))
+        {
+            string leaving = swarm.Pick("leave", "leader", "validator-1", "validator-2");
+            yield return $"{{ at: {100 + swarm.Below("leave", 1_500)}ms, leave: {leaving} }}";
+        }
+    }
+
+    /// <summary>Faults that may hit a quorum. All of them end and none destroys durable data, so the network must still recover.</summary>
+    private IEnumerable<string> Storm()
+    {
+        const string Name = "gust";
+        for (int count = outline.IsStorm ? swarm.Pick(Name, 2, 3, 6) : 0; count > 0; count--)
+        {
+            int at = 100 + swarm.Below(Name, outline.LoadMs - 400);
+            if (swarm.Chance(Name, 0.4))
+            {
+                yield return $"{{ at: {at}ms, isolate: leader, for: {outline.TimeoutMs * swarm.Pick(Name, 1, 2, 4)}ms }}";
+                continue;
+            }
+            double share = swarm.Pick(Name, 0.3, 0.6, 1);
+            IEnumerable<string> nodes = Enumerable.Range(1, Validators).Select(n => $"validator-{n}").Append("business-1");
+            foreach (string node in nodes.Where(_ => swarm.Chance(Name, share)))
+            {
+                // With a hanging disk, the crash loses more writes.
+                if (swarm.Chance(Name, 0.3))
+                    yield return $"{{ at: {at - 80}ms, stall: {node}, for: {swarm.Pick(Name, 80, 250)}ms }}";
+                yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {swarm.Pick(Name, 1, 10, 60)}ms, " +
+                    $"crashes: {swarm.Pick(Name, 1, 1, 2)}, disk: {swarm.Pick(Name, "kept", "torn")} }}";
+            }
+        }
+    }
+
+    /// <summary>One node misses most of the load, so that it comes back to a backlog of many windows.</summary>
+    private IEnumerable<string> Lag()
+    {
+        const string Name = "lag";
+        if (!outline.IsLive && !swarm.Chance(Name, outline.IsFullSize ? 0.85 : 0.15))
+            return [];
+        string observer = outline.Slim.Nodes > 0 ? "slim-1" : "business-1";
+        string node = swarm.Pick(Name, observer, observer, "business-1", $"validator-{Math.Min(2, Validators)}");
+        int at = (outline.LoadMs / 10) + swarm.Below(Name, outline.LoadMs / 10);
+        int length = outline.LoadMs * swarm.Pick(Name, 5, 7) / 10;
+        string fault = swarm.Pick(Name, "pause", "isolate", "stall", "crash", "restart");
+        return (outline.HasSequencer ? "pause" : fault) switch
+        {
+            "crash" => [$"{{ at: {at}ms, crash: {node}, restartAfter: {length}ms, disk: {DiskAfterLag(node)} }}"],
+            "restart" => [$"{{ at: {at}ms, crash: {node} }}", $"{{ at: {at + length}ms, restart: {node} }}"],
+            string kind => [$"{{ at: {at}ms, {kind}: {node}, for: {length}ms }}"],
+        };
+    }
+
+    /// <summary>A validator that lost its disk is added again by a quorum of the others, so it must be the only one that is gone.</summary>
+    private string DiskAfterLag(string node)
+    {
+        bool canBeSpared = !node.StartsWith("validator", StringComparison.Ordinal) || (Validators == 3 && !outline.NeedsSupermajority);
+        return swarm.Pick("disk after the lag", "kept", "torn", canBeSpared ? "wiped" : "kept");
+    }
+
+    private IEnumerable<string> Flapping()
+    {
+        const string Name = "flapping";
+        if (!swarm.Chance(Name, 0.05))
+            yield break;
+        int every = outline.TimeoutMs * swarm.Pick(Name, 1, 3);
+        yield return $"{{ from: {swarm.Pick(Name, 100, 500)}ms, every: {every}ms, until: {outline.LoadMs}ms, " +
+            $"isolate: {swarm.Pick(Name, "validator-1", "business-1")}, for: {every / 2}ms }}";
+    }
+}

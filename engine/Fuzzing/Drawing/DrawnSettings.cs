@@ -1,0 +1,234 @@
+using Aurigraph.Experiment;
+
+namespace Aurigraph.Fuzzing.Drawing;
+
+/// <summary>Draws the settings of nodes, their network and their load. Values reach from the smallest that can work to the largest that
+/// <c>plan</c> may choose.</summary>
+/// <param name="swarm">Receives the keys.</param>
+/// <param name="outline">What they must fit.</param>
+internal sealed class DrawnSettings(Swarm swarm, Outline outline)
+{
+    private int Timeout => outline.TimeoutMs;
+
+    /// <summary>Draws all of them.</summary>
+    public void Draw()
+    {
+        Links();
+        Connections();
+        if (outline.HasSequencer)
+            swarm.Always("consensus.protocol", "sequencer");
+        else
+            Elections();
+        Replication();
+        Batches();
+        Observers();
+        Storage();
+        Processes();
+        Load();
+        if (outline.IsLive)
+            RealProcesses();
+        else
+            SimulatedClients();
+    }
+
+    private void Links()
+    {
+        swarm.Always("network.nic", "1Gbps", "10Gbps", "10Gbps", "25Gbps", "100Gbps");
+        swarm.Sometimes("network.local.latency", "1us", "1ms");
+        swarm.Sometimes("network.local.bandwidth", "1Gbps", "unlimited");
+        swarm.Sometimes("network.default.bandwidth", "1Gbps", "10Gbps");
+        if (outline.IsLive || swarm.Chance("near", 0.6))
+            return;
+        int latencyUs = swarm.Pick("latency", 10, 50, 100) * Math.Min(Timeout, 300);
+        swarm.Always("network.default.latency", $"{latencyUs}us", $"{{ distribution: uniform, min: 10us, max: {latencyUs}us }}");
+        // TCP repeats a lost heartbeat after 200 ms. With a shorter election timeout, elections would never end. With loss, it carries
+        // too little for a full-size load.
+        if (Timeout >= 300 && !outline.IsFullSize)
+            swarm.Always("network.default.loss", 0, 0.001, 0.01);
+    }
+
+    private void Connections()
+    {
+        if (outline.IsFullSize)
+        {
+            swarm.Always("network.window", "4MB", "37MB", "37MB", "130MB", "1250MB");
+            swarm.Sometimes("network.chunk", "1MB", "4MB");
+        }
+        else if (swarm.Sometimes("network.chunk", "1KB", "16KB") is null)
+            swarm.Sometimes("network.window", "256KB", "1MB", "37MB");
+        else
+            swarm.Sometimes("network.window", "16KB", "256KB");
+        swarm.Sometimes("network.peerBuffer", "64KB", "1MB", "100MB");
+        if (outline.IsLive)
+            return;
+        if (swarm.Sometimes("network.messageBatching.maxDelay", "200us", "2ms") is not null)
+            swarm.Sometimes("network.messageBatching.maxMessages", 2, 1_000);
+        if (swarm.Sometimes("network.compression.codec", "snappy") is null)
+            return;
+        swarm.Sometimes("network.compression.above", "1B", "100KB");
+        swarm.Sometimes("network.compression.ratio", 0.1, 1);
+    }
+
+    private void Elections()
+    {
+        swarm.Always("consensus.electionTimeout",
+            $"{Timeout}ms", $"{Timeout}ms", $"{{ min: {Timeout}ms, max: {Timeout * swarm.Pick("spread", 2, 3)}ms }}");
+        swarm.Sometimes("consensus.heartbeatJitter", "5ms");
+        swarm.Sometimes("consensus.preVote", false);
+        if (swarm.Chance("no check of the quorum", 0.15))
+            swarm.Always("consensus.checkQuorum", false);
+        else if (swarm.Chance("leases", 0.4))
+            swarm.Always("consensus.leaseReads", true);
+        swarm.Sometimes("consensus.clockDrift", 0, 0.2);
+        if (outline.NeedsSupermajority)
+            swarm.Always("consensus.quorum", "supermajority");
+        // A leader must be able to write its largest batch within this time.
+        swarm.Sometimes("consensus.diskStallTimeout", $"{(outline.IsFullSize ? 1_000 : Timeout)}ms");
+    }
+
+    private void Replication()
+    {
+        swarm.Always("consensus.heartbeat", $"{Timeout / 3}ms", $"{Timeout / 4}ms", $"{Timeout / 6}ms");
+        if (swarm.Chance("bodies from the leader", outline.IsFullSize ? 0.5 : 0.25))
+            swarm.Always("consensus.dissemination", "leader");
+        swarm.Sometimes("consensus.maxInflightAppends", 1, 2, 8);
+        swarm.Sometimes("consensus.maxAppendEntries", 2, 5, 20);
+        swarm.Sometimes("consensus.maxAppendBytes", "1KB", "20KB", "64MB");
+        swarm.Sometimes("consensus.maxUncommittedBytes", outline.RoomFor(4), outline.RoomFor(40), "5GB");
+        swarm.Sometimes("consensus.appendDelay", "1ms", "5ms", "10ms");
+        swarm.Sometimes("consensus.promotionLag", 1, 10);
+        if (swarm.Chance("short log", 0.35))
+            swarm.Always("consensus.retainedEntries", 1, 10, 50);
+    }
+
+    private void Batches()
+    {
+        if (!outline.IsLive && swarm.Chance("waiting", 0.2))
+        {
+            swarm.Always("batching.policy", "waiting");
+            swarm.Always("batching.underWay", 1, 3);
+        }
+        swarm.Always("batching.maxTransactions", 1, 5, 20, 100, 100_000, 100_000);
+        swarm.Always("batching.maxDelay", "1ms", "2ms", "5ms", "10ms", "20ms", outline.IsFullSize ? "400ms" : "30ms", "50ms");
+        swarm.Sometimes("batching.maxBytes", outline.RoomFor(1), outline.RoomFor(3), "100MB");
+        swarm.Sometimes("batching.window", outline.RoomFor(2), outline.RoomFor(10), outline.IsLive ? "73MB" : "1250MB");
+        if (outline.IsFullSize)
+            swarm.Always("mempool.maxBytes", "16MB", "73MB", "73MB", "290MB", "5GB");
+        else
+            swarm.Sometimes("mempool.maxBytes", outline.RoomFor(1), outline.RoomFor(10));
+        swarm.Sometimes("mempool.maxTransactions", 20, 200, 200_000_000);
+        if (swarm.Sometimes("mempool.maxInFlight", 20, 100, 5_000_000) > 0)
+            swarm.Always("mempool.inFlightScope", "node", "leader");
+    }
+
+    private void Observers()
+    {
+        if (outline.Slim.Nodes == 0)
+            return;
+        if (outline.Slim.Nodes > 2 && swarm.Chance("tree", 0.8))
+        {
+            swarm.Always("observers.dissemination", "tree");
+            swarm.Always("observers.fanOut", 2, 2, 3);
+        }
+        swarm.Sometimes("observers.maxDelay", "1ms", "20ms", "500ms");
+    }
+
+    private void Storage()
+    {
+        string state = swarm.Pick("state", "disk", "disk", "changes", "whole", "ordered", "ordered");
+        if (state != "disk")
+            swarm.Always("storage.state", "memory");
+        if (state is "whole" or "ordered")
+            swarm.Always("storage.checkpointInterval", "50ms", "200ms", "1s", "5s", "30s");
+        swarm.Always("storage.nonces", state == "ordered" ? "ordered" : "any");
+        swarm.Sometimes("storage.engine", "leveldb", state is "disk" or "changes" ? "memory" : "rocksdb");
+        swarm.Always("storage.cache", "1MB", "32MB", "64MB", outline.IsLive ? "200MB" : "2GB");
+        swarm.Always("storage.writeBuffer", "256KB", "16MB", "32MB", outline.IsLive ? "64MB" : "4096MB");
+        swarm.Sometimes("storage.writeBuffers", 1, 4);
+        swarm.Sometimes("storage.compression", "none");
+        swarm.Sometimes("storage.bloomFilterBits", 0, 20);
+        swarm.Sometimes("storage.writeAmplification", 1, 30);
+        Accounts(state == "ordered");
+    }
+
+    /// <summary>A snapshot of all accounts takes at most some seconds, so that a run has time for several.</summary>
+    private void Accounts(bool areOrdered)
+    {
+        // With ordered nonces, each node needs a payer of its own.
+        int few = areOrdered ? 100 : 10;
+        int accounts = outline.IsFullSize ? swarm.Always("workload.accounts.count", 1_000, 10_000, outline.IsLive ? 100_000 : 1_000_000)
+            : swarm.Always("workload.accounts.count", few, 1_000, 1_000, 10_000);
+        swarm.Sometimes("workload.accounts.skew.zipf", 0.5, 2);
+        swarm.Sometimes("workload.accounts.existing", 0, 0.5);
+        if (accounts <= 10_000 && swarm.Chance("size of the state", 0.5))
+            swarm.Always("storage.dataSize", "1MB");
+        else
+            swarm.Sometimes("storage.accountSize", "42B", "160B");
+        swarm.Sometimes("consensus.snapshotRate", accounts <= 10_000 && !outline.IsLive ? "200KB" : "20MB", "20MB", "2GB");
+    }
+
+    private void Processes()
+    {
+        swarm.Sometimes("crypto.scheme", "none", "none", "ecdsa-p256", "ml-dsa-44", "ml-dsa-65", "ml-dsa-87");
+        swarm.Sometimes("crypto.verify", "every-validator", "every-container");
+        swarm.Sometimes("node.threads", 1, 4);
+        if (outline.IsLive)
+            return;
+        swarm.Sometimes("node.applyParallelism", 2, 16);
+        swarm.Sometimes("runtime.startup", "10ms", "200ms");
+        swarm.Sometimes("runtime.start", "cold", "cold", "warm");
+        if (swarm.Sometimes("runtime.pauses.every", "300ms", "1s") is not null)
+            swarm.Always("runtime.pauses.length", "1ms", $"{Timeout / 4}ms");
+        // Either key replaces the model of a real process's memory, so few seeds have them.
+        if (swarm.Chance("stated budget", 0.1))
+        {
+            swarm.Always("runtime.base", "50MB", "150MB");
+            swarm.Always("node.threadStack", "16KB", "96KB");
+        }
+        swarm.Sometimes("machine.coreSpeed", 0.5, 4);
+        swarm.Sometimes("machine.cryptoSpeed", 0.25, 4);
+        swarm.Sometimes("costs.diskSyncLatency", "100us", "2ms", "5ms");
+        swarm.Sometimes("costs.diskBandwidth", "500MB/s", "8GB/s");
+    }
+
+    private void Load()
+    {
+        string steady = $"{{ rate: {outline.Rate}/s, for: rest }}";
+        swarm.Always("workload.stages", $"[{steady}]", $"[{steady}]", $"[{steady}]",
+            $"[{{ rampTo: {2 * outline.Rate}/s, over: {outline.LoadMs / 4}ms }}, {steady}]",
+            $"[{{ rate: {outline.Rate}/s, for: {outline.LoadMs / 2}ms }}, {{ rate: 0/s, for: rest }}]");
+        swarm.Always("workload.transactionSize", $"{outline.TransactionBytes}B");
+        swarm.Always("workload.submitTo", outline.SubmitTo);
+        swarm.Sometimes("workload.imbalance.zipf", 1, 4);
+        swarm.Sometimes("workload.client.latency", "1ms", "20ms");
+        if (swarm.Chance("failover", 0.5))
+            swarm.Always("workload.client.failover", true, true, false);
+        int factor = swarm.Pick("burst", 2, 5);
+        string burst = $"{{ burst: {{ factor: {factor}, on: {400 / factor}ms, off: {200 * factor}ms }} }}";
+        string closed = $"{{ closed: {{ clients: {swarm.Pick("clients", 2, 50)}, think: {swarm.Pick("think", 1, 30)}ms, " +
+            $"timeout: {swarm.Pick("patience", 100, 1_000)}ms }} }}";
+        swarm.Sometimes("workload.arrival", "constant", burst, outline.IsLive ? burst : closed);
+    }
+
+    private void RealProcesses()
+    {
+        swarm.Sometimes("live.emulateNetwork", true, true, false);
+        swarm.Sometimes("live.protocolVersion", ProtocolVersions.Oldest, ProtocolVersions.Newest - 1, ProtocolVersions.Newest);
+    }
+
+    private void SimulatedClients()
+    {
+        if (swarm.Sometimes("workload.retry.after", "10ms", "200ms") is not null)
+        {
+            swarm.Always("workload.retry.max", 1, 2);
+            swarm.Sometimes("workload.retry.timeout", "300ms", "1s");
+        }
+        if (!swarm.Chance("operations", outline.IsFullSize ? 0.2 : 0.6))
+            return;
+        if (swarm.Always("workload.operations.model", "register", "key-value") == "key-value")
+            swarm.Sometimes("workload.operations.keys", 1, 10);
+        swarm.Always("workload.operations.clients", 2, 3, 5);
+        swarm.Always("workload.operations.think", "10ms", "50ms", "50ms", "100ms");
+        swarm.Sometimes("workload.operations.timeout", "400ms", "2s");
+    }
+}

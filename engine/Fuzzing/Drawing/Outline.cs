@@ -1,0 +1,104 @@
+namespace Aurigraph.Fuzzing.Drawing;
+
+/// <summary>The choices of a seed that many keys must fit: its nodes, its pace and the size of its load.</summary>
+internal sealed class Outline
+{
+    /// <summary>The largest signature, that of ML-DSA-87, rounded up.</summary>
+    private const int SignatureBytesMax = 5_000;
+
+    /// <summary>More transactions a second cost time and reach nothing new.</summary>
+    private const int RateMax = 400;
+
+    /// <summary>Draws the choices.</summary>
+    /// <param name="swarm">The scenario.</param>
+    /// <param name="isLive">Whether real processes on two cores must be able to run it.</param>
+    public Outline(Swarm swarm, bool isLive)
+    {
+        IsLive = isLive;
+        IsFullSize = isLive || swarm.Chance("full size", 0.3);
+        IsStorm = !isLive && swarm.Chance("storm", IsFullSize ? 0.2 : 0.4);
+        HasSequencer = !isLive && !IsStorm && swarm.Chance("sequencer", 0.03);
+        NeedsSupermajority = !HasSequencer && swarm.Chance("supermajority", 0.15);
+        SubmitTo = !swarm.IsOn("submitTo") ? "business"
+            : isLive ? swarm.Pick("submitTo", "validator", "slim") : swarm.Pick("submitTo", "validator", "slim", "leader");
+        (Validators, Business, Slim) = isLive ? FewNodes(swarm) : Nodes(swarm);
+        if (isLive)
+        {
+            (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 700, 1_000), 6_000);
+            TransactionBytes = swarm.Pick("transaction", 64_000, 250_000, 1_000_000);
+            Rate = swarm.Pick("bytes a second", 12_000_000, 20_000_000) / TransactionBytes;
+        }
+        else if (IsFullSize)
+        {
+            (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 120, 300, 1_000), swarm.Pick("load", 2_000, 3_000, 5_000));
+            TransactionBytes = swarm.Pick("transaction", 100_000, 500_000, 1_000_000, 4_000_000);
+            Rate = Math.Min(RateMax / 2, swarm.Pick("bytes a second", 25_000_000, 60_000_000, 250_000_000) / TransactionBytes);
+        }
+        else
+        {
+            (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 50, 120, 120, 300), swarm.Pick("load", 1_600, 2_000, 3_000));
+            TransactionBytes = swarm.Pick("transaction", 32, 64, 250, 250, 2_000);
+            Rate = swarm.Pick("rate", 10, 20, 20, 50, 50, 100, RateMax);
+        }
+    }
+
+    /// <summary>Whether the scenario has only what live runs support.</summary>
+    public bool IsLive { get; }
+
+    /// <summary>Whether windows and backlogs have the sizes of a plan for a million transactions a second. Large transactions fill them
+    /// with few events. Otherwise transactions are small, and limits are often tiny.</summary>
+    public bool IsFullSize { get; }
+
+    /// <summary>Whether faults may hit a quorum. All of them then end, and none destroys durable data.</summary>
+    public bool IsStorm { get; }
+
+    /// <summary>Whether the protocol is the sequencer, which survives no crash and holds no elections.</summary>
+    public bool HasSequencer { get; }
+
+    /// <summary>Whether a quorum is more than two thirds.</summary>
+    public bool NeedsSupermajority { get; }
+
+    /// <summary>The value of <c>workload.submitTo</c>.</summary>
+    public string SubmitTo { get; }
+
+    /// <summary>The validators.</summary>
+    public Placement Validators { get; }
+
+    /// <summary>The business nodes; at least one.</summary>
+    public Placement Business { get; }
+
+    /// <summary>The slim nodes; perhaps none.</summary>
+    public Placement Slim { get; }
+
+    /// <summary>The shortest election timeout.</summary>
+    public int TimeoutMs { get; }
+
+    /// <summary>The length of the load.</summary>
+    public int LoadMs { get; }
+
+    /// <summary>The size of a transaction without its signature.</summary>
+    public int TransactionBytes { get; }
+
+    /// <summary>Transactions offered per second.</summary>
+    public int Rate { get; }
+
+    /// <summary>A size that holds so many transactions with any signature.</summary>
+    public string RoomFor(int transactions) => $"{(long)transactions * (TransactionBytes + SignatureBytesMax)}B";
+
+    private (Placement, Placement, Placement) FewNodes(Swarm swarm) => (
+        new Placement(3, 1),
+        swarm.Pick("business", new Placement(1, 1), new Placement(1, 1), new Placement(1, 2), new Placement(2, 1)),
+        new Placement(SubmitTo == "slim" || swarm.Chance("slim", 0.7) ? 1 : 0, swarm.Pick("slim in a container", 1, 1, 3)));
+
+    private (Placement, Placement, Placement) Nodes(Swarm swarm)
+    {
+        int together = swarm.Chance("validators share", 0.1) ? swarm.Pick("validators in a container", 2, 3) : 1;
+        int validators = together > 1 ? 3
+            : IsFullSize ? swarm.Pick("validators", 3, 3, 3, 4, 5) : swarm.Pick("validators", 1, 3, 3, 3, 3, 4, 5, 5, 5, 5, 6, 7, 9);
+        // A seed with very many nodes takes as long as dozens of others.
+        Placement business = !IsFullSize && swarm.Chance("many business", 0.015) ? new Placement(swarm.Pick("business", 8, 24, 64), 1)
+            : new Placement(swarm.Pick("business", 1, 1, 2, 3), swarm.Chance("business share", 0.1) ? swarm.Pick("business", 2, 3) : 1);
+        int slim = SubmitTo == "slim" || swarm.Chance("slim", IsFullSize ? 0.6 : 0.3) ? swarm.Pick("slim", 1, 1, 2, 2, 4, 7) : 0;
+        return (new Placement(validators, together), business, new Placement(slim, slim < 3 && swarm.Chance("slim share", 0.2) ? 2 : 1));
+    }
+}
