@@ -1,3 +1,4 @@
+using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
 
 namespace Aurigraph.Storage;
@@ -7,11 +8,15 @@ namespace Aurigraph.Storage;
 /// <param name="offset">Offset in the file, bytes.</param>
 /// <param name="what">What was found there.</param>
 /// <param name="cause">The exception behind it; null if there is none.</param>
-public sealed class CorruptStoreException(string file, long offset, string what, Exception? cause = null) : StorageException(
-    $"{file}:{offset}", what,
-    "The disk lost or changed acknowledged data; check it. " + DataFolder.DangerOfCopies + ". As a last resort, "
-    + DataFolder.MeaningOfDeletion, cause)
+public sealed class CorruptStoreException(string file, long offset, string what, Exception? cause = null)
+    : StorageException($"{file}:{offset}", what, ArchiveFolders.IsSegment(file) ? ForArchive : ForOtherParts, cause)
 {
+    private const string ForArchive =
+        "Check the disk. Then move only this file out of the data folder, keep it, and start the node. " + ArchiveGap.Filling;
+
+    private const string ForOtherParts =
+        "The disk lost or changed acknowledged data; check it. " + DataFolder.DangerOfCopies + ". Instead, " + DataFolder.StartingAfresh;
+
     /// <summary>The file.</summary>
     public string File { get; } = file;
 

@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Archives;
@@ -13,16 +14,20 @@ public sealed class NodeStorage : IAsyncDisposable
     private static readonly TimeSpan TouchInterval = TimeSpan.FromSeconds(30);
 
     private readonly DataFolder _folder;
+    private readonly NodeStorageSettings _settings;
+    private readonly Action<Exception> _failed;
     private readonly DurableLogStore _log;
     private readonly DurableArchive _archive;
     private readonly ITimer _touchTimer;
 
     internal NodeStorage(
-        DataFolder folder, DurableLogStore log, IStateStore state, DurableArchive archive, StorageCounters counters,
-        IReadOnlyList<RecoveryNote> notes, TimeProvider time, Action<Exception> failed)
+        DataFolder folder, NodeStorageSettings settings, DurableLogStore log, IStateStore state, DurableArchive archive,
+        StorageCounters counters, IReadOnlyList<RecoveryNote> notes, TimeProvider time, Action<Exception> failed)
     {
         (_folder, _log, State, _archive, Counters, RecoveryNotes) = (folder, log, state, archive, counters, notes);
-        _touchTimer = time.CreateTimer(_ => Touch(failed), null, TouchInterval, TouchInterval);
+        (_settings, _failed) = (settings, failed);
+        folder.Touch(Parts());
+        _touchTimer = time.CreateTimer(_ => Touch(), null, TouchInterval, TouchInterval);
     }
 
     /// <summary>The log: hard state, entries, bodies and incarnation.</summary>
@@ -54,6 +59,16 @@ public sealed class NodeStorage : IAsyncDisposable
     /// <summary>Reads the memory that the state store holds; null with LevelDB, which does not tell. Thread-safe.</summary>
     public StoreMemory? StateMemory() => State is DatabaseStateStore database ? database.Memory : new StoreMemory(0, 0);
 
+    /// <summary>Returns the state that the node starts from.</summary>
+    /// <exception cref="CorruptStoreException">It is damaged, or older than the beginning of the log.</exception>
+    public LedgerState RecoverState()
+    {
+        LedgerState state = State.Recover() ?? LedgerState.Empty;
+        if (State.IsDurable)
+            MissingParts.RequireStateFor(StorageProvider.StateFolderOf(_folder.Path, _settings.Engine), state.Applied, _log.Begin);
+        return state;
+    }
+
     /// <summary>Returns what a slim node that receives bodies uses in place of <see cref="Archive"/> and <see cref="State"/>.</summary>
     /// <param name="recovered">The state that the node starts from.</param>
     public ArchiveFeed FeedArchive(LedgerState recovered) => new(_archive, State, recovered);
@@ -63,18 +78,25 @@ public sealed class NodeStorage : IAsyncDisposable
         _log.Dispose();
         _archive.Dispose(); // A checkpoint may wait for it.
         (State as IDisposable)?.Dispose();
+        if (Parts() != _folder.Identity.Parts)
+            Touch();
         _folder.Dispose();
     }
 
-    private void Touch(Action<Exception> failed)
+    /// <summary>Without syncs, a power loss may take what was written, so the end of the log is not recorded then.</summary>
+    private FolderParts Parts() => new(
+        _settings.Sync == SyncMode.Batch ? _log.CommittedTo : default, State.IsDurable,
+        _folder.Identity.Parts.HasProtocol || File.Exists(Path.Combine(_folder.Path, StorageProvider.ProtocolFile)));
+
+    private void Touch()
     {
         try
         {
-            _folder.Touch();
+            _folder.Touch(Parts());
         }
         catch (StoreFailedException failure)
         {
-            failed(failure);
+            _failed(failure);
         }
     }
 }

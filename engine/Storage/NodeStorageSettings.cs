@@ -27,6 +27,9 @@ public sealed record NodeStorageSettings
     /// <summary>Whether the ledger orders nonces. A folder keeps the value of its first start.</summary>
     public bool OrdersNonces { get; init; }
 
+    /// <summary>Whether the node archives every batch, so that one which its archive lacks is a gap.</summary>
+    public bool KeepsArchive { get; init; }
+
     /// <summary>Settings of the state store. <see cref="Sync"/> decides whether it syncs.</summary>
     public StateStoreSettings State { get; init; } = new();
 
@@ -58,6 +61,7 @@ public sealed record NodeStorageSettings
             Engine = storage.Engine,
             Sync = storage.Sync,
             OrdersNonces = storage.Nonces == NonceRule.Ordered,
+            KeepsArchive = node.Role == NodeRole.Slim && container.Follow == StreamContent.Full,
             State = new StateStoreSettings
             {
                 Cache = new ByteCount(Math.Max(CacheBytesMin, container.StateCache.Bytes / sharing)),

@@ -15,6 +15,7 @@ public static class StorageProvider
     internal const string StateFolder = "state";
     internal const string LevelStateFolder = "state-leveldb";
     internal const string ArchiveFolder = "archive";
+    internal const string ProtocolFile = "protocol";
 
     /// <summary>Opens the stores in a node's data folder, and creates the folder if it is missing. Blocks while it reads and checks the
     /// log.</summary>
@@ -25,8 +26,26 @@ public static class StorageProvider
     /// <param name="time">The machine's clock.</param>
     /// <exception cref="DataFolderException">The folder belongs to another node, or cannot be used now. Nothing in it was
     /// changed.</exception>
+    /// <exception cref="StoreFailedException">The disk is full or fails, too many files are open, or an access is denied.</exception>
     /// <exception cref="StorageException">Durable data is damaged, or a newer version of the program wrote it.</exception>
     public static NodeStorage Open(string path, NodeStorageSettings settings, Action<Exception> failed, TimeProvider time)
+    {
+        try
+        {
+            FolderAccess.Require(path, writes: true);
+            return OpenStores(path, settings, failed, time);
+        }
+        catch (Exception failure) when (StoreFailedException.IsCause(failure))
+        {
+            throw new StoreFailedException(path, $"cannot open the data folder: {failure.Message}", failure);
+        }
+    }
+
+    /// <summary>The folder of the state store of an engine.</summary>
+    internal static string StateFolderOf(string path, StateEngine engine) =>
+        Path.Combine(path, engine == StateEngine.LevelDb ? LevelStateFolder : StateFolder);
+
+    private static NodeStorage OpenStores(string path, NodeStorageSettings settings, Action<Exception> failed, TimeProvider time)
     {
         var folder = DataFolder.Open(path, settings.Cluster, settings.Node, settings.ScenarioDigest, time, settings.OrdersNonces);
         var opened = new Stack<IDisposable>([folder]);
@@ -36,20 +55,18 @@ public static class StorageProvider
             List<RecoveryNote> notes = [];
             bool isSynced = settings.Sync == SyncMode.Batch;
             var segments = new SegmentLogSettings { SegmentBytes = settings.SegmentSize.Bytes, IsSynced = isSynced, Disk = settings.Disk };
-            if (IsLogGone(folder))
-            {
-                folder.BeginDiskGeneration();
-                notes.Add(new RecoveryNote(
-                    Path.Combine(path, LogFolder), 0,
-                    "the log is missing from the data folder. The node has lost what it acknowledged, and starts a new disk generation"));
-            }
-            var log = new DurableLogStore(folder, Path.Combine(path, LogFolder), segments, counters, notes, failed);
+            MissingParts.RequireProtocol(path, folder.Identity.Parts);
+            ReplaceLostLog(folder, notes);
+            var log = new DurableLogStore(
+                folder, Path.Combine(path, LogFolder), segments with { KnownEnd = folder.Identity.Parts.LogEnd }, counters, notes, failed);
             opened.Push(log);
+            CheckStateFiles(folder, settings.Engine, log.Begin, notes);
             IStateStore state = OpenState(path, settings, counters, failed);
             if (state is IDisposable closing)
                 opened.Push(closing);
             var archive = new DurableArchive(Path.Combine(path, ArchiveFolder), segments, counters, notes, failed);
-            return new NodeStorage(folder, log, state, archive, counters, notes, time, failed);
+            opened.Push(archive);
+            return new NodeStorage(folder, settings, log, state, archive, counters, notes, time, failed);
         }
         catch
         {
@@ -59,17 +76,37 @@ public static class StorageProvider
         }
     }
 
-    /// <summary>Whether a folder that had a log has none now, for example because someone began to delete the folder. What the node
-    /// acknowledged is then lost.</summary>
-    private static bool IsLogGone(DataFolder folder)
+    /// <summary>A node that has lost its whole log may go on, but not as the member or the origin that it was.</summary>
+    private static void ReplaceLostLog(DataFolder folder, List<RecoveryNote> notes)
     {
-        string log = Path.Combine(folder.Path, LogFolder);
-        return folder.Identity.DiskGeneration.IsFounded && (!Directory.Exists(log) || !Directory.EnumerateFiles(log).Any());
+        if (!MissingParts.IsLogGone(folder.Path, folder.Identity))
+            return;
+        folder.BeginDiskGeneration();
+        folder.Touch(folder.Identity.Parts with { LogEnd = default });
+        notes.Add(new RecoveryNote(
+            Path.Combine(folder.Path, LogFolder), 0,
+            "the log is missing from the data folder. The node has lost what it acknowledged, and starts a new disk generation"));
+    }
+
+    /// <summary>A state that is wholly lost can be built again, unless the log no longer begins with its first entry.</summary>
+    private static void CheckStateFiles(DataFolder folder, StateEngine engine, SnapshotMark? begin, List<RecoveryNote> notes)
+    {
+        if (engine == StateEngine.Memory)
+            return;
+        string state = StateFolderOf(folder.Path, engine);
+        if (DatabaseFiles.Exist(state))
+        {
+            DatabaseFiles.Journals(state, folder.Identity.Parts.HasState);
+            return;
+        }
+        MissingParts.RequireStateFor(state, null, begin);
+        if (folder.Identity.Parts.HasState)
+            notes.Add(new RecoveryNote(state, 0, "the state store is missing. The node builds it again from its log, or from validators"));
     }
 
     private static IStateStore OpenState(string path, NodeStorageSettings settings, StorageCounters counters, Action<Exception> failed)
     {
-        string folder = Path.Combine(path, settings.Engine == StateEngine.LevelDb ? LevelStateFolder : StateFolder);
+        string folder = StateFolderOf(path, settings.Engine);
         StateStoreSettings kept = settings.State with { IsSynced = settings.Sync == SyncMode.Batch, Disk = settings.Disk };
         return settings.Engine switch
         {

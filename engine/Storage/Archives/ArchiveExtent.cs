@@ -1,39 +1,47 @@
+using Aurigraph.Node.Ledger;
+
 namespace Aurigraph.Storage.Archives;
 
-/// <summary>How far an archive is durable, and how far the indexes of each segment reach. Thread-safe.</summary>
+/// <summary>The durable spans of an archive, in the order of their first indexes. They overlap where a node archived entries again after
+/// a restart. Thread-safe.</summary>
 internal sealed class ArchiveExtent
 {
     private readonly Lock _lock = new();
-    private readonly SortedList<long, long> _highest = [];
-    private (long Segment, long Offset) _end;
+    private readonly SortedList<(long First, int Log, long Segment, long Offset), ArchiveSpan> _spans = [];
 
-    /// <summary>Where the durable records end; segment 0 while the archive has no file.</summary>
-    public (long Segment, long Offset) End
-    {
-        get
-        {
-            lock (_lock)
-                return _end;
-        }
-        set
-        {
-            lock (_lock)
-                _end = value;
-        }
-    }
-
-    /// <summary>Notes that a segment holds an index.</summary>
-    public void Add(long segment, long index)
+    /// <summary>Adds a span, or replaces a shorter one that begins at the same record.</summary>
+    public void Put(ArchiveSpan span)
     {
         lock (_lock)
-            _highest[segment] = Math.Max(index, _highest.GetValueOrDefault(segment));
+            _spans[(span.First, span.Log, span.Segment, span.Offset)] = span;
     }
 
-    /// <summary>The first segment that holds this index or a later one; null if none does. Indexes fall back after a restart, so later
-    /// segments may hold earlier ones.</summary>
-    public long? FirstReaching(long index)
+    /// <summary>The span with the lowest index above this one; null if there is none.</summary>
+    public ArchiveSpan? FirstBeyond(long index)
     {
         lock (_lock)
-            return _highest.Where(s => s.Value >= index).Select(s => (long?)s.Key).FirstOrDefault();
+            return _spans.Values.FirstOrDefault(s => s.Last > index);
+    }
+
+    /// <summary>The span with the highest index up to this one; null if there is none.</summary>
+    public ArchiveSpan? LastUpTo(long index)
+    {
+        lock (_lock)
+            return _spans.Values.Where(s => s.First <= index).MaxBy(s => s.Last);
+    }
+
+    /// <summary>The gaps, lowest first.</summary>
+    /// <param name="state">A state that the node has reached, which shows what is missing at the end.</param>
+    public IReadOnlyList<ArchiveGap> Gaps(LedgerState state)
+    {
+        var search = new GapSearch();
+        var end = ArchiveSpan.Following(state);
+        lock (_lock)
+        {
+            foreach (ArchiveSpan span in _spans.Values)
+                search.Add(span);
+        }
+        search.Add(end);
+        return search.Gaps;
     }
 }

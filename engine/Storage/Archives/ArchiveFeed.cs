@@ -11,19 +11,29 @@ namespace Aurigraph.Storage.Archives;
 /// <para>The node applies entries before it archives them, and resumes the stream after its checkpoint. So a checkpoint waits here until
 /// the archive has made its entries durable. Each entry is stored with its <see cref="HashLink"/>, which shows what a snapshot
 /// skipped.</para>
-/// <para>The node's actor calls the ports. <see cref="Head"/> and <see cref="ReadFrom"/> are thread-safe.</para></summary>
+/// <para>The node's actor calls the ports. The other members are thread-safe.</para></summary>
 public sealed class ArchiveFeed : IArchive, IStateStore, INodeProbe
 {
     private readonly DurableArchive _archive;
     private readonly IStateStore _state;
-    private readonly List<HashLink> _links = [];
+    private readonly List<HashLink?> _links = [];
     private readonly Lock _lock = new();
+
+    // The end of the archive at the start. A node that applies this entry again must arrive at the same hash.
+    private readonly ArchiveSpan? _lastAtStart;
+
+    // The last state that the node reached without archiving the entries before it: its checkpoint, or a snapshot.
+    private volatile LedgerState _skippedTo;
+    private long _filled;
     private (long Index, ulong Hash) _head;
     private LogIndex _stored;
     private Action? _earlyCheckpoint;
 
-    internal ArchiveFeed(DurableArchive archive, IStateStore state, LedgerState recovered) =>
+    internal ArchiveFeed(DurableArchive archive, IStateStore state, LedgerState recovered)
+    {
         (_archive, _state, _stored, _head) = (archive, state, recovered.Applied, (recovered.Applied.Value, recovered.Hash));
+        (_skippedTo, _lastAtStart) = (recovered, archive.Extent.LastUpTo(long.MaxValue));
+    }
 
     /// <summary>The last index that the node has applied, and the ledger's hash there.</summary>
     public (long Index, ulong Hash) Head
@@ -38,16 +48,53 @@ public sealed class ArchiveFeed : IArchive, IStateStore, INodeProbe
     /// <inheritdoc/>
     public bool IsDurable => _state.IsDurable;
 
-    /// <summary>Returns a reader that begins at or before the first archived entry with this index or a later one.</summary>
+    /// <summary>How many entries have filled gaps since the start, durably.</summary>
+    public long FilledEntries => Interlocked.Read(ref _filled);
+
+    /// <summary>Returns a reader that begins at the first archived entry with this index or a later one.</summary>
     public ArchiveReader ReadFrom(long index) => new(_archive, index);
+
+    /// <summary>Finds the gaps, lowest first. It reads nothing from the disk.</summary>
+    public IReadOnlyList<ArchiveGap> FindGaps() => _archive.Extent.Gaps(_skippedTo);
+
+    /// <summary>Looks for the entries of another archive's gap; null if this archive does not lead up to its end.</summary>
+    /// <param name="first">The first index of the gap.</param>
+    /// <param name="last">Its last index.</param>
+    /// <param name="hashAfter">The hash that the other node's ledger has after that index.</param>
+    /// <exception cref="CorruptStoreException">A record is damaged.</exception>
+    /// <exception cref="IOException">The disk cannot be read.</exception>
+    public ArchiveExcerpt? ExcerptFor(long first, long last, ulong hashAfter) =>
+        ArchiveExcerpt.Of(_archive, FindGaps(), first, last, hashAfter);
+
+    /// <summary>Stores checked entries of another archive, with rising indexes.</summary>
+    /// <returns>Completes when they are durable; never if the write fails, which stops the node.</returns>
+    public Task FillAsync(IReadOnlyList<(LogEntry Entry, HashLink? Link)> entries)
+    {
+        var durable = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _archive.Fill([.. entries.Select(e => e.Entry)], [.. entries.Select(e => e.Link)]);
+        _archive.WhenDurable(() =>
+        {
+            Interlocked.Add(ref _filled, entries.Count);
+            durable.SetResult();
+        });
+        return durable.Task;
+    }
 
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)
     {
         if (nodeEvent is Applied applied)
+        {
+            if (applied.Index.Value == _lastAtStart?.Last && _lastAtStart.After is { } archived && archived != applied.StateHash)
+                throw new StorageException(_archive.Folder, $"the archive is of another history: its entry {applied.Index} is not the "
+                    + "network's", "Move the whole data folder aside, with its archive, and start the node with an empty one");
             _links.Add(new HashLink(MoveHead(applied.Index, applied.StateHash), applied.StateHash));
+        }
         else if (nodeEvent is SnapshotRestored { State: var state })
+        {
             MoveHead(state.Applied, state.Hash);
+            _skippedTo = state;
+        }
     }
 
     /// <inheritdoc/>

@@ -1,27 +1,28 @@
-using Aurigraph.Storage.Records;
+using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Segments;
-using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Audits;
 
-/// <summary>The entries of an archive and the addresses of their bodies. An entry that was stored twice appears once.</summary>
-internal sealed class ArchiveIndex : IRecordVisitor
+/// <summary>The entries of a stopped node's archive, and the addresses of their bodies.</summary>
+/// <param name="Entries">The entries, ordered by index, each once and with the folder of its segment.</param>
+/// <param name="Extent">Their spans.</param>
+internal sealed record ArchiveIndex(IReadOnlyList<(LogEntry Entry, string Folder, ContentAddress? Body)> Entries, ArchiveExtent Extent)
 {
-    private readonly List<(LogEntry Entry, ContentAddress? Body)> _entries = [];
-    private LogIndex _last;
-
-    /// <summary>The entries, ordered by index.</summary>
-    public IReadOnlyList<(LogEntry Entry, ContentAddress? Body)> Entries => _entries;
-
-    /// <inheritdoc/>
-    public void Visit(RecordKind kind, long segment, ReadOnlySpan<byte> payload, ReadOnlySpan<ContentAddress> contents)
+    /// <summary>Reads and checks the records of an archive.</summary>
+    /// <param name="archive">Its folder; it may be missing.</param>
+    /// <param name="notes">Receives what was found and ignored.</param>
+    /// <exception cref="StorageException">A record is damaged, or a newer version of the program wrote it.</exception>
+    public static ArchiveIndex Read(string archive, ICollection<RecoveryNote> notes)
     {
-        if (kind != RecordKind.Archived)
-            throw new FormatException($"unexpected record of kind {(byte)kind} in an archive");
-        LogEntry entry = new RecordReader(payload).Entry(out bool hasBody);
-        if (entry.Index <= _last)
-            return;
-        _last = entry.Index;
-        _entries.Add((entry, hasBody ? contents[0] : null));
+        List<(LogEntry Entry, string Folder, ContentAddress? Body)> entries = [];
+        var extent = new ArchiveExtent();
+        foreach ((int log, string folder) in ArchiveFolders.Of(archive).Index())
+        {
+            var spans = new SpanBuilder(log);
+            var records = new ArchiveRecords(spans, (entry, body) => entries.Add((entry, folder, body)));
+            SegmentFolder.Read(folder, records, notes, mayLackSegments: true).NoteUnfinished(notes);
+            spans.Publish(extent);
+        }
+        return new ArchiveIndex([.. entries.OrderBy(e => e.Entry.Index).DistinctBy(e => e.Entry.Index)], extent);
     }
 }

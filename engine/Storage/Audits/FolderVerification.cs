@@ -1,9 +1,11 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Logs;
 using Aurigraph.Storage.Segments;
+using Aurigraph.Storage.States;
 using Aurigraph.Units;
 using Microsoft.Win32.SafeHandles;
 
@@ -19,42 +21,64 @@ public sealed class FolderVerification
     private readonly List<(string, StorageException)> _damage = [];
     private NodeIdentity? _identity;
     private SnapshotMark? _begin;
+    private LedgerState _state = LedgerState.Empty;
+    private bool _hasRun;
 
     private FolderVerification(string path) => _path = path;
+
+    private FolderParts Parts => _identity?.Parts ?? default;
 
     /// <summary>Verifies a data folder, and locks it meanwhile.</summary>
     /// <param name="path">The folder.</param>
     /// <param name="settings">Cluster, node, engine and rule for nonces that the node runs with.</param>
     /// <param name="accounts">The accounts of the network.</param>
     /// <exception cref="StorageException">The folder cannot be verified: it has no node data, a process uses it, it belongs to another node
-    /// or scenario, a newer version of the program wrote it, or the library of its database is missing.</exception>
-    /// <exception cref="IOException">A file cannot be read.</exception>
+    /// or scenario, a newer version of the program wrote it, the library of its database is missing, or a file cannot be read.</exception>
     public static FolderVerdict Run(string path, NodeStorageSettings settings, AccountSettings accounts)
     {
+        try
+        {
+            FolderAccess.Require(path, writes: false);
+            return Read(path, settings, accounts);
+        }
+        catch (Exception failure) when (StoreFailedException.IsCause(failure))
+        {
+            throw new StoreFailedException(path, $"cannot read the data folder: {failure.Message}", failure);
+        }
+    }
+
+    private static FolderVerdict Read(string path, NodeStorageSettings settings, AccountSettings accounts)
+    {
         string[] parts = [DataFolder.IdentityFile, StorageProvider.LogFolder, StorageProvider.ArchiveFolder];
-        if (!parts.Any(part => Path.Exists(Path.Combine(path, part))))
+        if (!parts.Any(part => Path.Exists(Path.Combine(path, part))) && !MissingParts.HasState(path))
             throw new DataFolderException(FolderError.Missing, path,
                 Path.Exists(path) ? "there is no node data here" : "the folder does not exist",
                 "Use the data folder of a node that has run");
         using FileStream? held = DataFolder.LockForReading(path);
         var run = new FolderVerification(path);
         run.Check("identity", () => run.ReadIdentity(settings));
+        run.Check("protocol", run.ReadProtocol);
         run.Check("log", run.ReadLog);
-        if (Directory.Exists(Path.Combine(path, StorageProvider.ArchiveFolder)))
-            run.Check("archive", run.ReadArchive);
         run.CheckStates(settings.Engine, accounts);
+        if (settings.KeepsArchive || Directory.Exists(Path.Combine(path, StorageProvider.ArchiveFolder)))
+            run.CheckArchive(settings.KeepsArchive);
         return new FolderVerdict(run._intact, run._notes, run._damage);
     }
 
-    private void Check(string part, Func<string> read)
+    private void Check(string part, Func<string?> read)
     {
         try
         {
-            _intact.Add((part, read()));
+            if (read() is { } content)
+                _intact.Add((part, content));
         }
         catch (StorageException damage) when (damage is CorruptStoreException or DataFolderException { Error: FolderError.Unrecognised })
         {
             _damage.Add((part, damage));
+        }
+        catch (FileTooLongException garbled)
+        {
+            _damage.Add((part, new CorruptStoreException(garbled.Path, 0, garbled.Message, garbled)));
         }
     }
 
@@ -68,14 +92,20 @@ public sealed class FolderVerification
         return $"{_identity.Node} of cluster '{_identity.Cluster}'";
     }
 
+    private string? ReadProtocol() =>
+        MissingParts.RequireProtocol(_path, Parts) is { } stored ? $"version {stored.State} in use, {stored.Promised} promised" : null;
+
     private string ReadLog()
     {
         string folder = Path.Combine(_path, StorageProvider.LogFolder);
         var contents = new LogContents();
-        if (ReadSegments(folder, contents).Segments.Count == 0 && _identity is { DiskGeneration.IsFounded: true })
+        if (MissingParts.IsLogGone(_path, _identity))
             throw new CorruptStoreException(folder, 0, "the log is missing, although the node had one");
+        var found = SegmentFolder.Read(folder, contents, _notes);
+        found.RequireEnd(folder, Parts.LogEnd);
+        found.NoteUnfinished(_notes);
         contents.Complete(folder);
-        _begin = contents.Begin;
+        (_begin, _hasRun) = (contents.Begin, contents.HasRun || contents.Incarnation > 0);
         BatchReference[] batches = [.. contents.Entries.Select(e => e.Reference).OfType<BatchReference>().Concat(contents.Unnamed)];
         StoredBody[] bodies = [.. batches.Select(b => b.Id).Distinct().Select(contents.Find).OfType<StoredBody>()];
         CheckDigests(folder, bodies.Select(b => (b.Reference, b.Address)));
@@ -85,24 +115,23 @@ public sealed class FolderVerification
         return $"{entries}, bodies: {bodies.Length}";
     }
 
-    private string ReadArchive()
+    /// <summary>Comes after the state, which says how far the archive must reach.</summary>
+    private void CheckArchive(bool mustBeWhole) => Check("archive", () =>
     {
         string folder = Path.Combine(_path, StorageProvider.ArchiveFolder);
-        var archive = new ArchiveIndex();
-        if (ReadSegments(folder, archive).Segments is [(> 1 and var first, _), ..])
-            _notes.Add(new RecoveryNote(folder, 0, $"the archive begins with segment {first}; the earlier ones were removed"));
-        (BatchReference, ContentAddress)[] bodies =
-            [.. archive.Entries.Where(e => e.Body is not null).Select(e => (((BatchPayload)e.Entry.Payload!).Reference, e.Body!.Value))];
-        CheckDigests(folder, bodies);
-        return $"entries: {archive.Entries.Count}, bodies: {bodies.Length}";
-    }
-
-    private SegmentFolder ReadSegments(string folder, IRecordVisitor visitor)
-    {
-        var found = SegmentFolder.Read(folder, visitor, _notes);
-        _notes.AddRange(found.Unfinished.Select(file => new RecoveryNote(file, 0, "ignored a segment whose creation was interrupted")));
-        return found;
-    }
+        var archive = ArchiveIndex.Read(folder, _notes);
+        foreach (string log in ArchiveFolders.Of(folder))
+        {
+            CheckDigests(log, archive.Entries.Where(e => e.Folder == log && e.Body is not null)
+                .Select(e => (((BatchPayload)e.Entry.Payload!).Reference, e.Body!.Value)));
+        }
+        if (mustBeWhole && archive.Extent.Gaps(_state) is [_, ..] gaps)
+        {
+            _damage.Add(("archive", new StorageException(
+                folder, ArchiveGap.Describe(gaps), $"Keep the data folder, and start the node. {ArchiveGap.Filling}")));
+        }
+        return $"entries: {archive.Entries.Count}, bodies: {archive.Entries.Count(e => e.Body is not null)}";
+    });
 
     /// <summary>A checksum shows that a body is as it was written. Only the digest shows that it is the one that was ordered.</summary>
     private static void CheckDigests(string folder, IEnumerable<(BatchReference Reference, ContentAddress Address)> bodies)
@@ -121,21 +150,34 @@ public sealed class FolderVerification
 
     private void CheckStates(StateEngine engine, AccountSettings accounts)
     {
-        (string Name, StateEngine Engine)[] all =
-            [(StorageProvider.StateFolder, StateEngine.RocksDb), (StorageProvider.LevelStateFolder, StateEngine.LevelDb)];
-        (string Name, StateEngine Engine)[] present = [.. all.Where(s => StateVerification.HasDatabase(Path.Combine(_path, s.Name)))];
-        foreach ((string name, StateEngine of) in present)
+        StateEngine[] all = [StateEngine.RocksDb, StateEngine.LevelDb];
+        StateEngine[] present = [.. all.Where(e => DatabaseFiles.Exist(StorageProvider.StateFolderOf(_path, e)))];
+        foreach (StateEngine of in present)
         {
             // A node whose engine was changed has both stores.
-            Check(present.Length > 1 ? name : StorageProvider.StateFolder,
-                () => StateVerification.Run(Path.Combine(_path, name), of, accounts, _notes));
+            string folder = StorageProvider.StateFolderOf(_path, of);
+            Check(present.Length > 1 ? Path.GetFileName(folder) : StorageProvider.StateFolder, () =>
+            {
+                (LedgerState state, string content) = StateVerification.Run(folder, of, accounts, Parts.HasState || _hasRun, _notes);
+                if (of != engine)
+                    return content;
+                MissingParts.RequireStateFor(folder, state.Applied, _begin);
+                _state = state;
+                return content;
+            });
         }
-        if (present.Length > 0)
-            return;
-        // A log that begins at its first entry can rebuild the state.
-        Check(StorageProvider.StateFolder, () => _begin is null || engine == StateEngine.Memory
-            ? "none is stored"
-            : throw new CorruptStoreException(Path.Combine(_path, all.First(s => s.Engine == engine).Name), 0,
-                $"the state store is missing, and the log begins only after entry {_begin.Index}"));
+        if (present.Length == 0)
+            Check(StorageProvider.StateFolder, () => RequireNoState(engine));
+    }
+
+    /// <summary>A folder of an earlier release does not say that it had a state store. But a node opens that before it writes to its log
+    /// or its archive.</summary>
+    private string RequireNoState(StateEngine engine)
+    {
+        bool hadState = Parts.HasState || _hasRun || Directory.Exists(Path.Combine(_path, StorageProvider.ArchiveFolder));
+        return hadState && engine != StateEngine.Memory
+            ? throw new CorruptStoreException(
+                StorageProvider.StateFolderOf(_path, engine), 0, "the state store is missing, although the node had one")
+            : "none is stored";
     }
 }

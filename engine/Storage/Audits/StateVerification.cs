@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
-using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.States;
 using Aurigraph.Storage.States.Whole;
 using Aurigraph.Units;
@@ -11,29 +10,19 @@ namespace Aurigraph.Storage.Audits;
 /// <summary>Reads the whole state store of a stopped node, in any layout, and changes nothing in it.</summary>
 internal static class StateVerification
 {
-    private const string Current = "CURRENT";
-
-    /// <summary>Whether a folder has a database, or data of one. A crash while a database is created leaves neither.</summary>
-    public static bool HasDatabase(string folder) => Directory.Exists(folder)
-        && Directory.EnumerateFiles(folder).Any(f => Path.GetFileName(f) == Current || Path.GetExtension(f) is ".log" or ".sst" or ".ldb");
-
     /// <summary>Verifies a state store.</summary>
     /// <param name="folder">Its folder.</param>
     /// <param name="engine">The database that wrote it.</param>
     /// <param name="accounts">The accounts of the network.</param>
+    /// <param name="wasOpened">Whether the folder is known to have had a complete store.</param>
     /// <param name="notes">Receives interrupted writes.</param>
-    /// <returns>What it holds, in words.</returns>
+    /// <returns>Its checkpoint, and what it holds in words.</returns>
     /// <exception cref="CorruptStoreException">It is damaged.</exception>
     /// <exception cref="StorageException">It has other accounts, or cannot be opened.</exception>
-    public static string Run(string folder, StateEngine engine, AccountSettings accounts, ICollection<RecoveryNote> notes)
+    public static (LedgerState State, string Content) Run(
+        string folder, StateEngine engine, AccountSettings accounts, bool wasOpened, ICollection<RecoveryNote> notes)
     {
-        string current = Path.Combine(folder, Current);
-        if (!File.Exists(current))
-            throw new CorruptStoreException(current, 0, "the state store is damaged: this file is missing");
-        string named = InputFile.ReadText(current, DataFolder.NoteBytesMax);
-        string manifest = Directory.GetFiles(folder, "MANIFEST-*").FirstOrDefault(f => Path.GetFileName(f) + "\n" == named)
-            ?? throw new CorruptStoreException(current, 0, "the state store is damaged: the manifest that this file names does not exist");
-        foreach (string file in Directory.GetFiles(folder, "*.log").Order(StringComparer.Ordinal).Prepend(manifest))
+        foreach (string file in DatabaseFiles.Journals(folder, wasOpened))
         {
             if (DatabaseJournal.Check(file) is { } note)
                 notes.Add(note);
@@ -46,7 +35,7 @@ internal static class StateVerification
 
     /// <summary>LevelDB cannot open a database without writing to it. Links to the tables would not do: it may write a new table under
     /// the name of one that a crash has left.</summary>
-    private static string ReadCopy(string folder, AccountSettings accounts)
+    private static (LedgerState, string) ReadCopy(string folder, AccountSettings accounts)
     {
         LevelDbLibrary.Require(folder);
         string copy = Directory.CreateTempSubdirectory("aurigraph-verify-").FullName;
@@ -55,7 +44,7 @@ internal static class StateVerification
             foreach (string file in Directory.GetFiles(folder))
             {
                 string name = Path.GetFileName(file);
-                if (name == Current || name.StartsWith("MANIFEST-", StringComparison.Ordinal)
+                if (name == DatabaseFiles.Current || name.StartsWith("MANIFEST-", StringComparison.Ordinal)
                     || Path.GetExtension(name) is ".log" or ".sst" or ".ldb")
                     File.Copy(file, Path.Combine(copy, name));
             }
@@ -66,13 +55,17 @@ internal static class StateVerification
         {
             throw new CorruptStoreException(folder, 0, damage.What.Replace(copy, folder, StringComparison.Ordinal), damage);
         }
+        catch (Exception failure) when (Hindrances.Of(failure.GetBaseException()) == Hindrance.FullDisk)
+        {
+            throw new StorageException(copy, "there is no room for a copy of the LevelDB store", "Set TMPDIR to a larger folder", failure);
+        }
         finally
         {
             Directory.Delete(copy, recursive: true);
         }
     }
 
-    private static string Read(IKeyValueReader database, string folder, AccountSettings accounts)
+    private static (LedgerState, string) Read(IKeyValueReader database, string folder, AccountSettings accounts)
     {
         // The database checks each block that it reads, also those of keys that no layout uses any more.
         database.Visit([byte.MinValue], [byte.MaxValue], (_, _) => true);
@@ -81,8 +74,8 @@ internal static class StateVerification
             ? ReadWhole(mark, folder, accounts)
             : ReadRows(database, folder, accounts) ?? ReadPages(database, folder, accounts);
         if (state is null)
-            return balances is null ? "no checkpoint yet" : throw Damaged(folder, "it has accounts, but no state");
-        return $"checkpoint at entry {state.Applied}, state hash {state.Hash:x16}, {balances ?? "no balances stored"}";
+            return balances is null ? (LedgerState.Empty, "no checkpoint yet") : throw Damaged(folder, "it has accounts, but no state");
+        return (state, $"checkpoint at entry {state.Applied}, state hash {state.Hash:x16}, {balances ?? "no balances stored"}");
     }
 
     private static string? ReadRows(IKeyValueReader database, string folder, AccountSettings accounts)

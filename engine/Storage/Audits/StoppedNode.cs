@@ -13,8 +13,6 @@ namespace Aurigraph.Storage.Audits;
 /// disposed.</summary>
 public sealed class StoppedNode : IDisposable
 {
-    private const string Present = "CURRENT";
-
     private readonly DataFolder _folder;
     private readonly LogContents _contents;
     private readonly ArchiveIndex _archive;
@@ -59,8 +57,7 @@ public sealed class StoppedNode : IDisposable
             var contents = new LogContents();
             SegmentFolder.Read(log, contents, notes);
             contents.Complete(log);
-            var archive = new ArchiveIndex();
-            SegmentFolder.Read(Path.Combine(path, StorageProvider.ArchiveFolder), archive, notes);
+            var archive = ArchiveIndex.Read(Path.Combine(path, StorageProvider.ArchiveFolder), notes);
             return new StoppedNode(folder, contents, archive, StateIn(path), notes);
         }
         catch
@@ -76,14 +73,16 @@ public sealed class StoppedNode : IDisposable
     public IEnumerable<CommittedEntry> CommittedLog(LogIndex? upTo = null)
     {
         LogIndex last = upTo ?? Committed;
-        using var files = new OpenFiles(Path.Combine(_folder.Path, StorageProvider.LogFolder));
+        string log = Path.Combine(_folder.Path, StorageProvider.LogFolder);
+        using var files = new OpenFiles();
         foreach (StoredEntry kept in _contents.Entries)
         {
             if (kept.Entry.Index > last)
                 yield break;
             BatchReference? reference = (kept.Entry.Payload as BatchPayload)?.Reference;
             yield return new CommittedEntry(
-                kept.Entry, reference is not null && _contents.Find(reference.Id) is { } body ? files.Read(reference, body.Address) : null);
+                kept.Entry,
+                reference is not null && _contents.Find(reference.Id) is { } body ? files.Read(log, reference, body.Address) : null);
         }
     }
 
@@ -91,9 +90,12 @@ public sealed class StoppedNode : IDisposable
     /// <exception cref="CorruptStoreException">A body is damaged.</exception>
     public IEnumerable<CommittedEntry> Archived()
     {
-        using var files = new OpenFiles(Path.Combine(_folder.Path, StorageProvider.ArchiveFolder));
-        foreach ((LogEntry entry, ContentAddress? address) in _archive.Entries)
-            yield return new CommittedEntry(entry, address is { } kept ? files.Read(((BatchPayload)entry.Payload!).Reference, kept) : null);
+        using var files = new OpenFiles();
+        foreach ((LogEntry entry, string folder, ContentAddress? address) in _archive.Entries)
+        {
+            yield return new CommittedEntry(
+                entry, address is { } kept ? files.Read(folder, ((BatchPayload)entry.Payload!).Reference, kept) : null);
+        }
     }
 
     /// <inheritdoc/>
@@ -115,7 +117,7 @@ public sealed class StoppedNode : IDisposable
             (Path.Combine(path, StorageProvider.StateFolder), RocksDatabase.OpenReadOnly),
             (Path.Combine(path, StorageProvider.LevelStateFolder), folder => LevelDatabase.Open(folder, new StateStoreSettings())),
         ];
-        return stores.Where(s => File.Exists(Path.Combine(s.Item1, Present)));
+        return stores.Where(s => File.Exists(Path.Combine(s.Item1, DatabaseFiles.Current)));
     }
 
     private static T? Using<T>((string Folder, Func<string, IKeyValueReader> Open) store, Func<IKeyValueReader, string, T?> read)
@@ -125,17 +127,17 @@ public sealed class StoppedNode : IDisposable
     }
 
     /// <summary>Opens each segment once and reads bodies from it.</summary>
-    private sealed class OpenFiles(string folder) : IDisposable
+    private sealed class OpenFiles : IDisposable
     {
-        private readonly Dictionary<long, (SafeFileHandle File, string Path)> _open = [];
+        private readonly Dictionary<(string, long), (SafeFileHandle File, string Path)> _open = [];
 
-        public BatchBody Read(BatchReference reference, in ContentAddress address)
+        public BatchBody Read(string folder, BatchReference reference, in ContentAddress address)
         {
-            if (!_open.TryGetValue(address.Segment, out (SafeFileHandle File, string Path) segment))
+            if (!_open.TryGetValue((folder, address.Segment), out (SafeFileHandle File, string Path) segment))
             {
                 string path = Path.Combine(folder, Segment.NameOf(address.Segment));
                 segment = (File.OpenHandle(path), path);
-                _open.Add(address.Segment, segment);
+                _open.Add((folder, address.Segment), segment);
             }
             byte[] content = address.Read(segment.File, segment.Path);
             return new BatchBody(reference, new Payload(content.Length, content));

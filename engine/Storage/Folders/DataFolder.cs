@@ -15,10 +15,11 @@ public sealed class DataFolder : IDisposable
     /// <summary>How far the machine's clock may be behind the last use of the folder.</summary>
     public static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
 
-    /// <summary>The last resort after damage, and its risk, as the end of an error message.</summary>
-    public const string MeaningOfDeletion =
-        "delete the data folder. A validator then forgets its votes and acknowledgements and rejoins as a new member; " +
-        "that is safe only while a quorum of the other validators keep their data. A slim node gets everything back from the validators";
+    /// <summary>The remedy for damage, and its risk, as the end of an error message. An archive of another history must not stay.</summary>
+    public const string StartingAfresh =
+        "move the files of the data folder aside, except a slim node's `archive`, which validators cannot give back. Then start the " +
+        "node: it gets its state from the validators. A validator forgets its votes and acknowledgements and rejoins as a new member; " +
+        "that is safe only while a quorum of the other validators keep their data";
 
     /// <summary>The warning against restoring an old copy, for error messages.</summary>
     public const string DangerOfCopies =
@@ -27,7 +28,8 @@ public sealed class DataFolder : IDisposable
     /// <summary>Name of the file that says which node the folder belongs to.</summary>
     internal const string IdentityFile = "identity";
 
-    private const string LockFile = "lock";
+    /// <summary>Name of the file that a process locks while it uses the folder.</summary>
+    internal const string LockFile = "lock";
 
     private readonly FileStream _lock;
     private readonly TimeProvider _time;
@@ -98,14 +100,15 @@ public sealed class DataFolder : IDisposable
     }
 
     /// <summary>Records that the folder is in use now. The recorded time never goes back.</summary>
-    public void Touch()
+    /// <param name="parts">What the folder holds now; null if that has not changed.</param>
+    public void Touch(FolderParts? parts = null)
     {
         lock (_gate)
         {
             if (_closed)
                 return;
             DateTimeOffset now = _time.GetUtcNow();
-            Identity = Identity with { LastSeen = now > Identity.LastSeen ? now : Identity.LastSeen };
+            Identity = Identity with { LastSeen = now > Identity.LastSeen ? now : Identity.LastSeen, Parts = parts ?? Identity.Parts };
             Write();
         }
     }
@@ -153,7 +156,7 @@ public sealed class DataFolder : IDisposable
         {
             Durable.Replace(System.IO.Path.Combine(Path, IdentityFile), Encoding.UTF8.GetBytes(Identity.ToText()));
         }
-        catch (IOException failure)
+        catch (Exception failure) when (StoreFailedException.IsCause(failure))
         {
             throw new StoreFailedException(Path, $"cannot write the identity of the node: {failure.Message}", failure);
         }
@@ -168,14 +171,15 @@ public sealed class DataFolder : IDisposable
             throw new DataFolderException(FolderError.Unrecognised, path, "this is a file, not a folder", "Use a folder");
         string? stranger = Directory.Exists(path)
             ? Directory.EnumerateFileSystemEntries(path).Select(System.IO.Path.GetFileName)
-                .Where(n => n is not (LockFile or IdentityFile + ".new")).Order(StringComparer.Ordinal).FirstOrDefault()
+                .Where(n => n is not (LockFile or IdentityFile + ".new" or StorageProvider.ArchiveFolder))
+                .Order(StringComparer.Ordinal).FirstOrDefault()
             : null;
         return stranger is null
             ? null
             : throw new DataFolderException(
                 FolderError.Unrecognised, path,
                 $"the folder contains files, such as '{stranger}', but does not say which node they belong to",
-                "Use an empty folder, or this node's own");
+                "Use an empty folder, or this node's own. If this is its own and has lost the file `identity`, " + StartingAfresh);
     }
 
     /// <summary>Locks a folder without writing to it. Null if it has no lock file, and so no process that uses it.</summary>
@@ -208,7 +212,7 @@ public sealed class DataFolder : IDisposable
             throw new DataFolderException(FolderError.ClockSetBack, path,
                 $"the folder was last used at {found.LastSeen.UtcDateTime:O}, but this machine's clock reads {now.UtcDateTime:O}",
                 "Correct the clock. If it is right now and was wrong then, wait until it has passed that time. As a last resort, "
-                + MeaningOfDeletion);
+                + StartingAfresh);
         }
     }
 
@@ -219,7 +223,8 @@ public sealed class DataFolder : IDisposable
         {
             return new FileStream(file, mode, access, FileShare.None);
         }
-        catch (IOException taken) when (taken is not (DirectoryNotFoundException or FileNotFoundException))
+        catch (IOException taken) when (taken is not (DirectoryNotFoundException or FileNotFoundException)
+            && Hindrances.Of(taken) == Hindrance.None)
         {
             throw new DataFolderException(
                 FolderError.InUse, file, "another process uses the folder", "Stop that process, or use another folder", taken);

@@ -29,6 +29,9 @@ public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioD
     /// diverge.</summary>
     public bool OrdersNonces { get; init; }
 
+    /// <summary>What the folder is known to have held.</summary>
+    public FolderParts Parts { get; init; }
+
     /// <summary>The text of the identity file: a name, a colon and a value on each line.</summary>
     internal string ToText()
     {
@@ -45,7 +48,8 @@ public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioD
             IEnumerable<string> names = founders.Select(f => string.Create(CultureInfo.InvariantCulture, $"{f.Node}={f.DiskGeneration}"));
             text.Append(CultureInfo.InvariantCulture, $"founders: {string.Join(Separator, names)}\n");
         }
-        return text.ToString();
+        text.Append(CultureInfo.InvariantCulture, $"parts: {Parts.ToText()}\n");
+        return IdentityChecksum.AddTo(text.ToString());
     }
 
     /// <summary>Parses the text of an identity file.</summary>
@@ -65,6 +69,8 @@ public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioD
             throw new DataFolderException(
                 FolderError.NewerFormat, path, $"the folder has format {format}, but this program reads formats up to {Format}",
                 "Use the version of the program that wrote it, or a newer one");
+        if (format == Format && values.TryGetValue(IdentityChecksum.Name, out string? checksum) && checksum != IdentityChecksum.Of(text))
+            throw Unreadable(path, "it does not match its checksum");
         if (!values.TryGetValue("cluster", out string? cluster))
             throw Unreadable(path, "it has no 'cluster'");
         if (!NodeId.TryParse(values.GetValueOrDefault("node"), out NodeId node))
@@ -80,6 +86,7 @@ public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioD
             diskGeneration ?? throw Unreadable(path, "it has no valid 'life', 'began' or 'founders'"))
         {
             OrdersNonces = values.GetValueOrDefault("nonces") == "ordered",
+            Parts = FolderParts.Parse(values.GetValueOrDefault("parts")),
         };
     }
 
@@ -105,5 +112,5 @@ public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioD
 
     private static DataFolderException Unreadable(string path, string why) => new(
         FolderError.Unrecognised, path, $"the identity of the node cannot be read: {why}",
-        DataFolder.DangerOfCopies + ". As a last resort, " + DataFolder.MeaningOfDeletion);
+        DataFolder.DangerOfCopies + ". Instead, " + DataFolder.StartingAfresh);
 }

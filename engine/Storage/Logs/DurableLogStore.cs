@@ -23,6 +23,7 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
     private readonly LogWrites _writes;
     private readonly GroupWriter _writer;
     private readonly ReadThread _reader;
+    private (long Segment, long Offset) _committedTo;
 
     /// <summary>Opens the log in a folder.</summary>
     /// <param name="owner">The data folder of the node.</param>
@@ -40,10 +41,11 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         _folder = folder;
         _owner = owner;
         _log = SegmentLog.Open(folder, settings with { Base = ToBase }, counters, _contents, notes);
+        _committedTo = _log.End;
         _writes = new LogWrites(_log, _contents, _gate);
         _log.RemoveBefore(Math.Min(_contents.FirstNeeded, _log.LastSegment));
         _writer = new GroupWriter("log writer", folder, Commit, failed, counters, settings.Disk);
-        _reader = new ReadThread("log reader", failed, settings.Disk);
+        _reader = new ReadThread("log reader", folder, failed, settings.Disk);
 
         byte[] ToBase()
         {
@@ -52,6 +54,26 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
                 _contents.Complete(folder);
             read = true;
             return _contents.ToBase();
+        }
+    }
+
+    /// <summary>Where the committed records end. Thread-safe.</summary>
+    public (long Segment, long Offset) CommittedTo
+    {
+        get
+        {
+            lock (_gate)
+                return _committedTo;
+        }
+    }
+
+    /// <summary>The snapshot that the log begins after; null if it begins with its first entry.</summary>
+    public SnapshotMark? Begin
+    {
+        get
+        {
+            lock (_gate)
+                return _contents.Begin;
         }
     }
 
@@ -122,7 +144,7 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         _log.Commit();
         long needed;
         lock (_gate)
-            needed = _contents.FirstNeeded;
+            (needed, _committedTo) = (_contents.FirstNeeded, _log.End);
         if (needed > _log.FirstSegment)
             _log.RemoveBefore(Math.Min(needed, _log.LastSegment));
     }

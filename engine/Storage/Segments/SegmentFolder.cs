@@ -19,8 +19,9 @@ internal sealed record SegmentFolder(IReadOnlyList<(long Number, long End)> Segm
     /// <param name="folder">The folder; it may be missing.</param>
     /// <param name="visitor">Receives the records.</param>
     /// <param name="notes">Receives what was found and ignored.</param>
+    /// <param name="mayLackSegments">Whether a segment between two others may be missing.</param>
     /// <exception cref="StorageException">Durable data is damaged or missing, or a newer version of the program wrote it.</exception>
-    public static SegmentFolder Read(string folder, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
+    public static SegmentFolder Read(string folder, IRecordVisitor visitor, ICollection<RecoveryNote> notes, bool mayLackSegments = false)
     {
         List<(string Path, SegmentHeader Header)> files = [];
         List<string> unfinished = [];
@@ -30,7 +31,7 @@ internal sealed record SegmentFolder(IReadOnlyList<(long Number, long End)> Segm
                 throw new CorruptStoreException(unfinished[0], 0, "the header of the segment is damaged, and more segments follow");
             if (HeaderOf(path) is not { } header || header.Number != number)
                 unfinished.Add(path);
-            else if (files.Count > 0 && number != files[^1].Header.Number + 1)
+            else if (!mayLackSegments && files.Count > 0 && number != files[^1].Header.Number + 1)
                 throw new CorruptStoreException(path, 0, $"segment {files[^1].Header.Number + 1}, which precedes this one, is missing");
             else
                 files.Add((path, header));
@@ -41,9 +42,28 @@ internal sealed record SegmentFolder(IReadOnlyList<(long Number, long End)> Segm
             RequireUnused(path);
         List<(long Number, long End)> segments = [];
         for (int i = 0; i < files.Count; i++)
-            segments.Add((files[i].Header.Number, ReadSegment(
-                files[i].Path, files[i].Header.Number, i + 1 < files.Count ? files[i + 1].Header.PreviousEnd : null, visitor, notes)));
+        {
+            long number = files[i].Header.Number;
+            long? end = i + 1 < files.Count && files[i + 1].Header.Number == number + 1 ? files[i + 1].Header.PreviousEnd : null;
+            segments.Add((number, ReadSegment(files[i].Path, number, end, visitor, notes)));
+        }
         return new SegmentFolder(segments, unfinished);
+    }
+
+    /// <summary>Requires that the records reach as far as they are known to have been durable.</summary>
+    /// <exception cref="CorruptStoreException">They end earlier.</exception>
+    public void RequireEnd(string folder, (long Segment, long Offset) known)
+    {
+        if ((LastNumber, LastEnd).CompareTo(known) < 0)
+            throw new CorruptStoreException(Path.Combine(folder, Segment.NameOf(known.Segment)), known.Segment == LastNumber ? LastEnd : 0,
+                $"the end of the log is missing or damaged: this segment was durable up to {known.Offset}");
+    }
+
+    /// <summary>Adds a note for each unfinished file.</summary>
+    public void NoteUnfinished(ICollection<RecoveryNote> notes)
+    {
+        foreach (string file in Unfinished)
+            notes.Add(new RecoveryNote(file, 0, "ignored a segment whose creation was interrupted"));
     }
 
     private static long ReadSegment(string path, long number, long? end, IRecordVisitor visitor, ICollection<RecoveryNote> notes)

@@ -21,7 +21,8 @@ internal sealed partial class SegmentLog
         string folder, SegmentLogSettings settings, StorageCounters counters, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
     {
         Directory.CreateDirectory(folder);
-        var found = SegmentFolder.Read(folder, visitor, notes);
+        var found = SegmentFolder.Read(folder, visitor, notes, settings.MayLackSegments);
+        found.RequireEnd(folder, settings.KnownEnd);
         var log = new SegmentLog(folder, settings, counters);
         try
         {
@@ -36,8 +37,8 @@ internal sealed partial class SegmentLog
         catch (Exception failure)
         {
             log.Dispose();
-            if (failure is IOException)
-                throw new StoreFailedException(folder, $"cannot create a segment: {failure.Message}", failure);
+            if (StoreFailedException.IsCause(failure))
+                throw new StoreFailedException(folder, $"cannot open or create a segment: {failure.Message}", failure);
             throw;
         }
         return log;

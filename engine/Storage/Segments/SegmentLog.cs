@@ -51,6 +51,9 @@ internal sealed partial class SegmentLog : IDisposable
     /// <summary>Where the written records end. After <see cref="Commit"/>, these are all records.</summary>
     public (long Segment, long Offset) End => (_last.Number, _writtenTo);
 
+    /// <summary>Where the staged records end in the last segment, bytes.</summary>
+    public long StagedTo => _stagedTo;
+
     /// <summary>Stages a record. Starts a new segment first if the last one has no room for it.</summary>
     /// <param name="kind">What the record contains.</param>
     /// <param name="payload">Its payload.</param>

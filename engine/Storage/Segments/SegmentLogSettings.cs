@@ -22,6 +22,12 @@ internal sealed record SegmentLogSettings
     /// segment starts, after every record before it. Null for no base record.</summary>
     public Func<byte[]>? Base { get; init; }
 
+    /// <summary>Whether the log opens although a segment between two others is missing. Its owner must then notice the loss.</summary>
+    public bool MayLackSegments { get; init; }
+
+    /// <summary>Up to where the log is known to have been durable; segment 0 if that is not known.</summary>
+    public (long Segment, long Offset) KnownEnd { get; init; }
+
     /// <summary>Makes requests to the disk fail or hang; null if no faults are injected.</summary>
     public DiskGate? Disk { get; init; }
 }

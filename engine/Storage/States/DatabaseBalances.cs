@@ -43,8 +43,8 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         _mark = BalanceLayout.Rows(database, folder, _accounts, _row.Length, settings.RowsAtStart);
         _staged = new StagedBalances(database, _accounts, _row.Length, settings.RowsAtStart);
         _readers = [.. Enumerable.Range(1, settings.ReadThreads)
-            .Select(i => new ReadThread($"state reader {i}", failed, settings.Disk))];
-        _imageReader = new ReadThread("state image reader", failed, settings.Disk);
+            .Select(i => new ReadThread($"state reader {i}", folder, failed, settings.Disk))];
+        _imageReader = new ReadThread("state image reader", folder, failed, settings.Disk);
     }
 
     /// <inheritdoc/>

@@ -83,7 +83,20 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
 
     /// <inheritdoc/>
     /// <exception cref="CorruptStoreException">The stored balances are damaged, or belong to other accounts.</exception>
+    /// <exception cref="StoreFailedException">They cannot be read, or converted to the layout of the settings.</exception>
     public void ReadAccounts(AccountBook accounts)
+    {
+        try
+        {
+            Load(accounts);
+        }
+        catch (Exception failure) when (StoreFailedException.IsCause(failure))
+        {
+            throw new StoreFailedException(_folder, $"cannot load the accounts: {failure.Message}", failure);
+        }
+    }
+
+    private void Load(AccountBook accounts)
     {
         bool isWhole = _whole?.TryRead(accounts) ?? false;
         if (!isWhole)

@@ -45,9 +45,7 @@ internal sealed class LevelDatabase : IKeyValueDatabase
             return;
         string message = Text(error);
         Release();
-        if (message.StartsWith("Corruption", StringComparison.Ordinal))
-            throw new CorruptStoreException(folder, 0, $"the state store is damaged: {message}");
-        throw new StorageException(folder, $"cannot open the state store: {message}", "Check the folder and the disk");
+        throw DatabaseFailure.Of(folder, "open", message);
     }
 
     /// <summary>Opens a database; creates it if it is missing.</summary>
@@ -216,8 +214,8 @@ internal sealed class LevelDatabase : IKeyValueDatabase
         if (error == 0)
             return;
         string message = Text(error);
-        if (message.StartsWith("Corruption", StringComparison.Ordinal))
-            throw new CorruptStoreException(_folder, 0, $"the state store is damaged: {message}");
+        if (DatabaseFailure.Of(_folder, "read", message) is CorruptStoreException damage)
+            throw damage;
         throw new IOException(message);
     }
 

@@ -168,11 +168,7 @@ internal sealed class RocksDatabase : IKeyValueDatabase
         }
         catch (IOException failure)
         {
-            StorageException meaning = RocksFailure.Of(folder, failure.Message, failure);
-            if (meaning is CorruptStoreException)
-                throw meaning;
-            throw new StorageException(
-                folder, $"cannot open the state store: {failure.Message}", "Check the folder and the disk", failure);
+            throw DatabaseFailure.Of(folder, "open", failure.Message);
         }
     }
 }

@@ -137,7 +137,7 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     private void Check(nint error)
     {
         if (error != 0)
-            throw RocksFailure.Of(_folder, RocksLibrary.TakeText(error), null);
+            throw DatabaseFailure.Of(_folder, "read", RocksLibrary.TakeText(error));
     }
 
     /// <summary>What this thread has read since its counters were reset. The library reports index and filter blocks separately only in its

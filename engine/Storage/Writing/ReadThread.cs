@@ -10,6 +10,7 @@ internal sealed class ReadThread : IDisposable
 
     private readonly object _lock = new();
     private readonly Queue<Action> _queue = new();
+    private readonly string _place;
     private readonly Action<Exception> _failed;
     private readonly DiskGate? _disk;
     private readonly Thread _thread;
@@ -19,11 +20,12 @@ internal sealed class ReadThread : IDisposable
 
     /// <summary>Creates the thread, which starts with the first read.</summary>
     /// <param name="name">Name of the thread.</param>
+    /// <param name="place">The folder, for errors.</param>
     /// <param name="failed">Called once if a read fails; no further reads are carried out.</param>
     /// <param name="disk">Makes reads fail or hang; null if no faults are injected.</param>
-    public ReadThread(string name, Action<Exception> failed, DiskGate? disk = null)
+    public ReadThread(string name, string place, Action<Exception> failed, DiskGate? disk = null)
     {
-        (_failed, _disk) = (failed, disk);
+        (_place, _failed, _disk) = (place, failed, disk);
         _thread = new Thread(Run) { Name = name, IsBackground = true };
     }
 
@@ -86,7 +88,9 @@ internal sealed class ReadThread : IDisposable
         catch (Exception failure)
         {
             Stop();
-            _failed(failure);
+            _failed(StoreFailedException.IsCause(failure)
+                ? new StoreFailedException(_place, $"the store cannot read: {failure.Message}", failure)
+                : failure);
         }
     }
 

@@ -44,7 +44,7 @@ internal static class NodeVerdicts
         $"{node} in {folder}: {(verdict.Damage.Count > 0 ? "DAMAGED" : "no damage found")}",
         .. verdict.Intact.Select(i => $"  {i.Part,-8}  {i.Content}"),
         .. verdict.Notes.Select(n => $"  note      {n}"),
-        .. verdict.Damage.Select(d => $"  damage    {d.Problem.Message}"),
+        .. verdict.Damage.Select(d => $"  damage    {d.Part}: {d.Problem.Message}"),
     ];
 
     private static JsonObject Document(NodeId node, string folder, FolderVerdict verdict) => new()

@@ -58,7 +58,7 @@ public sealed class NodeCommandTests : IDisposable
     [InlineData("format: .*", "format: 99",
         "the folder has format 99, but this program reads formats up to 4. Use the version of the program that wrote it, or a newer one.")]
     [InlineData("last-seen: 20", "last-seen: 29",
-        "Correct the clock. If it is right now and was wrong then, wait until it has passed that time. As a last resort, delete the data folder. A validator then forgets its votes and acknowledgements and rejoins as a new member;")]
+        "Correct the clock. If it is right now and was wrong then, wait until it has passed that time. As a last resort, move the files of the data folder aside")]
     public async Task An_unsuitable_data_folder_is_reported_with_a_remedy_and_not_modified(string line, string other, string expected)
     {
         DataFolder.Open(_folder["data"], "aurigraph", NodeId.Validator(1), null, TimeProvider.System).Dispose();

@@ -48,7 +48,7 @@ public sealed class NodeVerifyTests : IDisposable
 
         Assert.True(LogDamage.FlipBit(data));
         CommandOutcome damaged = (await VerifyKeptAsync(data, "--id", "validator-1")).Exits(ExitCode.Failed);
-        Assert.Matches(@"damage .*\.segment:\d+: a record is damaged.*delete the data folder", damaged.Output);
+        Assert.Matches(@"damage .*\.segment:\d+: a record is damaged.*move the files of the data folder aside", damaged.Output);
         JsonNode json = JsonNode.Parse((await VerifyKeptAsync(data, "--id", "validator-1", "--json")).Exits(ExitCode.Failed).Output)!;
         Assert.Equal((false, "log"), ((bool)json["intact"]!, (string?)json["nodes"]![0]!["damage"]![0]!["part"]));
     }

@@ -1,4 +1,6 @@
 using System.Security.Cryptography;
+using Aurigraph.Consensus.Membership;
+using Aurigraph.Consensus.Snapshots;
 using Aurigraph.Contracts.Tests.Storage;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
@@ -39,8 +41,9 @@ public sealed class FolderVerificationTests : IDisposable
         Assert.Empty(verdict.Notes);
         Assert.Equal(
             [
-                "validator-1 of cluster 'net'", "entries 1 to 4, bodies: 4", "entries: 4, bodies: 4",
+                "validator-1 of cluster 'net'", "entries 1 to 4, bodies: 4",
                 $"checkpoint at entry 4, state hash 0000000000000001, balances add up, with hash {_book.Hash:x16}",
+                "entries: 4, bodies: 4",
             ],
             verdict.Intact.Select(i => i.Content));
     }
@@ -53,7 +56,7 @@ public sealed class FolderVerificationTests : IDisposable
     {
         _settings = _settings with { Engine = StateEngine.LevelDb };
         await FillAsync(layout);
-        Assert.EndsWith($"with hash {_book.Hash:x16}", Verify().Intact[^1].Content);
+        Assert.EndsWith($"with hash {_book.Hash:x16}", Verify().Intact[^2].Content);
 
         Flip($"state-leveldb/{files}", 20);
 
@@ -61,7 +64,7 @@ public sealed class FolderVerificationTests : IDisposable
     }
 
     [Theory]
-    [InlineData("rows", "identity", 0, "identity")]
+    [InlineData("rows", "identity", 12, "identity")]
     [InlineData("rows", "log/*.segment", 20, "log")] // the header
     [InlineData("rows", "log/*.segment", 600, "log")] // a body
     [InlineData("rows", "archive/*.segment", 600, "archive")]
@@ -83,25 +86,69 @@ public sealed class FolderVerificationTests : IDisposable
         (string found, StorageException problem) = Assert.Single(verdict.Damage);
         Assert.Equal((part, 3), (found, verdict.Intact.Count));
         Assert.Contains(file, problem.Message);
-        Assert.Contains("delete the data folder", problem.Remedy);
+        Assert.Contains(part == "archive" ? "move only this file" : "aside, except a slim node's `archive`", problem.Remedy);
     }
 
     [Theory]
     [InlineData("identity", "identity")]
-    [InlineData("log/*.segment", "log")]
+    [InlineData("log", "log")]
+    [InlineData("log/*2.segment", "log")] // the last one
+    [InlineData("protocol", "protocol")]
+    [InlineData("state", "state")]
+    [InlineData("state/*.log", "state")]
     [InlineData("state/*.sst", "state")]
     [InlineData("state/CURRENT", "state")]
     public async Task A_missing_file_is_damage(string files, string part)
     {
         await FillAsync("rows");
-        File.Delete(First(files));
-        if (part == "log")
+        if (part == "protocol")
         {
-            File.AppendAllText(First("identity"), "founders: validator-1=1\n");
-            Directory.Delete(Path.Combine(_folder.Path, "log"), recursive: true);
+            await using NodeStorage running = Open();
+            new StoredVersions(4, 4).Write(_folder.Path);
         }
+        bool isFolder = Directory.Exists(Path.Combine(_folder.Path, files));
+        if (isFolder)
+            Directory.Delete(Path.Combine(_folder.Path, files), recursive: true);
+        else
+            File.Delete(First(files));
 
         Assert.Equal(part, Assert.Single(Verify().Damage).Part);
+        if (!isFolder)
+        {
+            Assert.ThrowsAny<StorageException>(Open);
+            return;
+        }
+        await using NodeStorage again = Open();
+        Assert.Contains("is missing", Assert.Single(again.RecoveryNotes).What);
+    }
+
+    [Theory]
+    [InlineData("identity", "identity")]
+    [InlineData("protocol", "protocol")]
+    [InlineData("log/*2.segment", "log")]
+    public async Task A_file_that_has_lost_its_end_is_damage_and_stops_a_start(string files, string part)
+    {
+        await FillAsync("rows");
+        new StoredVersions(4, 4).Write(_folder.Path);
+        byte[] bytes = File.ReadAllBytes(First(files));
+        File.WriteAllBytes(First(files), bytes[..Math.Min(bytes.Length - 10, 1_500)]);
+
+        Assert.Equal(part, Assert.Single(Verify().Damage).Part);
+        Assert.ThrowsAny<StorageException>(Open);
+    }
+
+    [Fact]
+    public async Task A_node_does_not_start_without_the_state_that_its_compacted_log_needs()
+    {
+        await FillAsync("pages");
+        await using (NodeStorage storage = Open())
+        {
+            storage.Log.Compact(new SnapshotMark(new LogIndex(3), new Term(1), MemberConfiguration.Empty));
+        }
+        Directory.Delete(Path.Combine(_folder.Path, "state"), recursive: true);
+
+        Assert.StartsWith("the state store is missing, and the log begins only after", Assert.Throws<CorruptStoreException>(Open).What);
+        Assert.False(Directory.Exists(Path.Combine(_folder.Path, "state")));
     }
 
     [Fact]
@@ -116,7 +163,7 @@ public sealed class FolderVerificationTests : IDisposable
 
         Assert.Empty(verdict.Damage);
         Assert.Equal([".segment", ".log"], verdict.Notes.Select(n => Path.GetExtension(n.File)));
-        Assert.StartsWith("checkpoint at entry 3,", verdict.Intact[^1].Content);
+        Assert.StartsWith("checkpoint at entry 3,", verdict.Intact[^2].Content);
     }
 
     [Fact]

@@ -53,7 +53,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
         }
         DeleteFiles(folder, except: _current?.Mark);
         _stager = new GroupWriter("snapshot writer", folder, () => { }, failed, counters, settings.Disk);
-        _reader = new ReadThread("checkpoint reader", failed, settings.Disk);
+        _reader = new ReadThread("checkpoint reader", folder, failed, settings.Disk);
     }
 
     /// <summary>Deletes the files of accounts in a folder, such as those that a crash has left.</summary>

@@ -1,0 +1,28 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace Aurigraph.Storage.Folders;
+
+/// <summary>What a data folder is known to have held. Without this record, a part that was lost would look like one that a new node has
+/// not written yet. It may lag behind the folder, but is never ahead of it; the default knows of nothing.</summary>
+/// <param name="LogEnd">Up to where the log was durable; segment 0 if that is not known.</param>
+/// <param name="HasState">Whether the folder has a state store.</param>
+/// <param name="HasProtocol">Whether it has the file with the <see cref="StoredVersions"/>.</param>
+public readonly partial record struct FolderParts((long Segment, long Offset) LogEnd, bool HasState, bool HasProtocol)
+{
+    /// <summary>The value in the identity file.</summary>
+    internal string ToText() => string.Create(CultureInfo.InvariantCulture,
+        $"log={LogEnd.Segment}:{LogEnd.Offset}{(HasState ? " state" : "")}{(HasProtocol ? " protocol" : "")}");
+
+    /// <summary>Reads the value in an identity file. Earlier releases wrote none.</summary>
+    internal static FolderParts Parse(string? text) => Value().Match(text ?? "") is { Success: true, Groups: var found }
+        ? new FolderParts((Number(found["segment"]), Number(found["offset"])), found["state"].Success, found["protocol"].Success)
+        : default;
+
+    private static long Number(Group digits) => long.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
+
+    [GeneratedRegex(
+        @"\Alog=(?<segment>[0-9]{1,18}):(?<offset>[0-9]{1,18})(?<state> state)?(?<protocol> protocol)?",
+        RegexOptions.CultureInvariant, 1000)]
+    private static partial Regex Value();
+}
