@@ -24,6 +24,7 @@ internal sealed class OrderingShell
     private readonly MembershipPlanner _members;
     private readonly IActorRef _self;
     private readonly ActorTimer[] _timers;
+    private readonly Dictionary<NodeId, BodySupply> _supplies = [];
     private DiskGeneration _life;
     private int _bodyWrites;
 
@@ -53,7 +54,7 @@ internal sealed class OrderingShell
                 _ordering.BodySkipped(skipped.Id, Now);
                 return true;
             case BodyPull pull:
-                _ordering.BodiesRequested(from, pull.References);
+                SupplyOf(from).Request(pull.References);
                 return true;
             case Proposal proposal:
                 _ordering.ProposalReceived(from, proposal.References, proposal.Body, Now);
@@ -65,6 +66,9 @@ internal sealed class OrderingShell
                 return false;
         }
     }
+
+    /// <summary>The connection to a peer has room again.</summary>
+    public void OnDrained(NodeId peer) => _supplies.GetValueOrDefault(peer)?.Continue();
 
     /// <summary>Carries out an output.</summary>
     public void Execute(OrderingOutput output)
@@ -94,10 +98,10 @@ internal sealed class OrderingShell
                 Fetch(fetch.Reference);
                 break;
             case SendStoredBody send:
-                SendStored(send.Reference, send.To);
+                Read(send.Reference, SupplyOf(send.To).Expect(send.Reference));
                 break;
             case SendBody send:
-                Send(send.To, send.Body);
+                SupplyOf(send.To).Expect(send.Body.Reference)(send.Body);
                 break;
             case AskOwnOrigin ask:
                 _link.Origin.Tell(new Received(ask.Asker, new BodyPull(ask.References)));
@@ -169,16 +173,17 @@ internal sealed class OrderingShell
 
     private void Fetch(BatchReference reference) => Read(reference, body => _ordering.BodyFetched(reference, body, Now));
 
-    private void SendStored(BatchReference reference, NodeId to) => Read(reference, body => Send(to, body));
-
     /// <summary>Reads a body from disk. The result is null if the body was compacted.</summary>
     private void Read(BatchReference reference, Action<BatchBody?> next) =>
         _ports.Log.ReadBodies([reference], _self, bodies => new Continuation(() => next(bodies.Count > 0 ? bodies[0] : null)));
 
-    private void Send(NodeId to, BatchBody? body)
+    private BodySupply SupplyOf(NodeId asker)
     {
-        if (body is not null)
-            _link.Send(to, new BodyPush(body, pulled: true), TrafficClass.Bulk);
+        if (_supplies.TryGetValue(asker, out BodySupply? supply))
+            return supply;
+        return _supplies[asker] = new BodySupply(
+            reference => _ordering.BodiesRequested(asker, [reference]),
+            body => _link.Send(asker, new BodyPush(body, pulled: true), TrafficClass.Bulk) == SendResult.Accepted);
     }
 
     private void Renew(LogIndex lost)
