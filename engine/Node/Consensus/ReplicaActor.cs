@@ -41,6 +41,9 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     private readonly Continuation _endOfInbox;
     private bool _isEndQueued;
 
+    // The followers for which the network has refused an append of the core's current output.
+    private readonly HashSet<NodeId> _refusedAppends = [];
+
     // When the latest timer for the core is due; Never when none is armed.
     private VirtualTime _timerAt = VirtualTime.Never;
 
@@ -163,6 +166,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
             case Drained drained:
                 if (drained.Peer.Role == NodeRole.Validator)
                     _core.Drained(drained.Peer);
+                _shell.OnDrained(drained.Peer);
                 _stream.OnDrained(drained.Peer);
                 _states.OnDrained();
                 break;
@@ -240,6 +244,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     /// <inheritdoc/>
     void ICoreEnvironment.Observe(CoreOutput output)
     {
+        _refusedAppends.Clear();
         if (output.Write is { Entries.IsEmpty: false } gained)
             _log.Report(gained.Entries);
         for (int i = 0; i < output.Notes.Count; i++)
@@ -265,10 +270,18 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
             _ports.Probe.On(new Voted(_settings.Self, _core.DiskGeneration, message.Term, message.To));
         bool carriesBodies = _settings.Replica.Dissemination == DisseminationMode.Leader && message is EntryMessage;
         TrafficClass trafficClass = carriesBodies ? TrafficClass.Bulk : TrafficClass.Control;
-        if (_link.Send(message.To, new ConsensusMessage(message, _core.DiskGeneration), trafficClass) == SendResult.Full)
+        // A small append would fit where a large one did not. It would leave a gap, and take the room that the large one waits for.
+        bool isBehindRefused = message is EntryMessage && _refusedAppends.Contains(message.To);
+        if (isBehindRefused || _link.Send(message.To, new ConsensusMessage(message, _core.DiskGeneration), trafficClass) == SendResult.Full)
+        {
             _core.SendRefused(message);
+            if (message is EntryMessage)
+                _refusedAppends.Add(message.To);
+        }
         else if (_ports.Probe.WantsSentMessages)
+        {
             _ports.Probe.On(new MessageSent(_settings.Self, message));
+        }
     }
 
     /// <inheritdoc/>
