@@ -35,6 +35,9 @@ internal sealed class OriginActor : UntypedActor
     private VirtualTime _progressAt;
     private VirtualTime _progressTimeoutAt = VirtualTime.Never;
     private bool _proposeAgain;
+
+    // The connection to the leader has refused a body. It and all later ones wait for room.
+    private bool _hasUnsentBodies;
     private bool _blocked;
     private bool _blockTimerArmed;
 
@@ -105,6 +108,8 @@ internal sealed class OriginActor : UntypedActor
             case Drained:
                 if (_proposeAgain)
                     ProposeAll();
+                else if (_hasUnsentBodies)
+                    ProposeUnsentBodies();
                 SendWaiting();
                 break;
             case ProgressTimeout silence:
@@ -164,7 +169,7 @@ internal sealed class OriginActor : UntypedActor
         _window.Open(sequence, batch.Bytes, _ports.Clock.Now);
         if (!ThroughLeader)
             PushToAll(batch);
-        if (!_leader.IsNone && !_proposeAgain)
+        if (!_leader.IsNone && !_proposeAgain && !_hasUnsentBodies)
             Propose(batch);
         ArmProgressTimer();
     }
@@ -187,10 +192,12 @@ internal sealed class OriginActor : UntypedActor
 
     private void Propose(OriginBatch batch)
     {
-        if (!Send(new Proposal([batch.Reference!], ThroughLeader ? Body(batch) : null)))
-            _proposeAgain = true;
-        else
+        if (Send(new Proposal([batch.Reference!], ThroughLeader ? Body(batch) : null)))
             batch.IsProposed = true;
+        else if (ThroughLeader)
+            _hasUnsentBodies = true;
+        else
+            _proposeAgain = true;
     }
 
     /// <summary>Proposes every batch that is not final, in order. Sends no body again: a leader that lacks one pulls it.</summary>
@@ -204,12 +211,19 @@ internal sealed class OriginActor : UntypedActor
             [.. _open.Where(b => b.IsProposed || !ThroughLeader).Select(b => b.Reference!).Where(r => r.Id.Sequence >= from)];
         if (again.Length > 0 && !Send(new Proposal(again, null)))
             _proposeAgain = true;
-        foreach (OriginBatch batch in _open)
+        else if (ThroughLeader)
+            ProposeUnsentBodies();
+    }
+
+    /// <summary>Repeats no reference first: a large body needs an empty connection, and would never get one.</summary>
+    private void ProposeUnsentBodies()
+    {
+        _hasUnsentBodies = false;
+        foreach (OriginBatch batch in _open.Where(b => !b.IsProposed))
         {
-            if (_proposeAgain)
+            Propose(batch);
+            if (_hasUnsentBodies)
                 return;
-            if (ThroughLeader && !batch.IsProposed)
-                Propose(batch);
         }
     }
 

@@ -185,6 +185,20 @@ public sealed class OriginActorTests : IDisposable
     }
 
     [Fact]
+    public void A_body_refused_by_the_network_is_the_first_to_be_sent_when_there_is_room()
+    {
+        NodeSettings settings = Given.Node(Given.B1);
+        using var node = new NodeBench(settings with { Replica = settings.Replica with { Dissemination = DisseminationMode.Leader } });
+        node.Receive(Given.V1, new LeaderAnnouncement(new Term(1)));
+        node.Submit(Given.Transactions(10));
+        node.Network.Full.Add((Given.V1, TrafficClass.Bulk));
+        node.Submit(Given.Transactions(10));
+        node.Forget();
+        node.Drained(Given.V1, TrafficClass.Bulk);
+        Assert.Equal(2, Assert.Single(node.Sent<Proposal>(Given.V1)).Body?.Reference.Id.Sequence);
+    }
+
+    [Fact]
     public void A_final_notice_makes_all_batches_up_to_it_final_once()
     {
         SubmitBatches(3);
