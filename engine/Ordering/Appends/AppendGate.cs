@@ -17,8 +17,9 @@ internal sealed class AppendGate(
     /// <summary>Whether any append waits.</summary>
     public bool IsWaiting => _parked.Count > 0;
 
-    /// <summary>Whether everything in the log is applied. Applying then frees no memory, so the node must accept one more body.</summary>
-    private bool IsIdle => core.LastIndex == applied.Index;
+    /// <summary>Whether all committed entries are applied. Applying then frees no memory, so the node must accept one more body. Later
+    /// entries do not count: only the append that waits here may tell that they are committed, or replace them.</summary>
+    private bool IsIdle => core.CommitIndex <= applied.Index;
 
     /// <summary>Takes in an append of the current term or a later one.</summary>
     public void Receive(EntryMessage append, VirtualTime now)
