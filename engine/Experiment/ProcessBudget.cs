@@ -41,6 +41,9 @@ public sealed record ProcessBudget
     private const long BatchBytesMin = 64_000;
     private const int SubmissionsMin = 1_000;
 
+    /// <summary>Large transactions lower <see cref="SubmissionsMin"/> to what fits into this size, but not below one.</summary>
+    private const long SubmissionsMinBytes = 5_000_000;
+
     /// <summary>Objects that belong to a transaction which was submitted alone.</summary>
     private const long SubmissionBytes = 320;
 
@@ -159,6 +162,7 @@ public sealed record ProcessBudget
         int origins = nodes.Count(n => n.Role == experiment.Workload.SubmitTo);
         double share = 0.7 * (heap - heapLeast) / Math.Max(1, validators + origins);
         long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        long submissionsMin = Math.Clamp(SubmissionsMinBytes / size, 1, SubmissionsMin);
         int logEntries = (int)Math.Clamp(share / LogEntryBytes, LogEntriesMin, int.MaxValue);
         return new ProcessBudget
         {
@@ -171,8 +175,8 @@ public sealed record ProcessBudget
             StoreShare = storeShare,
             StateBuffer = new ByteCount(stores == 0 ? long.MaxValue : Waiting(checkpoints, stores)),
             // A transaction is held twice: as it arrived, and in its batch.
-            OpenTransactions = Math.Max(SubmissionsMin, (long)(0.75 * share / ((2 * size) + SubmissionBytes))),
-            RememberedSubmissions = (int)Math.Clamp(0.25 * share / (size + SubmissionBytes), SubmissionsMin, RememberedMax),
+            OpenTransactions = Math.Max(submissionsMin, (long)(0.75 * share / ((2 * size) + SubmissionBytes))),
+            RememberedSubmissions = (int)Math.Clamp(0.25 * share / (size + SubmissionBytes), submissionsMin, RememberedMax),
             // A log is compacted in steps of a quarter, and only behind its checkpoint.
             RetainedEntries = (int)Math.Min(experiment.Consensus.RetainedEntries, logEntries / 1.5),
             LogEntries = logEntries,
