@@ -5,6 +5,9 @@ namespace Aurigraph.Experiment;
 /// what each version adds.</summary>
 public static class ProtocolVersions
 {
+    /// <summary>The first version in which slim nodes send each other parts of their archives.</summary>
+    public const int WithArchiveParts = 5;
+
     /// <summary>The first version in which nodes tell each other what they have agreed on.</summary>
     public const int WithNotices = 4;
 

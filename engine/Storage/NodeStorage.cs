@@ -86,7 +86,8 @@ public sealed class NodeStorage : IAsyncDisposable
     /// <summary>Without syncs, a power loss may take what was written, so the end of the log is not recorded then.</summary>
     private FolderParts Parts() => new(
         _settings.Sync == SyncMode.Batch ? _log.CommittedTo : default, State.IsDurable,
-        _folder.Identity.Parts.HasProtocol || File.Exists(Path.Combine(_folder.Path, StorageProvider.ProtocolFile)));
+        _folder.Identity.Parts.HasProtocol || File.Exists(Path.Combine(_folder.Path, StorageProvider.ProtocolFile)),
+        _archive.Extent.LastIndex);
 
     private void Touch()
     {

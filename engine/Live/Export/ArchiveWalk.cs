@@ -103,7 +103,7 @@ internal sealed class ArchiveWalk(ArchiveReader archive, Dictionary<NodeId, Batc
     private string Gap(ExportCursor cursor, ArchivedEntry entry) =>
         $"ends at entry {cursor.Index}, and this node's archive has a gap before entry {entry.Index}, as after a snapshot"
         + (HasMet ? "" : ", or is of another ledger, which needs an empty database")
-        + "; set `live.postgres.node` to a slim node whose archive is whole, or go on without outcomes and balances: "
+        + "; the export goes on when another slim node has filled it. If none has the entries, go on without outcomes and balances: "
         + $"`UPDATE aurigraph_export SET resume_at = {entry.Index}`";
 
     private static string NameOf(ArchivedEntry entry) =>

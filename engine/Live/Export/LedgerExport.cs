@@ -71,7 +71,7 @@ internal sealed class LedgerExport
         }
     }
 
-    /// <summary>Exports from the database's cursor on, until someone else changes that.</summary>
+    /// <summary>Exports from the database's cursor on, until someone else changes that, or entries come that may close a gap.</summary>
     private async Task FollowAsync(ExportDatabase database, ArchiveFeed archive, LedgerRules rules, CancellationToken stop)
     {
         (ExportCursor cursor, List<BatchId> lastBatches, List<Transfer> remembered) = await database.ReadStartAsync(stop);
@@ -79,6 +79,7 @@ internal sealed class LedgerExport
             throw new ServiceException(_service.Says($"holds another ledger ({cursor.Rules}) than this one ({rules}); "
                 + "name an empty database"));
         _cursor = cursor;
+        long filled = archive.FilledEntries;
         var walk = new ArchiveWalk(archive.ReadFrom(cursor.Index), lastBatches.ToDictionary(id => id.Origin));
         var replay = new TransferReplay(rules.Accounts, remembered);
         do
@@ -101,6 +102,6 @@ internal sealed class LedgerExport
             if (!walk.IsBehind)
                 await Task.Delay(obstacle is null ? IdlePause : RetryPause, stop);
         }
-        while (await database.ReadCursorAsync(stop) == cursor);
+        while (await database.ReadCursorAsync(stop) == cursor && (walk.Obstacle is null || archive.FilledEntries == filled));
     }
 }

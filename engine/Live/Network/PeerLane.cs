@@ -27,6 +27,7 @@ internal sealed class PeerLane
     private FramedConnection? _connection;
     private Task _running = Task.CompletedTask;
     private int _started;
+    private volatile int _version;
     private long _connections;
     private long _failures;
     private string? _lastReport;
@@ -45,6 +46,9 @@ internal sealed class PeerLane
 
     /// <summary>Whether the lane is up.</summary>
     public bool IsConnected => Volatile.Read(ref _connection) is not null;
+
+    /// <summary>The protocol version of the lane; 0 while it is down.</summary>
+    public int Version => _version;
 
     /// <summary>Bytes sent and not yet credited.</summary>
     public long InFlight => Volatile.Read(ref _connection)?.InFlight ?? 0;
@@ -147,10 +151,10 @@ internal sealed class PeerLane
         using CancellationTokenRegistration closing = stop.Register(connection.Dispose);
         _network.Reached(_peer, except: this);
         Volatile.Write(ref _connections, _connections + 1);
+        int version = _version = Math.Min(versions.Newest, answer.Version);
         Volatile.Write(ref _connection, connection);
         _lastReport = null;
         _backOff.Reset();
-        int version = Math.Min(versions.Newest, answer.Version);
         NetworkAgreement? agreement = _class == TrafficClass.Control ? _options.Agreement : null;
         agreement?.LaneUp(_peer, version);
         string olderVersion = version < Handshake.Version ? $" with protocol version {version}" : "";
@@ -166,6 +170,7 @@ internal sealed class PeerLane
         }
         finally
         {
+            _version = 0;
             Volatile.Write(ref _connection, null);
             agreement?.LaneDown(_peer);
         }

@@ -54,6 +54,9 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     /// <summary>The protocol versions of the node; null if it agrees on none with its peers.</summary>
     public ProtocolStatus? Protocol => _options.Agreement?.Status;
 
+    /// <summary>The largest message on a bulk lane, bytes.</summary>
+    internal long BulkFrameBytes => _options.MaxFrameOf(TrafficClass.Bulk).Bytes;
+
     /// <summary>The pace of the lanes whose peers do not answer.</summary>
     internal RedialPace SilencePace { get; }
 
@@ -96,10 +99,11 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
         ArgumentNullException.ThrowIfNull(message);
         if (_options.Agreement is null || IsKnown(to) || to == _options.Self || to.IsNone)
             return LanesTo(to)[(int)trafficClass].Send(message);
-        // The network has grown, and this node was started with a file from before. It learns of the new nodes from the log.
+        // The log names a member that this node's file does not: the network has grown, or is about to shrink.
         if (_strangers.TryAdd(to, true))
             Log(new PeerRefused(to, trafficClass, RefusalKind.UnknownNode,
-                $"the network has a node {to}, but the scenario of this node has not: restart this node with the current file"));
+                $"the network has a node {to}, but the scenario of this node has not: restart this node with the current file, "
+                + "unless that node is being removed"));
         return SendResult.Accepted;
     }
 
@@ -113,6 +117,10 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
         await Task.WhenAll(_lanes.Values.SelectMany(l => l).Select(l => l.Completion)).ConfigureAwait(false);
         _stop.Dispose();
     }
+
+    /// <summary>The protocol version of the lane to a peer; 0 while it is down.</summary>
+    internal int VersionOf(NodeId peer, TrafficClass trafficClass) =>
+        _lanes.TryGetValue(peer, out PeerLane[]? lanes) ? lanes[(int)trafficClass].Version : 0;
 
     /// <summary>Breaks the lane to a peer, as a network failure would. It connects again.</summary>
     internal void Break(NodeId peer, TrafficClass trafficClass)

@@ -1,6 +1,7 @@
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
@@ -20,6 +21,12 @@ public interface INodeView
 
     /// <summary>Asks the system for descriptors, disk space and memory. This takes longer than <see cref="Read"/>.</summary>
     NodeResources ReadResources();
+
+    /// <summary>Finds the gaps in the node's archive, lowest first; null if it keeps none.</summary>
+    IReadOnlyList<ArchiveGap>? FindArchiveGaps() => null;
+
+    /// <summary>The validators that vote, as far as this node has applied the log; null unless it is a validator that knows them.</summary>
+    IReadOnlyList<NodeId>? Voters => null;
 
     /// <summary>Submits a transaction of an HTTP client. It is verified, admitted, batched and ordered like any other.</summary>
     /// <param name="transaction">The whole transaction, including the signature.</param>

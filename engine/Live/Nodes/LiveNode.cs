@@ -1,6 +1,7 @@
 using System.Net;
 using Akka.Actor;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Archives;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Journal;
 using Aurigraph.Live.Logging;
@@ -160,7 +161,7 @@ internal sealed class LiveNode : IAsyncDisposable
         // The journal closes last: the stores write to it until they have closed.
         MappedJournal? file = _options.JournalFolder is { } folderOf ? _opened.Add(new MappedJournal(folderOf(Id))) : null;
         NodeStorage storage = OpenStorage(container, settings);
-        LedgerState state = storage.State.Recover() ?? LedgerState.Empty;
+        LedgerState state = storage.RecoverState();
         meter.StartFrom(state);
         _log.Inform($"starts with release {ProgramRelease.Text} in {_options.DataFolder(Id)}, " + (state.Applied == LogIndex.Zero
             ? "without a checkpoint" : $"from its checkpoint at entry {state.Applied}, state {state.Hash:x16}"));
@@ -176,6 +177,9 @@ internal sealed class LiveNode : IAsyncDisposable
         INodeProbe probe = new ProbeChain(nonces is null ? meter : new ProbeChain(meter, nonces), new SubmitterProbe());
         if (feed is not null)
             probe = new ProbeChain(probe, feed);
+        VoterWatch? voters = settings.IsValidator ? new VoterWatch(state, storage.Log) : null;
+        if (voters is not null)
+            probe = new ProbeChain(probe, voters);
         probe = new ProbeChain(new NodeEventLog(_log, TimeProvider.System), probe);
         probe = new ProbeChain(watch, probe); // First, so that a status that is final has its trace.
         var gate = new AdmissionGate(
@@ -196,7 +200,7 @@ internal sealed class LiveNode : IAsyncDisposable
             Probe = gate,
             Signatures = _shared.Verifier,
         });
-        var arrivals = new NodeArrivals(_log);
+        var arrivals = new NodeArrivals(_log) { Archives = feed is null ? null : new ArchiveExchange(experiment, Id, feed, _log) };
         arrivals.Bind(entry.Receiver, meter);
         var agreement = new NetworkAgreement(experiment, Id, _options.DataFolder(Id), entry.AdmitValidators, _log);
         agreement.Found(storage.Log.DiskGeneration);
@@ -204,6 +208,10 @@ internal sealed class LiveNode : IAsyncDisposable
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, arrivals,
             settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, _log) : null);
+        if (arrivals.Archives is { } archives)
+            _opened.Add(archives).Start(new ArchiveLanes(network, _port), Break);
+        if (settings is { IsValidator: true, MayGrow: true })
+            _ = agreement.ValidatorsAgreed.ContinueWith(_ => entry.SetVoters(settings.Validators), TaskScheduler.Default);
 
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
         system.ActorOf(entry.Props, "node");
@@ -221,6 +229,8 @@ internal sealed class LiveNode : IAsyncDisposable
         var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id))
         {
             Services = services,
+            Archive = feed,
+            Members = voters,
         };
         await OpenEndpointsAsync(view, addresses, credentials, watch).ConfigureAwait(false);
         _meter = meter;

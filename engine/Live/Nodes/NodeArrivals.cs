@@ -1,3 +1,4 @@
+using Aurigraph.Live.Archives;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Ports;
@@ -14,6 +15,9 @@ internal sealed class NodeArrivals(ILogger log) : IArrivals
     private INetworkReceiver? _receiver;
     private NodeMeter? _meter;
 
+    /// <summary>Takes the messages about archives, which no actor does; null if the node keeps no archive.</summary>
+    public ArchiveExchange? Archives { get; init; }
+
     /// <summary>Sets the node. Call it before the network starts.</summary>
     public void Bind(INetworkReceiver receiver, NodeMeter meter) => (_receiver, _meter) = (receiver, meter);
 
@@ -21,7 +25,10 @@ internal sealed class NodeArrivals(ILogger log) : IArrivals
     public void Arrived(in Arrival arrival)
     {
         ReportLeader(arrival);
-        _receiver!.Receive(arrival.From, arrival.Message, arrival.Class);
+        if (arrival.Message is ArchiveRequest or ArchivePart)
+            Archives?.Receive(arrival.From, arrival.Message);
+        else
+            _receiver!.Receive(arrival.From, arrival.Message, arrival.Class);
         arrival.Delivered();
     }
 

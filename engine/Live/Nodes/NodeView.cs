@@ -1,5 +1,6 @@
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Nodes;
@@ -11,14 +12,26 @@ internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, Nod
     /// <summary>The node's use of PostgreSQL and Redis.</summary>
     public required NodeServices Services { get; init; }
 
+    /// <summary>The node's archive; null if it keeps none.</summary>
+    public ArchiveFeed? Archive { get; init; }
+
+    /// <summary>Knows the voters; null unless the node is a validator.</summary>
+    public VoterWatch? Members { get; init; }
+
     /// <inheritdoc/>
     public NodeId Id => node;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<NodeId>? Voters => Members?.Voters;
 
     /// <inheritdoc/>
     public NodeIdentity Identity => identity;
 
     /// <inheritdoc/>
     public NodeReading Read() => counters.Read() with { Services = Services.Read() };
+
+    /// <inheritdoc/>
+    public IReadOnlyList<ArchiveGap>? FindArchiveGaps() => Archive?.FindGaps();
 
     /// <inheritdoc/>
     public NodeResources ReadResources() => NodeResources.Read(dataFolder);

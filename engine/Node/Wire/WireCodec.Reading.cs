@@ -53,6 +53,10 @@ public static partial class WireCodec
                 return ReadFounding(ref reader);
             case WireType.StreamSubscribe:
                 return ReadSubscribe(ref reader);
+            case WireType.ArchiveRequest:
+                return ReadArchiveRequest(ref reader);
+            case WireType.ArchivePart:
+                return ReadArchivePart(ref reader);
             default:
                 return ReadConsensus(ref reader, type, from, to);
         }

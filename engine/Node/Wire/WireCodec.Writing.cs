@@ -31,6 +31,8 @@ public static partial class WireCodec
         StreamSubscribe => WireType.StreamSubscribe,
         DiskGenerationNotice => WireType.DiskGenerationNotice,
         FoundingNotice => WireType.FoundingNotice,
+        ArchiveRequest => WireType.ArchiveRequest,
+        ArchivePart => WireType.ArchivePart,
         _ => throw new ArgumentException(
             $"A {message.GetType().Name} has no wire format; add its type to {nameof(WireCodec)}.", nameof(message)),
     };
@@ -48,6 +50,8 @@ public static partial class WireCodec
                 return chunk.Length;
             case StreamBatch { Content: StreamContent.Full } stream:
                 return BodyBytes(stream.Entries, always: true);
+            case ArchivePart part:
+                return BodyBytes(part.Entries, always: true);
             case ConsensusMessage { Message: EntryMessage append }:
                 return BodyBytes(append.Entries, always: false);
             default:
@@ -109,6 +113,12 @@ public static partial class WireCodec
                 writer.Byte((byte)rejected.Reason);
                 writer.Node(rejected.LeaderHint);
                 writer.Term(rejected.Term);
+                break;
+            case ArchiveRequest request:
+                WriteArchiveRequest(ref writer, request);
+                break;
+            case ArchivePart part:
+                WriteArchivePart(ref writer, part);
                 break;
             default:
                 WriteStateTransfer(ref writer, message);

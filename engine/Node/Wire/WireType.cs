@@ -20,6 +20,8 @@ internal enum WireType : byte
     StreamSubscribe = 14,
     DiskGenerationNotice = 15,
     FoundingNotice = 16,
+    ArchiveRequest = 24,
+    ArchivePart = 25,
 
     /// <summary>Flag added to the type of a consensus message that includes the sender's disk generation.</summary>
     WithDiskGeneration = 64,

@@ -23,7 +23,7 @@ public sealed record MembershipStatus(MembershipState Kind, IReadOnlyList<NodeId
         MembershipState.QuorumLost =>
             $"too many voters lost their data ({string.Join(", ", Nodes)}): {Voters - Nodes.Count} of {Voters} still have theirs, " +
             $"and a quorum is {Quorum}. Entries that only the lost disks had confirmed are gone, so the cluster commits nothing more. " +
-            "Restore the data folder of one of these validators as it was when it stopped",
+            "Restore the data folder of one of these validators as it was when it stopped, or else a backup of all nodes",
         _ => throw new InvariantException($"Unknown membership state: {Kind}."),
     };
 }

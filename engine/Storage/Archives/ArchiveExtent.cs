@@ -9,6 +9,9 @@ internal sealed class ArchiveExtent
     private readonly Lock _lock = new();
     private readonly SortedList<(long First, int Log, long Segment, long Offset), ArchiveSpan> _spans = [];
 
+    /// <summary>The highest index; 0 if there is none.</summary>
+    public long LastIndex => LastUpTo(long.MaxValue)?.Last ?? 0;
+
     /// <summary>Adds a span, or replaces a shorter one that begins at the same record.</summary>
     public void Put(ArchiveSpan span)
     {

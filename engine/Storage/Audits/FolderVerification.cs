@@ -125,13 +125,23 @@ public sealed class FolderVerification
             CheckDigests(log, archive.Entries.Where(e => e.Folder == log && e.Body is not null)
                 .Select(e => (((BatchPayload)e.Entry.Payload!).Reference, e.Body!.Value)));
         }
-        if (mustBeWhole && archive.Extent.Gaps(_state) is [_, ..] gaps)
+        if (mustBeWhole && GapsOf(archive.Extent) is [_, ..] gaps)
         {
             _damage.Add(("archive", new StorageException(
                 folder, ArchiveGap.Describe(gaps), $"Keep the data folder, and start the node. {ArchiveGap.Filling}")));
         }
         return $"entries: {archive.Entries.Count}, bodies: {archive.Entries.Count(e => e.Body is not null)}";
     });
+
+    /// <summary>An archive may have been ahead of the checkpoint. Only the identity shows that it has lost such entries.</summary>
+    private List<ArchiveGap> GapsOf(ArchiveExtent archive)
+    {
+        List<ArchiveGap> gaps = [.. archive.Gaps(_state)];
+        long last = archive.LastIndex;
+        if (Parts.ArchiveEnd > Math.Max(last, _state.Applied.Value))
+            gaps = [.. gaps.Where(g => g.Last < last), new ArchiveGap(last + 1, Parts.ArchiveEnd, null, null)];
+        return gaps;
+    }
 
     /// <summary>A checksum shows that a body is as it was written. Only the digest shows that it is the one that was ordered.</summary>
     private static void CheckDigests(string folder, IEnumerable<(BatchReference Reference, ContentAddress Address)> bodies)

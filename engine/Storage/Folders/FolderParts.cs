@@ -8,21 +8,24 @@ namespace Aurigraph.Storage.Folders;
 /// <param name="LogEnd">Up to where the log was durable; segment 0 if that is not known.</param>
 /// <param name="HasState">Whether the folder has a state store.</param>
 /// <param name="HasProtocol">Whether it has the file with the <see cref="StoredVersions"/>.</param>
-public readonly partial record struct FolderParts((long Segment, long Offset) LogEnd, bool HasState, bool HasProtocol)
+/// <param name="ArchiveEnd">The highest index in its archive; 0 if there is none.</param>
+public readonly partial record struct FolderParts((long Segment, long Offset) LogEnd, bool HasState, bool HasProtocol, long ArchiveEnd)
 {
     /// <summary>The value in the identity file.</summary>
     internal string ToText() => string.Create(CultureInfo.InvariantCulture,
-        $"log={LogEnd.Segment}:{LogEnd.Offset}{(HasState ? " state" : "")}{(HasProtocol ? " protocol" : "")}");
+        $"log={LogEnd.Segment}:{LogEnd.Offset}{(HasState ? " state" : "")}{(HasProtocol ? " protocol" : "")} archive={ArchiveEnd}");
 
     /// <summary>Reads the value in an identity file. Earlier releases wrote none.</summary>
     internal static FolderParts Parse(string? text) => Value().Match(text ?? "") is { Success: true, Groups: var found }
-        ? new FolderParts((Number(found["segment"]), Number(found["offset"])), found["state"].Success, found["protocol"].Success)
+        ? new FolderParts(
+            (Number(found["segment"]), Number(found["offset"])), found["state"].Success, found["protocol"].Success,
+            Number(found["archive"]))
         : default;
 
     private static long Number(Group digits) => long.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(
-        @"\Alog=(?<segment>[0-9]{1,18}):(?<offset>[0-9]{1,18})(?<state> state)?(?<protocol> protocol)?",
+        @"\Alog=(?<segment>[0-9]{1,18}):(?<offset>[0-9]{1,18})(?<state> state)?(?<protocol> protocol)? archive=(?<archive>[0-9]{1,18})",
         RegexOptions.CultureInvariant, 1000)]
     private static partial Regex Value();
 }

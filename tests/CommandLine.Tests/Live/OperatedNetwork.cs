@@ -28,6 +28,8 @@ internal sealed class OperatedNetwork : IAsyncDisposable
     private readonly Dictionary<string, ScenarioReading> _files = [];
     private readonly List<LoadDriver> _drivers = [];
     private readonly int _firstPort;
+    private int _placed;
+    private int _endedDrivers;
 
     /// <summary>Reserves the ports of at most this many nodes.</summary>
     public OperatedNetwork(int nodes) => _firstPort = FreePorts.Find(nodes * LiveSettings.PortsPerNode)!.Value;
@@ -35,14 +37,24 @@ internal sealed class OperatedNetwork : IAsyncDisposable
     /// <summary>Transactions that were acknowledged so far.</summary>
     public long Acknowledged => _drivers.Sum(d => d.Acknowledged.Count);
 
+    /// <summary>The path of a file or folder of the operator, such as <c>data/slim-1</c>.</summary>
+    public string this[string name] => _folder[name];
+
+    /// <summary>Gives a node other ports in the files that are written from now on. They count as those of one more node.</summary>
+    public void Move(NodeId node) => _ports[node] = _firstPort + (_placed++ * LiveSettings.PortsPerNode);
+
+    /// <summary>Runs <c>node --verify</c> on a folder with the data of a node.</summary>
+    public Task<CommandOutcome> VerifyAsync(NodeId node, string file, string data = "data") =>
+        CommandProcess.RunAsync(_folder.Path, "node", "--config", file, "--data", $"{data}/{node}", "--id", node.ToString(), "--verify");
+
     /// <summary>Writes a scenario in which nodes of earlier files keep their addresses, and returns its containers.</summary>
     public IReadOnlyList<Container> Write(string file, string scenario, params string[] overrides)
     {
         ScenarioReading plain = ScenarioReader.ReadText(scenario, file, overrides);
         Assert.True(plain.IsValid, string.Join('\n', plain.Errors));
         NodeId[] nodes = [.. plain.Experiment.Deployment.AllNodes];
-        foreach (NodeId node in nodes)
-            _ports.TryAdd(node, _firstPort + (_ports.Count * LiveSettings.PortsPerNode));
+        foreach (NodeId node in nodes.Where(n => !_ports.ContainsKey(n)))
+            Move(node);
         string addresses = string.Join(", ", nodes.Select(n => $"{{ node: {n}, at: \"127.0.0.1:{_ports[n]}\" }}"));
         _files[file] =
             ScenarioReader.ReadText(scenario, file, [.. overrides, $"live.addresses=[{addresses}]", $"live.secret={_folder[Secret]}"]);
@@ -72,6 +84,18 @@ internal sealed class OperatedNetwork : IAsyncDisposable
             (await _running[container.Id].EndAsync()).Exits(0);
             _running[container.Id].Dispose();
             _running.Remove(container.Id);
+        }
+    }
+
+    /// <summary>Kills the processes of containers. That saves the seconds in which they would leave the cluster.</summary>
+    public async Task KillAsync(IReadOnlyList<Container> containers)
+    {
+        foreach (Container container in containers)
+        {
+            _running.Remove(container.Id, out CommandProcess? process);
+            using CommandProcess killed = process!;
+            await killed.SignalAsync("KILL");
+            await killed.EndAsync();
         }
     }
 
@@ -145,19 +169,36 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         }
     }
 
+    /// <summary>Ends the load.</summary>
+    public async Task EndLoadAsync()
+    {
+        LoadDriver[] running = [.. _drivers.Skip(_endedDrivers)];
+        _endedDrivers = _drivers.Count;
+        Array.ForEach(running, d => d.Stop());
+        await UntilAsync(() => Task.FromResult(running.All(d => d.Open == 0)), "nothing is under way");
+        await Task.WhenAll(running.Select(d => d.DisconnectAsync()));
+    }
+
+    /// <summary>Waits until the nodes of containers have one state, and returns its hash.</summary>
+    public async Task<string> UntilEqualAsync(IReadOnlyList<Container> containers)
+    {
+        NodeId[] nodes = [.. containers.SelectMany(c => c.Nodes)];
+        (long? Applied, string? Hash)[] states = [];
+        await UntilAsync(
+            async () => (states = [.. (await Task.WhenAll(nodes.Select(n => GetAsync(n, "/api/v11/state/hash"))))
+                .Select(s => ((long?)s?["lastApplied"], (string?)s?["stateHash"])).Distinct()]) is [(not null, _)],
+            "all nodes have the same state");
+        return states[0].Hash!;
+    }
+
     /// <summary>Ends the load, waits until the containers have one state, and stops them. Then requires every acknowledged transaction in
     /// the log of each of their validators.</summary>
     /// <returns>The figures of the load.</returns>
     public async Task<string> AuditAsync(IReadOnlyList<Container> containers)
     {
-        _drivers.ForEach(d => d.Stop());
-        await UntilAsync(() => Task.FromResult(_drivers.All(d => d.Open == 0)), "nothing is under way");
-        await Task.WhenAll(_drivers.Select(d => d.DisconnectAsync()));
+        await EndLoadAsync();
+        await UntilEqualAsync(containers);
         NodeId[] nodes = [.. containers.SelectMany(c => c.Nodes)];
-        await UntilAsync(
-            async () => (await Task.WhenAll(nodes.Select(n => GetAsync(n, "/api/v11/state/hash"))))
-                .Select(s => ((long?)s?["lastApplied"], (string?)s?["stateHash"])).Distinct().ToArray() is [(not null, _)],
-            "all nodes have the same state");
         await StopAsync(containers);
         ulong[] acknowledged = [.. _drivers.SelectMany(d => d.Acknowledged.Ranges)
             .SelectMany(r => Enumerable.Range(0, r.Count).Select(i => r.First + (ulong)i))];

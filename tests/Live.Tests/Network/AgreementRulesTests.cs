@@ -54,6 +54,21 @@ public sealed class AgreementRulesTests
         Assert.Equal(Old, _rules.Next(Old));
     }
 
+    [Theory]
+    [InlineData(5, true)]
+    [InlineData(6, false)]
+    [InlineData(4, false)]
+    public void A_validator_is_removed_only_when_every_node_has_the_same_file(int validatorsOfSlim, bool isAgreed)
+    {
+        _rules.LaneUp(Validator, 4);
+        _rules.Heard(Validator, new PeerNotice(4, 4, 5));
+        Assert.False(_rules.AreValidatorsAgreed());
+
+        _rules.LaneUp(Slim, 4);
+        _rules.Heard(Slim, new PeerNotice(4, 4, validatorsOfSlim));
+        Assert.Equal(isAgreed, _rules.AreValidatorsAgreed());
+    }
+
     [Fact]
     public void Only_validators_that_every_node_knows_are_admitted()
     {

@@ -51,10 +51,20 @@ internal static class GivenMessages
     private static readonly Gen<EntryPayload?> WithBody =
         Gen.OneOf(Gen.Const((EntryPayload?)null), Body.Select(b => (EntryPayload?)new BatchPayload(b.Reference, b)), Operation, Change);
 
+    private static readonly Gen<ArchiveRequest> Request =
+        Gen.Select(Index, Index, Gen.ULong, (first, last, hash) => new ArchiveRequest(first, last, hash));
+
     /// <summary>A generator per type, by the name of the type.</summary>
     public static IReadOnlyDictionary<string, Gen<NetworkMessage>> ByName { get; } =
         new SortedDictionary<string, Gen<NetworkMessage>>(StringComparer.Ordinal)
     {
+        [nameof(ArchiveRequest)] = Request.Select(r => (NetworkMessage)r),
+        [nameof(ArchivePart)] = Gen.Select(Request, Entries(WithBody), Gen.ULong, Gen.Bool, Gen.Bool, (r, entries, hash, skips, isLast) =>
+            (NetworkMessage)new ArchivePart(r, entries, [.. entries.Select((_, i) => new ArchivePart.Link(i != 1, hash, ~hash))])
+            {
+                SkipsEntries = skips,
+                IsLast = isLast,
+            }),
         [nameof(BodyCredit)] = Gen.Select(Long, Long, (i, s) => (NetworkMessage)new BodyCredit(i, s)),
         [nameof(BodyPull)] = Reference.Array[0, 5].Select(r => (NetworkMessage)new BodyPull(r)),
         [nameof(BodyPush)] = Gen.Select(Body, Gen.Bool, (b, p) => (NetworkMessage)new BodyPush(b, p)),

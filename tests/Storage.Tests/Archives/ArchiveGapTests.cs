@@ -65,6 +65,15 @@ public sealed class ArchiveGapTests : IDisposable
     }
 
     [Fact]
+    public async Task An_archive_that_was_ahead_of_the_checkpoint_is_missed_up_to_its_end()
+    {
+        await WriteAsync(_own, (1, 20), (8, 12));
+        Directory.Delete(Path.Combine(_own.Path, "archive"), recursive: true);
+
+        Assert.EndsWith("a gap: it lacks entries 1 to 20", Assert.Single(Verify().Damage).Problem.What);
+    }
+
+    [Fact]
     public async Task Entries_that_were_archived_twice_leave_no_gap()
     {
         await WriteAsync(_own, (1, 20), (8, 12), (10, 25));

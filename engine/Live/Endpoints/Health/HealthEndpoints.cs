@@ -16,8 +16,9 @@ internal static class HealthEndpoints
         routes.MapGet("/q/health", http =>
         {
             NodeResources resources = context.View.ReadResources();
-            return SendAsync(
-                http, Alive(context.View), Ready(context.View), ResourceChecks.Descriptors(resources), ResourceChecks.Disk(resources));
+            HealthCheck[] checks =
+                [Alive(context.View), Ready(context.View), ResourceChecks.Descriptors(resources), ResourceChecks.Disk(resources)];
+            return SendAsync(http, context.View.FindArchiveGaps() is { } gaps ? [.. checks, ArchiveCheck.Of(gaps)] : checks);
         });
     }
 

@@ -13,13 +13,20 @@ internal static class ConsensusEndpoints
 
     public static void Map(RouteTable routes, EndpointContext context)
     {
-        routes.MapGet(StatusPath, http => JsonReply.SendAsync(http, StatusCodes.Status200OK,
-            ConsensusStatus.Of(context).ToJson(context.View.Identity.Nodes.Count)));
+        routes.MapGet(StatusPath, http => JsonReply.SendAsync(http, StatusCodes.Status200OK, StatusOf(context)));
         routes.MapGet("/api/v11/consensus/nodes", async http =>
         {
             IReadOnlyList<PeerAnswer> answers = await context.Peers.AskAsync(http.RequestAborted).ConfigureAwait(false);
             await JsonReply.SendAsync(http, StatusCodes.Status200OK, Of(context, answers)).ConfigureAwait(false);
         });
+    }
+
+    private static JsonObject StatusOf(EndpointContext context)
+    {
+        JsonObject status = ConsensusStatus.Of(context).ToJson(context.View.Identity.Nodes.Count);
+        if (context.View.Voters is { } voters)
+            status["voters"] = new JsonArray([.. voters.Select(v => JsonValue.Create(v.ToString()))]);
+        return status;
     }
 
     private static JsonObject Of(EndpointContext context, IReadOnlyList<PeerAnswer> answers)

@@ -29,6 +29,9 @@ internal sealed class AgreementRules(IReadOnlyList<NodeId> peers, int newest, in
     /// <summary>The control lane to a peer is up, with this version.</summary>
     public void LaneUp(NodeId peer, int version) => _connected[peer] = version;
 
+    /// <summary>Whether all nodes have exactly this node's validators, so that no other one is wanted any more.</summary>
+    public bool AreValidatorsAgreed() => KnownValidators == validators && peers.All(p => _notices[p].Validators == validators);
+
     /// <summary>The control lane to a peer is down. The peer may come back as another release.</summary>
     public void LaneDown(NodeId peer) => _connected.Remove(peer);
 

@@ -19,6 +19,7 @@ internal sealed class NetworkAgreement
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
     private readonly HashSet<NodeId> _told = [];
     private readonly TaskCompletionSource<long> _ledger = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _validatorsAgreed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly AgreementRules _rules;
     private readonly NodeId _self;
     private readonly string _folder;
@@ -53,6 +54,9 @@ internal sealed class NetworkAgreement
                     : "Remove `live.protocolVersion`; a network cannot go back");
         _changes.Writer.TryWrite(true);
     }
+
+    /// <summary>Completes when all nodes have exactly the validators of this node's scenario.</summary>
+    public Task ValidatorsAgreed => _validatorsAgreed.Task;
 
     /// <summary>The versions that the node speaks with peers now.</summary>
     public VersionRange Range
@@ -181,7 +185,11 @@ internal sealed class NetworkAgreement
     {
         int? known;
         lock (_gate)
+        {
             known = _rules.KnownValidators;
+            if (_rules.AreValidatorsAgreed())
+                _validatorsAgreed.TrySetResult();
+        }
         if (known is not { } count || count == _admitted)
             return;
         _admitted = count;

@@ -75,6 +75,16 @@ internal sealed class ExportedArchive : IAsyncDisposable
     public void JumpTo(long index) =>
         _feed.On(new SnapshotRestored(NodeId.Slim(1), new LedgerState(new LogIndex(index), (ulong)index, [])));
 
+    /// <summary>Fills the first gap from another archive.</summary>
+    public async Task FillFromAsync(ExportedArchive other)
+    {
+        ArchiveGap gap = _feed.FindGaps()[0];
+        ArchiveExcerpt? excerpt = null;
+        await Eventually.HoldsAsync(
+            () => (excerpt = other._feed.ExcerptFor(gap.First, gap.Last, gap.HashAfter!.Value)) is not null, () => $"it has {gap}");
+        await _feed.FillAsync(excerpt!.Take(long.MaxValue));
+    }
+
     /// <summary>Starts the export anew.</summary>
     public async Task ExportAsync(PostgresSettings database, AccountSettings? accounts = null)
     {

@@ -169,6 +169,23 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
     }
 
     [PostgresFact]
+    public async Task The_export_goes_on_when_a_gap_is_filled()
+    {
+        await using ExportedArchive holed = new(), whole = new();
+        whole.Fill(1, 8);
+        holed.Fill(1, 5);
+        holed.JumpTo(8);
+        holed.Fill(9, 20);
+        await holed.ExportAsync(_database);
+        await holed.SaysAsync("has a gap before entry 9");
+
+        await holed.FillFromAsync(whole);
+
+        await ReachesAsync(20, holed);
+        await IsWholeAsync(20);
+    }
+
+    [PostgresFact]
     public async Task A_gap_that_the_numbers_of_batches_hide_is_found_and_may_be_accepted()
     {
         await using var archive = new ExportedArchive();
