@@ -53,7 +53,9 @@ public static class ResultCompletion
             .Where(f => deployment.NodesOf(f.Target).Any(n => killed.Contains(deployment.ContainerOf(n).Id)))
             .SelectMany(f => f.Warnings(experiment))];
         // They come first, because they change how all figures are to be read.
-        Warning[] found = [.. new[] { ShortWarmup.Of(result, experiment)?.Warning, NodesBehind.Of(result)?.Warning }.OfType<Warning>()];
+        Warning? stranded = result.Warnings.FirstOrDefault(w => w.Code == Warning.NotCaughtUp);
+        Warning[] found =
+            [.. new[] { stranded, ShortWarmup.Of(result, experiment)?.Warning, NodesBehind.Of(result)?.Warning }.OfType<Warning>()];
         return [.. found, .. result.Warnings.Where(w => !found.Contains(w) && !disproved.Contains((w.Code, w.Text)))];
     }
 }

@@ -125,6 +125,10 @@ public interface IOrderingCore
     /// <param name="lighter">Returns an entry with the same term, index and fingerprint.</param>
     void Lighten(LogIndex upTo, Func<LogEntry, LogEntry> lighter);
 
+    /// <summary>On a leader: the last index that another member has confirmed as durable. 0 if it has confirmed none, and on other
+    /// members.</summary>
+    LogIndex ConfirmedBy(NodeId node);
+
     /// <summary>Reports that the content of a snapshot was carried to a node, or could not be.</summary>
     void ReportSnapshot(NodeId node, bool delivered);
 

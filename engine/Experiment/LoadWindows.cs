@@ -8,6 +8,7 @@ public static class LoadWindows
 {
     private const long BodyWindowMin = 64_000;
     private const long StreamWindowMin = 256_000;
+    private const long AppendWindowMin = 4_000_000;
 
     /// <summary>Bytes of bodies that an origin may have in flight: as the scenario says, or half of the memory left in the tightest
     /// validator container, divided among its nodes and all origins. At most the connection window, at least 64 KB. The other half is for
@@ -50,6 +51,24 @@ public static class LoadWindows
     public static ByteCount OfObservers(ExperimentDefinition experiment) => experiment.Deployment.Containers
         .Where(c => c is { Role: NodeRole.Slim, Follow: not StreamContent.None })
         .Select(c => OfStream(experiment, c)).DefaultIfEmpty().Min();
+
+    /// <summary>Bytes of the committed stream that a validator may hold for all its subscribers together: a quarter of the memory that it
+    /// has left. Their own windows do not protect it, because they follow from their memory.</summary>
+    public static ByteCount OfPublisher(Container validators) => new(SparePerNode(validators) / 4);
+
+    /// <summary>Bytes of appends that a leader may have unanswered to one follower: the connection window. Above 4 MB, it is cut so that
+    /// all followers that a majority can do without take at most a quarter of the memory that the leader has left.</summary>
+    public static ByteCount OfAppends(ExperimentDefinition experiment, Container validators, int members) => new(Math.Min(
+        experiment.Network.Window.Bytes, Math.Max(AppendWindowMin, SparePerNode(validators) / 4 / Math.Max(1, (members - 1) / 2))));
+
+    /// <summary>Entries that a validator may keep for a node that catches up after a snapshot: those that fit into an eighth of the memory
+    /// that it has left.</summary>
+    public static int CatchUpEntries(Container validators) =>
+        (int)Math.Min(int.MaxValue, SparePerNode(validators) / 8 / ProcessBudget.LogEntryBytes);
+
+    /// <summary>What each node of a container has left for load, in bytes.</summary>
+    internal static long SparePerNode(Container container) =>
+        Math.Max(0, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count;
 
     private static ByteCount Within(long share, long least, ExperimentDefinition experiment) =>
         new(Math.Clamp(share, least, Math.Max(least, experiment.Network.Window.Bytes)));

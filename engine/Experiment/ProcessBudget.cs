@@ -92,9 +92,13 @@ public sealed record ProcessBudget
     public static ByteCount BatchBytes(ExperimentDefinition experiment)
     {
         int origins = Math.Max(1, experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count());
-        long share = experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Min(SparePerNode) / origins;
+        long share = experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Min(LoadWindows.SparePerNode) / origins;
         return ByteCount.Min(experiment.Batching.MaxBytes, new ByteCount(Math.Max(BatchBytesMin, share / 8)));
     }
+
+    /// <summary>Largest size of a batch in a simulation: that of a live node, unless the scenario states what a process holds.</summary>
+    public static ByteCount ModelledBatchBytes(ExperimentDefinition experiment) =>
+        experiment.ModelsProcessMemory ? BatchBytes(experiment) : experiment.Batching.MaxBytes;
 
     /// <summary>Most bytes of changed state that a node of a container lets wait for its disk: its share of the write buffers. With
     /// <see cref="ExperimentDefinition.ModelsProcessMemory"/>, it is at most <see cref="StateBuffer"/>.</summary>
@@ -219,9 +223,6 @@ public sealed record ProcessBudget
         container.Role == NodeRole.Validator && WholeCheckpoint.Of(experiment, container) is { } whole
             ? whole.LogEntries * LogEntryBytes : 0;
 
-    private static long SparePerNode(Container container) =>
-        Math.Max(0, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count;
-
     /// <summary>The bodies that windows let a node hold, and a quarter more for those that are arriving. A validator also holds its share
     /// of the committed stream while it sends it.</summary>
     private static long InFlightBytes(ExperimentDefinition experiment, Container container)
@@ -232,7 +233,7 @@ public sealed record ProcessBudget
             : (LoadWindows.OfBodies(experiment).Bytes * deployment.Nodes(experiment.Workload.SubmitTo).Count())
                 + (StreamWindows(experiment) / deployment.Nodes(NodeRole.Validator).Count());
         // Whatever the windows allow, a node refuses bodies beyond its share of what the container has left.
-        return Math.Min(windows * 5 / 4, SparePerNode(container));
+        return Math.Min(windows * 5 / 4, LoadWindows.SparePerNode(container));
     }
 
     private static long StreamWindows(ExperimentDefinition experiment) => experiment.Deployment.Containers

@@ -411,7 +411,11 @@ public sealed record Bottleneck(string Resource, string Where, double Utilisatio
 /// <summary>A warning for the reader.</summary>
 /// <param name="Code">Stable name of the warning.</param>
 /// <param name="Text">A sentence.</param>
-public sealed record Warning(string Code, string Text);
+public sealed record Warning(string Code, string Text)
+{
+    /// <summary>Code of the warning that names nodes which did not catch up. The first screen always shows it.</summary>
+    public const string NotCaughtUp = "run.not-caught-up";
+}
 
 /// <summary>The checked safety properties, and their violations.</summary>
 /// <param name="Checked">Names of the properties.</param>

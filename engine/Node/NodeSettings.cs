@@ -174,6 +174,13 @@ public sealed record ReplicaSettings : ConsensusSettings
     /// <summary>Most entries that the log keeps for lagging nodes, where memory allows fewer than usual.</summary>
     public int EntriesForLaggards { get; init; } = int.MaxValue;
 
+    /// <summary>Entries that the log may keep for a node that catches up after a snapshot, within <see cref="EntriesForLaggards"/>. It
+    /// never gets fewer than another lagging node.</summary>
+    public int CatchUpEntries { get; init; }
+
+    /// <summary>Bytes of the committed stream that may be undelivered to all subscribers together. Each has an equal share.</summary>
+    public ByteCount StreamBudget { get; init; } = new(long.MaxValue);
+
     /// <summary>The maximum number of transactions in a leader's log that it has not applied, over all origins. Further references wait at
     /// the leader. 0 means no limit.</summary>
     public int MaxInFlight { get; init; }

@@ -19,6 +19,7 @@ public sealed class NodeSettingsBuilder
     private readonly ILookup<NodeId, NodeId> _children;
     private readonly ByteCount _window;
     private readonly ByteCount _observerWindow;
+    private readonly ByteCount _batchBytes;
     private readonly FrameLimits _frames;
 
     /// <summary>Prepares the settings for one experiment.</summary>
@@ -46,6 +47,7 @@ public sealed class NodeSettingsBuilder
         _direct = [.. _subscribers.Where(s => !_parents.ContainsKey(s))];
         _window = LoadWindows.OfBodies(experiment);
         _observerWindow = LoadWindows.OfObservers(experiment);
+        _batchBytes = ByteCount.Min(ProcessBudget.ModelledBatchBytes(experiment), FrameLimits.BatchMax);
         _frames = FramesOf(experiment);
     }
 
@@ -86,7 +88,9 @@ public sealed class NodeSettingsBuilder
 
     private ReplicaSettings Replica(Container container, int index) => new(_frames.Fit(_experiment.Consensus))
     {
-        MaxInflightBytes = _experiment.Network.Window,
+        MaxInflightBytes = LoadWindows.OfAppends(_experiment, container, _validators.Count),
+        StreamBudget = LoadWindows.OfPublisher(container),
+        CatchUpEntries = LoadWindows.CatchUpEntries(container),
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Leader ? _experiment.Mempool.MaxInFlight : 0,
         BodyBudget = _window * Math.Max(1, _origins.Count),
         GathersInbox = _experiment.Costs.Node.IsStated,
@@ -109,7 +113,7 @@ public sealed class NodeSettingsBuilder
         MempoolBytes = _experiment.Mempool.MaxBytes,
         BatchTransactions = BatchTransactions,
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Node ? _experiment.Mempool.MaxInFlight : 0,
-        BatchBytes = ByteCount.Min(_experiment.Batching.MaxBytes, FrameLimits.BatchMax),
+        BatchBytes = _batchBytes,
         BatchDelay = _experiment.Batching.MaxDelay,
         BatchesUnderWay = _experiment.Batching.Policy == BatchingPolicy.Waiting ? _experiment.Batching.UnderWay : 0,
         RequestsCost = _experiment.Costs.RequestPerTransactionNs > 0,

@@ -15,13 +15,15 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
 
     /// <summary>Entries in the log of a validator. It keeps those since the last durable checkpoint, the retained ones and a step of
     /// compaction. Any validator may be the one that serves a lagging node, and keeps more for it.</summary>
-    public double LogEntries(double seconds)
+    /// <param name="seconds">The time under load.</param>
+    /// <param name="forLaggards">Whether it keeps more for a lagging node.</param>
+    public double LogEntries(double seconds, bool forLaggards = true)
     {
         double all = pace.EntriesPerSecond * seconds;
         if (experiment.Storage.Engine == StateEngine.Memory)
             return all;
         double retained = experiment.Consensus.RetainedEntries;
-        double lag = lags.Where(l => l.Node.Role != NodeRole.Validator)
+        double lag = lags.Where(l => forLaggards && l.Node.Role != NodeRole.Validator)
             .Select(l => l.Entries + (l.EntriesPerSecond * (seconds - pace.LoadedSeconds))).DefaultIfEmpty(0).Max();
         double kept =
             Math.Max(retained + (pace.EntriesPerSecond * CheckpointSeconds), Math.Min(lag, LagTrend.KeptForSubscribers * retained));
@@ -39,7 +41,8 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
     /// <summary>What a disk holds.</summary>
     public DiskOutlook On(DiskRoom disk, double seconds)
     {
-        (double existing, double log) = (Existing(seconds), Log(seconds));
+        // What a validator keeps for lagging nodes yields to everything else, so it never fills a disk of a given size.
+        (double existing, double log) = (Existing(seconds), Log(seconds, forLaggards: disk.Size is null));
         double archive =
             DiskFootprint.Segments(0, (pace.BytesPerSecond + (pace.EntriesPerSecond * DiskFootprint.ArchiveBytesPerEntry)) * seconds);
         return new DiskOutlook(disk.Owner, disk.Size?.Bytes,
@@ -54,9 +57,9 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
 
     /// <summary>Bytes of the files of a validator's log. After a compaction it begins anywhere in a segment, and may then span one file
     /// more. That file counts once half of such a case is expected.</summary>
-    private double Log(double seconds)
+    private double Log(double seconds, bool forLaggards)
     {
-        (double all, double held) = (pace.EntriesPerSecond * seconds, LogEntries(seconds));
+        (double all, double held) = (pace.EntriesPerSecond * seconds, LogEntries(seconds, forLaggards));
         double entry = pace.BytesPerEntry + DiskFootprint.LogBytesPerEntry;
         double compactions = (all - held) / Math.Max(1, LagTrend.CompactionStep * experiment.Consensus.RetainedEntries);
         double chance = held * entry / DiskFootprint.SegmentBytes % 1;

@@ -30,6 +30,9 @@ public sealed partial class HyperRaft
     /// <inheritdoc/>
     public void SnapshotArrived(NodeId from, Term term, SnapshotMark snapshot) => Step(new SnapshotRequest(from, _self, term, snapshot));
 
+    /// <inheritdoc/>
+    public LogIndex ConfirmedBy(NodeId node) => _role == RaftRole.Leader && _progress.Find(node) is { } follower ? follower.Match : default;
+
     /// <summary>Reports that the content of a snapshot was carried to a node, or could not be. Whether the node restored it shows
     /// in its response to the leader.</summary>
     public void ReportSnapshot(NodeId node, bool delivered)

@@ -15,6 +15,9 @@ internal sealed class FollowerPosition(NodeId node, InflightWindow window)
     /// <summary>The next entry to send.</summary>
     public LogIndex Next { get; set; }
 
+    /// <summary>The last index that it has reported as durable.</summary>
+    public LogIndex Confirmed { get; set; }
+
     /// <summary>The last index of the snapshot on its way; 0 if there is none.</summary>
     public LogIndex Snapshot { get; set; }
 

@@ -94,6 +94,9 @@ public sealed partial class SequencerCore
     }
 
     /// <inheritdoc/>
+    public LogIndex ConfirmedBy(NodeId node) => Find(node)?.Confirmed ?? LogIndex.Zero;
+
+    /// <inheritdoc/>
     public void ReportSnapshot(NodeId node, bool delivered)
     {
         if (Find(node) is not { } follower || follower.Snapshot == LogIndex.Zero)
@@ -188,6 +191,7 @@ public sealed partial class SequencerCore
     {
         if (Find(receipt.From) is not { } follower || receipt.Last > _log.LastIndex)
             return;
+        follower.Confirmed = receipt.Durable;
         follower.Window.RemoveUpTo(receipt.Durable);
         if (!receipt.HasGap || _now < follower.RewindsFrom)
             return;

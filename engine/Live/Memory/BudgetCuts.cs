@@ -19,7 +19,7 @@ internal static class BudgetCuts
                group container.Id by cut into same
                select $"In {same.First()}{(same.Count() > 1 ? $" to {same.Last()}" : "")}, {same.Key}.",
         ];
-        string simulated = experiment.ModelsProcessMemory ? "cuts only mempools" : "has the stated sizes";
+        string simulated = experiment.ModelsProcessMemory ? "cuts only mempools and batches" : "has the stated sizes";
         return cuts.Length == 0 ? [] : [new Warning("live.memory-budget", $"{string.Join(' ', cuts)} A simulation {simulated}.")];
     }
 

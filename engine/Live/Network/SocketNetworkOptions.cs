@@ -32,8 +32,9 @@ public sealed record SocketNetworkOptions
     /// <summary>Tells this start of the node from others.</summary>
     public long Incarnation { get; init; }
 
-    /// <summary>Maximum bytes that a lane passes to the socket at once: <c>network.chunk</c>.</summary>
-    public ByteCount Chunk { get; init; } = new(256_000);
+    /// <summary>Maximum bytes that a lane passes to the socket at once: <c>network.chunk</c>, cut to the 1 GB that a
+    /// receiver accepts as one record.</summary>
+    public ByteCount Chunk { get; init => field = ByteCount.Min(value, new ByteCount(1_000_000_000)); } = new(256_000);
 
     /// <summary>Maximum bytes that a lane may have sent and not yet been credited for: <c>network.window</c>.</summary>
     public ByteCount Window { get; init; } = new(4_000_000);
@@ -41,8 +42,8 @@ public sealed record SocketNetworkOptions
     /// <summary>Maximum bytes that a lane may queue behind the window: <c>network.peerBuffer</c>.</summary>
     public ByteCount PeerBuffer { get; init; } = new(10_000_000);
 
-    /// <summary>Maximum size of a frame, sent or received: the larger of <see cref="PeerBuffer"/> and <c>batching.maxBytes</c> + 64 KB, at
-    /// most 2 GB.</summary>
+    /// <summary>Maximum size of a frame, sent or received. A node takes the three sizes of frames from
+    /// <see cref="Node.Wire.FrameLimits"/>.</summary>
     public ByteCount MaxFrame { get; init; } = new(10_000_000);
 
     /// <summary>Maximum size of a frame on a control lane. Such frames carry no bodies.</summary>

@@ -18,4 +18,7 @@ internal sealed class DeferredNetwork : INetworkPort
     /// <inheritdoc/>
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass) =>
         _isClosed ? SendResult.Accepted : _port!.Send(to, message, trafficClass);
+
+    /// <inheritdoc/>
+    public long UndeliveredTo(NodeId peer) => _port!.UndeliveredTo(peer);
 }

@@ -19,6 +19,9 @@ internal sealed class JournalingLogStore(ILogStore store, NodeId node, JournalPr
     public DiskGeneration DiskGeneration => store.DiskGeneration;
 
     /// <inheritdoc/>
+    public long FreeBytes => store.FreeBytes;
+
+    /// <inheritdoc/>
     public void SaveDiskGeneration(DiskGeneration diskGeneration, IActorRef replyTo, object completion) =>
         store.SaveDiskGeneration(diskGeneration, replyTo, completion);
 

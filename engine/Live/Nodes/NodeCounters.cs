@@ -50,14 +50,22 @@ internal sealed class NodeCounters(
             ReceivedBytes = counts.Lanes.Sum(l => l.ReceivedBytes),
             WrittenBytes = storage.Counters.BytesWritten,
             DiskBusyNanoseconds = storage.Counters.SyncNanoseconds,
-            Memory = memory.Held,
+            Memory = Held(counts),
             Store = StoreUsed(),
         };
     }
 
+    /// <summary>The node's accounts, with what waits in the queues to its peers.</summary>
+    private long[] Held(NetworkCounts counts)
+    {
+        long[] held = [.. memory.Held];
+        held[(int)MemoryAccount.Network] += counts.Lanes.Sum(l => l.QueuedBytes);
+        return held;
+    }
+
     private Dictionary<string, long> MemoryHeld()
     {
-        IReadOnlyList<long> held = memory.Held;
+        long[] held = Held(network.Counts);
         StoreMemory? store = storage.StateMemory();
         Dictionary<string, long> accounts = [];
         foreach (MemoryAccount account in Enum.GetValues<MemoryAccount>())

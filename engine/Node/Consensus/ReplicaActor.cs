@@ -71,7 +71,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         _log = new ReplicaLog(settings, ports, _core, _ordering, Self, _driver.Complete);
         _states = new StateTransfer(settings, ports, link, _core, Context, _ledger);
         _finality = new FinalityNotices(settings.Self, _core, link);
-        _stream = new StreamPublisher(settings, ports, link, _core, Context, state.Applied, _states.SendStateTo);
+        _stream = new StreamPublisher(settings, ports, link, _core, Context, state.Applied, _states);
         _checkTimer = new ActorTimer(Context, CheckTimeouts);
         _gathering = new ActorTimer(Context, () => { });
         _endOfInbox = new Continuation(() => _isEndQueued = false);
@@ -161,7 +161,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
                 _log.EndRestore();
                 break;
             case StateDurable kept:
-                _log.Compact(kept.Applied, LogIndex.Min(_stream.LowestNeeded, _states.LowestNeeded ?? _stream.LowestNeeded));
+                _log.Compact(kept.Applied, _stream.Claims.Concat(_states.Claims));
                 break;
             case Drained drained:
                 if (drained.Peer.Role == NodeRole.Validator)
@@ -342,6 +342,8 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     private void CheckTimeouts()
     {
         _stream.KeepAlive();
+        _states.CheckCatchUps(node => node.Role == NodeRole.Validator ? _core.ConfirmedBy(node) : _stream.CreditedBy(node));
+        _log.Reconsider(_stream.Claims.Concat(_states.Claims));
         _ordering.CheckTimeouts(_ports.Clock.Now);
         _operations.DropOld(_ports.Clock.Now);
         _checkTimer.Set(CheckInterval * _settings.Slowdown);

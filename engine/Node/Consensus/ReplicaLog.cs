@@ -23,6 +23,7 @@ internal sealed class ReplicaLog
     // Writes that wait until the restored state is durable; null while none is being restored.
     private Queue<DurableWrite>? _held;
     private LogIndex _end;
+    private LogIndex _checkpoint;
 
     /// <summary>Creates the log of a validator that has just started.</summary>
     /// <param name="settings">The settings.</param>
@@ -36,7 +37,8 @@ internal sealed class ReplicaLog
     {
         (_settings, _ports, _core, _ordering, _self, _stored) = (settings, ports, core, ordering, self, stored);
         _compaction = new LogCompaction(
-            core, settings.Replica.RetainedEntries, settings.Replica.EntriesForLaggards, settings.WholeCheckpointEntries ?? 0);
+            core, settings.Replica.RetainedEntries, settings.Replica.EntriesForLaggards, settings.WholeCheckpointEntries ?? 0,
+            settings.Replica.CatchUpEntries);
         _memory = new LogMemory(ports.Memory);
         _end = core.LastIndex;
     }
@@ -98,15 +100,23 @@ internal sealed class ReplicaLog
 
     /// <summary>Drops entries that are applied, durable as state, and not kept for lagging nodes.</summary>
     /// <param name="stored">The last index that the durable state includes.</param>
-    /// <param name="needed">The lowest index that another node still needs.</param>
-    public void Compact(LogIndex stored, LogIndex needed)
+    /// <param name="claims">What other nodes still need.</param>
+    public void Compact(LogIndex stored, IEnumerable<LogClaim> claims)
     {
-        if (!_ports.State.IsDurable || _held is not null || _compaction.UpTo(stored, needed) is not { } upTo)
+        _checkpoint = stored;
+        if (!_ports.State.IsDurable || _held is not null || _compaction.UpTo(stored, claims, () => _ports.Log.FreeBytes) is not { } upTo)
             return;
         _ports.Log.Compact(new SnapshotMark(upTo, _core.TermAt(upTo), _core.Configuration));
         _core.Compact(upTo);
         _memory.CompactTo(upTo);
         _ports.Probe.On(new LogCompacted(_settings.Self, upTo));
+    }
+
+    /// <summary>Decides again about entries that are kept only for other nodes. The next checkpoint may be minutes away.</summary>
+    public void Reconsider(IEnumerable<LogClaim> claims)
+    {
+        if (_compaction.HoldsBack)
+            Compact(_checkpoint, claims);
     }
 
     /// <summary>A write is durable. It comes back to the validator's actor as its own completion.</summary>

@@ -12,6 +12,9 @@ public interface ILogStore
     /// <summary>The disk generation of this log, and the founders of its cluster if they are known.</summary>
     DiskGeneration DiskGeneration { get; }
 
+    /// <summary>Free room on the disk of this log, in bytes; <see cref="long.MaxValue"/> if it never fills.</summary>
+    long FreeBytes => long.MaxValue;
+
     /// <summary>Replaces <see cref="DiskGeneration"/> with another disk generation or with newly learned founders. Sends
     /// <paramref name="completion"/> to <paramref name="replyTo"/> once it is durable.</summary>
     void SaveDiskGeneration(DiskGeneration diskGeneration, IActorRef replyTo, object completion);

@@ -12,4 +12,8 @@ public interface INetworkPort
     /// <param name="message">The message.</param>
     /// <param name="trafficClass">Selects the connection.</param>
     SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass);
+
+    /// <summary>Bytes of bulk messages that were accepted for a peer and have not been delivered there. They take this node's memory. 0 for
+    /// a network that holds nothing.</summary>
+    long UndeliveredTo(NodeId peer) => 0;
 }

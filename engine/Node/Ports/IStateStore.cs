@@ -23,6 +23,17 @@ public interface IStateStore
     /// <summary>Where the accounts of an incoming snapshot go; null if they stay in memory until it is complete.</summary>
     IAccountStaging? Staging => (IAccountStaging?)Balances ?? Whole;
 
+    /// <summary>Asks to be told when the disk has taken the parts of a snapshot that have arrived so far.</summary>
+    /// <param name="bytes">Size of the latest part. A store that only models accounts writes so many bytes.</param>
+    /// <param name="replyTo">Receives the completion.</param>
+    /// <param name="completion">The message to send.</param>
+    /// <returns>False if this store writes nothing before a snapshot is complete. No completion follows then.</returns>
+    bool AwaitStaged(long bytes, IActorRef replyTo, object completion)
+    {
+        Staging?.WhenStaged(replyTo, completion);
+        return Staging is not null;
+    }
+
     /// <summary>Announces a batch that will be applied soon. A store that only models accounts starts to look up the accounts of the batch;
     /// where accounts are real, the ledger does that.</summary>
     /// <param name="entry">The entry of the batch. A batch may be announced more than once.</param>

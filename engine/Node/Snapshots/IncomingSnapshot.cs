@@ -18,6 +18,9 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
     private long _total;
     private byte[] _content = [];
 
+    /// <summary>Bytes of a snapshot that have arrived; 0 for another than the one being assembled.</summary>
+    public long ReceivedOf(SnapshotMark mark) => _mark is not null && _mark.Index == mark.Index && _mark.Term == mark.Term ? _received : 0;
+
     /// <summary>Takes in a chunk. The snapshot is complete when <see cref="SnapshotProgress.Received"/> reaches its total size.</summary>
     /// <returns>How much has been received.</returns>
     public SnapshotProgress Take(SnapshotChunk chunk)

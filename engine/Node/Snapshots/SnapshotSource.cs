@@ -15,6 +15,12 @@ internal sealed class SnapshotSource(Term term, SnapshotMark mark, StateCaptured
     // The part that was read from disk last, until it is taken.
     private ReadOnlyMemory<byte> _read;
 
+    /// <summary>The state.</summary>
+    public StateCaptured Taken => taken;
+
+    /// <summary>Its position in the log.</summary>
+    public SnapshotMark Mark => mark;
+
     /// <summary>Returns a part, or null if it must be read from disk first.</summary>
     public SnapshotChunk? Take(SnapshotPart part)
     {

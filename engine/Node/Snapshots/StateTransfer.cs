@@ -20,8 +20,12 @@ internal sealed class StateTransfer
     private readonly IActorRef _self;
     private readonly LedgerApplier _ledger;
     private readonly SnapshotCourier<SnapshotSource> _courier;
-    private readonly IncomingSnapshot _incoming;
+    private readonly CatchUpClaims _catchUps;
+    private readonly SnapshotReceiver _incoming;
     private readonly ActorTimer _timer;
+
+    // If a snapshot is a copy of all balances in memory: the nodes that wait for the next copy. Otherwise null.
+    private readonly List<NodeId>? _sharers;
     private RestoreState? _arrived;
 
     public StateTransfer(
@@ -29,26 +33,78 @@ internal sealed class StateTransfer
     {
         (_settings, _clock, _probe, _link) = (settings, ports.Clock, ports.Probe, link);
         (_core, _self, _ledger) = (core, context.Self, ledger);
-        _courier = new SnapshotCourier<SnapshotSource>(settings.Replica.SnapshotRate, SendPart, core.ReportSnapshot, settings.Slowdown);
-        _incoming = new IncomingSnapshot(settings.Accounts, ports.State.Staging);
+        _courier = new SnapshotCourier<SnapshotSource>(settings.Replica.SnapshotRate, SendPart, OnEnded, settings.Slowdown)
+        {
+            FrameRoom = settings.Frames.SnapshotBytes,
+        };
+        _catchUps = new CatchUpClaims(LogClaim.Patience * settings.Slowdown);
+        _incoming = new SnapshotReceiver(new IncomingSnapshot(settings.Accounts, ports.State.Staging), ports.State, link, _self);
+        _sharers = settings.KeepsAccounts && ports.State.Staging is null ? [] : null;
         _timer = new ActorTimer(context, () => Continue(_courier.CheckTimeouts));
     }
 
     /// <summary>Whether a state is being restored.</summary>
     public bool IsRestoring { get; private set; }
 
-    /// <summary>The lowest index that a receiver needs from the log after its snapshot; null if there is no receiver.</summary>
-    public LogIndex? LowestNeeded => _courier.LowestNeeded;
+    /// <summary>What the receivers of snapshots need of the log until they have caught up.</summary>
+    public IEnumerable<LogClaim> Claims => _catchUps.Claims;
 
-    /// <summary>Asks the ledger for the current state, to send it to a node. The state may be newer than the one requested.</summary>
-    public void SendStateTo(NodeId node)
+    /// <summary>Notes how far the receivers of snapshots have come.</summary>
+    /// <param name="confirmedBy">The last index that a node has confirmed; 0 if unknown.</param>
+    public void CheckCatchUps(Func<NodeId, LogIndex> confirmedBy) =>
+        _catchUps.Update(_courier.IsSendingTo, confirmedBy, _core.AppliedIndex - (_settings.Replica.RetainedEntries / 2), _clock.Now);
+
+    /// <summary>Sends a node the state, which may be older or newer than the one requested. Returns false if one is on its way to it
+    /// already.</summary>
+    public bool SendStateTo(NodeId node)
     {
-        if (!_courier.IsSendingTo(node))
+        if (_courier.IsSendingTo(node) || _sharers?.Contains(node) == true)
+            return false;
+        if (_sharers is null)
             _ledger.Capture(node);
+        else
+            ShareCopy(node, _sharers);
+        return true;
     }
+
+    /// <summary>Stops sending a snapshot to a node and keeping entries for it.</summary>
+    public void Cancel(NodeId node)
+    {
+        _courier.Cancel(node);
+        _catchUps.End(node);
+    }
+
+    /// <summary>Stops sending a snapshot to a node that needs none any more.</summary>
+    public void StopSendingTo(NodeId node) => _courier.Cancel(node);
 
     /// <summary>Begins to send a state that the ledger gave.</summary>
     public void OnStateCaptured(StateCaptured taken)
+    {
+        NodeId[] takers = _sharers is null ? [taken.For] : [.. _sharers];
+        _sharers?.Clear();
+        foreach (NodeId taker in takers)
+            Begin(taken with { For = taker });
+    }
+
+    /// <summary>The memory of a validator has room for one copy of its balances, so nodes share one for as long as the log continues it. A
+    /// validator refuses a snapshot in which it is no member.</summary>
+    private void ShareCopy(NodeId node, List<NodeId> sharers)
+    {
+        SnapshotSource? copy = _courier.States.FirstOrDefault(
+            s => s.Mark.Index.Next >= _core.FirstIndex && (node.Role != NodeRole.Validator || s.Mark.Configuration.Contains(node)));
+        if (copy is not null)
+        {
+            // As a message: the core may be handing out its output.
+            StateCaptured shared = copy.Taken with { For = node };
+            _self.Tell(new Continuation(() => Begin(shared)));
+            return;
+        }
+        sharers.Add(node);
+        if (sharers.Count == 1)
+            _ledger.Capture(node);
+    }
+
+    private void Begin(StateCaptured taken)
     {
         // Only a leader sends snapshots to validators, and this node may have lost leadership since it requested the state.
         bool isStale = !_core.IsLeading && _settings.Validators.Contains(taken.For);
@@ -59,6 +115,7 @@ internal sealed class StateTransfer
         }
         long total = taken.Image?.Length ?? (taken.Content.IsEmpty ? Math.Max(1, _settings.StateSize.Bytes) : taken.Content.Length);
         _courier.Begin(taken.For, mark, total, new SnapshotSource(_core.Term, mark, taken));
+        _catchUps.Begin(taken.For, mark.Index, _clock.Now);
         _probe.On(new SnapshotSent(_settings.Self, taken.For, mark.Index, total));
         Continue(_courier.Send);
     }
@@ -82,7 +139,7 @@ internal sealed class StateTransfer
     public void LeadershipLost()
     {
         foreach (NodeId validator in _settings.Validators)
-            _courier.Cancel(validator);
+            Cancel(validator);
     }
 
     /// <summary>Stops sending, because the node stops.</summary>
@@ -99,13 +156,9 @@ internal sealed class StateTransfer
             _link.Send(from, new SnapshotProgress(chunk.Mark.Index, chunk.Mark.Term, chunk.Total), TrafficClass.Control);
             return;
         }
-        if (IsRestoring)
+        if (IsRestoring || _incoming.Take(from, chunk) is not { } arrived)
             return;
-        SnapshotProgress progress = _incoming.Take(chunk);
-        _link.Send(from, progress, TrafficClass.Control);
-        if (progress.Received < chunk.Total)
-            return;
-        _arrived = _incoming.Complete(chunk);
+        _arrived = arrived;
         SnapshotMark mark = chunk.Content.IsEmpty ? chunk.Mark : _arrived.State.Mark(_settings.Configuration)!;
         _core.SnapshotArrived(from, chunk.Term, mark);
     }
@@ -122,6 +175,13 @@ internal sealed class StateTransfer
 
     /// <summary>The restored state is durable.</summary>
     public void EndRestore() => IsRestoring = false;
+
+    private void OnEnded(NodeId node, bool delivered)
+    {
+        if (!delivered)
+            _catchUps.End(node);
+        _core.ReportSnapshot(node, delivered);
+    }
 
     private PartOutcome SendPart(NodeId to, SnapshotSource source, SnapshotPart part)
     {

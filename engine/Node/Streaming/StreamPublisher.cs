@@ -1,24 +1,32 @@
 using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Snapshots;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Ordering.Snapshots;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Streaming;
 
 /// <summary>Sends the committed stream from a validator to its subscribers, within their credit. Collects entries briefly and sends them
 /// together. Subscribers that fall behind are served from disk, one message at a time.</summary>
+/// <remarks>No subscriber can hurt the validator: what is on its way to one is limited to a share of the validator's memory, and what the
+/// log keeps for one is only a <see cref="LogClaim"/>.</remarks>
 internal sealed class StreamPublisher(
     NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, IActorContext context, LogIndex applied,
-    Action<NodeId> sendState)
+    StateTransfer states)
 {
     private static readonly Duration KeepAliveInterval = Duration.FromMilliseconds(500);
+
+    /// <summary>A subscriber that applies entries sends credit at least twice in this time.</summary>
+    private readonly Duration _silence = CommittedStream.CheckInterval * settings.Slowdown * 2;
 
     private readonly SortedList<NodeId, Subscriber> _subscribers = [];
     private LogIndex _applied = applied;
     private ActorTimer? _usualTimer;
     private ActorTimer? _observerTimer;
+    private ActorTimer? _deliveryTimer;
 
     /// <summary>Sends keep-alives to subscribers that heard nothing for a while. Also sends missing entries, in case a notice of room or
     /// credit was lost.</summary>
@@ -27,6 +35,8 @@ internal sealed class StreamPublisher(
         VirtualTime now = ports.Clock.Now;
         foreach (Subscriber subscriber in _subscribers.Values)
         {
+            if (subscriber.Credited >= _applied)
+                subscriber.AliveAt = now;
             CatchUp(subscriber);
             if (now - subscriber.SentAt < KeepAliveInterval * settings.Slowdown)
                 continue;
@@ -35,24 +45,20 @@ internal sealed class StreamPublisher(
         }
     }
 
-    /// <summary>The lowest index that a subscriber still needs; without subscribers, the next index to apply.</summary>
-    public LogIndex LowestNeeded
-    {
-        get
-        {
-            LogIndex lowest = _applied.Next;
-            foreach (Subscriber subscriber in _subscribers.Values)
-                lowest = LogIndex.Min(lowest, subscriber.FirstUnsent);
-            return lowest;
-        }
-    }
+    /// <summary>What the subscribers need of the log. One that has fallen silent may be restarting, and then asks for the entries after
+    /// its last checkpoint, which this node does not know. So it claims all that the log has.</summary>
+    public IEnumerable<LogClaim> Claims => _subscribers.Values
+        .Where(s => s.FirstUnsent >= core.FirstIndex && ports.Clock.Now - s.AliveAt < LogClaim.Patience * settings.Slowdown)
+        .Select(s => new LogClaim(IsSilent(s) ? core.FirstIndex : s.FirstUnsent));
+
+    /// <summary>The last entry that a subscriber has applied; 0 for a node that is no subscriber.</summary>
+    public LogIndex CreditedBy(NodeId node) => _subscribers.GetValueOrDefault(node)?.Credited ?? LogIndex.Zero;
 
     /// <summary>Continues after a snapshot moved this validator's state forward.</summary>
     public void Skip(LogIndex applied)
     {
         _applied = applied;
-        foreach (Subscriber subscriber in _subscribers.Values)
-            CatchUp(subscriber);
+        CatchUpAll();
     }
 
     /// <summary>Takes in a message. Returns false if it is not from a subscriber.</summary>
@@ -73,6 +79,7 @@ internal sealed class StreamPublisher(
         if (subscribe.Content == StreamContent.None)
         {
             _subscribers.Remove(node);
+            states.Cancel(node);
             return;
         }
         // A validator that waits to be added gets no entries. Without an answer, the subscriber tries the next one.
@@ -83,6 +90,8 @@ internal sealed class StreamPublisher(
             link.Send(node, new StreamRefused(core.Term, settings.Self), TrafficClass.Control);
             return;
         }
+        if (subscribe.After.Next >= core.FirstIndex)
+            states.StopSendingTo(node);
         var subscriber = new Subscriber(node, subscribe, settings.Frames.StreamBytes, ports.Clock.Now);
         _subscribers[node] = subscriber;
         link.Send(node, new StreamBatch([], _applied, StreamContent.None, ports.Clock.Now), TrafficClass.Control);
@@ -95,7 +104,10 @@ internal sealed class StreamPublisher(
         if ((settings.MayGrow ? core.Configuration.Members.Count : settings.Validators.Count) == 1)
             return;
         foreach (Subscriber subscriber in _subscribers.Values)
+        {
             link.Send(subscriber.Node, new StreamRefused(term, leader), TrafficClass.Control);
+            states.Cancel(subscriber.Node);
+        }
         _subscribers.Clear();
     }
 
@@ -109,7 +121,7 @@ internal sealed class StreamPublisher(
         {
             Subscriber subscriber = _subscribers.GetValueAtIndex(i);
             long bytes = StreamBatch.BytesOf(applied.Entry, subscriber.Content);
-            if (subscriber.Next != applied.Entry.Index || subscriber.Reading || !subscriber.HasCredit(bytes))
+            if (subscriber.Next != applied.Entry.Index || subscriber.Reading || !MayTake(subscriber, bytes))
                 continue;
             if (!subscriber.HasRoom(bytes) && !Send(subscriber))
                 continue;
@@ -149,6 +161,7 @@ internal sealed class StreamPublisher(
         if (!_subscribers.TryGetValue(node, out Subscriber? subscriber))
             return;
         subscriber.Credit(applied);
+        subscriber.AliveAt = ports.Clock.Now;
         CatchUp(subscriber);
     }
 
@@ -180,8 +193,9 @@ internal sealed class StreamPublisher(
             return;
         if (subscriber.Next < core.FirstIndex)
         {
-            // The log no longer has the entries. The subscriber gets a snapshot and then subscribes again.
-            sendState(subscriber.Node);
+            // The log no longer has the entries. A subscriber that is there gets a snapshot, and then subscribes again.
+            if (!subscriber.WasSentState && !IsSilent(subscriber))
+                subscriber.WasSentState = states.SendStateTo(subscriber.Node);
             return;
         }
         do
@@ -205,7 +219,7 @@ internal sealed class StreamPublisher(
         {
             LogEntry entry = core.Entry(subscriber.Next);
             long bytes = StreamBatch.BytesOf(entry, subscriber.Content);
-            if (!subscriber.HasCredit(bytes) || !subscriber.HasRoom(bytes))
+            if (!MayTake(subscriber, bytes) || !subscriber.HasRoom(bytes))
                 break;
             subscriber.Add(entry, now);
             if (subscriber.Content == StreamContent.Full && entry.Payload is BatchPayload { Body: null } batch)
@@ -213,6 +227,29 @@ internal sealed class StreamPublisher(
         }
         return missing;
     }
+
+    /// <summary>Whether the subscriber's window and its share of this validator's memory allow one more entry. One always goes when
+    /// nothing is on its way.</summary>
+    private bool MayTake(Subscriber subscriber, long bytes)
+    {
+        if (!subscriber.HasCredit(bytes))
+            return false;
+        long held = ports.Network.UndeliveredTo(subscriber.Node) + subscriber.PendingBytes;
+        if (held == 0 || held + bytes <= settings.Replica.StreamBudget.Bytes / _subscribers.Count)
+            return true;
+        // The network does not report deliveries, and credit may come much later.
+        if (!IsSilent(subscriber))
+            (_deliveryTimer ??= new ActorTimer(context, CatchUpAll)).Set(settings.StreamDelay);
+        return false;
+    }
+
+    private void CatchUpAll()
+    {
+        foreach (Subscriber subscriber in _subscribers.Values)
+            CatchUp(subscriber);
+    }
+
+    private bool IsSilent(Subscriber subscriber) => ports.Clock.Now - subscriber.AliveAt >= _silence;
 
     private bool Send(Subscriber subscriber)
     {

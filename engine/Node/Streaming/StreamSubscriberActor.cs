@@ -21,7 +21,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
     private readonly LedgerApplier _ledger;
     private readonly StreamRelay? _relay;
     private readonly Queue<StreamPart> _incoming = new();
-    private readonly IncomingSnapshot _snapshot;
+    private readonly SnapshotReceiver _snapshot;
     private readonly ActorTimer _checkTimer;
     private readonly long _partBytes;
     private bool _restoring;
@@ -39,7 +39,9 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _subscription = new Subscription(settings, ports.Clock, link, _applied);
         _ledger = new LedgerApplier(settings, ports, Self);
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
-        _snapshot = new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts());
+        _snapshot = new SnapshotReceiver(
+            new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts()),
+            ports.State, link, Self);
         _partBytes = settings.StreamPartOf(settings.Self).Bytes;
         _checkTimer = new ActorTimer(Context, OnCheck);
     }
@@ -251,13 +253,11 @@ internal sealed class StreamSubscriberActor : UntypedActor
         }
         _subscription.Hear(from, LogIndex.Max(_subscription.Reported, chunk.Mark.Index));
         _subscription.OnProgress();
-        SnapshotProgress progress = _snapshot.Take(chunk);
-        _link.Send(from, progress, TrafficClass.Control);
-        if (progress.Received < chunk.Total)
+        if (_snapshot.Take(from, chunk) is not { } restore)
             return;
         _restoring = true;
         DropFrom(LogIndex.Zero);
-        _ledger.Restore(_snapshot.Complete(chunk));
+        _ledger.Restore(restore);
     }
 
     private void OnStateRestored(StateRestored restored)
@@ -313,7 +313,9 @@ internal sealed class StreamSubscriberActor : UntypedActor
         if (!_hasPassedOnCredit)
             SendCredit();
         _hasPassedOnCredit = false;
-        _subscription.Check(isIdle: _applied == _subscription.Received && _archiveWrites == 0);
+        // Only the validator that sent the snapshot keeps the entries after it, so the node stays with it however long restoring takes.
+        if (!_restoring)
+            _subscription.Check(isIdle: _applied == _subscription.Received && _archiveWrites == 0);
         if (_subscription.IsFed)
             _relay?.KeepAlive(_subscription.Reported);
         _checkTimer.Set(CommittedStream.CheckInterval * _settings.Slowdown);

@@ -22,6 +22,16 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, long
     /// <summary>The first entry that has not left this node.</summary>
     public LogIndex FirstUnsent => _pending.Count > 0 ? _pending[0].Index : Next;
 
+    /// <summary>The last entry that it has applied, as far as this node knows.</summary>
+    public LogIndex Credited { get; private set; } = subscription.After;
+
+    /// <summary>When it last subscribed or sent credit, or was seen to lack nothing.</summary>
+    public VirtualTime AliveAt { get; set; } = now;
+
+    /// <summary>Whether a snapshot was started for it. A subscription gets only one: the node subscribes again after it, and also when
+    /// none arrives.</summary>
+    public bool WasSentState { get; set; }
+
     /// <summary>When the last message was sent.</summary>
     public VirtualTime SentAt { get; set; } = now;
 
@@ -86,7 +96,11 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, long
     public void Restore(StreamBatch batch) => Rewind(batch.Entries[0].Index);
 
     /// <summary>Releases the credit of entries up to an applied index.</summary>
-    public void Credit(LogIndex applied) => _window.Credit(applied);
+    public void Credit(LogIndex applied)
+    {
+        Credited = LogIndex.Max(Credited, applied);
+        _window.Credit(applied);
+    }
 
     private void Rewind(LogIndex first)
     {

@@ -23,6 +23,9 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     private VirtualTime _heardAt = clock.Now;
     private VirtualTime _progressAt;
 
+    // The validator that this node left for its silence, until any publisher is heard.
+    private NodeId _silent;
+
     // What the publisher had reported at the last check; null if it had not answered yet.
     private LogIndex? _reportedBefore;
 
@@ -68,9 +71,11 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <summary>Takes note of a message of the stream. Returns whether it is from the publisher.</summary>
     public bool Hear(NodeId from, LogIndex reported)
     {
+        if (from == _silent && from != Publisher)
+            ReturnTo(from);
         if (from == Publisher)
         {
-            (_heardAt, Reported, _wasAnswered) = (clock.Now, reported, true);
+            (_heardAt, Reported, _wasAnswered, _silent) = (clock.Now, reported, true, NodeId.None);
             return true;
         }
         if (from == settings.Parent && !Publisher.IsNone && reported >= _returnsAt)
@@ -139,9 +144,12 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     public void Check(bool isIdle)
     {
         bool isStuck = Reported > Received && isIdle && clock.Now - _progressAt >= _standstill + settings.ObserverDelay;
+        bool isSilent = clock.Now - VirtualTime.Max(_heardAt, _subscribedAt) >= _silence;
+        if (isSilent && _silent.IsNone && !_followsParent && _heardAt > _subscribedAt)
+            _silent = Publisher;
         if (Publisher.IsNone)
             Subscribe();
-        else if (isStuck || clock.Now - VirtualTime.Max(_heardAt, _subscribedAt) >= _silence)
+        else if (isStuck || isSilent)
             MoveOn();
         else if (_trustsParent && !_followsParent && _heardAt >= _subscribedAt)
             AskParent();
@@ -154,6 +162,19 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
         _reportedBefore = Reported;
         if (_returnsAt is not null)
             Request(settings.Parent, StreamContent.None);
+    }
+
+    /// <summary>The validator speaks again before any other has answered, so it was this node that was paused or cut off. That validator
+    /// has kept the log for it meanwhile; the others have not, and may have only a snapshot.</summary>
+    private void ReturnTo(NodeId validator)
+    {
+        IReadOnlyList<NodeId> candidates = PublisherOrder.For(settings, _leader);
+        if (Publisher.IsNone || _followsParent || !candidates.Contains(validator))
+            return;
+        Request(Publisher, StreamContent.None);
+        while (candidates[(settings.Subscribers.IndexOf(settings.Self) + _detour) % candidates.Count] != validator)
+            _detour++;
+        Subscribe();
     }
 
     private void MoveOn()

@@ -26,6 +26,9 @@ public sealed record FrameLimits(ByteCount Bulk, ByteCount Control, ByteCount Cl
     /// that a validator never reads a whole window from its disk at once.</summary>
     internal long StreamBytes => Math.Min(4_000_000, Bulk.Bytes - StreamBatch.Header);
 
+    /// <summary>Most bytes of a snapshot that a frame holds.</summary>
+    internal long SnapshotBytes => Bulk.Bytes - WireFormat.Frame - SnapshotChunk.Header;
+
     /// <summary>Most references in a proposal or a pull.</summary>
     internal int References => (int)((Control.Bytes - WireFormat.Frame - 5) / WireFormat.Reference);
 

@@ -9,7 +9,8 @@ public sealed class SnapshotChunk(
     Term term, SnapshotMark mark, LedgerState state, long offset, long length, long total, ReadOnlyMemory<byte> content = default)
     : NetworkMessage
 {
-    private const int Header = 64;
+    /// <summary>Bytes of the fields before the content.</summary>
+    internal const int Header = 64;
 
     /// <summary>The sender's term.</summary>
     public Term Term { get; } = term;

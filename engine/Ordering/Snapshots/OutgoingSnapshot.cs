@@ -7,18 +7,22 @@ namespace Aurigraph.Ordering.Snapshots;
 /// <param name="total">Size of the snapshot in bytes.</param>
 /// <param name="rate">The maximum rate, in bytes per second.</param>
 /// <param name="slowdown">The factor of a scale model.</param>
-internal sealed class OutgoingSnapshot(long total, long rate, double slowdown = 1)
+/// <param name="room">Most bytes of a snapshot that a frame holds.</param>
+internal sealed class OutgoingSnapshot(long total, long rate, double slowdown = 1, long room = long.MaxValue)
 {
-    private const long PartBytes = 256_000;
-    private const long WindowBytes = 4 * PartBytes;
-    private const int RetriesMax = 10;
+    private const int UnansweredMax = 10;
 
+    // At a low rate, a part leaves every two seconds, so that neither side takes the other for dead.
+    private readonly long _partBytes = (long)Math.Clamp(2 * rate * slowdown, 1, Math.Min(SnapshotPart.BytesMax, room));
     private readonly Duration _retryAfter = Duration.FromMilliseconds(500) * slowdown;
     private long _sent;
 
     // The part being read from disk; null when none is.
     private SnapshotPart? _reading;
+
+    // Retries since the last progress, and since the last answer of any kind.
     private int _retries;
+    private int _unanswered;
     private VirtualTime _nextAt;
     private VirtualTime _progressAt;
 
@@ -28,8 +32,8 @@ internal sealed class OutgoingSnapshot(long total, long rate, double slowdown = 
     /// <summary>Whether all bytes have arrived.</summary>
     public bool IsDone => Received >= total;
 
-    /// <summary>Whether too many retries in a row made no progress.</summary>
-    public bool HasFailed => _retries > RetriesMax;
+    /// <summary>Whether the receiver has fallen silent, or has answered for long without progress: then its disk hangs.</summary>
+    public bool HasFailed => _unanswered > UnansweredMax || _retryAfter * _retries > LogClaim.Patience * slowdown;
 
     /// <summary>Returns the next part to send now, or null.</summary>
     public SnapshotPart? Next(VirtualTime now)
@@ -38,8 +42,8 @@ internal sealed class OutgoingSnapshot(long total, long rate, double slowdown = 
             return null;
         if (_progressAt == VirtualTime.Zero)
             _progressAt = now;
-        bool mayGo = now >= _nextAt && _sent < total && (_sent == Received || _sent - Received < WindowBytes);
-        return mayGo ? new SnapshotPart(_sent, Math.Min(PartBytes, total - _sent), total) : null;
+        bool mayGo = now >= _nextAt && _sent < total && (_sent == Received || _sent - Received < SnapshotPart.WindowBytes);
+        return mayGo ? new SnapshotPart(_sent, Math.Min(_partBytes, total - _sent), total) : null;
     }
 
     /// <summary>Records that a part is being read from disk. There is no next part until <see cref="WasRead"/>.</summary>
@@ -64,6 +68,7 @@ internal sealed class OutgoingSnapshot(long total, long rate, double slowdown = 
     /// <summary>Records how much the receiver has. This can be less than before if it started over.</summary>
     public void Arrived(long received, VirtualTime now)
     {
+        _unanswered = 0;
         if (received > Received)
             _retries = 0;
         if (received != Received)
@@ -79,6 +84,7 @@ internal sealed class OutgoingSnapshot(long total, long rate, double slowdown = 
             return;
         _progressAt = now;
         _retries++;
+        _unanswered++;
         _sent = Received;
     }
 

@@ -19,8 +19,11 @@ public sealed class SnapshotCourier<TState>(
     /// <summary>Whether a snapshot is on its way to a node.</summary>
     public bool IsSendingTo(NodeId node) => _deliveries.ContainsKey(node);
 
-    /// <summary>The lowest index that a receiver needs from the log after its snapshot; null if there is no receiver.</summary>
-    public LogIndex? LowestNeeded => _deliveries.Count == 0 ? null : _deliveries.Values.Select(d => d.Mark.Index.Next).Min();
+    /// <summary>Most bytes of a snapshot that a frame holds.</summary>
+    public long FrameRoom { get; init; } = long.MaxValue;
+
+    /// <summary>The states that are on their way.</summary>
+    public IEnumerable<TState> States => _deliveries.Values.Select(d => d.State);
 
     /// <summary>Begins a delivery. It replaces an earlier one to the same node.</summary>
     /// <param name="node">The receiver.</param>
@@ -30,7 +33,7 @@ public sealed class SnapshotCourier<TState>(
     public void Begin(NodeId node, SnapshotMark mark, long total, TState state)
     {
         Cancel(node);
-        _deliveries[node] = new Delivery(mark, state, new OutgoingSnapshot(total, rate.Bytes, slowdown));
+        _deliveries[node] = new Delivery(mark, state, new OutgoingSnapshot(total, rate.Bytes, slowdown, FrameRoom));
     }
 
     /// <summary>Ends a delivery, if there is one, without a report.</summary>

@@ -4,7 +4,14 @@ namespace Aurigraph.Ordering.Snapshots;
 /// <param name="Offset">The first byte.</param>
 /// <param name="Length">The number of bytes.</param>
 /// <param name="Total">Size of the snapshot in bytes.</param>
-public readonly record struct SnapshotPart(long Offset, long Length, long Total);
+public readonly record struct SnapshotPart(long Offset, long Length, long Total)
+{
+    /// <summary>Size of the largest part.</summary>
+    public const long BytesMax = 256_000;
+
+    /// <summary>Most bytes of a snapshot that are sent and not confirmed.</summary>
+    public const long WindowBytes = 4 * BytesMax;
+}
 
 /// <summary>What became of a part that was to be sent.</summary>
 public enum PartOutcome

@@ -53,6 +53,9 @@ internal sealed partial class Connection : IKernelEvent
     /// <summary>The buffer that takes the sender's messages.</summary>
     internal SendBuffer Buffer { get; }
 
+    /// <summary>Bytes that are queued, or sent and not credited.</summary>
+    internal long Undelivered => Buffer.Bytes + _window.Used;
+
     /// <summary>Messages that were sent and neither delivered nor lost, and their bytes.</summary>
     internal (long Messages, long Bytes) InTransit => (_messages.Count, _messages.Bytes);
 

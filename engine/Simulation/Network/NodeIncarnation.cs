@@ -45,6 +45,9 @@ internal sealed class NodeIncarnation(
         return SendResult.Accepted;
     }
 
+    /// <inheritdoc/>
+    public long UndeliveredTo(NodeId peer) => _outgoing[peer].Bulk?.Undelivered ?? 0;
+
     /// <summary>The peer died: closes its connections. The next message opens a new one.</summary>
     internal void ForgetPeer(NodeId peer)
     {

@@ -37,6 +37,9 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
     /// <remarks>The cluster already exists when the run begins.</remarks>
     public DiskGeneration DiskGeneration { get; private set; } = DiskGeneration.Preset;
 
+    /// <inheritdoc/>
+    public long FreeBytes { get; set; } = long.MaxValue;
+
     /// <summary>Called for each body that has become durable.</summary>
     public Action<BatchReference>? BodyStored { get; init; }
 

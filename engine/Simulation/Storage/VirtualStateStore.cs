@@ -26,6 +26,9 @@ internal sealed class VirtualStateStore : IStateStore
     private double _accountsRead;
     private double _flushed;
 
+    // Bytes of incoming snapshots that were written since the last one was restored.
+    private long _staged;
+
     /// <summary>Creates an empty store.</summary>
     /// <param name="kernel">Provides time and events.</param>
     /// <param name="disk">The disk that holds the store.</param>
@@ -117,12 +120,24 @@ internal sealed class VirtualStateStore : IStateStore
     }
 
     /// <inheritdoc/>
+    public bool AwaitStaged(long bytes, IActorRef replyTo, object completion)
+    {
+        if (!IsDurable)
+            return false;
+        _staged += bytes;
+        _disk.WriteBehind(_onDisk, bytes, new PartStaged(replyTo, completion));
+        return true;
+    }
+
+    /// <inheritdoc/>
     public void Restore(LedgerState state, AccountBook? accounts, long bytes, IActorRef replyTo, object completion)
     {
         _compaction.Forget();
         Reader.Forget();
+        long rest = Math.Max(0, bytes - _staged);
+        _staged = 0;
         if (IsDurable)
-            _disk.WriteBehind(_onDisk, bytes, new CheckpointCompletion(this, state, 0, replyTo, completion));
+            _disk.WriteBehind(_onDisk, rest, new CheckpointCompletion(this, state, 0, replyTo, completion));
         else
             replyTo.Tell(completion);
     }
@@ -137,6 +152,7 @@ internal sealed class VirtualStateStore : IStateStore
     /// <summary>The node crashed.</summary>
     public void Close()
     {
+        _staged = 0;
         _compaction.Stop();
         _flushing?.Stop();
     }
@@ -193,6 +209,11 @@ internal sealed class VirtualStateStore : IStateStore
             else
                 store._disk.Write(store._onDisk, SwitchBytes, kept);
         }
+    }
+
+    private sealed class PartStaged(IActorRef replyTo, object completion) : IKernelEvent
+    {
+        public void Fire(long argument) => replyTo.Tell(completion);
     }
 
     /// <summary>A checkpoint whose CPU time is paid.</summary>

@@ -16,4 +16,7 @@ internal sealed class DeferredPort : INetworkPort
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass) =>
         (_port ?? throw new InvalidOperationException($"A message to {to} was sent before the node was connected."))
             .Send(to, message, trafficClass);
+
+    /// <inheritdoc/>
+    public long UndeliveredTo(NodeId peer) => _port?.UndeliveredTo(peer) ?? 0;
 }

@@ -45,6 +45,16 @@ public sealed class CommitRecorder(
     /// <summary>When a node first replaced its state with a snapshot; null if it never did.</summary>
     public VirtualTime? FirstRestore(NodeId node) => _nodes[node].FirstRestore;
 
+    /// <summary>The time from the commit of one entry to that of a later one; zero if the other is not later, or a time is
+    /// unknown.</summary>
+    public Duration Between(LogIndex first, LogIndex last)
+    {
+        if (first >= last)
+            return Duration.Zero;
+        (VirtualTime from, VirtualTime until) = (At(first).CommittedAt, At(last).CommittedAt);
+        return from == VirtualTime.Never || until == VirtualTime.Never ? Duration.Zero : until - from;
+    }
+
     /// <summary>A leader appended an entry.</summary>
     public void OnProposed(LogIndex index, VirtualTime now) => At(index).ProposedAt = now;
 

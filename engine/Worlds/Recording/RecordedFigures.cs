@@ -12,6 +12,7 @@ public sealed class RecordedFigures(Recorder recorder)
     public RunResult Result(ExperimentDefinition experiment, RunIdentity identity, RunWindow window, VirtualTime end, WorldFigures world)
     {
         CensoredLatencies finality = recorder.Transactions.Finality(end);
+        Warning? behind = recorder.CatchUps.Warn(experiment, world.Nodes.Where(n => n.Up).Select(n => n.Id).Where(recorder.Members.Counts));
         return new RunResult
         {
             Scenario = experiment.Name,
@@ -35,7 +36,7 @@ public sealed class RecordedFigures(Recorder recorder)
             Storage = world.Storage,
             Health = world.Health,
             Bottleneck = BottleneckOf(world, window, end),
-            Warnings = world.Warnings,
+            Warnings = behind is null ? world.Warnings : [behind, .. world.Warnings],
             Safety = new SafetyFigures(recorder.Checked, [.. recorder.Safety.Violations]),
             LastEvents = recorder.Explanation(end),
             Thresholds = [],

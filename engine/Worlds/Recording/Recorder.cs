@@ -16,6 +16,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
 
     private readonly bool _checks = safety.Checks;
     private CommitRecorder? _commits;
+    private CatchUpRecorder? _catchUps;
     private LeadershipRecorder? _leadership;
     private TransactionRecorder? _transactions;
     private readonly EventTail _tail = new();
@@ -45,6 +46,12 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
     /// <summary>Records the progress of log entries.</summary>
     public CommitRecorder Commits => _commits ??= new CommitRecorder(window, Members, Transactions, Standstills);
 
+    /// <summary>Finds nodes that do not catch up.</summary>
+    public CatchUpRecorder CatchUps => _catchUps ??= new CatchUpRecorder(window, Commits);
+
+    /// <summary>The balances after the latest entry that any node has applied to its accounts; null in a run without accounts.</summary>
+    public BalancesChanged? LatestBalances { get; private set; }
+
     /// <summary>Tracks the members of the cluster.</summary>
     public MembershipRecorder Members { get; } = new(first.Voters, first.Rule);
 
@@ -55,7 +62,10 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
     public SafetyMonitor Safety { get; } = new(first, safety.HasSeparateBodies);
 
     /// <summary>Names of the checked safety properties; empty if checks are off.</summary>
-    public IReadOnlyList<string> Checked => _checks ? SafetyMonitor.Properties : [];
+    public IReadOnlyList<string> Checked => _checks ? [.. SafetyMonitor.Properties, .. Audited] : [];
+
+    /// <summary>Names of further properties that an audit after the run has checked.</summary>
+    public ICollection<string> Audited { get; } = [];
 
     /// <summary>Per node, the time for which its window or cap held work back.</summary>
     public SortedDictionary<NodeId, WindowClock> Windows { get; } = [];
@@ -137,6 +147,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         switch (nodeEvent)
         {
             case Applied applied:
+                CatchUps.OnApplied(applied.Index, now);
                 Commits.OnApplied(applied.Node, applied.Index, applied.Reference, applied.StateHash, now);
                 break;
             case BatchClosed closed:
@@ -168,10 +179,12 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 Standstills.OnDisruption(now);
                 break;
             case FaultBegan or FaultEnded:
+                CatchUps.OnDisruption();
                 Standstills.OnDisruption(now);
                 break;
             case SnapshotRestored { State: var state }:
                 Commits.OnRestored(nodeEvent.Node, state.Applied, state.Hash, now);
+                CatchUps.OnRestored(nodeEvent.Node);
                 break;
             case ConfigurationAdopted adopted:
                 Members.OnConfigurationAdopted(adopted.Index, adopted.Configuration);
@@ -207,6 +220,14 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         {
             Acknowledgements.OnCompacted(compacted.UpTo);
         }
+        else if (nodeEvent is SnapshotSent sent)
+        {
+            CatchUps.OnSnapshotSent(sent.To);
+        }
+        else if (nodeEvent is BalancesChanged balances && balances.Index > (LatestBalances?.Index ?? LogIndex.Zero))
+        {
+            LatestBalances = balances;
+        }
     }
 
     /// <summary>Admitted transactions of a dead node that are not final are abandoned.</summary>
@@ -215,6 +236,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         long abandoned = Transactions.OnDied(node, now);
         Clients?.OnAbandoned(node, abandoned);
         Leadership.OnDied(node, now);
+        CatchUps.OnDisruption();
         LogWrites.OnDied(node);
         Transactions.AppendWaits.OnEnded(node, now);
         Clock(Windows, node).Set(blocked: false, now);

@@ -63,6 +63,21 @@ public sealed class OutgoingSnapshotTests
         Assert.True(_snapshot.HasFailed);
     }
 
+    [Theory]
+    [InlineData(50, false)]
+    [InlineData(70, true)]
+    public void A_receiver_that_answers_without_progress_is_given_half_a_minute(int halfSeconds, bool fails)
+    {
+        Send();
+        for (int i = 0; i < halfSeconds; i++)
+        {
+            _now += Duration.FromMilliseconds(500);
+            _snapshot.Check(_now);
+            _snapshot.Arrived(0, _now);
+        }
+        Assert.Equal(fails, _snapshot.HasFailed);
+    }
+
     [Fact]
     public void While_a_part_is_read_from_disk_no_other_is_sent()
     {

@@ -93,15 +93,6 @@ public sealed class SnapshotCourierTests
         Assert.Equal(_sent[0], _sent[1]);
     }
 
-    [Fact]
-    public void The_log_is_kept_from_the_lowest_index_that_a_receiver_still_needs()
-    {
-        Assert.Null(_courier.LowestNeeded);
-        Begin(Given.V2, index: 12);
-        Begin(Given.V3, index: 9);
-        Assert.Equal(new LogIndex(10), _courier.LowestNeeded);
-    }
-
     private State Begin(NodeId to, long index = 9)
     {
         var state = new State();

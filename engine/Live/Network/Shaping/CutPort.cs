@@ -9,4 +9,7 @@ internal sealed class CutPort(INetworkPort port, PathRules rules) : INetworkPort
     /// <inheritdoc/>
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass) =>
         rules.IsCutTo(to) ? SendResult.Accepted : port.Send(to, message, trafficClass);
+
+    /// <inheritdoc/>
+    public long UndeliveredTo(NodeId peer) => port.UndeliveredTo(peer);
 }

@@ -1,0 +1,52 @@
+using Akka.Actor;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Ports;
+using Aurigraph.Node.Wire;
+using Aurigraph.Ordering.Snapshots;
+using Aurigraph.Units;
+
+namespace Aurigraph.Node.Snapshots;
+
+/// <summary>Takes in the chunks of a snapshot and confirms each one when the disk has taken it. A sender leaves only a few chunks
+/// unconfirmed, so it goes at the pace of this node's disk, and no more than those wait in memory.</summary>
+/// <param name="snapshot">Assembles the chunks.</param>
+/// <param name="store">The store that stages them.</param>
+/// <param name="link">Sends the answers.</param>
+/// <param name="owner">The actor that this runs on.</param>
+internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore store, NodeLink link, IActorRef owner)
+{
+    /// <summary>One sender stays below this. Senders that give up on a hanging disk and start over would not.</summary>
+    private const long WaitingBytesMax = 2 * SnapshotPart.WindowBytes;
+
+    private long _waitingBytes;
+
+    /// <summary>Takes in a chunk. Returns the state to restore if it was the last one, otherwise null.</summary>
+    /// <exception cref="FormatException">The chunks do not form a valid state.</exception>
+    public RestoreState? Take(NodeId from, SnapshotChunk chunk)
+    {
+        long before = snapshot.ReceivedOf(chunk.Mark);
+        long received = _waitingBytes < WaitingBytesMax ? snapshot.Take(chunk).Received : before;
+        if (received >= chunk.Total)
+        {
+            // Nothing follows, and restoring waits for the disk by itself.
+            Confirm(from, chunk.Mark, received);
+            return snapshot.Complete(chunk);
+        }
+        long fresh = received - before;
+        if (fresh > 0 && store.AwaitStaged(fresh, owner, new Continuation(() => OnStaged(from, chunk.Mark, received, fresh))))
+            _waitingBytes += fresh;
+        else
+            Confirm(from, chunk.Mark, Math.Max(0, received - _waitingBytes)); // For a repeated chunk, this is a sign of life.
+        return null;
+    }
+
+    private void OnStaged(NodeId from, SnapshotMark mark, long received, long fresh)
+    {
+        _waitingBytes -= fresh;
+        if (snapshot.ReceivedOf(mark) >= received)
+            Confirm(from, mark, received);
+    }
+
+    private void Confirm(NodeId to, SnapshotMark mark, long received) =>
+        link.Send(to, new SnapshotProgress(mark.Index, mark.Term, received), TrafficClass.Control);
+}

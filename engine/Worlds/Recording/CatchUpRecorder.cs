@@ -1,0 +1,92 @@
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Worlds.Recording;
+
+/// <summary>Finds the nodes that do not catch up: those that get one snapshot after the other, those that a snapshot did not bring back
+/// while the load lasted, and voters that are still behind at the end. No rate or finality shows them, because a quorum commits without
+/// them.</summary>
+public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
+{
+    private const int NamedMax = 3;
+
+    /// <summary>A guess: a node that keeps up is never this far behind the first validator, not even while it changes its
+    /// publisher.</summary>
+    private static readonly Duration BehindMax = Duration.FromSeconds(3);
+
+    private readonly SortedDictionary<NodeId, Receiver> _receivers = [];
+    private LogIndex _front;
+    private bool _hasLoadEnded;
+
+    /// <summary>A snapshot sets out for a node.</summary>
+    public void OnSnapshotSent(NodeId to) => Of(to);
+
+    /// <summary>A node has restored a snapshot.</summary>
+    public void OnRestored(NodeId node)
+    {
+        Receiver receiver = Of(node);
+        receiver.MostInARow = Math.Max(receiver.MostInARow, ++receiver.InARow);
+    }
+
+    /// <summary>A fault began or ended, or a node died. That may explain the next snapshot of any node.</summary>
+    public void OnDisruption()
+    {
+        foreach (Receiver receiver in _receivers.Values)
+            receiver.InARow = 0;
+    }
+
+    /// <summary>A node applies an entry. Call this before <see cref="CommitRecorder.OnApplied"/>.</summary>
+    public void OnApplied(LogIndex index, VirtualTime now)
+    {
+        if (!_hasLoadEnded && now >= window.End)
+        {
+            _hasLoadEnded = true;
+            foreach ((NodeId node, Receiver receiver) in _receivers)
+                receiver.BehindAfterLoad = Behind(node);
+        }
+        _front = LogIndex.Max(_front, index);
+    }
+
+    /// <summary>Names those of the nodes that did not catch up; null if all did.</summary>
+    /// <param name="experiment">The scenario that was run.</param>
+    /// <param name="nodes">The nodes that should have: they are up at the end, and validators among them vote.</param>
+    public Warning? Warn(ExperimentDefinition experiment, IEnumerable<NodeId> nodes)
+    {
+        Duration limit = (BehindMax * experiment.Live.Slowdown) + experiment.Observers.MaxDelay;
+        string[] found = [.. nodes.Order().Select(node => Describe(node, limit)).OfType<string>()];
+        if (found.Length == 0)
+            return null;
+        string others = found.Length > NamedMax ? $"; nor did {found.Length - NamedMax} more" : "";
+        return new Warning(Warning.NotCaughtUp, $"{string.Join("; ", found.Take(NamedMax))}{others}. Unless a fault holds it back, it "
+            + "needs more disk, bandwidth, cores or `consensus.snapshotRate`, or its sender more disk for the log.");
+    }
+
+    private string? Describe(NodeId node, Duration limit)
+    {
+        Receiver? receiver = _receivers.GetValueOrDefault(node);
+        string who = node.Role == NodeRole.Validator ? $"{node}, a voter, did not catch up" : $"{node} did not catch up";
+        if (receiver is { MostInARow: > 1 })
+            return $"{who}: it needed {receiver.MostInARow} snapshots in a row";
+        if (receiver is not null && receiver.BehindAfterLoad > limit)
+            return $"{who}: it needed a snapshot, and was {NumberFormat.Elapsed(receiver.BehindAfterLoad.Milliseconds)} behind when the "
+                + "load ended";
+        // Business and slim nodes that merely lag have a finding of their own.
+        return (receiver is not null || node.Role == NodeRole.Validator) && Behind(node) is var behind && behind > limit
+            ? $"{who}: it was {NumberFormat.Elapsed(behind.Milliseconds)} behind at the end" : null;
+    }
+
+    /// <summary>The time in which the entries were committed that another node has applied and this one has not.</summary>
+    private Duration Behind(NodeId node) => commits.Between(commits.AppliedBy(node).Index.Next, _front);
+
+    private Receiver Of(NodeId node) => _receivers.TryGetValue(node, out Receiver? known) ? known : _receivers[node] = new Receiver();
+
+    private sealed class Receiver
+    {
+        public int InARow { get; set; }
+
+        public int MostInARow { get; set; }
+
+        public Duration BehindAfterLoad { get; set; }
+    }
+}
