@@ -10,6 +10,8 @@ public sealed class TransferSource
 {
     private const long MaxAmount = 100;
 
+    private readonly ExperimentDefinition _experiment;
+    private readonly uint _driver;
     private readonly int _payload;
     private readonly AccountKeys? _keys;
     private readonly AccountDraw _accounts;
@@ -28,7 +30,7 @@ public sealed class TransferSource
     /// make no other transfer too old.</param>
     public TransferSource(ExperimentDefinition experiment, AccountKeys? keys, uint driver, PayerLane? lane = null)
     {
-        (_lane, _accountCount) = (lane, experiment.Workload.Accounts.Count);
+        (_experiment, _driver, _lane, _accountCount) = (experiment, driver, lane, experiment.Workload.Accounts.Count);
         _payload = (int)experiment.Workload.TransactionSize.Bytes;
         _keys = keys;
         Size = _payload + (keys?.Scheme.SignatureSize ?? 0);
@@ -61,11 +63,25 @@ public sealed class TransferSource
             WriteOne(bytes.Slice(at, Size));
     }
 
-    private void WriteOne(Span<byte> bytes)
+    /// <summary>Draws the transfers that this source has made once more, with their nonces or serial numbers.</summary>
+    internal IEnumerable<(ulong Serial, Transfer Transfer)> Again()
+    {
+        var twin = new TransferSource(_experiment, null, _driver, _lane);
+        while (twin._made < _made)
+            yield return (_first + twin._made + 1, twin.Draw());
+    }
+
+    private Transfer Draw()
     {
         var transfer = new Transfer(_accounts.Next(), _accounts.Next(), 1 + _amounts.NextInt64(MaxAmount), _first + ++_made);
-        if (_lane is { } lane)
-            transfer = transfer with { From = lane.PayerNear(transfer.From, _accountCount), Nonce = PayerLane.NonceOf(transfer.Nonce) };
+        return _lane is { } lane
+            ? transfer with { From = lane.PayerNear(transfer.From, _accountCount), Nonce = PayerLane.NonceOf(transfer.Nonce) }
+            : transfer;
+    }
+
+    private void WriteOne(Span<byte> bytes)
+    {
+        Transfer transfer = Draw();
         transfer.Write(bytes);
         _keys?.Sign(transfer.From, bytes);
     }

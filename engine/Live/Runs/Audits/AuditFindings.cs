@@ -15,7 +15,8 @@ internal sealed record AuditFindings(AuditResult ByBatch, long CommittedUnacknow
     /// other does not.</summary>
     public long Lost => Math.Max(ByBatch.Lost, Missing);
 
-    /// <summary>Whether transactions could not be counted one by one, because the log was compacted.</summary>
+    /// <summary>Whether transactions could not be counted one by one, because the log was compacted, and could not be added up
+    /// either.</summary>
     public bool IsByBatchAlone { get; init; }
 
     /// <summary>Voters whose disks could not be read, because their hosts are lost.</summary>

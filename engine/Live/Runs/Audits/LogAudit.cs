@@ -9,7 +9,7 @@ namespace Aurigraph.Live.Runs.Audits;
 
 /// <summary>Compares the acknowledged transactions with the disks of the last voters, after they have stopped. It compares by batch with
 /// the log that a quorum holds, as for a simulation, and by transaction with the bodies, where each acknowledged transaction must appear
-/// exactly once. It reads no clock.</summary>
+/// exactly once. On one machine, it also compares the balances with a <see cref="TransferSum"/>. It reads no clock.</summary>
 /// <param name="experiment">The scenario that was run.</param>
 /// <param name="hosts">The hosts, which read their own disks.</param>
 /// <param name="recorder">Records of the run.</param>
@@ -42,8 +42,32 @@ internal sealed class LogAudit(ExperimentDefinition experiment, ProcessGroup<IRu
     {
         LogIndex durable = disks.Length < Quorum ? LogIndex.Zero : disks.Select(d => d.Last).OrderDescending().ElementAt(Quorum - 1);
         LogIndex committed = durable < recorder.Commits.Committed ? durable : recorder.Commits.Committed;
-        return disks.Where(d => d.Last >= committed).MinBy(d => d.Begin) is { } holder
-            ? await CountAsync(holder, committed).ConfigureAwait(false) : OfNone();
+        if (disks.Where(d => d.Last >= committed).MinBy(d => d.Begin) is not { } holder)
+            return OfNone();
+        AuditFindings? findings = await CountAsync(holder, committed).ConfigureAwait(false);
+        return findings is { Lost: 0 } && hosts.All is [LocalHost local] ? WithSum(findings, local, holder.Node, committed) : findings;
+    }
+
+    /// <summary>The safety checks have compared the balances of all nodes with each other, entry by entry. So the latest stand for
+    /// all.</summary>
+    private AuditFindings WithSum(AuditFindings findings, LocalHost host, NodeId holder, LogIndex committed)
+    {
+        if (!experiment.SafetyChecks || recorder.LatestBalances is not { } balances || balances.Index > committed
+            || hosts.Nodes.All(n => recorder.Commits.AppliedBy(n).Index < committed))
+            return findings;
+        IEnumerable<NodeId> archives = experiment.Deployment.Containers.Where(DiskFootprint.Archives).SelectMany(c => c.Nodes);
+        IEnumerable<string> folders = archives.Where(up.Contains).Prepend(holder).Select(host.DataOf);
+        var sum = new TransferSum(experiment, host.Sources, _acknowledged);
+        if (sum.BalancesHash(findings.ByBatch.Committed, committed, folders) is not { } expected)
+            return findings;
+        recorder.Audited.Add(TransferSum.Property);
+        string error = $"{TransferSum.Property}: they give hash {expected:x16}, but {balances.Node} has {balances.BalancesHash:x16} "
+            + $"after entry {balances.Index}";
+        return findings with
+        {
+            IsByBatchAlone = false,
+            Violations = expected == balances.BalancesHash ? findings.Violations : [.. findings.Violations, error],
+        };
     }
 
     /// <summary>If the disks that can be read meet every quorum, the most recent of their logs has all committed entries (Raft paper,
