@@ -6,6 +6,7 @@ using Aurigraph.Live.Transactions;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 using Aurigraph.Worlds.Journal;
 using Aurigraph.Worlds.Load;
 
@@ -52,6 +53,7 @@ public sealed class LoadDriver : IAsyncDisposable
             Chunk = experiment.Network.Chunk,
             Window = experiment.Network.Window, // Must be the same as on the node, which credits an eighth of its window at a time.
             Buffer = experiment.Network.PeerBuffer,
+            MaxFrame = NodeSettingsBuilder.FramesOf(experiment).Client,
             ElectionTimeout = TimeSpan.FromSeconds(experiment.Consensus.ElectionTimeoutMin.Seconds),
             Latency = experiment.Live.EmulateNetwork ? experiment.Workload.ClientLatency : Duration.Zero,
             Secret = ClusterSecret.Load(experiment.Live.Secret),
@@ -69,10 +71,14 @@ public sealed class LoadDriver : IAsyncDisposable
                 curve, shares[i], experiment.Workload.Arrival, (i + 1.0) / origins.Length, seeds.Derive("arrivals", origins[i].Key));
             PayerLane? lane = isOrdered ? new PayerLane(lanes.IndexOf(origins[i]), lanes.Count, TimeProvider.System.GetUtcNow()) : null;
             var source = new TransferSource(experiment, Keys, (driver * 1024) + (uint)i + 1, lane);
+            Sources.Add(source);
             _origins.Add(new OriginDriver(
                 origins[i], LiveNode.EndPointOf(targets[origins[i]]), clock, source, options, journal, Acknowledged, log));
         }
     }
+
+    /// <summary>What makes the transactions, for each node.</summary>
+    internal List<TransferSource> Sources { get; } = [];
 
     /// <summary>The acknowledged transactions.</summary>
     public Acknowledgements Acknowledged { get; } = new();

@@ -227,7 +227,9 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         long window = Math.Min(options.Window.Bytes, greeting.Window);
         if (greeting.Kind == ConnectionKind.Client)
         {
-            var limits = new LaneLimits(options.Chunk.Bytes, window, options.PeerBuffer.Bytes, (int)options.MaxClientFrame.Bytes);
+            // A client whose answers do not fit is disconnected, so a small buffer for peers must not apply to it.
+            long answers = Math.Max(options.PeerBuffer.Bytes, options.MaxClientFrame.Bytes);
+            var limits = new LaneLimits(options.Chunk.Bytes, window, answers, (int)options.MaxClientFrame.Bytes);
             using var client = new ClientConnection(
                 ShapedTransport.Delayed(transport, options.ClientLatency), options.Self, remote, limits, clients!);
             clients!.Opened(client);

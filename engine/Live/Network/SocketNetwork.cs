@@ -87,6 +87,10 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     public bool IsConnected(NodeId peer, TrafficClass trafficClass) =>
         _lanes.TryGetValue(peer, out PeerLane[]? lanes) && lanes[(int)trafficClass].IsConnected;
 
+    /// <inheritdoc/>
+    public long UndeliveredTo(NodeId peer) => _lanes.TryGetValue(peer, out PeerLane[]? lanes)
+        ? lanes[(int)TrafficClass.Bulk].InFlight + lanes[(int)TrafficClass.Bulk].Count().QueuedBytes : 0;
+
     /// <summary>Bytes sent to a peer and not yet delivered there.</summary>
     public long InFlight(NodeId peer, TrafficClass trafficClass) =>
         _lanes.TryGetValue(peer, out PeerLane[]? lanes) ? lanes[(int)trafficClass].InFlight : 0;

@@ -19,6 +19,7 @@ using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
@@ -314,7 +315,7 @@ internal sealed class LiveNode : IAsyncDisposable
                 RetainedEntries = _shared.Budget.RetainedEntries,
                 EntriesForLaggards = _shared.Budget.LogEntries,
             },
-            Origin = settings.Origin with { BatchBytes = ProcessBudget.BatchBytes(experiment) },
+            Origin = settings.Origin with { BatchBytes = ByteCount.Min(settings.Origin.BatchBytes, ProcessBudget.BatchBytes(experiment)) },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
             Accounts = AccountsOf(experiment),
             MayGrow = !experiment.ChangesMembers,
@@ -340,9 +341,7 @@ internal sealed class LiveNode : IAsyncDisposable
 
     private SocketNetworkOptions NetworkOptions(ExperimentDefinition experiment, AddressBook addresses, NodeCredentials credentials)
     {
-        var largest = new ByteCount(Math.Max(experiment.Network.PeerBuffer.Bytes, experiment.Batching.MaxBytes.Bytes + 64_000));
-        // Control frames hold at most one append without bodies.
-        long control = experiment.Consensus.MaxAppendBytes.Bytes + (64L * experiment.Consensus.MaxAppendEntries) + 64_000;
+        FrameLimits frames = NodeSettingsBuilder.FramesOf(experiment);
         return new SocketNetworkOptions
         {
             Self = Id,
@@ -354,8 +353,9 @@ internal sealed class LiveNode : IAsyncDisposable
             Chunk = experiment.Network.Chunk,
             Window = experiment.Network.Window,
             PeerBuffer = experiment.Network.PeerBuffer,
-            MaxFrame = largest,
-            MaxControlFrame = new ByteCount(Math.Min(control, largest.Bytes)),
+            MaxFrame = frames.Bulk,
+            MaxControlFrame = frames.Control,
+            MaxClientFrame = frames.Client,
             ElectionTimeout = TimeSpan.FromSeconds(experiment.Consensus.ElectionTimeoutMin.Seconds),
             Secret = credentials.Secret,
             Security = credentials.Certificates,

@@ -106,6 +106,9 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
             () => _writes.Write(write), RecordBytes + write.Entries.Sum(e => RecordBytes + e.Size), replyTo, completion));
 
     /// <inheritdoc/>
+    public long FreeBytes => new DriveInfo(Path.GetFullPath(_folder)).AvailableFreeSpace;
+
+    /// <inheritdoc/>
     public void Compact(SnapshotMark upTo) => _writer.Enqueue(new QueuedWrite(() => _writes.Compact(upTo), RecordBytes));
 
     /// <inheritdoc/>

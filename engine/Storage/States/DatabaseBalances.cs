@@ -78,6 +78,9 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
             _counters.Wrote(_staged.Add((byte)(_mark.Generation + 1), offset, balances.Span)), balances.Length, null, null));
 
     /// <inheritdoc/>
+    public void WhenStaged(IActorRef replyTo, object completion) => _writer.Enqueue(new QueuedWrite(() => { }, 0, replyTo, completion));
+
+    /// <inheritdoc/>
     public void Restore(LedgerState state, IActorRef replyTo, object completion) =>
         _writer.Enqueue(new QueuedWrite(() => WriteBalances(state), 0, replyTo, completion));
 

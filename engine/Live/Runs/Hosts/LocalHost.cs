@@ -67,6 +67,12 @@ public sealed class LocalHost : IRunHost
     /// <inheritdoc/>
     public IReadOnlyList<string> Logs => _launches.Logs;
 
+    /// <summary>What has made the transactions of its driver.</summary>
+    internal IReadOnlyList<Transactions.TransferSource> Sources => _driver?.Sources ?? [];
+
+    /// <summary>The data folder of a node.</summary>
+    internal string DataOf(NodeId node) => _folder.DataOf(node);
+
     /// <inheritdoc/>
     public bool IsUp(NodeId node) => _processes.IsUp(node);
 

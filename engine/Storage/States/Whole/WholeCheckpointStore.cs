@@ -102,6 +102,9 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
     }, balances.Length, null, null));
 
     /// <inheritdoc/>
+    public void WhenStaged(IActorRef replyTo, object completion) => _stager.Enqueue(new QueuedWrite(() => { }, 0, replyTo, completion));
+
+    /// <inheritdoc/>
     public void Restore(LedgerState state, AccountBook accounts, IActorRef replyTo, object completion) =>
         _stager.Enqueue(new QueuedWrite(() =>
         {
