@@ -20,7 +20,7 @@ public sealed partial class HyperRaft
     {
         ArgumentNullException.ThrowIfNull(write);
         _durability.Complete(write, _log);
-        _diskProgressAt = _now;
+        RestartDiskWatch();
         if (_isVotePending && _durability.HoldsVote(_term, _votedFor))
             RestartElectionTimer();
         if (_role == RaftRole.Candidate && _durability.HoldsVote(_term, _self))

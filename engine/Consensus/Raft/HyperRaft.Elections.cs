@@ -235,7 +235,7 @@ public sealed partial class HyperRaft
         _pendingChange = _log.LastIndex;
         _heartbeatDeadline = _now + NextHeartbeat();
         _checkQuorumDeadline = _now + _options.ElectionTimeoutMin;
-        _diskProgressAt = _now;
+        RestartDiskWatch();
         BeginRounds();
         _uncommittedBytes = 0;
         for (LogIndex index = _commit.Next; index <= _log.LastIndex; index = index.Next)

@@ -63,7 +63,7 @@ public sealed partial class HyperRaft
         IReadOnlyList<ProtocolMessage> after = _messagesAfterWrite.Count == 0 ? [] : _messagesAfterWrite.ToArray();
         _messagesAfterWrite.Clear();
         if (_durability.Outstanding + _otherWrites == 0)
-            _diskProgressAt = _now;
+            RestartDiskWatch();
         return _durability.Issue(new HardState(_term, _votedFor, _commit), _log, after);
     }
 }

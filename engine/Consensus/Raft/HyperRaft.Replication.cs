@@ -71,6 +71,7 @@ public sealed partial class HyperRaft
         if (_role != RaftRole.Leader || _progress.Find(response.From) is not { } follower)
             return;
         follower.IsActive = true;
+        _isFollowerHeardSinceProbe = true;
         follower.HeartbeatAnswered(Math.Min(response.Round, _round), _log.LastIndex);
         CompleteRound();
     }

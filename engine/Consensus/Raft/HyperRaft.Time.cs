@@ -27,10 +27,6 @@ public sealed partial class HyperRaft
     // On a follower that knows its leader: when the last message from it arrived.
     private Duration _leaderHeardAt;
 
-    // When the disk last completed a write, or got one while idle. Becoming leader restarts it.
-    private Duration _diskProgressAt;
-    private int _otherWrites;
-
     // Until this time a restarted member ignores candidates, because before the restart it may have heard a leader
     // that holds a lease. 0 without lease reads.
     private Duration _ignoresCandidatesUntil;
@@ -47,15 +43,6 @@ public sealed partial class HyperRaft
             TickLeader();
         else if (_now >= _electionDeadline)
             OnElectionTimeout();
-    }
-
-    /// <inheritdoc/>
-    public void OtherWritesInProgress(int count)
-    {
-        // The disk makes progress when a write completes, and begins to be watched with the first one.
-        if (count < _otherWrites || _otherWrites + _durability.Outstanding == 0)
-            _diskProgressAt = _now;
-        _otherWrites = count;
     }
 
     /// <summary>Sets the length of the current wait, counted from its start. For callers that script elections.</summary>
@@ -75,6 +62,7 @@ public sealed partial class HyperRaft
 
     private void TickLeader()
     {
+        ProbeOtherDisksIfDue();
         if (IsDiskStalled())
         {
             AddNote("steps down: its disk has completed no write for too long");
@@ -109,11 +97,6 @@ public sealed partial class HyperRaft
         foreach (Progress follower in _progress.Followers)
             SendHeartbeat(follower);
     }
-
-    /// <summary>Whether this leader's disk has completed no write for too long. The others could still commit, but this member can no
-    /// longer vote, recover or serve what it leads.</summary>
-    private bool IsDiskStalled() =>
-        _options.DiskStallTimeout is { } timeout && _durability.Outstanding + _otherWrites > 0 && _now - _diskProgressAt >= timeout;
 
     private Duration NextDeadline()
     {

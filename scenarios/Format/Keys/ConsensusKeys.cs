@@ -82,7 +82,7 @@ internal static class ConsensusKeys
         "Highest rate at which one snapshot is sent, in bytes per second.");
     public static readonly ConsensusKey<Duration> DiskStallTimeout = new("diskStallTimeout", Quantities.Time.Positive(),
         s => s.DiskStallTimeout, (s, value) => s with { DiskStallTimeout = value },
-        "A leader steps down when its disk has completed no write for this long, although writes are waiting.");
+        "A leader steps down when its disk has completed no write for this long, although the disks of a quorum do.");
 
     public static readonly GroupShape Group = new("the consensus group", Protocol, Groups, Quorum, ElectionTimeout, Heartbeat,
         HeartbeatJitter, PreVote, CheckQuorum, LeaseReads, ClockDrift, MaxInflightAppends, MaxAppendEntries, MaxAppendBytes,

@@ -81,6 +81,35 @@ public sealed class DiskStallTests
         Assert.Equal([1, 2], cluster.Leader.AppliedNumbers);
     }
 
+    [Fact]
+    public void A_leader_stays_while_the_disks_of_the_others_are_as_slow_as_its_own()
+    {
+        var cluster = new Cluster(voters: 3, configure: o => o with { DiskStallTimeout = Timeout });
+        cluster.Elect(1);
+        Term term = cluster[1].Term;
+        cluster.StalledDisks.UnionWith([1, 2, 3]);
+        cluster.Propose(1, new TestPayload(1));
+        cluster.Live(Timeout * 5);
+        cluster.StalledDisks.Remove(2);
+        cluster.Live(Timeout * 5);
+        Assert.Equal((RaftRole.Leader, term), (cluster[1].Role, cluster[1].Term));
+
+        cluster.StalledDisks.Remove(3);
+        cluster.Live(Cluster.ElectionTimeoutMin * 6);
+        Assert.NotEqual(N(1), cluster.Leader!.Id);
+    }
+
+    [Fact]
+    public void A_leader_without_followers_waits_for_its_disk()
+    {
+        var cluster = new Cluster(voters: 1, configure: o => o with { DiskStallTimeout = Timeout });
+        cluster.Elect(1);
+        cluster.StalledDisks.Add(1);
+        cluster.Propose(1, new TestPayload(1));
+        cluster.Live(Timeout * 5);
+        Assert.Equal(RaftRole.Leader, cluster[1].Role);
+    }
+
     private static SingleCore Leader(Duration? timeout)
     {
         SingleCore leader = new SingleCore(configure: o => o with { CheckQuorum = false, DiskStallTimeout = timeout }).Elected();
