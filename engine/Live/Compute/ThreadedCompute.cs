@@ -6,25 +6,24 @@ using Aurigraph.Node.Ports;
 namespace Aurigraph.Live.Compute;
 
 /// <summary>Runs jobs on its own threads, apart from the threads that handle messages. A job whose payload is only described has no work
-/// and completes at once.</summary>
+/// and completes at once. Jobs of admission have as many threads again, so that a backlog of signatures delays no admitted
+/// transaction.</summary>
 public sealed class ThreadedCompute : IComputePort, IDisposable
 {
-    private readonly WorkQueue<Part> _parts = new(); // Unbounded: nodes limit their jobs by mempools, windows and one apply at a time.
-    private readonly Thread[] _threads;
+    // Unbounded: nodes limit their jobs by mempools, windows and one apply at a time.
+    private readonly WorkQueue<Part> _parts = new();
+    private readonly WorkQueue<Part> _admissionParts = new();
+    private readonly int _threads;
     private readonly Action<Exception> _failed;
+    private int _hasAdmissionThreads;
 
     /// <summary>Starts the threads.</summary>
     /// <param name="threads">Number of threads, at least 1.</param>
     /// <param name="failed">Called when a job throws, which is a bug in the program.</param>
     public ThreadedCompute(int threads, Action<Exception> failed)
     {
-        _failed = failed;
-        _threads = new Thread[threads];
-        for (int i = 0; i < threads; i++)
-        {
-            _threads[i] = new Thread(Work) { IsBackground = true, Name = $"compute {i + 1}" };
-            _threads[i].Start();
-        }
+        (_threads, _failed) = (threads, failed);
+        StartThreads(_parts, "compute");
     }
 
     /// <inheritdoc/>
@@ -41,22 +40,34 @@ public sealed class ThreadedCompute : IComputePort, IDisposable
             replyTo.Tell(completion);
             return;
         }
-        int parts = (int)Math.Clamp(Math.Min(job.Parallelism, job.Items), 1, _threads.Length);
+        int parts = (int)Math.Clamp(Math.Min(job.Parallelism, job.Items), 1, _threads);
         var shared = new Job(work, parts, replyTo, completion);
+        if (job.IsAdmission && Interlocked.Exchange(ref _hasAdmissionThreads, 1) == 0)
+            StartThreads(_admissionParts, "compute in");
         for (int i = 0; i < parts; i++)
-            _parts.Add(new Part(shared, i));
+            (job.IsAdmission ? _admissionParts : _parts).Add(new Part(shared, i));
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _parts.Complete();
+    public void Dispose()
+    {
+        _parts.Complete();
+        _admissionParts.Complete();
+    }
 
     /// <summary>Whether a job runs on the calling thread.</summary>
     public bool IsShort(ComputeKind kind, long items, long bytes) =>
         kind != ComputeKind.VerifySignatures && NodeCosts.IsShortJob(kind == ComputeKind.Apply, items, bytes);
 
-    private void Work()
+    private void StartThreads(WorkQueue<Part> parts, string name)
     {
-        while (_parts.TryTake(out Part part))
+        for (int i = 0; i < _threads; i++)
+            new Thread(() => Work(parts)) { IsBackground = true, Name = $"{name} {i + 1}" }.Start();
+    }
+
+    private void Work(WorkQueue<Part> parts)
+    {
+        while (parts.TryTake(out Part part))
             Work(part);
     }
 

@@ -66,7 +66,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         long turn = _turns?.Begin() ?? 0;
         if (_settings.RequestsCost)
             ports.Compute.Run(
-                new ComputeJob(ComputeKind.ReceiveRequests, taken, bytes, _settings.VerifyParallelism),
+                new ComputeJob(ComputeKind.ReceiveRequests, taken, bytes, _settings.VerifyParallelism) { IsAdmission = true },
                 Self, new RequestsReceived(admitted, turn));
         else
             Check(admitted, turn);
@@ -82,7 +82,10 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         // With a real signature check, transactions count as admitted only once they are found valid.
         if (check is null)
             ports.Probe.On(new Admitted(settings.Self, taken));
-        var job = new ComputeJob(ComputeKind.VerifySignatures, taken, bytes, _settings.VerifyParallelism, check is null ? null : check.Run);
+        var job = new ComputeJob(ComputeKind.VerifySignatures, taken, bytes, _settings.VerifyParallelism, check is null ? null : check.Run)
+        {
+            IsAdmission = true,
+        };
         if (!_settings.Signed)
             OnChecked(new SignaturesChecked(admitted, null, turn));
         else if (check is null && !_settings.HasSerialSection && _turns is null)

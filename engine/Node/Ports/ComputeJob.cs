@@ -16,6 +16,10 @@ public readonly record struct ComputeJob(ComputeKind Kind, long Items, long Byte
 
     /// <summary>The number of bodies whose digests it computes.</summary>
     public int Bodies { get; init; } = 1;
+
+    /// <summary>Whether it serves transactions that are not admitted yet. Under overload, seconds of such work wait, so it has threads of
+    /// its own.</summary>
+    public bool IsAdmission { get; init; }
 }
 
 /// <summary>The kind of a compute job.</summary>

@@ -68,7 +68,7 @@ internal sealed class VirtualCompute(
             threads.Loop.Charge(constant + (isOnLoop ? cost.Nanoseconds : 0));
             if (isOnLoop && applies)
                 apply.Add(cost);
-            long sleepers = Math.Min(Math.Min(job.Parallelism, job.Items), threads.Pools.Compute.Idle);
+            long sleepers = Math.Min(Math.Min(job.Parallelism, job.Items), PoolOf(job, threads).Idle);
             cost = isOnLoop ? Duration.Zero : cost + WorkMeter.Time(threads.HandOver(sleepers));
         }
         if (cost == Duration.Zero && !cores.IsPaused(node))
@@ -83,8 +83,11 @@ internal sealed class VirtualCompute(
         if (Threads is null || cost == Duration.Zero)
             cores.SubmitJob(node, cost, parallelism, done, applies ? 1 : 0);
         else
-            Threads.Pools.Compute.Submit(node, cost, parallelism, done, applies ? 1 : 0);
+            PoolOf(job, Threads).Submit(node, cost, parallelism, done, applies ? 1 : 0);
     }
+
+    private static JobThreads PoolOf(in ComputeJob job, NodeThreads threads) =>
+        job.IsAdmission ? threads.Pools.Admission : threads.Pools.Compute;
 
     /// <summary>A loop that is charged for more than a quantum at once would read no socket meanwhile. Costs that high describe a ledger
     /// that hands such work to other threads.</summary>

@@ -4,11 +4,14 @@ namespace Aurigraph.Simulation.Threads;
 
 /// <summary>The threads that the nodes of one process share.</summary>
 /// <param name="cores">The cores of its container.</param>
-/// <param name="compute">The number of threads for <see cref="Compute"/>; at least 1.</param>
+/// <param name="compute">The number of threads for <see cref="Compute"/>, and for <see cref="Admission"/>; at least 1.</param>
 internal sealed class ProcessPools(CorePool cores, int compute)
 {
-    /// <summary>They check signatures, hash and apply.</summary>
+    /// <summary>They hash, apply, and check the signatures of bodies.</summary>
     public JobThreads Compute { get; } = new(cores, compute);
+
+    /// <summary>They check the signatures of submissions.</summary>
+    public JobThreads Admission { get; } = new(cores, compute);
 
     /// <summary>RocksDB has one thread that flushes for all stores of a process.</summary>
     public JobThreads Flush { get; } = new(cores, 1);
@@ -20,6 +23,7 @@ internal sealed class ProcessPools(CorePool cores, int compute)
     public void Drop(int node)
     {
         Compute.Drop(node);
+        Admission.Drop(node);
         Flush.Drop(node);
         Merge.Drop(node);
     }
