@@ -54,18 +54,20 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// <summary>Opens the balances, if the node keeps any. Call it before anything else.</summary>
     public void Start()
     {
-        if (!settings.KeepsAccounts)
-            return;
+        if (settings.KeepsAccounts)
+            _balances = OpenBalances();
+        Witness(_balances);
+    }
+
+    private ILedgerBalances OpenBalances()
+    {
         if (ports.State.Balances is { } stored)
-        {
-            _balances = new BalancesOnDisk(settings, stored, owner);
-            return;
-        }
+            return new BalancesOnDisk(settings, stored, owner);
         var accounts = new AccountBook(settings.Accounts!);
         if (ports.State.Whole is not null)
             accounts.ReserveForFreezing();
         ports.State.ReadAccounts(accounts);
-        _balances = InMemory(accounts);
+        return InMemory(accounts);
     }
 
     /// <summary>Takes the next report; null if there is none. The owner takes all of them at the end of each message.</summary>
@@ -368,12 +370,16 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         if (_balances is not null && applied)
             ports.Probe.On(new BalancesChanged(settings.Self, entry.Index, _balances.Hash));
         ports.Probe.On(new Applied(settings.Self, entry.Index, (entry.Payload as BatchPayload)?.Reference, !applied, _book.Hash));
+        Witness(_balances);
         if (applied)
             _checkpoints.OnChanged(StateBytesOf(entry));
         if (entry.Payload is ConfigurationChange)
             _checkpoints.OnMembersChanged();
         return result;
     }
+
+    /// <param name="balances">The balances at the book's index; null if there are none yet.</param>
+    private void Witness(ILedgerBalances? balances) => ports.Witness?.OnReached(_book.Point(balances?.Hash), _book.CoversContent);
 
     private void CheckpointIfDue()
     {
@@ -411,6 +417,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         bool wasComputing = _computing;
         _book = LedgerBook.Of(settings, restore.State);
         ports.Probe.On(new SnapshotRestored(settings.Self, restore.State));
+        ports.Witness?.OnReplaced();
+        Witness(balances: null);
         _applying = _prefetched = LogIndex.Zero;
         _applyingBody = null;
         _computing = false;

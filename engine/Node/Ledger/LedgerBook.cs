@@ -8,7 +8,7 @@ namespace Aurigraph.Node.Ledger;
 /// applied.</summary>
 /// <remarks>A log may begin with batches of ledger version 1, which hashes the incarnation and executes repeated transfers again. The
 /// version follows from the incarnation in the batch ID (<see cref="NodeSettings.IncarnationFloor"/>). So a node applies an entry as the
-/// others did, whichever checkpoint or snapshot it starts from.</remarks>
+/// others did, whichever checkpoint or snapshot it starts from. Version 3 begins with the <see cref="LedgerSwitch"/>.</remarks>
 internal sealed class LedgerBook
 {
     private readonly NodeId _self;
@@ -19,6 +19,9 @@ internal sealed class LedgerBook
     private RecentTransfers _recent;
     private MemberConfiguration? _configuration;
     private Term _term;
+
+    // Until a batch of version 2 is applied, nodes with the same history may have different hashes: see HashOfMarks.
+    private bool _isHashShared;
 
     public LedgerBook(NodeId self, LedgerState state, Func<MemberConfiguration>? initial = null, long incarnationFloor = 0)
     {
@@ -34,6 +37,8 @@ internal sealed class LedgerBook
         _recent = new RecentTransfers(state.Recent);
         foreach (OriginMark mark in state.Marks)
             _marks.At(mark.Origin) = mark;
+        _isHashShared = state.Marks.Any(m => !IsOfVersion1(m.Incarnation));
+        CoversContent = LedgerSwitch.IsIn(state.Store);
     }
 
     /// <summary>The last applied index.</summary>
@@ -41,6 +46,9 @@ internal sealed class LedgerBook
 
     /// <summary>The chained hash of everything applied.</summary>
     public ulong Hash { get; private set; }
+
+    /// <summary>Whether the ledger follows version 3: the hash includes the digest of each further batch.</summary>
+    public bool CoversContent { get; private set; }
 
     /// <summary>The deployed code.</summary>
     public ContractStore Contracts { get; private set; }
@@ -83,7 +91,7 @@ internal sealed class LedgerBook
     /// <param name="entry">The entry.</param>
     /// <param name="result">The result of an operation, also if it was applied before. Null for other entries, and if a later operation of
     /// the same client was already applied.</param>
-    /// <returns>Whether the entry changed the hash and the marks or the store.</returns>
+    /// <returns>Whether the entry changed the marks or the store.</returns>
     /// <exception cref="InvariantException">The index is not the next one, or an earlier batch of the origin is missing.</exception>
     public bool Apply(LogEntry entry, out StoreResult? result)
     {
@@ -91,7 +99,11 @@ internal sealed class LedgerBook
         result = null;
         if (entry.Payload is OperationPayload { Operation: var operation } && _store.Apply(operation, out result))
         {
-            Hash = StableHash.Mix(StableHash.Mix(StableHash.Mix(Hash, entry.Index.Value), operation.TraceHash), result!.Value.TraceHash);
+            // The switch leaves the hash as it is, so an upgrade alone changes no hash that an operator has noted.
+            if (operation == LedgerSwitch.Operation)
+                CoversContent = true;
+            else
+                Hash = HashWith(entry.Index, operation, result!.Value);
             applied = true;
         }
         _term = entry.Term;
@@ -113,7 +125,7 @@ internal sealed class LedgerBook
         if (reference is null || !IsNew(reference.Id))
             return false;
         BatchId id = reference.Id;
-        if (BeginsVersion2(id) || LeavesVersion1(id))
+        if (BeginsVersion2(id) || (!CoversContent && LeavesVersion1(id)))
             Hash = HashOfMarks();
         ref OriginMark mark = ref _marks.At(id.Origin);
         long expected = mark.Incarnation == id.Incarnation ? mark.Sequence + 1 : 1;
@@ -129,9 +141,15 @@ internal sealed class LedgerBook
             hash = StableHash.Mix(hash, id.Incarnation);
         hash = StableHash.Mix(hash, id.Sequence);
         hash = StableHash.Mix(hash, reference.Count);
-        Hash = StableHash.Mix(hash, reference.Bytes);
+        hash = StableHash.Mix(hash, reference.Bytes);
+        Hash = CoversContent ? WithContent(hash, reference) : hash;
+        _isHashShared |= !IsOfVersion1(id.Incarnation);
         return true;
     }
+
+    /// <summary>Returns the point that the book has reached.</summary>
+    /// <param name="balancesHash">The hash of the balances there; null if it is not known.</param>
+    public LedgerPoint Point(ulong? balancesHash) => LedgerPoint.Of(Applied, _term, _isHashShared ? Hash : 0, balancesHash);
 
     /// <summary>Returns the current state.</summary>
     public LedgerState State() => new(Applied, Hash, _marks.Values())
@@ -142,6 +160,16 @@ internal sealed class LedgerBook
         Recent = _recent.OldestFirst,
         Contracts = Contracts,
     };
+
+    /// <summary>The digest covers all bytes of the batch, and so the code of its contracts. Nodes without bodies know it, too.</summary>
+    private static ulong WithContent(ulong hash, BatchReference reference)
+    {
+        (ulong a, ulong b, ulong c, ulong d) = reference.Digest;
+        return StableHash.Mix(StableHash.Mix(StableHash.Mix(StableHash.Mix(hash, a), b), c), d);
+    }
+
+    private ulong HashWith(LogIndex entry, StoreOperation operation, StoreResult result) =>
+        StableHash.Mix(StableHash.Mix(StableHash.Mix(Hash, entry.Value), operation.TraceHash), result.TraceHash);
 
     private bool IsOfVersion1(long incarnation) => incarnation < _incarnationFloor;
 

@@ -8,7 +8,7 @@ namespace Aurigraph.Node.Ledger;
 /// <summary>The state after an index was applied, as stored in snapshots and checkpoints. Immutable.</summary>
 /// <param name="Applied">The last applied index.</param>
 /// <param name="Hash">Chained hash of (index, origin, sequence, count, bytes) of every applied batch and (index, operation, result) of
-/// every applied operation. The same committed transactions give the same hash in simulated and live runs.</param>
+/// every applied operation. After the <see cref="LedgerSwitch"/>, it includes the digest of each batch, too.</param>
 /// <param name="Marks">The last applied batch of each origin, ordered by origin.</param>
 public sealed record LedgerState(LogIndex Applied, ulong Hash, IReadOnlyList<OriginMark> Marks)
 {
@@ -26,7 +26,7 @@ public sealed record LedgerState(LogIndex Applied, ulong Hash, IReadOnlyList<Ori
     /// <see cref="RecentTransfers.Capacity"/>; empty if transactions are not materialised.</summary>
     public IReadOnlyList<Transfer> Recent { get; init; } = [];
 
-    /// <summary>The deployed code. <see cref="Hash"/> does not include it, because slim nodes compute that without executing.</summary>
+    /// <summary>The deployed code. <see cref="Hash"/> covers it through the digests of its batches.</summary>
     public ContractStore Contracts { get; init; } = ContractStore.Empty;
 
     /// <summary>The last applied batch of each origin, by ID.</summary>

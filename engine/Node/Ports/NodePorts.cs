@@ -35,6 +35,9 @@ public sealed record NodePorts
     /// <summary>Checks signatures. Null if transactions are not materialised or not signed.</summary>
     public ITransactionVerifier? Signatures { get; init; }
 
+    /// <summary>Follows the ledger. Null in a simulation, where no disk has another history and checkers compare the nodes.</summary>
+    public ILedgerWitness? Witness { get; init; }
+
     /// <summary>Sends answers to clients of the key-value store. By default, answers are discarded.</summary>
     public IClientPort Clients { get; init; } = NoClients.Instance;
 }

@@ -1,4 +1,5 @@
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Operations;
 using Aurigraph.Node.Tests.Harness;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
@@ -6,7 +7,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Tests.Ledger;
 
-/// <summary>A log that begins with batches of ledger version 1.</summary>
+/// <summary>Logs that pass from one ledger version to the next.</summary>
 public sealed class LedgerVersionTests
 {
     private const long Floor = 1000;
@@ -61,6 +62,67 @@ public sealed class LedgerVersionTests
         }
         Assert.Equal(simulated.Hash, live.Hash);
     }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Batches_of_one_size_with_other_content_give_other_hashes_only_after_the_switch(bool hasSwitched)
+    {
+        ulong HashAfter(ulong nonce)
+        {
+            LedgerBook book = Open(LedgerState.Empty);
+            if (hasSwitched)
+                Switch(book);
+            book = Open(LedgerStateCodec.Read(LedgerStateCodec.Write(book.State())));
+            book.Apply(book.Applied.Next, Batch(Given.B1, Floor + 1, 1, nonce).Reference);
+            return book.Hash;
+        }
+
+        Assert.Equal(hasSwitched, HashAfter(1) != HashAfter(2));
+    }
+
+    [Fact]
+    public void The_switch_leaves_the_hash_as_it_is_also_when_it_is_in_the_log_twice()
+    {
+        LedgerBook book = Open(LedgerState.Empty);
+        Run(book, 5);
+        ulong before = book.Hash;
+
+        Switch(book);
+        Switch(book);
+
+        Assert.Equal((before, true), (book.Hash, book.CoversContent));
+    }
+
+    [Fact]
+    public void An_origin_that_leaves_version_1_after_the_switch_does_not_make_the_hash_forget_content()
+    {
+        ulong HashAfter(ulong nonce)
+        {
+            LedgerBook book = Open(LedgerState.Empty);
+            Run(book, 4);
+            Switch(book);
+            book.Apply(book.Applied.Next, Batch(Given.B1, Floor + 1, 1, nonce).Reference);
+            book.Apply(book.Applied.Next, Log[^1].Reference);
+            return book.Hash;
+        }
+
+        Assert.NotEqual(HashAfter(1), HashAfter(2));
+    }
+
+    [Fact]
+    public void Hashes_that_version_1_has_left_different_are_no_sign_of_another_history()
+    {
+        LedgerBook sound = Open(LedgerState.Empty);
+        Run(sound, 4);
+        Assert.False(sound.Point(null).Contradicts(Open(sound.State() with { Hash = 12345 }).Point(null)));
+
+        Run(sound, 5);
+        Assert.True(sound.Point(null).Contradicts(Open(sound.State() with { Hash = 12345 }).Point(null)));
+    }
+
+    private static void Switch(LedgerBook book) =>
+        book.Apply(new LogEntry(new Term(1), book.Applied.Next, new OperationPayload(LedgerSwitch.Operation)));
 
     private static LedgerBook Open(LedgerState state) => new(Given.V1, state, incarnationFloor: Floor);
 
