@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.States;
 using Aurigraph.Units;
 
@@ -29,6 +30,9 @@ public sealed record NodeStorageSettings
 
     /// <summary>Whether the node archives every batch, so that one which its archive lacks is a gap.</summary>
     public bool KeepsArchive { get; init; }
+
+    /// <summary>What the stored bytes mean; null if that is not checked. See <see cref="StoredSettings"/>.</summary>
+    public LedgerSettings? Ledger { get; init; }
 
     /// <summary>Settings of the state store. <see cref="Sync"/> decides whether it syncs.</summary>
     public StateStoreSettings State { get; init; } = new();

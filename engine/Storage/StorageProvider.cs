@@ -33,6 +33,7 @@ public static class StorageProvider
         try
         {
             FolderAccess.Require(path, writes: true);
+            StoredSettings.Require(path, settings);
             return OpenStores(path, settings, failed, time);
         }
         catch (Exception failure) when (StoreFailedException.IsCause(failure))

@@ -11,6 +11,7 @@ public static class NodeVerification
 {
     /// <summary>Reads a node's data folder. See <see cref="FolderVerification.Run"/> for the errors.</summary>
     public static FolderVerdict Run(ExperimentDefinition experiment, NodeId node, string folder) => FolderVerification.Run(
-        folder, NodeStorageSettings.Of(experiment.Live.Cluster, node, experiment.Deployment.ContainerOf(node), experiment.Storage),
+        folder, NodeStorageSettings.Of(experiment.Live.Cluster, node, experiment.Deployment.ContainerOf(node), experiment.Storage)
+            with { Ledger = FolderSettings.Of(experiment) },
         new AccountSettings(experiment.Workload.Accounts.Count, LiveNode.InitialBalance));
 }

@@ -89,6 +89,7 @@ public sealed class FolderVerification
             throw new CorruptStoreException(file, 0, "the identity of the node is missing");
         _identity = NodeIdentity.Parse(InputFile.ReadText(file, DataFolder.NoteBytesMax), file);
         DataFolder.RequireOwner(_identity, settings.Cluster, settings.Node, settings.OrdersNonces, _path);
+        StoredSettings.RequireOfLocked(_path, settings);
         return $"{_identity.Node} of cluster '{_identity.Cluster}'";
     }
 

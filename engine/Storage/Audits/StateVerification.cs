@@ -27,15 +27,22 @@ internal static class StateVerification
             if (DatabaseJournal.Check(file) is { } note)
                 notes.Add(note);
         }
+        return Inspect(folder, engine, database => Read(database, folder, accounts));
+    }
+
+    /// <summary>Reads from a state store without changing its files.</summary>
+    /// <exception cref="StorageException">It is damaged, or cannot be opened.</exception>
+    public static T Inspect<T>(string folder, StateEngine engine, Func<IKeyValueReader, T> read)
+    {
         if (engine == StateEngine.LevelDb)
-            return ReadCopy(folder, accounts);
+            return ReadCopy(folder, read);
         using var database = RocksDatabase.OpenReadOnly(folder);
-        return Read(database, folder, accounts);
+        return read(database);
     }
 
     /// <summary>LevelDB cannot open a database without writing to it. Links to the tables would not do: it may write a new table under
     /// the name of one that a crash has left.</summary>
-    private static (LedgerState, string) ReadCopy(string folder, AccountSettings accounts)
+    private static T ReadCopy<T>(string folder, Func<IKeyValueReader, T> read)
     {
         LevelDbLibrary.Require(folder);
         string copy = Directory.CreateTempSubdirectory("aurigraph-verify-").FullName;
@@ -49,7 +56,7 @@ internal static class StateVerification
                     File.Copy(file, Path.Combine(copy, name));
             }
             using var database = LevelDatabase.Open(copy, new StateStoreSettings());
-            return Read(database, folder, accounts);
+            return read(database);
         }
         catch (CorruptStoreException damage) when (damage.File == copy)
         {

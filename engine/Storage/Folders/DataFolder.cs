@@ -194,7 +194,7 @@ public sealed class DataFolder : IDisposable
         if (found.Cluster != cluster)
             throw new DataFolderException(
                 FolderError.OtherCluster, path, $"the folder belongs to cluster '{found.Cluster}', but this node is in '{cluster}'",
-                "Use this node's own folder, or the right cluster");
+                "Use this node's own folder, or the right `live.cluster`");
         if (found.Node != node)
             throw new DataFolderException(
                 FolderError.OtherNode, path, $"the folder belongs to {found.Node}, but this node is {node}", "Use this node's own folder");

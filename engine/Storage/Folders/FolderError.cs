@@ -26,4 +26,10 @@ public enum FolderError
 
     /// <summary>Its log was applied by another rule for nonces.</summary>
     OtherNonces,
+
+    /// <summary>Its data would mean something else with the settings of the scenario.</summary>
+    OtherSettings,
+
+    /// <summary>Its ledger is not that of the network.</summary>
+    OtherHistory,
 }

@@ -1,0 +1,23 @@
+using Aurigraph.Experiment;
+using Aurigraph.Live.Transactions;
+using Aurigraph.Storage.Folders;
+
+namespace Aurigraph.Live.Nodes;
+
+/// <summary>Takes from a scenario the settings that a data folder is bound to.</summary>
+internal static class FolderSettings
+{
+    /// <summary>Returns the settings of a scenario.</summary>
+    public static LedgerSettings Of(ExperimentDefinition experiment) => new(
+        experiment.Workload.TransactionSize.Bytes, experiment.Crypto, experiment.Seed, LiveNode.AccountsOf(experiment),
+        experiment.Consensus.Protocol)
+    {
+        IsSigned = experiment.Crypto.Scheme == SignatureScheme.None ? null : transaction => IsSigned(experiment, transaction.Span),
+    };
+
+    private static bool IsSigned(ExperimentDefinition experiment, ReadOnlySpan<byte> transaction)
+    {
+        using var keys = new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
+        return new TransferVerifier(keys).Verify(transaction);
+    }
+}

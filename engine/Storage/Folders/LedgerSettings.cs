@@ -1,0 +1,45 @@
+using System.Globalization;
+using Aurigraph.Consensus;
+using Aurigraph.Experiment;
+using Aurigraph.Node.Ledger;
+
+namespace Aurigraph.Storage.Folders;
+
+/// <summary>The settings that give the bytes of a data folder their meaning, besides those of its <see cref="NodeIdentity"/>.</summary>
+/// <param name="TransactionSize">Bytes of a transaction without its signature. Bodies do not say where a transaction ends.</param>
+/// <param name="Crypto">The signatures.</param>
+/// <param name="Seed">The seed, from which the keys of the accounts follow.</param>
+/// <param name="Accounts">The accounts. A transfer to or from another one is not executed.</param>
+/// <param name="Protocol">The consensus protocol, by whose rules entries count as committed.</param>
+public sealed record LedgerSettings(
+    long TransactionSize, CryptoSettings Crypto, ulong Seed, AccountSettings Accounts, OrderingProtocol Protocol)
+{
+    /// <summary>Returns whether a transaction has a valid signature by these settings; null if there are no signatures.</summary>
+    public Func<ReadOnlyMemory<byte>, bool>? IsSigned { get; init; }
+
+    /// <summary>Bytes of a transaction with its signature.</summary>
+    internal long TransactionBytes => TransactionSize + Crypto.SignatureSize.Bytes;
+
+    /// <summary>The value of <c>crypto.scheme</c>.</summary>
+    internal string Scheme => Crypto.Scheme switch
+    {
+        SignatureScheme.None => "none",
+        SignatureScheme.Ed25519 => "ed25519",
+        SignatureScheme.EcdsaP256 => "ecdsa-p256",
+        SignatureScheme.MlDsa44 => "ml-dsa-44",
+        SignatureScheme.MlDsa65 => "ml-dsa-65",
+        SignatureScheme.MlDsa87 => "ml-dsa-87",
+        _ => throw new InvalidOperationException($"Unknown signature scheme: {Crypto.Scheme}."),
+    };
+
+    /// <summary>The keys and their values as a scenario has them. Both are part of the folder's format.</summary>
+    internal IEnumerable<(string Key, string Value)> Values()
+    {
+        yield return ("workload.transactionSize", string.Create(CultureInfo.InvariantCulture, $"{TransactionSize}B"));
+        yield return ("workload.accounts.count", Accounts.Count.ToString(CultureInfo.InvariantCulture));
+        yield return ("consensus.protocol", Protocol.Name);
+        yield return ("crypto.scheme", Scheme);
+        if (Crypto.Scheme != SignatureScheme.None)
+            yield return ("seed", Seed.ToString(CultureInfo.InvariantCulture));
+    }
+}

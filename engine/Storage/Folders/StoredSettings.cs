@@ -1,0 +1,89 @@
+using System.Globalization;
+using System.Text;
+using Aurigraph.Experiment;
+using Aurigraph.Storage.Segments;
+using Aurigraph.Units;
+
+namespace Aurigraph.Storage.Folders;
+
+/// <summary>The file in which a data folder records its <see cref="LedgerSettings"/>, and the engine that it last ran with: a key and a
+/// value on each line, and then their checksum. Release 0.2.0 overlooks the file, so it still opens the folder.</summary>
+public static class StoredSettings
+{
+    private const string FileName = "settings";
+    private const string EngineKey = "storage.engine";
+    private const string Separator = ": ";
+
+    /// <summary>Makes sure that a node may open a folder with its settings. Changes nothing. A folder without a record is read whole, so
+    /// this blocks.</summary>
+    /// <param name="path">The data folder; it may be missing.</param>
+    /// <param name="settings">The settings of the node, with their <see cref="NodeStorageSettings.Ledger"/>.</param>
+    /// <exception cref="DataFolderException">The folder is in use, belongs to another node, or was written with other settings.</exception>
+    internal static void Require(string path, NodeStorageSettings settings)
+    {
+        string identity = Path.Combine(path, DataFolder.IdentityFile);
+        if (File.Exists(identity))
+            DataFolder.RequireOwner(
+                NodeIdentity.Parse(InputFile.ReadText(identity, DataFolder.NoteBytesMax), identity),
+                settings.Cluster, settings.Node, settings.OrdersNonces, path);
+        using FileStream? held = DataFolder.LockForReading(path);
+        RequireOfLocked(path, settings);
+    }
+
+    /// <summary>Records the settings of a node in its open folder, durably, unless they are there.</summary>
+    /// <exception cref="IOException">The file cannot be written.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access to the folder is denied.</exception>
+    public static void Write(string path, NodeStorageSettings settings)
+    {
+        IEnumerable<(string Key, string Value)> values = settings.Ledger!.Values().Append((EngineKey, NameOf(settings.Engine)));
+        string lines = string.Concat(values.Select(v => $"{v.Key}{Separator}{v.Value}\n"));
+        string text = lines + ChecksumLine(lines);
+        string file = Path.Combine(path, FileName);
+        if (!File.Exists(file) || InputFile.ReadText(file, DataFolder.NoteBytesMax) != text)
+            Durable.Replace(file, Encoding.UTF8.GetBytes(text));
+    }
+
+    /// <summary>Does what <see cref="Require"/> does, for a caller that has locked the folder and checked its owner.</summary>
+    internal static void RequireOfLocked(string path, NodeStorageSettings settings)
+    {
+        if (settings.Ledger is not { } ledger)
+            return;
+        if (Read(Path.Combine(path, FileName)) is not { } recorded)
+        {
+            new SettingsEvidence(path, ledger, settings.Engine).RequireMatch();
+            return;
+        }
+        (string Key, string Value)[] changed = [.. ledger.Values().Where(v => recorded.GetValueOrDefault(v.Key, v.Value) != v.Value)];
+        if (changed.Length > 0)
+            throw Refusal(path, $"the folder was written with {Listed(changed.Select(c => (c.Key, recorded[c.Key])))}, "
+                + $"but the scenario has {Listed(changed)}");
+        if (recorded.GetValueOrDefault(EngineKey) != NameOf(settings.Engine))
+            new SettingsEvidence(path, ledger, settings.Engine).RequireState();
+    }
+
+    /// <summary>The error for a folder whose data would mean something else with the settings of the scenario.</summary>
+    internal static DataFolderException Refusal(string path, string what) => new(FolderError.OtherSettings, path, what,
+        "Use the settings that the network began with. Other values need a new network, with empty data folders on all nodes");
+
+    /// <summary>The value of <c>storage.engine</c>.</summary>
+    internal static string NameOf(StateEngine engine) => engine.ToString().ToLowerInvariant();
+
+    private static Dictionary<string, string>? Read(string file)
+    {
+        if (!File.Exists(file))
+            return null;
+        string text = InputFile.ReadText(file, DataFolder.NoteBytesMax);
+        string lines = text[..(text.TrimEnd('\n').LastIndexOf('\n') + 1)];
+        if (text != lines + ChecksumLine(lines))
+            throw new DataFolderException(FolderError.Unrecognised, file, "the settings of the folder cannot be read",
+                "Remove this file alone. The node then checks its data against the scenario, and records the settings again");
+        return lines.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(Separator, 2))
+            .ToDictionary(words => words[0], words => words[^1], StringComparer.Ordinal);
+    }
+
+    private static string ChecksumLine(string lines) =>
+        string.Create(CultureInfo.InvariantCulture, $"checksum{Separator}{Crc32C.Of(Encoding.UTF8.GetBytes(lines)):x8}\n");
+
+    private static string Listed(IEnumerable<(string Key, string Value)> values) =>
+        string.Join(" and ", values.Select(v => $"`{v.Key}{Separator}{v.Value}`"));
+}
