@@ -14,6 +14,9 @@ public static class ProtocolVersions
     /// <summary>The first version in which deployments of contracts may enter the log.</summary>
     public const int WithContracts = 4;
 
+    /// <summary>The first version in which nodes compare their histories, and the state hash may cover the content of batches.</summary>
+    public const int WithHistories = 5;
+
     /// <summary>The oldest version that this release speaks.</summary>
     public static int Oldest => 3;
 

@@ -99,6 +99,10 @@ public sealed record NodeSettings
     /// all nodes; 0 where no log can hold such batches, as in a simulation.</summary>
     public long IncarnationFloor { get; init; }
 
+    /// <summary>When the node started, in milliseconds since 1970; 0 in a simulation. Its incarnation is higher, so that a node on an
+    /// older copy of its folder repeats no batch ID: validators would confirm such a batch without applying it.</summary>
+    public long StartedAt { get; init; }
+
     /// <summary>Whether <see cref="Validators"/> may be longer than at the last start, and name validators that are not members although
     /// <see cref="Joining"/> does not say so. True for nodes that an operator starts.</summary>
     public bool MayGrow { get; init; }

@@ -239,6 +239,7 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         {
             var trafficClass = (TrafficClass)greeting.Lane;
             int version = Math.Min(options.Versions.Newest, greeting.Version);
+            options.Agreement?.Greeted(greeting.Sender, greeting.Incarnation, version);
             using FramedConnection connection = network.Incoming(transport, greeting.Sender, trafficClass, window, version);
             network.Reached(greeting.Sender);
             why = await _known.RunAsync(connection, (greeting.Sender, trafficClass), connection.RunAsync).ConfigureAwait(false);

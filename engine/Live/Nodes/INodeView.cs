@@ -182,6 +182,9 @@ public sealed record NodeReading
     /// <summary>Why it is not ready; null when it is.</summary>
     public string? NotReady { get; init; }
 
+    /// <summary>Why its ledger is probably not that of the network, with the remedy; null if nothing says so.</summary>
+    public string? OtherHistory { get; init; }
+
     /// <summary>The services that this node uses; empty if it uses none.</summary>
     public IReadOnlyList<ServiceReading> Services { get; init; } = [];
 }

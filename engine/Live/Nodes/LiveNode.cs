@@ -156,13 +156,14 @@ internal sealed class LiveNode : IAsyncDisposable
         Container container = experiment.Deployment.ContainerOf(Id);
         NodeSettings settings = SettingsOf(experiment, container);
         var meter = new NodeMeter(experiment.Live.Slowdown);
-        meter.Broken += Break;
         _ = meter.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
 
         // The journal closes last: the stores write to it until they have closed.
         MappedJournal? file = _options.JournalFolder is { } folderOf ? _opened.Add(new MappedJournal(folderOf(Id))) : null;
-        NodeStorage storage = OpenStorage(container, settings);
+        NodeStorageSettings stored = StorageSettingsOf(container, settings);
+        NodeStorage storage = OpenStorage(stored);
         LedgerState state = storage.RecoverState();
+        HistoryGuard history = OpenHistory(storage, stored, state, meter);
         meter.StartFrom(state);
         _log.Inform($"starts with release {ProgramRelease.Text} in {_options.DataFolder(Id)}, " + (state.Applied == LogIndex.Zero
             ? "without a checkpoint" : $"from its checkpoint at entry {state.Applied}, state {state.Hash:x16}"));
@@ -181,7 +182,7 @@ internal sealed class LiveNode : IAsyncDisposable
         VoterWatch? voters = settings.IsValidator ? new VoterWatch(state, storage.Log) : null;
         if (voters is not null)
             probe = new ProbeChain(probe, voters);
-        probe = new ProbeChain(new NodeEventLog(_log, TimeProvider.System), probe);
+        probe = new ProbeChain(new NodeEventLog(_log, TimeProvider.System), new ProbeChain(history, probe));
         probe = new ProbeChain(watch, probe); // First, so that a status that is final has its trace.
         var gate = new AdmissionGate(
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
@@ -200,12 +201,12 @@ internal sealed class LiveNode : IAsyncDisposable
             Generator = new SeededGenerator(experiment.Seed).Derive("node", Id.Key ^ MonotonicClock.Instance.Now.Nanoseconds),
             Probe = gate,
             Signatures = _shared.Verifier,
+            Witness = history,
         });
         var arrivals = new NodeArrivals(_log) { Archives = feed is null ? null : new ArchiveExchange(experiment, Id, feed, _log) };
-        arrivals.Bind(entry.Receiver, meter);
-        var agreement = new NetworkAgreement(experiment, Id, _options.DataFolder(Id), entry.AdmitValidators, _log);
-        agreement.Found(storage.Log.DiskGeneration);
-        _ = meter.Following.ContinueWith(_ => agreement.Found(storage.Log.DiskGeneration), TaskScheduler.Default);
+        arrivals.Bind(history.Before(entry.Receiver), meter);
+        var agreement = new NetworkAgreement(
+            experiment, Id, _options.DataFolder(Id), () => storage.Log.DiskGeneration, entry, history, _log);
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, arrivals,
             settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, _log) : null);
@@ -239,12 +240,35 @@ internal sealed class LiveNode : IAsyncDisposable
 
         void Submit(TransactionGroup group)
         {
-            if (gate.Admit(group, MonotonicClock.Instance.Now) is { } admitted)
+            if (gate.Admit(group, MonotonicClock.Instance.Now) is not { } admitted)
+                return;
+            if (history.Obstacle is null)
                 entry.Submit(admitted);
+            else
+                gate.On(new Rejected(Id, RejectionReason.Unreachable, admitted, admitted.Count));
         }
     }
 
-    private NodeStorage OpenStorage(Container container, NodeSettings settings)
+    /// <summary>A node with another history stops its process only if it is alone there: the others may be a healthy majority.</summary>
+    private HistoryGuard OpenHistory(NodeStorage storage, NodeStorageSettings stored, LedgerState state, NodeMeter meter)
+    {
+        LogIndex committed = storage.Log.Recover().State?.ProtocolState?.Commit ?? LogIndex.Zero;
+        string folder = _options.DataFolder(Id);
+        HistoryGuard history = _opened.Add(new HistoryGuard(_options.Experiment, Id, folder, state.Applied, committed, _log)
+        {
+            RecordSettings = () => Storage.Folders.StoredSettings.Write(folder, stored),
+        });
+        history.FoundForeign += _options.Nodes.Count == 1 ? Break : refusal => _log.Fail($"serves nothing: {refusal.Message}");
+        meter.History = history;
+        meter.Broken += cause =>
+        {
+            if (!history.Explains(cause))
+                Break(cause);
+        };
+        return history;
+    }
+
+    private NodeStorageSettings StorageSettingsOf(Container container, NodeSettings settings)
     {
         ExperimentDefinition experiment = _options.Experiment;
         double share = _shared.Budget.StoreShare;
@@ -258,6 +282,11 @@ internal sealed class LiveNode : IAsyncDisposable
             experiment.Workload.Accounts.AtStart);
         AccountSettings? whole = settings.WholeCheckpointEntries is null ? null : settings.Accounts;
         stored = stored with { Disk = _faults?.Disk, State = stored.State with { SharedCache = _shared.Cache, WholeAccounts = whole } };
+        return stored with { Ledger = FolderSettings.Of(experiment) };
+    }
+
+    private NodeStorage OpenStorage(NodeStorageSettings stored)
+    {
         NodeStorage storage = _opened.Add(StorageProvider.Open(_options.DataFolder(Id), stored, Break, TimeProvider.System));
         foreach (RecoveryNote note in storage.RecoveryNotes)
             _log.Warn(note.ToString());
@@ -320,6 +349,7 @@ internal sealed class LiveNode : IAsyncDisposable
             Accounts = AccountsOf(experiment),
             MayGrow = !experiment.ChangesMembers,
             IncarnationFloor = Storage.Folders.NodeIdentity.IncarnationFloor,
+            StartedAt = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
         };
     }
 

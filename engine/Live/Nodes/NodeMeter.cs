@@ -1,3 +1,4 @@
+using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Batches;
@@ -45,6 +46,9 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
 
     /// <summary>Raised when an invariant is violated.</summary>
     public event Action<Exception>? Broken;
+
+    /// <summary>Knows whether the node's history is that of its network. Set before the node starts.</summary>
+    public HistoryGuard? History { get; set; }
 
     /// <summary>Last applied index, and the state hash there.</summary>
     public (LogIndex Index, ulong Hash) State
@@ -149,10 +153,11 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
     {
         lock (_gate)
         {
-            string? notReady = _obstacle ?? (_leader.IsNone && !_receivesStream ? "no leader is known"
+            string? otherHistory = History is { IsApart: true } ? History.Obstacle : null;
+            string? notReady = otherHistory ?? _obstacle ?? (_leader.IsNone && !_receivesStream ? "no leader is known"
                 : _appliedIndex < _committedBefore
                     ? $"entry {_committedBefore} is committed, but entry {_appliedIndex} is the last one applied"
-                    : null);
+                    : History?.Obstacle);
             return new NodeReading
             {
                 State = self.Role != NodeRole.Validator ? "observer"
@@ -183,6 +188,7 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
                 Up = [],
                 IsReady = notReady is null,
                 NotReady = notReady,
+                OtherHistory = otherHistory,
             };
         }
     }

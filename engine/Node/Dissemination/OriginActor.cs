@@ -64,7 +64,7 @@ internal sealed class OriginActor : UntypedActor
 
     protected override void PreStart()
     {
-        long last = Math.Max(_ports.Log.Recover().Incarnation, _settings.IncarnationFloor);
+        long last = Math.Max(_ports.Log.Recover().Incarnation, Math.Max(_settings.IncarnationFloor, _settings.StartedAt));
         _incarnation = Math.Max(last, _ports.Log.DiskGeneration.StartedAt) + 1;
         _ports.Log.RaiseIncarnation(_incarnation, Self, IncarnationDurable.Instance);
     }

@@ -43,6 +43,9 @@ internal sealed class RunningNodes : IAsyncDisposable
     /// <summary>All log lines of the nodes so far.</summary>
     public IReadOnlyCollection<string> Log => _log;
 
+    /// <summary>The nodes that may stop by themselves without failing the test, each with its cause once it has.</summary>
+    public ConcurrentDictionary<NodeId, Exception?> MayBreak { get; } = new();
+
     /// <summary>Starts the nodes on free ports one after another, so that the last ones start after the election, and waits until all are
     /// ready.</summary>
     public static async Task<RunningNodes> StartAsync(string scenario, int count)
@@ -78,7 +81,11 @@ internal sealed class RunningNodes : IAsyncDisposable
             Nodes = [node],
             DataFolder = FolderOf,
             Version = "0",
-            Broken = (_, cause) => _failures.Enqueue($"{node} stopped: {cause}"),
+            Broken = (_, cause) =>
+            {
+                if (!MayBreak.TryUpdate(node, cause, null))
+                    _failures.Enqueue($"{node} stopped: {cause}");
+            },
             Logs = NodeLogs.To(_log.Enqueue, LogLevel.Information),
         });
         _nodes.Add((node, host));

@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Aurigraph.CommandLine.Tests.Live;
 
 /// <summary>A network under load is upgraded node by node, or grows. AURIGRAPH_OLD_PROGRAM names the aurigraph-sim.dll of a build to
-/// upgrade from; without it, this build is held at its oldest protocol version.</summary>
+/// upgrade from; without it, this build is held at the protocol version of the release before it.</summary>
 [Trait("Category", "live")]
 [Collection(SerialCollection.Name)]
 public sealed class UpgradeTests(ITestOutputHelper output)
@@ -30,7 +30,8 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         workload: { accounts: { count: 1K, skew: none }, stages: [ { rate: 300/s, for: rest } ] }
         """;
 
-    private static readonly string[] Held = ["--set", $"live.protocolVersion={ProtocolVersions.Oldest}"];
+    private static readonly int Previous = ProtocolVersions.Newest - 1;
+    private static readonly string[] Held = ["--set", $"live.protocolVersion={Previous}"];
 
     [Fact]
     public async Task An_upgrade_node_by_node_loses_nothing_and_can_be_taken_back_until_the_last_node()
@@ -52,7 +53,7 @@ public sealed class UpgradeTests(ITestOutputHelper output)
             async () => (await network.ProtocolAsync(NodeId.Validator(1)))?["waitingFor"]?.ToJsonString() == """["business-2"]""",
             "only the last node is waited for");
         foreach (Container container in all)
-            Assert.Equal(ProtocolVersions.Oldest, (int?)(await network.ProtocolAsync(container.Nodes[0]))?["stateVersion"]);
+            Assert.Equal(Previous, (int?)(await network.ProtocolAsync(container.Nodes[0]))?["stateVersion"]);
 
         await network.RestartAsync([all[^1]], "a.yaml");
         foreach (NodeId node in all.Select(c => c.Nodes[0]))

@@ -13,6 +13,9 @@ namespace Aurigraph.CommandLine.Tests.Releases;
 internal sealed record KeptCluster(
     string[] Overrides, Dictionary<string, KeptCluster.Hashes> Nodes, KeptCluster.Posted[] Transfers, Dictionary<string, long> Lengths)
 {
+    /// <summary>The code of the contracts that were deployed, as text.</summary>
+    public string[] Contracts { get; init; } = [];
+
     /// <summary>Reads the description of a cluster, such as <c>cbf01661/cluster</c>.</summary>
     public static KeptCluster Read(string name) =>
         JsonSerializer.Deserialize<KeptCluster>(File.ReadAllText(PathOf(name + ".json")), JsonSerializerOptions.Web)!;

@@ -1,9 +1,12 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Live;
+using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Storage.Audits;
+using Aurigraph.Storage.Folders;
 using Aurigraph.Units;
 using Hashes = Aurigraph.CommandLine.Tests.Releases.KeptCluster.Hashes;
 using Posted = Aurigraph.CommandLine.Tests.Releases.KeptCluster.Posted;
@@ -18,6 +21,8 @@ public sealed class KeptFoldersTests
     private const string First = "cbf01661/cluster";
     private const string Second = "5d65203d/cluster";
     private const string Diverged = "5d65203d/upgraded";
+    private const string Third = "32976a76/cluster";
+    private const string Whole = "32976a76/whole";
 
     private static readonly NodeId Lagging = NodeId.Validator(3);
     private static readonly NodeId Origin = NodeId.Business(1);
@@ -29,6 +34,8 @@ public sealed class KeptFoldersTests
     [InlineData(First)]
     [InlineData(Second)]
     [InlineData(Diverged)]
+    [InlineData(Third)]
+    [InlineData(Whole)]
     public async Task Log_and_archive_hold_every_transfer_and_some_come_after_the_checkpoint(string name)
     {
         var kept = KeptCluster.Read(name);
@@ -47,6 +54,8 @@ public sealed class KeptFoldersTests
     [Theory]
     [InlineData(First, true)]
     [InlineData(Second, false)]
+    [InlineData(Third, false)]
+    [InlineData(Whole, false)]
     public async Task All_nodes_reach_the_hashes_that_the_release_reported_and_go_on_alike(string name, bool executesAgain)
     {
         var kept = KeptCluster.Read(name);
@@ -56,6 +65,11 @@ public sealed class KeptFoldersTests
         await StartAsync(nodes, All);
         Hashes opened = await AgreedAsync(nodes, reported.LastApplied);
         Assert.Equal((reported.StateHash, reported.BalancesHash), (opened.StateHash, opened.BalancesHash));
+        foreach (byte[] code in kept.Contracts.Select(Encoding.UTF8.GetBytes))
+        {
+            JsonNode contract = await nodes.GetAsync(Lagging, $"/api/v11/contracts/{ContractStore.HashOf(code)}");
+            Assert.Equal(Convert.ToBase64String(code), (string?)contract["data"]);
+        }
         await UntilLeaderIsKnownAsync(nodes, Slim);
 
         // This transfer is in the checkpoint of some nodes, and the lagging validator has only now applied it.
@@ -106,6 +120,27 @@ public sealed class KeptFoldersTests
         Assert.InRange(await nodes.SumAsync("aurigraph_transactions_applied_total", Lagging), 1, behind - 1);
     }
 
+    [Theory]
+    [InlineData(First, "validator-1", "workload.transactionSize=128B")]
+    [InlineData(First, "business-1", "workload.accounts.count=200")]
+    [InlineData(Second, "slim-1", "workload.transactionSize=32B")]
+    [InlineData(Second, "validator-3", "workload.accounts.count=50")]
+    [InlineData(Third, "slim-1", "crypto.scheme=ed25519")]
+    [InlineData(Whole, "validator-1", "workload.accounts.count=101")]
+    public async Task A_folder_that_has_recorded_no_settings_refuses_those_that_its_data_contradicts(string name, string id, string setting)
+    {
+        await using RunningNodes nodes = KeptCluster.Unpack(name, setting);
+        NodeId node = All.Single(n => n.ToString() == id);
+        string[] before = FolderContent.Of(nodes.FolderOf(node));
+
+        DataFolderException refusal = await Assert.ThrowsAsync<DataFolderException>(() => nodes.StartAsync(node));
+
+        Assert.Contains($"`{setting.Split('=')[0]}: ", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(refusal.Message,
+            Assert.Throws<DataFolderException>(() => NodeVerification.Run(nodes.Experiment, node, nodes.FolderOf(node))).Message);
+        Assert.Equal(before, FolderContent.Of(nodes.FolderOf(node)));
+    }
+
     private static async Task StartAsync(RunningNodes nodes, params NodeId[] started)
     {
         foreach (NodeId node in started)
@@ -154,10 +189,11 @@ public sealed class KeptFoldersTests
         return accounts.Hash.ToString("x16");
     }
 
-    /// <summary>Each batch of these clusters has one transfer.</summary>
+    /// <summary>Each batch of these clusters has one transfer or deployment.</summary>
     private static IEnumerable<Posted> TransfersIn(IEnumerable<CommittedEntry> entries) =>
         from entry in entries
         where entry.Body is not null
         let transfer = Transfer.Read(entry.Body!.Payload.Content.Span)
+        where transfer.To >= 0
         select new Posted(transfer.From, transfer.To, transfer.Amount, transfer.Nonce);
 }

@@ -40,6 +40,22 @@ public sealed class AgreementRulesTests
     }
 
     [Fact]
+    public void A_new_network_waits_for_a_node_that_admits_transactions_and_for_all_that_it_has_met_but_for_no_others()
+    {
+        var business = NodeId.Business(1);
+        var rules = new AgreementRules([Validator, business, Slim], newest: 4, validators: 2) { IsFounder = true };
+        rules.LaneUp(Validator, 4);
+        Assert.Equal(Old, rules.Next(Old));
+
+        rules.LaneUp(business, 4);
+        Assert.Equal(Promised, rules.Next(Old));
+
+        rules.LaneUp(Slim, 3);
+        rules.LaneDown(Slim);
+        Assert.Equal(Old, rules.Next(Old));
+    }
+
+    [Fact]
     public void A_node_learns_the_version_in_use_from_one_peer_and_never_goes_back()
     {
         Assert.Equal(new StoredVersions(4, 4), _rules.Next(new StoredVersions(4, 4)));

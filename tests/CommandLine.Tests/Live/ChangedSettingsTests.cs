@@ -1,0 +1,124 @@
+using Aurigraph.Live.Nodes;
+using Aurigraph.Runs.Tests;
+using Aurigraph.Storage.Folders;
+using Aurigraph.Units;
+
+namespace Aurigraph.CommandLine.Tests.Live;
+
+/// <summary>A validator runs, stops, and starts again with another setting.</summary>
+[Trait("Category", "live")]
+[Collection(LiveCollection.Name)]
+public sealed class ChangedSettingsTests
+{
+    private const string Scenario = """
+        schema: aurigraph.sim/1
+        name: changed
+        deployment: { containers: [ { role: validator, cores: 2, memory: 1GB } ] }
+        crypto: { scheme: ed25519 }
+        storage: { cache: 16MB, writeBuffer: 8MB }
+        workload: { submitTo: validator, transactionSize: 64B, accounts: { count: 1K }, stages: [ { rate: 1/s, for: rest } ] }
+        """;
+
+    private static readonly NodeId Validator = NodeId.Validator(1);
+
+    [Fact]
+    public async Task Each_setting_that_gives_the_data_its_meaning_is_refused_by_name_and_the_folder_stays_as_it_was()
+    {
+        await using RunningNodes first = await RunAsync();
+        string[] before = FolderContent.Of(first.FolderOf(Validator));
+        string[] changes =
+        [
+            "workload.transactionSize=128B", "workload.accounts.count=2000", "crypto.scheme=none", "crypto.scheme=ecdsa-p256", "seed=7",
+            "consensus.protocol=sequencer",
+        ];
+
+        foreach (string change in changes)
+        {
+            await using RunningNodes changed = Of(change);
+            string folder = changed.FolderOf(Validator);
+            Directory.Move(first.FolderOf(Validator), folder);
+            DataFolderException refusal = await Assert.ThrowsAsync<DataFolderException>(() => changed.StartAsync(Validator));
+            string named = change.Replace("=", ": ", StringComparison.Ordinal);
+            Assert.Contains($"the scenario has `{named}`", refusal.What, StringComparison.Ordinal);
+            Assert.Equal(refusal.What,
+                Assert.Throws<DataFolderException>(() => NodeVerification.Run(changed.Experiment, Validator, folder)).What);
+            Directory.Move(folder, first.FolderOf(Validator));
+        }
+
+        Assert.Equal(before, FolderContent.Of(first.FolderOf(Validator)));
+    }
+
+    [Fact]
+    public async Task Without_a_record_the_log_tells_its_protocol()
+    {
+        await using RunningNodes first = await RunAsync();
+        await using RunningNodes changed = Of("consensus.protocol=sequencer");
+        File.Delete(Path.Combine(first.FolderOf(Validator), "settings"));
+        Directory.Move(first.FolderOf(Validator), changed.FolderOf(Validator));
+
+        DataFolderException refusal = await Assert.ThrowsAsync<DataFolderException>(() => changed.StartAsync(Validator));
+
+        Assert.Contains("the log was written with `consensus.protocol: hyperraft`", refusal.What, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Other_settings_may_change()
+    {
+        await using RunningNodes first = await RunAsync();
+        await using RunningNodes changed = Of("storage.state=memory", "consensus.quorum=supermajority",
+            "consensus.dissemination=leader", "crypto.verify=every-validator", "batching.maxDelay=7ms", "name=other");
+        FolderContent.Copy(first.FolderOf(Validator), changed.FolderOf(Validator));
+
+        await changed.StartAsync(Validator);
+
+        await changed.UntilReadyAsync(Validator);
+    }
+
+    [Fact]
+    public async Task A_validator_whose_log_is_compacted_keeps_its_engine()
+    {
+        await using RunningNodes first = Of(
+            "crypto.scheme=none", "consensus.retainedEntries=1", "storage.state=memory", "storage.checkpointInterval=1ms");
+        await first.StartAsync(Validator);
+        await first.UntilReadyAsync(Validator);
+        for (int nonce = 1; nonce <= 12; nonce++)
+            await first.FinalizeAsync(Validator, new { fromAddress = 1, toAddress = 2, amount = 1, nonce });
+        await first.StopAsync(Validator);
+        await using RunningNodes changed = Of("crypto.scheme=none", "storage.engine=memory", "storage.state=memory");
+        FolderContent.Copy(first.FolderOf(Validator), changed.FolderOf(Validator));
+
+        DataFolderException refusal = await Assert.ThrowsAsync<DataFolderException>(() => changed.StartAsync(Validator));
+
+        Assert.Contains("`storage.engine: rocksdb`", refusal.What, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_folder_without_data_is_not_bound_to_the_settings_of_its_first_start()
+    {
+        await using RunningNodes mistyped = Of("deployment.containers[0].count=3", "workload.transactionSize=640B");
+        await mistyped.StartAsync(Validator);
+        await mistyped.StopAsync(Validator);
+        await using RunningNodes corrected = Of();
+        FolderContent.Copy(mistyped.FolderOf(Validator), corrected.FolderOf(Validator));
+
+        await corrected.StartAsync(Validator);
+
+        await corrected.UntilReadyAsync(Validator);
+    }
+
+    private static RunningNodes Of(params string[] overrides)
+    {
+        using var folder = ScenarioFolder.With("changed.yaml", Scenario);
+        return RunningNodes.Of(folder["changed.yaml"], 3, overrides);
+    }
+
+    private static async Task<RunningNodes> RunAsync()
+    {
+        RunningNodes nodes = Of();
+        await nodes.StartAsync(Validator);
+        await nodes.UntilAsync(
+            async () => (long?)(await nodes.GetAsync(Validator, "/api/v11/state/hash"))["lastApplied"] > 0, "an entry is applied");
+        await nodes.StopAsync(Validator);
+        return nodes;
+    }
+}
