@@ -31,7 +31,7 @@ public sealed record RestoredState(
         ? (T?)ProtocolState
         : throw new InvariantException(
             $"The disk of {self} was written by another consensus protocol: it holds {ProtocolState}. " +
-            "Start the node with that protocol, or empty its disk.");
+            "Start the node with that protocol: a network keeps the one that it began with.");
 
     /// <summary>Describes an entry that fails its checksum, with the remedy.</summary>
     /// <param name="self">The member.</param>
