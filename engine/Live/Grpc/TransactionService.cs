@@ -20,10 +20,18 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
     private static readonly TimeSpan WindowCheck = TimeSpan.FromMilliseconds(5);
 
     /// <inheritdoc/>
-    public override Task<Transaction> Submit(SubmitRequest request, ServerCallContext context) => AnswerAsync(context, () =>
+    public override Task<Transaction> Submit(SubmitRequest request, ServerCallContext context) => AnswerAsync(context, async () =>
     {
         node.Intake.RequirePermission(context.GetHttpContext());
-        return SubmitAsync(request, context);
+        try
+        {
+            return await SubmitAsync(request, context).ConfigureAwait(false);
+        }
+        catch (RequestRefusedException e)
+        {
+            await node.Intake.SlowDownAsync(e.Refusal.Reason, context.CancellationToken).ConfigureAwait(false);
+            throw;
+        }
     });
 
     /// <inheritdoc/>
@@ -46,10 +54,13 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
                 while (await ReadAsync(requestStream, ends.Token).ConfigureAwait(false))
                 {
                     node.Gate.NoteActivity(http);
-                    Task<SubmitResult> result =
-                        WriteInTurnAsync(answered, ResultOfAsync(requestStream.Current, context), responseStream, ends);
+                    Task<SubmitResult> deciding = ResultOfAsync(requestStream.Current, context);
+                    Task<SubmitResult> result = WriteInTurnAsync(answered, deciding, responseStream, ends);
                     window.Enqueue(result);
                     answered = result;
+                    // A node without room refuses at once. The stream then waits with its next request, not with this result.
+                    if (deciding.IsCompletedSuccessfully && (await deciding.ConfigureAwait(false)).Refused is { } refused)
+                        await node.Intake.SlowDownAsync(refused.Reason, ends.Token).ConfigureAwait(false);
                     if (window.Count < Window || (await window.Dequeue().ConfigureAwait(false)).Admitted is not { } oldest)
                         continue;
                     while (node.Intake.IsPending(oldest.Id))

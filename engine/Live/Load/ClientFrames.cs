@@ -21,13 +21,23 @@ internal static class ClientFrames
     /// (4).</summary>
     public const byte Rejected = 3;
 
+    /// <summary>Driver to node: asks for room for transactions that are not made yet. Their count (4 bytes).</summary>
+    public const byte Offer = 4;
+
+    /// <summary>Node to driver: answers the oldest offer. How many of its transactions the driver is to submit (4 bytes). The others are
+    /// rejected as overloaded.</summary>
+    public const byte Grant = 5;
+
+    /// <summary>The first protocol version that has <see cref="Offer"/> and <see cref="Grant"/>.</summary>
+    public const int VersionWithOffers = 5;
+
     /// <summary>Bytes of a submission before its due times.</summary>
     public const int SubmitHeader = 12;
 
     /// <summary>Bytes of one range of a submission.</summary>
     public const int RangeSize = 16;
 
-    /// <summary>Maximum number of transactions in a submission.</summary>
+    /// <summary>Maximum number of transactions in a submission or an offer.</summary>
     public const int MaxTransactions = 20_000;
 
     /// <summary>Number of transactions that fit into a submission, at least 1.</summary>
@@ -65,6 +75,21 @@ internal static class ClientFrames
         }
         return (BinaryPrimitives.ReadInt64LittleEndian(frame.Span), scheduled, frame[(SubmitHeader + (count * sizeof(long)))..]);
     }
+
+    /// <summary>Writes an offer or a grant.</summary>
+    public static byte[] WriteCount(int count)
+    {
+        byte[] bytes = new byte[sizeof(int)];
+        BinaryPrimitives.WriteInt32LittleEndian(bytes, count);
+        return bytes;
+    }
+
+    /// <summary>Reads an offer or a grant.</summary>
+    /// <exception cref="FormatException">The payload is not a count from 0 to <see cref="MaxTransactions"/>.</exception>
+    public static int ReadCount(ReadOnlySpan<byte> frame) =>
+        frame.Length == sizeof(int) && BinaryPrimitives.ReadInt32LittleEndian(frame) is >= 0 and <= MaxTransactions and var count
+            ? count
+            : throw new FormatException($"An offer or a grant must have 4 bytes, with a count from 0 to {MaxTransactions}.");
 
     /// <summary>Writes a range of a submission.</summary>
     public static void WriteRange(Span<byte> bytes, long number, int first, int count)

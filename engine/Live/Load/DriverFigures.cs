@@ -9,6 +9,9 @@ public sealed record DriverFigures
     /// <summary>Transactions submitted since the start.</summary>
     public required long Submitted { get; init; }
 
+    /// <summary>Transactions that were due, but not submitted because the driver could not keep up. No other figure counts them.</summary>
+    public long Unsent { get; init; }
+
     /// <summary>Submitted transactions that nodes acknowledged as final.</summary>
     public required long Acknowledged { get; init; }
 

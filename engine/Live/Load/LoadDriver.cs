@@ -13,7 +13,8 @@ using Aurigraph.Worlds.Load;
 namespace Aurigraph.Live.Load;
 
 /// <summary>Submits the load of a scenario to running nodes. The load is open: each transaction is submitted when it is due and measured
-/// from then, even if the driver or a node falls behind. Arrivals are the same as in a simulation with the same seed.</summary>
+/// from then, even if the driver or a node falls behind. Only what the driver would submit more than <see cref="LatenessMax"/> late is left
+/// out. Arrivals are the same as in a simulation with the same seed.</summary>
 public sealed class LoadDriver : IAsyncDisposable
 {
     private readonly List<OriginDriver> _origins = [];
@@ -73,12 +74,16 @@ public sealed class LoadDriver : IAsyncDisposable
             var source = new TransferSource(experiment, Keys, (driver * 1024) + (uint)i + 1, lane);
             Sources.Add(source);
             _origins.Add(new OriginDriver(
-                origins[i], LiveNode.EndPointOf(targets[origins[i]]), clock, source, options, journal, Acknowledged, log));
+                origins[i], LiveNode.EndPointOf(targets[origins[i]]), clock, source, options, journal, Acknowledged,
+                LatenessMax * experiment.Live.Slowdown, log));
         }
     }
 
     /// <summary>What makes the transactions, for each node.</summary>
     internal List<TransferSource> Sources { get; } = [];
+
+    /// <summary>How late a transaction may be submitted at full speed. A scale model stretches it.</summary>
+    public static Duration LatenessMax { get; } = Duration.FromSeconds(2);
 
     /// <summary>The acknowledged transactions.</summary>
     public Acknowledgements Acknowledged { get; } = new();
@@ -95,6 +100,9 @@ public sealed class LoadDriver : IAsyncDisposable
     /// <summary>Longest delay between a due time and its submission since the start.</summary>
     public Duration Lateness => _origins.Select(o => o.Lateness).DefaultIfEmpty(Duration.Zero).Max();
 
+    /// <summary>Transactions that were due so far, and were left out because the driver was too late. They are not submitted.</summary>
+    public long Unsent => _origins.Sum(o => o.Unsent);
+
     private AccountKeys? Keys { get; }
 
     private NetworkSecurity? Security { get; }
@@ -106,10 +114,12 @@ public sealed class LoadDriver : IAsyncDisposable
     /// <summary>Creates and signs the first transactions in advance, so that signing does not compete with the load for CPU time. Does
     /// nothing if transactions are not signed.</summary>
     /// <param name="transactions">Total number of transactions.</param>
-    public void Prepare(long transactions)
+    /// <param name="patience">The longest time to spend on it. The others are signed when they are due.</param>
+    public void Prepare(long transactions, Duration patience)
     {
+        VirtualTime until = MonotonicClock.Instance.Now + patience;
         if (Keys is not null)
-            Parallel.ForEach(_origins, o => o.Prepare((int)(transactions / _origins.Count) + 1));
+            Parallel.ForEach(_origins, o => o.Prepare((int)(transactions / _origins.Count) + 1, until));
     }
 
     /// <summary>Submits the load from an instant on, until it ends or <see cref="Stop"/> is called.</summary>
@@ -141,6 +151,7 @@ public sealed class LoadDriver : IAsyncDisposable
         return new DriverFigures
         {
             Submitted = Submitted,
+            Unsent = Unsent,
             Acknowledged = Acknowledged.Count,
             Refused = refused,
             WindowSeconds = seconds,
@@ -167,7 +178,7 @@ public sealed class LoadDriver : IAsyncDisposable
     }
 
     /// <summary>Submits the rest of the load. Call this at its end: transactions that a busy machine made late are part of the load
-    /// too.</summary>
+    /// too. It returns at most <see cref="LatenessMax"/> after that end.</summary>
     public void Finish()
     {
         foreach (OriginDriver origin in _origins)

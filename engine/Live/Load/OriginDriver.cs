@@ -3,8 +3,6 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Time;
 using Aurigraph.Live.Transactions;
-using Aurigraph.Node.Batches;
-using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
@@ -12,10 +10,10 @@ using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Load;
 
-/// <summary>Submits the load of one node, on its own thread. Each time the thread wakes, it submits all due transactions together. It
-/// pauses for <see cref="Granularity.SubmissionPause"/>, so that submissions hold several transactions at high rates. Transactions that are
-/// due while the node is unreachable count as rejected. The driver reconnects until it is stopped.</summary>
-internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
+/// <summary>Submits the load of one node, on its own thread. Each time the thread wakes, it submits all due transactions together, or
+/// <see cref="Offers"/> them while the node is overloaded. Transactions that are due while the node is unreachable count as rejected. The
+/// driver reconnects until it is stopped.</summary>
+internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(100);
 
@@ -27,9 +25,11 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
     private readonly JournalProbe? _journal;
     private readonly Acknowledgements _acknowledged;
     private readonly int _openMax;
+    private readonly Duration _latenessMax;
     private readonly Action<string> _log;
     private readonly Lock _gate = new();
     private readonly Dictionary<long, Submission> _open = [];
+    private readonly Offers _offers;
     private readonly OriginFigures _figures = new();
     private readonly CancellationTokenSource _stop = new();
     private ReadOnlyMemory<byte> _prepared;
@@ -42,11 +42,14 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
     private long _submitted;
     private long _refused;
     private long _lateness;
+    private long _unsent;
+    private bool _hasEnded;
 
     public OriginDriver(
         NodeId node, EndPoint address, ArrivalClock clock, TransferSource source, ClientOptions options,
-        JournalProbe? journal, Acknowledgements acknowledged, Action<string> log)
+        JournalProbe? journal, Acknowledgements acknowledged, Duration latenessMax, Action<string> log)
     {
+        (_latenessMax, _offers) = (latenessMax, new Offers(asksFor: latenessMax));
         (_node, _address, _clock, _source, _options, _journal, _acknowledged, _log) =
             (node, address, clock, source, options, journal, acknowledged, log);
         _nonce = source.FirstNonce;
@@ -65,12 +68,22 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
     /// <summary>Longest delay between a due time and its submission.</summary>
     public Duration Lateness => new(Interlocked.Read(ref _lateness));
 
+    /// <summary>Transactions that were left out so far, because this driver was too late.</summary>
+    public long Unsent => Interlocked.Read(ref _unsent);
+
     /// <summary>Makes the first connection. Later ones follow by themselves.</summary>
     public async Task ConnectAsync(CancellationToken cancellation) =>
         await ClientConnection.ConnectAsync(_address, _node, _options, this, cancellation).ConfigureAwait(false);
 
-    /// <summary>Creates transactions in advance.</summary>
-    public void Prepare(int count) => _prepared = _source.Next(count);
+    /// <summary>Creates transactions in advance: so many, or those that are ready at an instant.</summary>
+    public void Prepare(int count, VirtualTime until)
+    {
+        byte[] prepared = GC.AllocateUninitializedArray<byte>(count * _source.Size);
+        int length = 0;
+        for (; length < prepared.Length && MonotonicClock.Instance.Now < until; length += _source.Size)
+            _source.Write(prepared.AsSpan(length, _source.Size));
+        _prepared = prepared.AsMemory(0, length);
+    }
 
     /// <summary>Starts submitting.</summary>
     /// <param name="start">Start of the load.</param>
@@ -79,7 +92,8 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
     public void Start(VirtualTime start, VirtualTime from, VirtualTime until)
     {
         _figures.Begin(from, until);
-        _thread = new Thread(() => Run(start)) { IsBackground = true, Name = $"load {_node}" };
+        var schedule = new LoadSchedule(_clock, start, _latenessMax);
+        _thread = new Thread(() => Run(schedule, until + _latenessMax)) { IsBackground = true, Name = $"load {_node}" };
         _thread.Start();
     }
 
@@ -90,7 +104,7 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
             reader(_figures);
     }
 
-    /// <summary>Submits all transactions of the load, late ones too, and returns after the last one.</summary>
+    /// <summary>Returns when the last transaction of the load is submitted or left out.</summary>
     public void Finish() => _thread?.Join();
 
     /// <summary>Stops submitting.</summary>
@@ -132,6 +146,12 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
     /// <inheritdoc/>
     public void Arrived(ClientConnection connection, in ClientFrame frame)
     {
+        if (frame.Type == ClientFrames.Grant)
+        {
+            OnGrant(ClientFrames.ReadCount(frame.Payload.Span));
+            frame.Delivered();
+            return;
+        }
         RejectionReason? rejected = frame.Type == ClientFrames.Rejected ? ClientFrames.Reason(frame.Payload.Span[0]) : null;
         ReadOnlySpan<byte> ranges = rejected is null ? frame.Payload.Span : frame.Payload.Span[1..];
         for (; ranges.Length >= ClientFrames.RangeSize; ranges = ranges[ClientFrames.RangeSize..])
@@ -157,6 +177,7 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
                 return;
             _connection = null;
             _open.Clear();
+            _offers.Clear();
             Interlocked.Exchange(ref _openCount, 0);
             if (_stop.IsCancellationRequested)
                 return;
@@ -201,6 +222,8 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
             if (rejected is { } reason)
             {
                 _figures.OnRefused(reason, count);
+                if (reason == RejectionReason.Overloaded)
+                    _offers.OnOverloaded(MonotonicClock.Instance.Now);
             }
             else
             {
@@ -211,71 +234,5 @@ internal sealed class OriginDriver : IClientArrivals, IAsyncDisposable
         Interlocked.Add(ref _openCount, -count);
         if (rejected is not null)
             Interlocked.Add(ref _refused, count);
-    }
-
-    private void Run(VirtualTime start)
-    {
-        var due = new List<long>();
-        VirtualTime next = _clock.Next(), earliest = VirtualTime.Zero;
-        while (next != VirtualTime.Never && !_stop.IsCancellationRequested)
-        {
-            VirtualTime woken = MonotonicClock.Instance.Now;
-            var nextAt = VirtualTime.Max(new VirtualTime(start.Nanoseconds + next.Nanoseconds), earliest);
-            if (nextAt > woken)
-            {
-                // Sleep 50 ms at most, to notice a stop.
-                PreciseSleep.Until(VirtualTime.Min(nextAt, woken + Duration.FromMilliseconds(50)));
-                continue;
-            }
-            while (next != VirtualTime.Never && due.Count < _openMax && start.Nanoseconds + next.Nanoseconds <= woken.Nanoseconds)
-            {
-                due.Add(start.Nanoseconds + next.Nanoseconds);
-                next = _clock.Next();
-            }
-            earliest = due.Count < _openMax ? woken + Granularity.SubmissionPause : woken;
-            Submit([.. due]);
-            due.Clear();
-        }
-    }
-
-    private void Submit(long[] scheduled)
-    {
-        byte[] head = ClientFrames.WriteSubmit(_number + 1, scheduled);
-        byte[] frame = GC.AllocateUninitializedArray<byte>(head.Length + (scheduled.Length * _source.Size));
-        head.CopyTo(frame, 0);
-        Fill(frame.AsSpan(head.Length), scheduled.Length);
-        var submission = new Submission(_node, ++_number, _nonce, scheduled);
-        _nonce += (ulong)scheduled.Length;
-        var group = new TransactionGroup(scheduled);
-        _journal?.On(new Submitted(_node, group));
-        Interlocked.Add(ref _submitted, scheduled.Length);
-        long late = MonotonicClock.Instance.Now.Nanoseconds - scheduled[0];
-        if (late > _lateness)
-            Interlocked.Exchange(ref _lateness, late);
-        lock (_gate)
-        {
-            _figures.OnSubmitted(scheduled);
-            if (_connection is { } connection)
-            {
-                _open.Add(submission.Number, submission);
-                Interlocked.Add(ref _openCount, submission.Count);
-                if (connection.Send(ClientFrames.Submit, frame) == SendResult.Accepted)
-                    return;
-                _open.Remove(submission.Number);
-                Interlocked.Add(ref _openCount, -submission.Count);
-            }
-            _figures.OnRefused(RejectionReason.Unreachable, scheduled.Length);
-        }
-        Interlocked.Add(ref _refused, scheduled.Length);
-        _journal?.On(new Rejected(_node, RejectionReason.Unreachable, group, scheduled.Length));
-    }
-
-    /// <summary>Writes the next transactions, first those created in advance.</summary>
-    private void Fill(Span<byte> bytes, int count)
-    {
-        int ahead = Math.Min(count, _prepared.Length / _source.Size);
-        _prepared.Span[..(ahead * _source.Size)].CopyTo(bytes);
-        _prepared = _prepared[(ahead * _source.Size)..];
-        _source.Write(bytes[(ahead * _source.Size)..]);
     }
 }

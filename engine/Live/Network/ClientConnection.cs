@@ -35,6 +35,9 @@ public sealed class ClientConnection : IFrameSink, IDisposable
     /// <summary>Address of the other side; null if the system does not know it.</summary>
     public EndPoint? Remote { get; }
 
+    /// <summary>The newest protocol version that both sides speak. Only for the dialling side.</summary>
+    public int Version { get; private init; }
+
     /// <summary>Free for use by the protocol on top.</summary>
     public object? State { get; set; }
 
@@ -63,7 +66,10 @@ public sealed class ClientConnection : IFrameSink, IDisposable
             .ConfigureAwait(false);
         var limits = new LaneLimits(
             options.Chunk.Bytes, Math.Min(options.Window.Bytes, answer.Window), options.Buffer.Bytes, (int)options.MaxFrame.Bytes);
-        var connection = new ClientConnection(ShapedTransport.Delayed(transport, options.Latency), answer.Node, address, limits, arrivals);
+        var connection = new ClientConnection(ShapedTransport.Delayed(transport, options.Latency), answer.Node, address, limits, arrivals)
+        {
+            Version = Math.Min(greeting.Version, answer.Version),
+        };
         arrivals.Opened(connection);
         connection.Completion = connection.RunAsync();
         return connection;

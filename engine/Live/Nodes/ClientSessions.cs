@@ -1,9 +1,11 @@
 using Aurigraph.Live.Load;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Worlds.Load;
 using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Nodes;
@@ -13,21 +15,23 @@ namespace Aurigraph.Live.Nodes;
 /// connection.</summary>
 internal sealed class ClientSessions(Action<TransactionGroup> submit, int transactionSize, ILogger log) : IClientArrivals
 {
+    /// <summary>Decides about offers; null to grant them all.</summary>
+    public AdmissionGate? Gate { get; init; }
+
     /// <inheritdoc/>
-    public void Opened(ClientConnection connection)
-    {
-    }
+    public void Opened(ClientConnection connection) => connection.State = new Promises();
 
     /// <inheritdoc/>
     public void Arrived(ClientConnection connection, in ClientFrame frame)
     {
         try
         {
-            if (frame.Type != ClientFrames.Submit)
+            if (frame.Type == ClientFrames.Submit)
+                OnSubmission(connection, frame.Payload);
+            else if (frame.Type == ClientFrames.Offer)
+                OnOffer(connection, ClientFrames.ReadCount(frame.Payload.Span));
+            else
                 throw new FormatException($"A frame of type {frame.Type} arrived; a submission was expected.");
-            (long number, long[] scheduled, ReadOnlyMemory<byte> content) = ClientFrames.ReadSubmit(frame.Payload, transactionSize);
-            RequireNoDeployment(content.Span);
-            submit(new TransactionGroup(scheduled, content, new Session(connection, number)));
             frame.Delivered();
         }
         catch (FormatException problem)
@@ -47,6 +51,29 @@ internal sealed class ClientSessions(Action<TransactionGroup> submit, int transa
     {
     }
 
+    private static void Answer(ClientConnection connection, byte type, byte[] payload)
+    {
+        if (connection.Send(type, payload) == SendResult.Full)
+            connection.Dispose();
+    }
+
+    private void OnSubmission(ClientConnection connection, ReadOnlyMemory<byte> payload)
+    {
+        (long number, long[] scheduled, ReadOnlyMemory<byte> content) = ClientFrames.ReadSubmit(payload, transactionSize);
+        RequireNoDeployment(content.Span);
+        var promises = (Promises)connection.State!;
+        promises.Transactions = Math.Max(0, promises.Transactions - scheduled.Length);
+        submit(new TransactionGroup(scheduled, content, new Session(connection, number)));
+    }
+
+    private void OnOffer(ClientConnection connection, int count)
+    {
+        var promises = (Promises)connection.State!;
+        int granted = Gate?.Grant(count, promises.Transactions, MonotonicClock.Instance.Now) ?? count;
+        promises.Transactions += granted;
+        Answer(connection, ClientFrames.Grant, ClientFrames.WriteCount(granted));
+    }
+
     /// <summary>No driver makes deployments, and only the endpoints check whether the network can take one.</summary>
     private void RequireNoDeployment(ReadOnlySpan<byte> transactions)
     {
@@ -57,6 +84,13 @@ internal sealed class ClientSessions(Action<TransactionGroup> submit, int transa
         }
     }
 
+    /// <summary>What was granted to one driver and has not arrived yet. Other clients may take that room meanwhile, so a driver that never
+    /// sends holds nobody up.</summary>
+    private sealed class Promises
+    {
+        public long Transactions { get; set; }
+    }
+
     /// <summary>One submission of a driver.</summary>
     private sealed class Session(ClientConnection connection, long number) : ISubmitter
     {
@@ -64,7 +98,7 @@ internal sealed class ClientSessions(Action<TransactionGroup> submit, int transa
         {
             byte[] range = new byte[ClientFrames.RangeSize];
             ClientFrames.WriteRange(range, number, first, count);
-            Answer(ClientFrames.Final, range);
+            Answer(connection, ClientFrames.Final, range);
         }
 
         public void OnRejected(int first, int count, RejectionReason reason)
@@ -72,13 +106,7 @@ internal sealed class ClientSessions(Action<TransactionGroup> submit, int transa
             byte[] range = new byte[1 + ClientFrames.RangeSize];
             range[0] = (byte)reason;
             ClientFrames.WriteRange(range.AsSpan(1), number, first, count);
-            Answer(ClientFrames.Rejected, range);
-        }
-
-        private void Answer(byte type, byte[] payload)
-        {
-            if (connection.Send(type, payload) == SendResult.Full)
-                connection.Dispose();
+            Answer(connection, ClientFrames.Rejected, range);
         }
     }
 }

@@ -5,6 +5,7 @@ using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Nodes;
 
@@ -27,7 +28,11 @@ internal sealed class HttpSubmissions(
     /// <summary>Is told of each change of a status; null if statuses are not shared.</summary>
     public SharedStatuses? Shared { get; init; }
 
-    /// <summary>Passes a transaction to the node once. If it is already known and was not rejected, only its ID is returned.</summary>
+    /// <summary>Tells whether the node has room; null to let the node find out itself.</summary>
+    public AdmissionGate? Gate { get; init; }
+
+    /// <summary>Passes a transaction to the node once. If it is already known and was not rejected, only its ID is returned, also under
+    /// overload. One that finds no room is neither verified nor remembered, so it displaces no status of an admitted one.</summary>
     public SubmissionOutcome Submit(ReadOnlyMemory<byte> transaction)
     {
         string id = Convert.ToHexStringLower(SHA256.HashData(transaction.Span).AsSpan(0, IdBytes));
@@ -36,6 +41,8 @@ internal sealed class HttpSubmissions(
             if (IsUnderWay(id))
                 return new SubmissionOutcome(id, null);
         }
+        if (Gate?.Grant(1, promised: 0, MonotonicClock.Instance.Now) == 0)
+            return new SubmissionOutcome(null, "overloaded");
         if (verifier is not null && !verifier.Verify(transaction.Span))
             return new SubmissionOutcome(null, "invalid");
         var made = new Entry(id, transaction, time) { Shared = Shared };

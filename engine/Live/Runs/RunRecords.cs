@@ -76,7 +76,7 @@ internal sealed class RunRecords
             MemoryKills = limits.SelectMany(l => l.MemoryKills).ToDictionary(),
             Warnings =
             [
-                .. hosts.Warnings(replay.Unproven), .. limits.SelectMany(l => l.Warnings), .. _faults.Warnings, .. Warnings,
+                .. Unsent(), .. hosts.Warnings(replay.Unproven), .. limits.SelectMany(l => l.Warnings), .. _faults.Warnings, .. Warnings,
                 .. BudgetCuts.Warnings(_experiment), .. findings.Warnings(), .. Lateness(),
             ],
         }).Build();
@@ -93,6 +93,16 @@ internal sealed class RunRecords
             LostAt = state.Loss is null ? null : state.Now,
             HasValidators = host.Nodes.Any(n => n.Role == NodeRole.Validator),
         };
+    }
+
+    /// <summary>It goes first, because all figures then describe a lower load than that of the scenario.</summary>
+    private IEnumerable<Warning> Unsent()
+    {
+        long unsent = _hosts.All.Sum(h => h.State.Unsent);
+        long due = unsent + _hosts.All.Sum(h => h.State.Submitted);
+        if (unsent > 0)
+            yield return new Warning("live.load-not-sent", FormattableString.Invariant(
+                $"The load driver could not keep up, and did not send {unsent:N0} of {due:N0} transactions. No figure counts them."));
     }
 
     private IEnumerable<Warning> Lateness()

@@ -1,9 +1,9 @@
 namespace Aurigraph.Node.Admission;
 
 /// <summary>Enforces the limits of a node's mempool. A transaction counts from submission until it is final. Pure.</summary>
-internal sealed class Mempool(OriginSettings settings)
+public sealed class Mempool(OriginSettings settings)
 {
-    private readonly long _capacity = Math.Min(settings.MempoolTransactions, settings.MempoolBytes.Bytes / settings.TransactionBytes);
+    private readonly long _capacity = CapacityOf(settings);
 
     /// <summary>The number of transactions held.</summary>
     public long Transactions { get; private set; }
@@ -13,6 +13,10 @@ internal sealed class Mempool(OriginSettings settings)
 
     /// <summary>Whether no transaction fits. New ones are then refused at once.</summary>
     public bool IsFull => FreeTransactions <= 0;
+
+    /// <summary>The transactions that fit into the empty mempool of a node.</summary>
+    public static long CapacityOf(OriginSettings settings) =>
+        Math.Min(settings.MempoolTransactions, settings.MempoolBytes.Bytes / settings.TransactionBytes);
 
     /// <summary>Adds transactions.</summary>
     public void Take(long count) => Transactions += count;

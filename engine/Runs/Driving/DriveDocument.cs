@@ -34,6 +34,7 @@ public static class DriveDocument
             ["acknowledged"] = figures.Acknowledged,
             ["refused"] = new JsonObject(figures.Refused.Select(r => KeyValuePair.Create<string, JsonNode?>(r.Key, r.Value))),
             ["unanswered"] = figures.Unanswered,
+            ["unsent"] = figures.Unsent,
             ["driverLatenessMs"] = figures.LatenessMs,
             ["finalityMs"] = new JsonObject
             {

@@ -18,6 +18,9 @@ public static class DriveSession
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
     private static readonly Duration Lead = Duration.FromMilliseconds(500);
 
+    /// <summary>Whoever starts a driver expects the load soon, and its end after the stated time.</summary>
+    private static readonly Duration PreparingMax = Duration.FromSeconds(3);
+
     /// <summary>Sends the load.</summary>
     /// <param name="order">The request.</param>
     /// <param name="display">Shows the progress and what the driver reports.</param>
@@ -36,7 +39,7 @@ public static class DriveSession
             try
             {
                 await driver.ConnectAsync(cancellation);
-                driver.Prepare(Prepared(experiment));
+                driver.Prepare(Prepared(experiment), PreparingMax);
                 VirtualTime start = MonotonicClock.Instance.Now + Lead;
                 driver.Start(start);
                 await LoadAsync(experiment, start, display, cancellation);

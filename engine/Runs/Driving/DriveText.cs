@@ -31,6 +31,9 @@ public static class DriveText
         yield return $"  driven        {order.Targets.Count} of {NumberFormat.Plural(admitting, "admitting node")}, " +
             $"as driver {order.Driver}";
         yield return $"  submitted     {NumberFormat.Count(figures.Submitted)}";
+        if (figures.Unsent > 0)
+            yield return $"  not sent      {NumberFormat.Count(figures.Unsent)} more were due, but this driver could not keep up; "
+                + "divide the load among several";
         string reasons = string.Join(", ", figures.Refused.Select(r => $"{r.Key} {NumberFormat.Count(r.Value)}"));
         yield return $"  refused       {NumberFormat.Count(figures.RefusedAll)}{(figures.RefusedAll == 0 ? "" : $" ({reasons})")}";
         yield return $"  acknowledged  {NumberFormat.Count(figures.Acknowledged)}";

@@ -35,6 +35,9 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
     /// <summary>The current time.</summary>
     public VirtualTime Now => kernel.Now;
 
+    /// <summary>The CPU time that was charged since the last turn began, and that the next one pays at once.</summary>
+    public double OwedNanoseconds => _owed;
+
     /// <summary>Queues work whose effect waits for it.</summary>
     /// <param name="cost">CPU time; not negative.</param>
     /// <param name="completion">Fires at the end of the turn that completes the work.</param>

@@ -2,6 +2,7 @@ using Akka.Actor;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Node;
+using Aurigraph.Node.Admission;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
@@ -61,7 +62,7 @@ internal sealed class SimulatedNode : IOperationTarget
         (_threads, _driver) = (container.Loops.Count > 0 ? CreateThreads() : null, parts.Driver);
         if (_threads is not null && settings.IsOrigin)
         {
-            _socket = new ClientSocket(_threads.Loop, _experiment.Costs.MessagePerByteNs, Admit);
+            _socket = new ClientSocket(_threads.Loop, _experiment.Costs.MessagePerByteNs, settings.Origin.TransactionBytes, Admit);
             _openMax = _experiment.ModelsProcessMemory
                 ? parts.BudgetOf(container.Definition).OpenTransactions : settings.Origin.MempoolTransactions;
         }
@@ -173,7 +174,10 @@ internal sealed class SimulatedNode : IOperationTarget
         IMemoryPort memory = Container.Memory.Open(Index);
         var port = new DeferredPort();
         _gate = new ClientGate(_clients);
-        _admission = _socket is null ? null : new AdmissionGate(Id, _openMax, AdmissionGate.HorizonOf(_experiment), _recorder);
+        _admission = _socket is null ? null : new AdmissionGate(Id, _openMax, AdmissionGate.HorizonOf(_experiment), _recorder)
+        {
+            MempoolCapacity = Mempool.CapacityOf(_settings.Origin),
+        };
         var ports = new NodePorts
         {
             Network = port,
@@ -288,26 +292,33 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Submits transactions of clients to the node. If it is down, they are rejected.</summary>
     public void Submit(TransactionGroup group)
     {
-        _driver?.OnSubmitted(group.Count);
+        int sent = group.Count;
         if (_socket is not null && IsUp)
-            _socket.Receive(group, group.Count * _settings.Origin.TransactionBytes);
+            sent = _socket.Receive(group, _admission!.Room);
         else
             Admit(group);
+        _driver?.OnSubmitted(sent);
     }
 
     /// <summary>The load is over.</summary>
     public void EndLoad() => _socket?.EndLoad();
 
-    private void Admit(TransactionGroup group)
+    /// <summary>Returns how many transactions of a submission the node got.</summary>
+    private int Admit(TransactionGroup group)
     {
-        _recorder.On(new Submitted(Id, group));
         if (_entry is null)
-            _recorder.On(new Rejected(Id, RejectionReason.Unreachable, group, group.Count));
-        else if ((_admission is null ? group : _admission.Admit(group, _kernel.Now)) is { } admitted)
-            _entry.Submit(admitted);
+        {
+            Refuse(group);
+            return 0;
+        }
+        _recorder.On(new Submitted(Id, group));
+        if ((_admission is null ? group : _admission.Admit(group, _kernel.Now)) is not { } admitted)
+            return 0;
+        _entry.Submit(admitted);
+        return admitted.Count;
     }
 
-    /// <summary>Rejects transactions of clients that found no leader.</summary>
+    /// <summary>Rejects transactions of clients that found no leader, or a node that is down.</summary>
     public void Refuse(TransactionGroup group)
     {
         _recorder.On(new Submitted(Id, group));

@@ -6,8 +6,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Worlds.Load;
 
-/// <summary>Applies an <see cref="AdmissionLimit"/> before transactions reach the mailboxes of a node. It stands between the node and its
-/// probe, from whose events it learns which transactions are still open. Thread-safe.</summary>
+/// <summary>Applies an <see cref="AdmissionLimit"/> and the size of the mempool before transactions cost a node any work. It stands between
+/// the node and its probe, from whose events it learns which transactions are still open. Thread-safe.</summary>
 /// <param name="node">The node.</param>
 /// <param name="most">The transactions that fit into memory; positive.</param>
 /// <param name="horizon">How long a transaction may wait under overload; positive.</param>
@@ -22,10 +22,41 @@ public sealed class AdmissionGate(NodeId node, long most, Duration horizon, INod
     /// <inheritdoc/>
     public bool WantsMessages => probe.WantsMessages;
 
+    /// <summary>The transactions that fit into the node's mempool.</summary>
+    public long MempoolCapacity { get; init; } = long.MaxValue;
+
+    /// <summary>How many more transactions the node would get now.</summary>
+    public long Room
+    {
+        get
+        {
+            lock (_gate)
+                return Math.Clamp(_limit.Limit - _limit.Open, 0, MempoolRoom);
+        }
+    }
+
+    private long MempoolRoom => Math.Max(0, MempoolCapacity - _limit.Open);
+
     /// <summary>How long a transaction may wait under overload: well above what the settings of the scenario make it wait.</summary>
     public static Duration HorizonOf(ExperimentDefinition experiment) => Duration.Max(
         Duration.Max(HorizonMin * experiment.Live.Slowdown, experiment.Consensus.ElectionTimeoutMin),
         (experiment.Batching.MaxDelay + experiment.Consensus.AppendDelay) * 4);
+
+    /// <summary>Decides about transactions before they are received or checked, and rejects as overloaded those that find no room. It
+    /// reserves nothing, so the others must still pass <see cref="Admit"/>.</summary>
+    /// <param name="count">The number of transactions; not negative.</param>
+    /// <param name="promised">Transactions that were granted to the same client before and have not arrived yet.</param>
+    /// <param name="now">The current time.</param>
+    /// <returns>How many are worth the work, from 0 to <paramref name="count"/>.</returns>
+    public int Grant(int count, long promised, VirtualTime now)
+    {
+        int granted;
+        lock (_gate)
+            granted = (int)Math.Max(0, _limit.Allow(Math.Min(promised + count, MempoolRoom), now) - promised);
+        if (granted < count)
+            probe.On(Rejected.Due(node, RejectionReason.Overloaded, count - granted, now));
+        return granted;
+    }
 
     /// <summary>Returns the first transactions of a submission that the node may get, or null for none. The others have been rejected as
     /// overloaded.</summary>
@@ -33,7 +64,7 @@ public sealed class AdmissionGate(NodeId node, long most, Duration horizon, INod
     {
         int taken;
         lock (_gate)
-            taken = _limit.Take(group.Count, now);
+            taken = _limit.Take((int)Math.Min(group.Count, MempoolRoom), now);
         if (taken == group.Count)
             return group;
         probe.On(new Rejected(node, RejectionReason.Overloaded, group, group.Count - taken));

@@ -28,15 +28,26 @@ internal sealed class AdmissionLimit(long most, Duration horizon)
     /// <summary>No transactions are taken while this many are open.</summary>
     public long Limit { get; private set; } = most;
 
-    /// <summary>Takes as many transactions of a group as the limit allows.</summary>
-    /// <returns>How many, from 0 to <paramref name="count"/>.</returns>
-    public int Take(int count, VirtualTime now)
+    /// <summary>The transactions that were taken, and are neither final nor rejected.</summary>
+    public long Open => _open;
+
+    /// <summary>Decides about transactions without taking them. Those that the limit does not allow count as refused.</summary>
+    /// <returns>How many it allows, from 0 to <paramref name="count"/>.</returns>
+    public long Allow(long count, VirtualTime now)
     {
         Duration period = now - (_periodStart ??= now);
         if (period * 2 >= horizon)
             EndPeriod(period, now);
-        int taken = (int)Math.Clamp(Limit - _open, 0, count);
-        _hasRefused |= taken < count;
+        long allowed = Math.Clamp(Limit - _open, 0, count);
+        _hasRefused |= allowed < count;
+        return allowed;
+    }
+
+    /// <summary>Takes as many transactions of a group as the limit allows.</summary>
+    /// <returns>How many, from 0 to <paramref name="count"/>.</returns>
+    public int Take(int count, VirtualTime now)
+    {
+        int taken = (int)Allow(count, now);
         _open += taken;
         return taken;
     }

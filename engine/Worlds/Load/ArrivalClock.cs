@@ -71,6 +71,25 @@ public sealed class ArrivalClock
         return next;
     }
 
+    /// <summary>Leaves out the arrivals before an instant, in a time that does not depend on their number.</summary>
+    /// <returns>How many they are. With random gaps, this is their expected number.</returns>
+    public long SkipUntil(VirtualTime time)
+    {
+        double arrived = _arrivedBefore;
+        foreach (LoadStage stage in _stages.AsSpan(_stage))
+        {
+            double length = (stage.End - stage.Start).Seconds;
+            double passed = Math.Min(length, (time.Nanoseconds - stage.Start.Nanoseconds) / 1e9);
+            if (passed <= 0)
+                continue;
+            double rateThen = stage.From.PerSecond + ((stage.To.PerSecond - stage.From.PerSecond) * passed / length);
+            arrived += (stage.From.PerSecond + rateThen) / 2 * _share * passed;
+        }
+        double skipped = Math.Max(0, Math.Ceiling(arrived - _next));
+        _next += skipped;
+        return (long)skipped;
+    }
+
     /// <summary>Does what <see cref="Next"/> does within a stage of constant rate. This loop runs once per transaction.</summary>
     private void AddAtSteadyRate(long limit, List<long> earlier)
     {

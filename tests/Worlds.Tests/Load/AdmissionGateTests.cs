@@ -24,5 +24,17 @@ public sealed class AdmissionGateTests : INodeProbe
         Assert.Equal([3, 5], _events.Cast<Rejected>().Select(r => r.Transactions));
     }
 
+    [Fact]
+    public void A_grant_leaves_room_for_what_was_promised_and_rejects_the_rest()
+    {
+        var gate = new AdmissionGate(NodeId.Business(1), 100, Duration.FromSeconds(1_000), this) { MempoolCapacity = 10 };
+        gate.Admit(new TransactionGroup([1, 2, 3]), VirtualTime.Zero);
+
+        Assert.Equal(2, gate.Grant(6, promised: 5, VirtualTime.Zero));
+        Assert.Equal(0, gate.Grant(1, promised: 20, VirtualTime.Zero));
+        Assert.Equal(7, gate.Room);
+        Assert.Equal([4, 1], _events.Cast<Rejected>().Select(r => r.Transactions));
+    }
+
     void INodeProbe.On(NodeEvent nodeEvent) => _events.Add(nodeEvent);
 }

@@ -27,4 +27,20 @@ public sealed class ArrivalClockTests
 
             Assert.Equal(singly, grouped);
         });
+
+    [Fact]
+    public void Skipping_leaves_out_the_arrivals_before_an_instant_and_no_others() =>
+        Gen.Select(Gen.Int[0, 2].Select(i => i * 150.0).Array[2, 8], Gen.Int[0, 8_000]).Sample((rates, ms) =>
+        {
+            LoadStage[] stages = [.. rates.Skip(1).Select((to, i) =>
+                new LoadStage(Duration.FromSeconds(i), Duration.FromSeconds(i + 1), new Rate(rates[i]), new Rate(to)))];
+            var whole = new ArrivalClock(stages, 0.5, ArrivalProcess.Constant, 0.123456, new SeededGenerator(1));
+            var skipping = new ArrivalClock(stages, 0.5, ArrivalProcess.Constant, 0.123456, new SeededGenerator(1));
+            VirtualTime instant = VirtualTime.Zero + Duration.FromMilliseconds(ms);
+            List<long> before = [];
+            VirtualTime after = whole.NextAfter(instant, before);
+
+            Assert.Equal(before.Count, skipping.SkipUntil(instant));
+            Assert.InRange(skipping.Next().Nanoseconds - after.Nanoseconds, -1_000, 1_000);
+        });
 }

@@ -33,6 +33,7 @@ internal sealed class TransactionEndpoints(EndpointContext context)
         catch (RequestRefusedException e)
         {
             AddHeaders(http.Response.Headers, e.Refusal, transaction);
+            await context.Intake.SlowDownAsync(e.Refusal.Reason, http.RequestAborted).ConfigureAwait(false);
             throw;
         }
         http.Response.Headers.Location = $"{Path}/{admitted.Id}";

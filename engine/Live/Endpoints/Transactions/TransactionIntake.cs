@@ -22,6 +22,8 @@ internal sealed class TransactionIntake(EndpointContext context)
 
     private const int IdLength = 32;
 
+    private readonly RejectionPace _pace = new(context.Settings.Clock);
+
     /// <summary>Returns the ID of a transaction.</summary>
     public static string IdOf(ReadOnlySpan<byte> transaction) => Convert.ToHexStringLower(SHA256.HashData(transaction))[..IdLength];
 
@@ -49,6 +51,12 @@ internal sealed class TransactionIntake(EndpointContext context)
         string admitted = outcome.Id ?? throw new InvariantException("A transaction was admitted without an ID.");
         return new KnownTransaction(admitted, KnownTransaction.Pending, transaction, context.View.Find(admitted)?.AdmittedAt);
     }
+
+    /// <summary>Holds up a client whose transaction was refused, if the reason is overload. See <see cref="RejectionPace"/>.</summary>
+    /// <param name="reason">The reason in the refusal; null for none.</param>
+    /// <param name="cancellation">Tells that the client has gone.</param>
+    public Task SlowDownAsync(string? reason, CancellationToken cancellation) =>
+        reason is "overloaded" or "memory" ? Task.Delay(_pace.NextWait(), context.Settings.Clock, cancellation) : Task.CompletedTask;
 
     /// <summary>Returns the status of a transaction.</summary>
     /// <param name="id">Its ID, as the client has sent it.</param>

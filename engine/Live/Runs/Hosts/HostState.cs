@@ -15,6 +15,9 @@ public sealed record HostState(VirtualTime Now)
     /// <summary>Transactions that its driver has submitted.</summary>
     public long Submitted { get; init; }
 
+    /// <summary>Transactions that its driver has left out, because it could not keep up.</summary>
+    public long Unsent { get; init; }
+
     /// <summary>Transactions that were rejected.</summary>
     public long Refused { get; init; }
 

@@ -52,6 +52,7 @@ public sealed class LocalHost : IRunHost
     public HostState State => new(MonotonicClock.Instance.Now)
     {
         Submitted = _driver?.Submitted ?? 0,
+        Unsent = _driver?.Unsent ?? 0,
         Refused = _driver?.Refused ?? 0,
         Open = _driver?.Open ?? 0,
         Lateness = _driver?.Lateness ?? Duration.Zero,
@@ -124,7 +125,9 @@ public sealed class LocalHost : IRunHost
         _driver = new LoadDriver(_experiment, _options.Digest, admitting.ToDictionary(n => n, addresses.Peers),
             new JournalProbe(MonotonicClock.Instance, _journal), 0, _options.Log, own);
         await _driver.ConnectAsync(cancellation).ConfigureAwait(false);
-        _driver.Prepare(PreparedTransactions((double)own.Length / admitting.Length));
+        // Signing is cheaper than checking. So this is time enough for a load that nodes carry on cores which they share with the driver.
+        var patience = Duration.Max(Duration.FromSeconds(5), _experiment.LoadTime / 2);
+        _driver.Prepare(PreparedTransactions((double)own.Length / admitting.Length), patience);
     }
 
     /// <inheritdoc/>
