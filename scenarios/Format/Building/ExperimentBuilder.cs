@@ -27,7 +27,7 @@ internal static class ExperimentBuilder
             Duration = duration,
             Drain = root.Get(ScenarioKeys.Drain),
             Deployment = deployment,
-            Network = NetworkBuilder.Build(root.Get(ScenarioKeys.Network)),
+            Network = NetworkBuilder.Build(root.Get(ScenarioKeys.Network), ConsensusKeys.Settings(root.Get(ScenarioKeys.Consensus))),
             Consensus = ConsensusKeys.Settings(root.Get(ScenarioKeys.Consensus)),
             Batching = new BatchingSettings(batching.Get(NodeKeys.BatchMaxTransactions), batching.Get(NodeKeys.BatchMaxBytes),
                 batching.Get(NodeKeys.BatchMaxDelay), batching.Get(NodeKeys.BatchWindow))

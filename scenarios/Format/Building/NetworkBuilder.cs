@@ -1,3 +1,4 @@
+using Aurigraph.Consensus;
 using Aurigraph.NetworkModels;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
@@ -40,7 +41,25 @@ internal static class NetworkBuilder
     }
 
     /// <summary>Builds the network.</summary>
-    public static NetworkModel Build(KeyValues network)
+    public static NetworkModel Build(KeyValues network, ConsensusSettings consensus)
+    {
+        NetworkModel model = AsStated(network);
+        bool isUsual = model.Chunk.Bytes == NetworkKeys.UsualChunkBytes;
+        return isUsual ? model with { Chunk = ChunkThatSparesHeartbeats(model, consensus) } : model;
+    }
+
+    /// <summary>A heartbeat may wait for one chunk where it leaves and for one where it arrives, and must still come before the election
+    /// time-out. Only a load that fills the chunks shows that they are too long.</summary>
+    private static ByteCount ChunkThatSparesHeartbeats(NetworkModel model, ConsensusSettings consensus)
+    {
+        const long PacketBytes = 1_500;
+        Duration slack = consensus.ElectionTimeoutMin - consensus.Heartbeat;
+        Bandwidth[] bandwidths = [model.Nic, model.Default.Bandwidth, model.Local.Bandwidth, .. model.Links.Select(l => l.Link.Bandwidth)];
+        double bytes = bandwidths.Min(b => b.BytesPerSecond) * slack.Seconds / 2;
+        return slack > Duration.Zero ? new ByteCount((long)Math.Clamp(bytes, PacketBytes, model.Chunk.Bytes)) : model.Chunk;
+    }
+
+    private static NetworkModel AsStated(KeyValues network)
     {
         KeyValues standard = network.Get(NetworkKeys.Default);
         KeyValues local = network.Get(NetworkKeys.Local);

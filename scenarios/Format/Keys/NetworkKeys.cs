@@ -69,8 +69,10 @@ internal static class NetworkKeys
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Links = new("links", new ListShape<KeyValues>(Link, 0, MaxLinks),
         "Exceptions to `default`. A link between nodes takes precedence over one between regions, " +
         "and a later link over an earlier one.") { Default = "[]" };
+    public const long UsualChunkBytes = 256_000;
     public static readonly Key<ByteCount> Chunk = new("chunk", Quantities.Size.Positive(),
-        "Large messages are sent in chunks of this size. Control messages may overtake them between two chunks.") { Default = "256KB" };
+        "Large messages are sent in chunks of this size. Control messages may overtake them between two chunks. The default is cut " +
+        "where a link is so slow that two chunks would delay a heartbeat until the election timeout.") { Default = "256KB" };
     public static readonly Key<ByteCount> Window = new("window", Quantities.Size.Positive(),
         "Bytes that a connection may send, per class of messages, before the receiver grants more.") { Default = "4MB" };
     public static readonly Key<KeyValues> MessageBatching = new("messageBatching", MessageBatchingGroup,
