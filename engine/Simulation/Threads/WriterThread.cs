@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Ordering;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Disk;
 using Aurigraph.Simulation.Time;
@@ -8,8 +9,9 @@ namespace Aurigraph.Simulation.Threads;
 
 /// <summary>
 /// The thread that writes the log or the archive of one node.
-/// <para>Model. It wakes, takes all writes that wait, pays the CPU time of their bytes and of one sync, and waits for the disk. Then the
-/// node's loop learns of them, while the thread takes the next group. So the more writes there are, the less each costs.</para>
+/// <para>Model. It wakes, takes the writes that wait within a <see cref="WriteBudget"/>, pays the CPU time of their bytes and of one sync,
+/// and waits for the disk. Then the node's loop learns of them, while the thread takes the next group. So the more writes there are, the
+/// less each costs.</para>
 /// </summary>
 /// <param name="kernel">Provides time and events.</param>
 /// <param name="cores">The cores of the container.</param>
@@ -25,7 +27,9 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
     private readonly Queue<int> _written = new();
     private readonly Duration _latency = WorkMeter.Time(loop.Meter.Costs.Of(NodeCost.WakeUpLatency));
     private readonly Warmth _warmth = new();
-    private (int Writes, long Bytes) _waiting;
+    private readonly Queue<long> _waitingBytes = new();
+    private WriteBudget _budget = new();
+    private VirtualTime _groupBegan;
     private (int Writes, long Bytes) _group;
     private bool _isAwake;
 
@@ -52,7 +56,7 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
     public void Write(long bytes, IKernelEvent completion)
     {
         _completions.Enqueue(completion);
-        _waiting = (_waiting.Writes + 1, _waiting.Bytes + bytes);
+        _waitingBytes.Enqueue(bytes);
         if (_isAwake)
             return;
         _isAwake = true;
@@ -65,7 +69,8 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
         _life++;
         _completions.Clear();
         _written.Clear();
-        (_waiting, _isAwake) = (default, false);
+        _waitingBytes.Clear();
+        (_budget, _isAwake) = (new WriteBudget(), false);
     }
 
     /// <summary>A step of a group is done.</summary>
@@ -82,6 +87,7 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
                 write(_group.Bytes, this, Argument(Step.Durable));
                 break;
             case Step.Durable:
+                _budget.OnWritten(_group.Bytes, kernel.Now - _groupBegan);
                 _written.Enqueue(_group.Writes);
                 loop.Add(Duration.Zero, this, Argument(Step.Told));
                 TakeGroup();
@@ -95,7 +101,9 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
 
     private void TakeGroup()
     {
-        (_group, _waiting) = (_waiting, default);
+        (_group, _groupBegan) = (default, kernel.Now);
+        while (_waitingBytes.TryPeek(out long next) && (_group.Writes == 0 || _group.Bytes + next <= _budget.Bytes))
+            _group = (_group.Writes + 1, _group.Bytes + _waitingBytes.Dequeue());
         _isAwake = _group.Writes > 0;
         if (!_isAwake)
             return;

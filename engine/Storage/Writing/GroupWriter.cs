@@ -1,20 +1,22 @@
+using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
+using Aurigraph.Ordering;
 using Aurigraph.Storage.Faults;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Writing;
 
 /// <summary>Carries out the writes of a store on one thread, with group commit.
-/// <para>The thread takes the queued writes, up to a limit, stages them all, commits once, and then replies in the order of the queue.
-/// Writes that arrive meanwhile form the next group. If the queue is full, the caller blocks. That is a last resort, since other limits
-/// bound what a node may have outstanding.</para>
+/// <para>The thread takes the queued writes, within a <see cref="WriteBudget"/>, stages them all, commits once, and then replies in the
+/// order of the queue. Writes that arrive meanwhile form the next group. If the queue is full, the caller blocks. That is a last resort,
+/// since other limits bound what a node may have outstanding.</para>
 /// <para>After an exception the thread reports it once and stops. The remaining writes get no reply.</para></summary>
 internal sealed class GroupWriter : IDisposable
 {
     private const int QueueLengthMax = 65_536;
     private const long QueuedBytesMax = 1L << 30;
     private const int GroupLengthMax = 4_096;
-    private const long GroupBytesMax = 32 << 20;
 
     private readonly string _place;
     private readonly Action _commit;
@@ -24,11 +26,13 @@ internal sealed class GroupWriter : IDisposable
     private readonly object _lock = new();
     private readonly Queue<IQueuedWrite> _queue = new();
     private readonly List<IQueuedWrite> _group = [];
+    private readonly WriteBudget _budget = new();
     private readonly AutoResetEvent _wakeUp = new(false);
     private readonly Thread _thread;
     private bool _isStarted;
     private bool _isSleeping;
     private long _queuedBytes;
+    private long _groupBytes;
     private bool _stopping;
     private bool _failedAlready;
 
@@ -94,10 +98,12 @@ internal sealed class GroupWriter : IDisposable
         {
             while (TakeGroup())
             {
+                long began = Stopwatch.GetTimestamp();
                 _disk?.BeforeWrite();
                 foreach (IQueuedWrite write in _group)
                     write.Stage();
                 _commit();
+                _budget.OnWritten(_groupBytes, Duration.FromSeconds(Stopwatch.GetElapsedTime(began).TotalSeconds));
                 _counters.Acknowledged(_group.Count);
                 foreach (IQueuedWrite write in _group)
                     write.ReplyTo?.Tell(write.Completion, ActorRefs.NoSender);
@@ -121,12 +127,12 @@ internal sealed class GroupWriter : IDisposable
         {
             long bytes = 0;
             while (_group.Count < GroupLengthMax && _queue.TryPeek(out IQueuedWrite? next)
-                && (_group.Count == 0 || bytes + next.Bytes <= GroupBytesMax))
+                && (_group.Count == 0 || bytes + next.Bytes <= _budget.Bytes))
             {
                 _group.Add(_queue.Dequeue());
                 bytes += next.Bytes;
             }
-            _queuedBytes -= bytes;
+            (_queuedBytes, _groupBytes) = (_queuedBytes - bytes, bytes);
             Monitor.PulseAll(_lock);
             return _group.Count > 0;
         }
