@@ -9,7 +9,8 @@ namespace Aurigraph.Ordering.Bodies;
 
 /// <summary>Decides how bodies reach and leave a validator: checks them, has them written, requests missing ones after a grace period,
 /// serves requests of other nodes, credits origins, and drops bodies that nothing refers to.</summary>
-internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, VirtualTime startedAt, Action<OrderingOutput> output)
+internal sealed class BodyExchange(
+    OrderingSettings settings, BodyTable bodies, BodyWrites writes, VirtualTime startedAt, Action<OrderingOutput> output)
 {
     private static readonly Duration UnreferencedRetention = Duration.FromSeconds(30);
 
@@ -18,11 +19,14 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
     private readonly CreditTracker _credits = new(settings.Origins, settings.Window);
     private readonly PullTracker _pulls = new(settings.Window);
     private readonly SetTimer _creditLater = new(OrderingTimer.Credits, settings.CreditDelay);
+    private readonly NodeMap<VirtualTime> _pushedAt = new();
     private VirtualTime _sweptAt = startedAt;
 
     /// <summary>Takes in a body, unless it is already here or there is no memory for it.</summary>
     public void Receive(BatchBody body, bool pulled, VirtualTime now)
     {
+        if (!pulled)
+            _pushedAt.At(body.Reference.Id.Origin) = now;
         if (bodies.Take(body, pulled, now) is { } held)
             output(new CheckDigest(held));
     }
@@ -45,7 +49,7 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
         }
         else if (settings.WritesBodies)
         {
-            output(new StoreBody(held));
+            writes.Add(held, now);
         }
         else
         {
@@ -61,6 +65,7 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
         held.IsReady = true;
         _pulls.Complete(held.Reference.Id, now);
         bodies.MarkDurable(held.Reference.Id);
+        writes.OnStored(held, now);
     }
 
     /// <summary>Learns how late pushed bodies are, from one that something waited for.</summary>
@@ -191,9 +196,15 @@ internal sealed class BodyExchange(OrderingSettings settings, BodyTable bodies, 
         return due;
     }
 
-    private bool IsPullDue(PendingReference waiting, VirtualTime now) => waiting.Pulls > 0
-        ? now - waiting.PulledAt >= _lateness.PullDelay
-        : now - waiting.Arrived >= _lateness.PullDelay || bodies.NeedsPull(waiting.Reference.Id);
+    private bool IsPullDue(PendingReference waiting, VirtualTime now)
+    {
+        BatchId id = waiting.Reference.Id;
+        bool isPassed = bodies.NeedsPull(id);
+        // While earlier bodies of its origin keep coming, it only queues on a full link, which a second copy would fill further.
+        if (!isPassed && now - _pushedAt[id.Origin] < _lateness.PullDelay)
+            return false;
+        return waiting.Pulls > 0 ? now - waiting.PulledAt >= _lateness.PullDelay : isPassed || now - waiting.Arrived >= _lateness.PullDelay;
+    }
 
     /// <summary>Answers a node that requests bodies.</summary>
     public void Answer(NodeId asker, IReadOnlyList<BatchReference> references)

@@ -27,6 +27,9 @@ public sealed class HeldBody
     /// <summary>Whether this validator checks its signatures, or has checked them.</summary>
     internal bool IsVerified { get; set; }
 
+    /// <summary>When the disk got it, and the bytes of bodies that the disk had to write then, including its own.</summary>
+    internal (VirtualTime Began, long Bytes) Write { get; set; }
+
     /// <summary>Whether it has left memory.</summary>
     internal bool IsReleased { get; set; }
 }
