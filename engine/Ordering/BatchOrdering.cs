@@ -29,6 +29,7 @@ public sealed class BatchOrdering
     private readonly AppliedBatches _applied = new();
     private readonly LogTails _tails;
     private readonly BodyTable _bodies;
+    private readonly BodyWrites _writes;
     private readonly BodyExchange _exchange;
     private readonly AppendGate _gate;
     private readonly ProposalSequencer _sequencer;
@@ -46,7 +47,8 @@ public sealed class BatchOrdering
         (_settings, _core, _output) = (settings, core, output);
         _tails = new LogTails(core.Entry);
         _bodies = new BodyTable(memory);
-        _exchange = new BodyExchange(settings, _bodies, now, output);
+        _writes = new BodyWrites(settings, () => !core.Leader.IsNone, output);
+        _exchange = new BodyExchange(settings, _bodies, _writes, now, output);
         _gate = new AppendGate(settings, core, _bodies, _exchange, _applied);
         _sequencer = new ProposalSequencer(settings, core, _bodies, _exchange, _tails, _applied, output);
         _carried = settings.WritesBodies ? null : new CarriedBodies(core, settings.CarriedBytes);
@@ -78,7 +80,11 @@ public sealed class BatchOrdering
     }
 
     /// <summary>Takes in an append of the current term or a later one. It reaches the core once its bodies are here.</summary>
-    public void AppendReceived(EntryMessage append, VirtualTime now) => _gate.Receive(append, now);
+    public void AppendReceived(EntryMessage append, VirtualTime now)
+    {
+        _gate.Receive(append, now);
+        _writes.Continue(now);
+    }
 
     /// <summary>Takes in references to order. A validator that does not lead passes them on to the leader and tells the origin.</summary>
     /// <param name="from">The sender: the origin, or a validator that passes them on.</param>
@@ -95,6 +101,7 @@ public sealed class BatchOrdering
             if (body is not null && !_applied.IsPast(first))
                 _exchange.Receive(body, pulled: true, now);
             _sequencer.Receive(references, now);
+            _writes.Continue(now);
         }
         else if (from == first.Origin)
         {
@@ -231,6 +238,7 @@ public sealed class BatchOrdering
     /// <summary>Does what is due from time to time. Call this about twice a second.</summary>
     public void CheckTimeouts(VirtualTime now)
     {
+        _writes.Continue(now);
         _exchange.DropUnreferencedBodies(IsNamed, now);
         if (++_checks % CreditRepeatChecks == 0)
             _exchange.RepeatCredits();

@@ -14,6 +14,7 @@ using Aurigraph.Live.Services;
 using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
 using Aurigraph.Node;
+using Aurigraph.Node.Admission;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
@@ -186,7 +187,10 @@ internal sealed class LiveNode : IAsyncDisposable
         probe = new ProbeChain(watch, probe); // First, so that a status that is final has its trace.
         var gate = new AdmissionGate(
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
-            journal is null ? probe : new ProbeChain(journal, probe));
+            journal is null ? probe : new ProbeChain(journal, probe))
+        {
+            MempoolCapacity = Mempool.CapacityOf(settings.Origin),
+        };
         var memory = new CountedMemory(
             new ByteCount(Math.Max(1, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count));
         var entry = new NodeEntry(settings, new NodePorts
@@ -209,7 +213,7 @@ internal sealed class LiveNode : IAsyncDisposable
             experiment, Id, _options.DataFolder(Id), () => storage.Log.DiskGeneration, entry, history, _log);
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, arrivals,
-            settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, _log) : null);
+            settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, _log) { Gate = gate } : null);
         if (arrivals.Archives is { } archives)
             _opened.Add(archives).Start(new ArchiveLanes(network, _port), Break);
         if (settings is { IsValidator: true, MayGrow: true })
@@ -225,6 +229,7 @@ internal sealed class LiveNode : IAsyncDisposable
             ? new HttpSubmissions(Submit, _shared.Verifier, _shared.Budget.RememberedSubmissions, TimeProvider.System, nonces)
             {
                 Shared = services.Statuses,
+                Gate = gate,
             }
             : null;
         _opened.Add(services).Start(feed, submissions, agreement.Ledger);
