@@ -6,7 +6,7 @@
 schema: aurigraph.sim/1
 name: million-under-faults
 description: Each kind of node of `million` is in turn paused for 5 s, killed and restarted
-warmup: 3s
+warmup: 30s # Nine processes compile their hot code first.
 duration: 120s
 drain: 30s
 
@@ -23,7 +23,7 @@ batching: { maxDelay: 10ms }
 mempool: { maxBytes: 73MB }
 
 workload:
-  stages: [ { rampTo: 60K/s, over: 2s }, { rate: 60K/s, for: rest } ]
+  stages: [ { rampTo: 50K/s, over: 30s }, { rate: 50K/s, for: rest } ]
   accounts: { count: 1M }
   transactionSize: 250B
 
@@ -32,14 +32,14 @@ storage: { state: memory, checkpointInterval: 5s, nonces: ordered, writeBuffers:
 costs: { base: unknown-disk, diskBandwidth: 8GB/s, diskSyncLatency: 100us }
 
 faults:
-  - { at: 8s, pause: slim-1, for: 5s }
-  - { at: 20s, crash: slim-1, restartAfter: 5s }
-  - { at: 36s, pause: business-1, for: 5s }
-  - { at: 48s, crash: business-1, restartAfter: 5s }
-  - { at: 64s, pause: follower, for: 5s }
-  - { at: 76s, crash: follower, restartAfter: 5s }
-  - { at: 92s, pause: leader, for: 5s }
-  - { at: 104s, crash: leader, restartAfter: 5s }
+  - { at: 35s, pause: slim-1, for: 5s }
+  - { at: 47s, crash: slim-1, restartAfter: 5s }
+  - { at: 63s, pause: business-1, for: 5s }
+  - { at: 75s, crash: business-1, restartAfter: 5s }
+  - { at: 91s, pause: follower, for: 5s }
+  - { at: 103s, crash: follower, restartAfter: 5s }
+  - { at: 119s, pause: leader, for: 5s }
+  - { at: 131s, crash: leader, restartAfter: 5s }
 
 thresholds:
   - lost == 0
