@@ -30,10 +30,10 @@ public sealed class LiveRunTests
     }
 
     [Fact]
-    public async Task Live_and_simulated_runs_reach_the_same_state_hash()
+    public async Task Live_and_simulated_runs_reach_the_same_state_hash_in_ledger_version_2()
     {
         // A single validator never loses its leadership, and each transaction has its own batch: so the order is that of the arrivals on
-        // any machine.
+        // any machine. Version 3 would hash the content, which simulated transactions do not have.
         string single = """
             schema: aurigraph.sim/1
             name: live
@@ -50,7 +50,7 @@ public sealed class LiveRunTests
         using var folder = ScenarioFolder.With("live.yaml", single);
         (await folder.RunAsync("run", "live.yaml")).Exits(0);
         string[] simulated = Hashes(LiveScenario.Summary(folder));
-        (await folder.RunAsProcessAsync("run", "live.yaml", "--live", "--in-process")).Exits(0);
+        (await folder.RunAsProcessAsync("run", "live.yaml", "--live", "--in-process", "--set", "live.protocolVersion=4")).Exits(0);
         JsonElement live = LiveScenario.Summary(folder);
         LiveScenario.AllIsThere(live);
         Assert.Equal(simulated, Hashes(live));
