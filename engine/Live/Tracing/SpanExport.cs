@@ -84,7 +84,8 @@ internal sealed class SpanExport : IAsyncDisposable
             Interlocked.Add(ref _dropped, spans.Count);
         if (failure is not null && !_isFailing)
         {
-            _log.Warn($"spans are dropped, because Jaeger at {_address} does not take them: {failure}; start it, or correct `live.jaeger`.");
+            _log.Warn(
+                $"spans are dropped, because Jaeger at {_address} does not take them: {failure}; start it, or correct `live.jaeger`.");
         }
         else if (failure is null && _isFailing)
         {

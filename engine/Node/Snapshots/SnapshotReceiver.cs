@@ -10,10 +10,10 @@ namespace Aurigraph.Node.Snapshots;
 /// <summary>Takes in the chunks of a snapshot and confirms each one when the disk has taken it. A sender leaves only a few chunks
 /// unconfirmed, so it goes at the pace of this node's disk, and no more than those wait in memory.</summary>
 /// <param name="snapshot">Assembles the chunks.</param>
-/// <param name="store">The store that stages them.</param>
+/// <param name="store">The store that stages them; null on a node that keeps no accounts, and so drops them.</param>
 /// <param name="link">Sends the answers.</param>
 /// <param name="owner">The actor that this runs on.</param>
-internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore store, NodeLink link, IActorRef owner)
+internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore? store, NodeLink link, IActorRef owner)
 {
     /// <summary>One sender stays below this. Senders that give up on a hanging disk and start over would not.</summary>
     private const long WaitingBytesMax = 2 * SnapshotPart.WindowBytes;
@@ -33,7 +33,8 @@ internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore st
             return snapshot.Complete(chunk);
         }
         long fresh = received - before;
-        if (fresh > 0 && store.AwaitStaged(fresh, owner, new Continuation(() => OnStaged(from, chunk.Mark, received, fresh))))
+        var staged = new Continuation(() => OnStaged(from, chunk.Mark, received, fresh));
+        if (fresh > 0 && store is not null && store.AwaitStaged(fresh, owner, staged))
             _waitingBytes += fresh;
         else
             Confirm(from, chunk.Mark, Math.Max(0, received - _waitingBytes)); // For a repeated chunk, this is a sign of life.
