@@ -87,7 +87,7 @@ public sealed class NodeStorage : IAsyncDisposable
     private FolderParts Parts() => new(
         _settings.Sync == SyncMode.Batch ? _log.CommittedTo : default, State.IsDurable,
         _folder.Identity.Parts.HasProtocol || File.Exists(Path.Combine(_folder.Path, StorageProvider.ProtocolFile)),
-        _archive.Extent.LastIndex);
+        _archive.Extent.LastIndex, File.Exists(Path.Combine(_folder.Path, StorageProvider.SettingsFile)));
 
     private void Touch()
     {

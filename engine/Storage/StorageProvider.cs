@@ -16,6 +16,7 @@ public static class StorageProvider
     internal const string LevelStateFolder = "state-leveldb";
     internal const string ArchiveFolder = "archive";
     internal const string ProtocolFile = "protocol";
+    internal const string SettingsFile = "settings";
 
     /// <summary>Opens the stores in a node's data folder, and creates the folder if it is missing. Blocks while it reads and checks the
     /// log.</summary>

@@ -57,6 +57,7 @@ public sealed class FolderVerification
         using FileStream? held = DataFolder.LockForReading(path);
         var run = new FolderVerification(path);
         run.Check("identity", () => run.ReadIdentity(settings));
+        run.CheckSettingsFile();
         run.Check("protocol", run.ReadProtocol);
         run.Check("log", run.ReadLog);
         run.CheckStates(settings.Engine, accounts);
@@ -91,6 +92,14 @@ public sealed class FolderVerification
         DataFolder.RequireOwner(_identity, settings.Cluster, settings.Node, settings.OrdersNonces, _path);
         StoredSettings.RequireOfLocked(_path, settings);
         return $"{_identity.Node} of cluster '{_identity.Cluster}'";
+    }
+
+    private void CheckSettingsFile()
+    {
+        string file = Path.Combine(_path, StorageProvider.SettingsFile);
+        if (Parts.HasSettings && !File.Exists(file))
+            _damage.Add(("settings", new StorageException(file, "the file with the settings is missing, although the node had one",
+                "Start the node with the scenario that it ran with. It checks its data against that, and records the settings again")));
     }
 
     private string? ReadProtocol() =>

@@ -14,8 +14,8 @@ internal static partial class FolderAccess
 
     private static readonly string[] Parts =
     [
-        DataFolder.IdentityFile, DataFolder.LockFile, StorageProvider.ProtocolFile, StorageProvider.LogFolder, StorageProvider.StateFolder,
-        StorageProvider.LevelStateFolder, StorageProvider.ArchiveFolder,
+        DataFolder.IdentityFile, DataFolder.LockFile, StorageProvider.ProtocolFile, StorageProvider.SettingsFile, "trail",
+        StorageProvider.LogFolder, StorageProvider.StateFolder, StorageProvider.LevelStateFolder, StorageProvider.ArchiveFolder,
     ];
 
     /// <summary>Checks a folder and the node's files in it. What does not exist passes.</summary>

@@ -9,23 +9,27 @@ namespace Aurigraph.Storage.Folders;
 /// <param name="HasState">Whether the folder has a state store.</param>
 /// <param name="HasProtocol">Whether it has the file with the <see cref="StoredVersions"/>.</param>
 /// <param name="ArchiveEnd">The highest index in its archive; 0 if there is none.</param>
-public readonly partial record struct FolderParts((long Segment, long Offset) LogEnd, bool HasState, bool HasProtocol, long ArchiveEnd)
+/// <param name="HasSettings">Whether it has the file with the <see cref="StoredSettings"/>.</param>
+public readonly partial record struct FolderParts(
+    (long Segment, long Offset) LogEnd, bool HasState, bool HasProtocol, long ArchiveEnd, bool HasSettings)
 {
     /// <summary>The value in the identity file.</summary>
     internal string ToText() => string.Create(CultureInfo.InvariantCulture,
-        $"log={LogEnd.Segment}:{LogEnd.Offset}{(HasState ? " state" : "")}{(HasProtocol ? " protocol" : "")} archive={ArchiveEnd}");
+        $"log={LogEnd.Segment}:{LogEnd.Offset}{(HasState ? " state" : "")}{(HasProtocol ? " protocol" : "")} archive={ArchiveEnd}")
+        + (HasSettings ? " settings" : "");
 
     /// <summary>Reads the value in an identity file. Earlier releases wrote none.</summary>
     internal static FolderParts Parse(string? text) => Value().Match(text ?? "") is { Success: true, Groups: var found }
         ? new FolderParts(
             (Number(found["segment"]), Number(found["offset"])), found["state"].Success, found["protocol"].Success,
-            Number(found["archive"]))
+            Number(found["archive"]), found["settings"].Success)
         : default;
 
     private static long Number(Group digits) => long.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(
-        @"\Alog=(?<segment>[0-9]{1,18}):(?<offset>[0-9]{1,18})(?<state> state)?(?<protocol> protocol)? archive=(?<archive>[0-9]{1,18})",
+        @"\Alog=(?<segment>[0-9]{1,18}):(?<offset>[0-9]{1,18})(?<state> state)?(?<protocol> protocol)? archive=(?<archive>[0-9]{1,18})"
+        + "(?<settings> settings)?",
         RegexOptions.CultureInvariant, 1000)]
     private static partial Regex Value();
 }

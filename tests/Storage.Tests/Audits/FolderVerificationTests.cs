@@ -122,6 +122,18 @@ public sealed class FolderVerificationTests : IDisposable
         Assert.Contains("is missing", Assert.Single(again.RecoveryNotes).What);
     }
 
+    [Fact]
+    public async Task Lost_settings_are_named_but_do_not_stop_a_start()
+    {
+        await FillAsync("rows");
+        await File.WriteAllTextAsync(Path.Combine(_folder.Path, "settings"), "");
+        await Open().DisposeAsync();
+        File.Delete(First("settings"));
+
+        Assert.Equal("settings", Assert.Single(Verify().Damage).Part);
+        await Open().DisposeAsync();
+    }
+
     [Theory]
     [InlineData("identity", "identity")]
     [InlineData("protocol", "protocol")]
