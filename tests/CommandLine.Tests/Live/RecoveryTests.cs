@@ -68,7 +68,9 @@ public sealed class RecoveryTests
         (Container slim, Container other) = (all[2], all[3]);
         await StartAsync(network, all, "a.yaml");
         await network.LoadAsync("a.yaml", all);
-        await network.ServesAsync("both archives grow");
+        // A node asks the validators again for all that follows its checkpoint. This load outlasts three intervals between checkpoints.
+        for (int hundreds = 0; hundreds < 8; hundreds++)
+            await network.ServesAsync("both archives grow");
         await network.EndLoadAsync();
         await network.UntilEqualAsync(all);
         await network.KillAsync([slim, other]);
