@@ -51,6 +51,13 @@ internal static class PostgresLogin
                 $"has no database {settings.Database}; create it, or correct `live.postgres.database`",
             PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } server =>
                 $"refuses the export ({server.MessageText}); make {settings.User} the owner of the database",
+            PostgresException { SqlState: PostgresErrorCodes.DiskFull } => "has a full disk; free space there, and keep the database",
+            PostgresException { SqlState: PostgresErrorCodes.TooManyConnections } =>
+                "has too many connections; close some, or raise its max_connections",
+            PostgresException { SqlState: PostgresErrorCodes.QueryCanceled } server =>
+                $"has cancelled the export ({server.MessageText}); raise statement_timeout for {settings.User}",
+            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } =>
+                "is read-only; name the primary server as `live.postgres.at`, or allow writes in this database",
             PostgresException { IsTransient: false } server =>
                 $"refuses the export ({server.MessageText}); repair the database, or name an empty one",
             // Npgsql has no type for this, and writes "No password has been provided but the backend requires one".

@@ -169,6 +169,17 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
     }
 
     [PostgresFact]
+    public async Task A_database_that_only_reads_is_not_called_broken()
+    {
+        await QueryAsync($"ALTER DATABASE {_database.Database} SET default_transaction_read_only = on");
+        await using var archive = new ExportedArchive();
+
+        await archive.ExportAsync(_database);
+
+        await archive.SaysAsync("is read-only; name the primary server");
+    }
+
+    [PostgresFact]
     public async Task The_export_goes_on_when_a_gap_is_filled()
     {
         await using ExportedArchive holed = new(), whole = new();
