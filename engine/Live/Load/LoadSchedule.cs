@@ -9,8 +9,9 @@ namespace Aurigraph.Live.Load;
 /// Pure, and not thread-safe.</summary>
 /// <param name="clock">The due times, from 0.</param>
 /// <param name="start">When the load begins.</param>
+/// <param name="end">When it ends, even if the clock goes on.</param>
 /// <param name="latenessMax">How late a transaction may be handed out; positive.</param>
-internal sealed class LoadSchedule(ArrivalClock clock, VirtualTime start, Duration latenessMax)
+internal sealed class LoadSchedule(ArrivalClock clock, VirtualTime start, VirtualTime end, Duration latenessMax)
 {
     private readonly List<long> _due = [];
     private VirtualTime _next = clock.Next();
@@ -21,9 +22,11 @@ internal sealed class LoadSchedule(ArrivalClock clock, VirtualTime start, Durati
 
     /// <summary>When <see cref="Take"/> should be called next; never once the load has ended. After a group that was not full, that is
     /// <see cref="Granularity.SubmissionPause"/> later, so that groups hold several transactions at high rates.</summary>
-    public VirtualTime NextAt => _next == VirtualTime.Never ? _next : VirtualTime.Max(new VirtualTime(NextDue), _pauseEnds);
+    public VirtualTime NextAt => HasEnded ? VirtualTime.Never : VirtualTime.Max(new VirtualTime(NextDue), _pauseEnds);
 
     private long NextDue => start.Nanoseconds + _next.Nanoseconds;
+
+    private bool HasEnded => _next == VirtualTime.Never || NextDue > end.Nanoseconds;
 
     /// <summary>Returns the due times of the next transactions that are due, in nanoseconds; perhaps none.</summary>
     /// <param name="now">The current time.</param>
@@ -32,7 +35,7 @@ internal sealed class LoadSchedule(ArrivalClock clock, VirtualTime start, Durati
     {
         LeaveOutUntil(now - latenessMax);
         _due.Clear();
-        for (; _next != VirtualTime.Never && _due.Count < most && NextDue <= now.Nanoseconds; _next = clock.Next())
+        for (; !HasEnded && _due.Count < most && NextDue <= now.Nanoseconds; _next = clock.Next())
             _due.Add(NextDue);
         _pauseEnds = _due.Count < most ? now + Granularity.SubmissionPause : now;
         return [.. _due];
@@ -41,9 +44,9 @@ internal sealed class LoadSchedule(ArrivalClock clock, VirtualTime start, Durati
     /// <summary>Leaves out the transactions that were due before an instant.</summary>
     public void LeaveOutUntil(VirtualTime time)
     {
-        if (_next == VirtualTime.Never || NextDue >= time.Nanoseconds)
+        if (HasEnded || NextDue >= time.Nanoseconds)
             return;
-        Unsent += 1 + clock.SkipUntil(VirtualTime.Zero + (time - start));
+        Unsent += 1 + clock.SkipUntil(VirtualTime.Zero + (VirtualTime.Min(time, end) - start));
         _next = clock.Next();
     }
 }

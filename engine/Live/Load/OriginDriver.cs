@@ -92,7 +92,7 @@ internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
     public void Start(VirtualTime start, VirtualTime from, VirtualTime until)
     {
         _figures.Begin(from, until);
-        var schedule = new LoadSchedule(_clock, start, _latenessMax);
+        var schedule = new LoadSchedule(_clock, start, until, _latenessMax);
         _thread = new Thread(() => Run(schedule, until + _latenessMax)) { IsBackground = true, Name = $"load {_node}" };
         _thread.Start();
     }

@@ -37,10 +37,11 @@ public class LoadScheduleTests
         Assert.Equal(0, schedule.Unsent);
     }
 
+    /// <summary>The stages go on after the end, as they do for a driver that is told to stop earlier.</summary>
     private static LoadSchedule TenSecondsOf(double rate)
     {
-        LoadStage[] stages = [new(Duration.Zero, Duration.FromSeconds(10), new Rate(rate), new Rate(rate))];
+        LoadStage[] stages = [new(Duration.Zero, Duration.FromSeconds(30), new Rate(rate), new Rate(rate))];
         var clock = new ArrivalClock(stages, 1, ArrivalProcess.Constant, 0.5, new SeededGenerator(1));
-        return new LoadSchedule(clock, Start, latenessMax: Duration.FromSeconds(2));
+        return new LoadSchedule(clock, Start, Start + Duration.FromSeconds(10), latenessMax: Duration.FromSeconds(2));
     }
 }
