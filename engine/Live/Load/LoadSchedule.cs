@@ -47,6 +47,6 @@ internal sealed class LoadSchedule(ArrivalClock clock, VirtualTime start, Virtua
         if (HasEnded || NextDue >= time.Nanoseconds)
             return;
         Unsent += 1 + clock.SkipUntil(VirtualTime.Zero + (VirtualTime.Min(time, end) - start));
-        _next = clock.Next();
+        _next = time < end ? clock.Next() : VirtualTime.Never;
     }
 }
