@@ -41,7 +41,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         _snapshot = new SnapshotReceiver(
             new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts()),
-            settings.KeepsAccounts ? ports.State : null, link, Self);
+            settings.Executes ? ports.State : null, link, Self);
         _partBytes = settings.StreamPartOf(settings.Self).Bytes;
         _checkTimer = new ActorTimer(Context, OnCheck);
     }
