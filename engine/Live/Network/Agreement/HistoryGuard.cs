@@ -106,8 +106,12 @@ internal sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceive
     /// <summary>Takes the number of a validator's ledger, which follows from its founders.</summary>
     public void Found(long ledger) => Judge(() => _trail.Ledger = ledger);
 
-    /// <inheritdoc cref="HistoryRules.Greeted"/>
-    public void Greeted(NodeId node, long incarnation, bool compares) => Judge(() => _rules.Greeted(node, incarnation, compares));
+    /// <summary>A peer has opened a lane. What waits from an earlier start of it is lost: no comparison will vouch for that.</summary>
+    public void Greeted(NodeId node, long incarnation, bool compares) => Judge(() =>
+    {
+        if (_rules.Greeted(node, incarnation, compares))
+            _held.Remove(node);
+    });
 
     /// <inheritdoc cref="HistoryRules.Lost"/>
     public void Lost(NodeId node) => Judge(() => _rules.Lost(node));

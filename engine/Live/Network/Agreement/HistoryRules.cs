@@ -52,14 +52,17 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     /// <param name="node">The peer.</param>
     /// <param name="incarnation">Tells this start of the peer from others.</param>
     /// <param name="compares">Whether the version of the lane has comparisons.</param>
-    public void Greeted(NodeId node, long incarnation, bool compares)
+    /// <returns>Whether this start of the peer is new.</returns>
+    public bool Greeted(NodeId node, long incarnation, bool compares)
     {
-        if (_peers.GetValueOrDefault(node)?.Incarnation != incarnation)
+        bool isNew = _peers.GetValueOrDefault(node)?.Incarnation != incarnation;
+        if (isNew)
         {
             bool hasValidator = IsValidator || node.Role == NodeRole.Validator;
             _peers[node] = new Peer(incarnation, compares && hasValidator, LogIndex.Max(trail.Head.Index, stored));
         }
         _peers[node].IsReachable = true;
+        return isNew;
     }
 
     /// <summary>The lane to a peer is down. What it said of its leadership may no longer hold.</summary>
