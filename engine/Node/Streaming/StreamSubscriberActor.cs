@@ -147,7 +147,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
             // A gap means that a message was lost with its connection.
             if (part.First != _subscription.Received.Next || !Take(part))
             {
-                _subscription.Interrupt();
+                _subscription.OnGap();
                 break;
             }
             next += part.Entries.Length;

@@ -26,6 +26,9 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     // The validator that this node left for its silence, until any publisher is heard.
     private NodeId _silent;
 
+    // The last entry before a gap in the stream; null if there was none since the last subscription.
+    private LogIndex? _gapAfter;
+
     // What the publisher had reported at the last check; null if it had not answered yet.
     private LogIndex? _reportedBefore;
 
@@ -54,12 +57,13 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
         IReadOnlyList<NodeId> candidates = _followsParent ? [settings.Parent] : PublisherOrder.For(settings, _leader);
         Publisher = candidates[(settings.Subscribers.IndexOf(settings.Self) + _detour) % candidates.Count];
         _subscribedAt = _progressAt = clock.Now;
-        (Reported, _reportedBefore, _returnsAt) = (Received, null, null);
+        (Reported, _reportedBefore, _returnsAt, _gapAfter) = (Received, null, null, null);
         Request(Publisher, settings.Follow);
     }
 
-    /// <summary>Ignores the stream until the next check subscribes again.</summary>
-    public void Interrupt() => Publisher = NodeId.None;
+    /// <summary>Entries are missing, so the next check subscribes again unless they arrive first. They may be on their way, behind a
+    /// window of an earlier subscription. If they were ignored, each subscription would spoil the next one.</summary>
+    public void OnGap() => _gapAfter = Received;
 
     /// <summary>Leaves a publisher that sent a damaged body. The node does not return to such a parent.</summary>
     public void Distrust()
@@ -147,7 +151,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
         bool isSilent = clock.Now - VirtualTime.Max(_heardAt, _subscribedAt) >= _silence;
         if (isSilent && _silent.IsNone && !_followsParent && _heardAt > _subscribedAt)
             _silent = Publisher;
-        if (Publisher.IsNone)
+        if (Publisher.IsNone || _gapAfter == Received)
             Subscribe();
         else if (isStuck || isSilent)
             MoveOn();

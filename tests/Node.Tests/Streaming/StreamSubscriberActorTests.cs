@@ -77,6 +77,17 @@ public sealed class StreamSubscriberActorTests : IDisposable
     }
 
     [Fact]
+    public void Missing_entries_that_arrive_after_a_gap_are_applied_without_another_subscription()
+    {
+        Feed(3);
+        _node.Forget();
+        Feed(1, 2, 3);
+        _node.Run(600);
+        Assert.Equal(3, _node.Probe.AppliedEntries.Count);
+        Assert.Empty(_node.Sent<StreamSubscribe>());
+    }
+
+    [Fact]
     public void Repeated_entries_are_applied_once()
     {
         Feed(1, 2);
