@@ -11,7 +11,7 @@ public static class RandomScenario
     /// <summary>Draws and reads the scenario of a seed, for a simulation.</summary>
     public static ScenarioReading Read(ulong seed) => Read(seed, isLive: false);
 
-    /// <summary>Draws and reads a scenario that real processes on two cores run in about ten seconds. Its windows and backlogs have full
+    /// <summary>Draws and reads a scenario for real processes on two cores, with 6 s of load. Its windows and backlogs have full
     /// size.</summary>
     public static ScenarioReading ReadLive(ulong seed) => Read(seed, isLive: true);
 

@@ -23,6 +23,8 @@
 //       the model of the state store and RocksDB, with a cost table of this machine; two minutes
 //   decisions PROGRAM FOLDER [--costs FILE]
 //       pairs of designs, ranked by projection and by live runs; a quarter of an hour
+//   drawn PROGRAM FOLDER [--first N] [--seeds N] [--jobs N]
+//       scenarios that the fuzzer draws, with full-size windows and backlogs, live and simulated; 6 s of load per seed
 //   kills PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--shared]
 //       kills several or all nodes of a live cluster at random times; half a minute per round
 //   faults PROGRAM FOLDER [--rounds N] [--each N] [--seed S] [--shared]
@@ -50,6 +52,8 @@ if (args is ["loss", .. var lossy])
     return LossComparison.Run(lossy);
 if (args is ["etcd", .. var beside])
     return await EtcdComparison.RunAsync(beside).ConfigureAwait(false);
+if (args is ["drawn", .. var drawn])
+    return DrawnStudy.Run(drawn);
 if (args is ["kills", .. var kills])
     return KillStudy.Run(kills);
 if (args is ["faults", .. var faults])

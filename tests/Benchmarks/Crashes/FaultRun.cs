@@ -38,7 +38,8 @@ internal sealed record FaultRun(string Folder, int ExitCode, string Output)
 
     /// <summary>Checks that the run succeeded, nothing was lost, and all nodes are up with the same state.</summary>
     /// <param name="down">A node that must be down instead; null for none.</param>
-    public List<string> Problems(string? down = null)
+    /// <param name="withoutState">Nodes that do not follow the log; null for none.</param>
+    public List<string> Problems(string? down = null, IReadOnlySet<string>? withoutState = null)
     {
         if (ExitCode != 0)
             return [$"exit code {ExitCode}: {Output}"];
@@ -50,7 +51,8 @@ internal sealed record FaultRun(string Folder, int ExitCode, string Output)
         JsonNode[] nodes = [.. Summary["nodes"]!.AsArray().Select(n => n!)];
         foreach (JsonNode node in nodes.Where(n => (bool)n["up"]! == ((string)n["id"]! == down)))
             problems.Add($"{node["id"]} is {((bool)node["up"]! ? "up" : "down")}");
-        if (nodes.Where(n => (bool)n["up"]!).Select(n => ((long)n["appliedIndex"]!, (string)n["stateHash"]!)).Distinct().Count() != 1)
+        IEnumerable<JsonNode> following = nodes.Where(n => (bool)n["up"]! && withoutState?.Contains((string)n["id"]!) != true);
+        if (following.Select(n => ((long)n["appliedIndex"]!, (string)n["stateHash"]!)).Distinct().Count() != 1)
             problems.Add($"states differ: {string.Join(", ", nodes.Select(n => $"{n["id"]} {n["appliedIndex"]} {n["stateHash"]}"))}");
         return problems;
     }
