@@ -21,6 +21,8 @@ internal static class FuzzMutants
             new Edit("Ledger/LedgerBook.cs", "        Store = _store.State,\n", "")),
         OfNode("an observer ignores a gap in the committed stream",
             new Edit("Streaming/StreamSubscriberActor.cs", "part.First != _subscription.Received.Next || ", "")),
+        OfNode("a message of the committed stream may be as large as the window",
+            new Edit("Streaming/Subscriber.cs", "PendingBytes + bytes <= messageBytesMax", "PendingBytes + bytes > -messageBytesMax")),
         OfNode("a final notice for an earlier incarnation counts for the current one",
             new Edit("Dissemination/OriginActor.cs", "if (notice.Last.Incarnation != _incarnation)\n                    break;", "")),
         OfNode("a batch of an earlier incarnation makes one of the current incarnation final",
