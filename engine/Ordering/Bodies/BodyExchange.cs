@@ -131,7 +131,10 @@ internal sealed class BodyExchange(
                 // The memory for a body that was requested before is already reserved.
                 if (!_pulls.Contains(reference.Id))
                 {
-                    if (!_pulls.CanRequest(reference) || (room < reference.Bytes && !(isIdle && _pulls.IsEmpty)))
+                    // Nothing goes on without the very first body, so it waits for no other request: that may never be answered.
+                    bool blocksAll = isIdle && i == 0 && parked == appends.Peek();
+                    bool fits = _pulls.CanRequest(reference) && (room >= reference.Bytes || (isIdle && _pulls.IsEmpty));
+                    if (!fits && !blocksAll)
                         return;
                     room -= reference.Bytes;
                 }
@@ -226,6 +229,8 @@ internal sealed class BodyExchange(
     /// <summary>Credits the origin of an applied batch: at once when a quarter of its window is free again, otherwise soon.</summary>
     public void Credit(BatchReference reference)
     {
+        // A requested body may have come inside an append instead.
+        _pulls.Forget(reference.Id);
         if (_credits.Add(reference))
             SendCredit(reference.Id.Origin);
         else

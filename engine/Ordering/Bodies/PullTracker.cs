@@ -45,10 +45,17 @@ internal sealed class PullTracker(ByteCount limit)
     /// <summary>Records that a body arrived.</summary>
     public void Complete(BatchId id, VirtualTime now)
     {
+        if (Forget(id))
+            _lastArrivalAt = now;
+    }
+
+    /// <summary>Forgets the request for a body. Returns false if there is none.</summary>
+    public bool Forget(BatchId id)
+    {
         if (!_pending.Remove(id, out PendingPull asked))
-            return;
+            return false;
         Bytes -= asked.Bytes;
-        _lastArrivalAt = now;
+        return true;
     }
 
     /// <summary>Forgets all requests.</summary>

@@ -40,6 +40,27 @@ public sealed class ReplicaActorAppendsTests : IDisposable
     }
 
     [Fact]
+    public void A_follower_with_a_full_budget_pulls_the_body_behind_an_entry_that_it_does_not_know_to_be_committed()
+    {
+        _node.Append(0, 0, Given.Entry(1, 1));
+        _node.Push(Given.Reference(Given.B1, 2, bytes: Given.Replica.BodyBudget.Bytes));
+        _node.Append(1, 2, Given.Entry(1, 2, First));
+        _node.RunLed(100);
+        Assert.Contains(First, _node.Sent<BodyPull>(Given.V1).SelectMany(p => p.References));
+    }
+
+    [Fact]
+    public void An_unanswered_request_for_a_later_body_does_not_keep_a_follower_from_pulling_the_first()
+    {
+        BatchReference large = Given.Reference(Given.B1, 2, bytes: Given.Replica.BodyBudget.Bytes);
+        _node.Receive(Given.B1, new BodySkipped(large.Id));
+        _node.Append(0, 0, Given.Entry(1, 1, First), Given.Entry(1, 2, large));
+        Assert.Equal([large], _node.Sent<BodyPull>(Given.V1).SelectMany(p => p.References));
+        _node.RunLed(100);
+        Assert.Contains(First, _node.Sent<BodyPull>(Given.V1).SelectMany(p => p.References));
+    }
+
+    [Fact]
     public void An_append_that_leaves_a_gap_is_refused_at_once_and_no_bodies_are_pulled()
     {
         _node.Append(7, 1, Given.Entry(1, 8, First));
