@@ -22,11 +22,14 @@ internal sealed class StateTransfer
     private readonly SnapshotCourier<SnapshotSource> _courier;
     private readonly CatchUpClaims _catchUps;
     private readonly SnapshotReceiver _incoming;
-    private readonly ActorTimer _timer;
+    private readonly IScheduler _scheduler;
 
     // If a snapshot is a copy of all balances in memory: the nodes that wait for the next copy. Otherwise null.
     private readonly List<NodeId>? _sharers;
     private RestoreState? _arrived;
+
+    // When the latest timer is due; Never when none is armed.
+    private VirtualTime _timerAt = VirtualTime.Never;
 
     public StateTransfer(
         NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, IActorContext context, LedgerApplier ledger)
@@ -40,7 +43,7 @@ internal sealed class StateTransfer
         _catchUps = new CatchUpClaims(LogClaim.Patience * settings.Slowdown);
         _incoming = new SnapshotReceiver(new IncomingSnapshot(settings.Accounts, ports.State.Staging), ports.State, link, _self);
         _sharers = settings.KeepsAccounts && ports.State.Staging is null ? [] : null;
-        _timer = new ActorTimer(context, () => Continue(_courier.CheckTimeouts));
+        _scheduler = context.System.Scheduler;
     }
 
     /// <summary>Whether a state is being restored.</summary>
@@ -195,8 +198,20 @@ internal sealed class StateTransfer
     {
         VirtualTime now = _clock.Now;
         step(now);
+        // The pause before the next part is much shorter than the time-out, so it must not wait for a timer that runs for the latter.
+        if (_courier.Wait(now) is not { } wait || now + wait >= _timerAt)
+            return;
+        VirtualTime due = _timerAt = now + wait;
         // Akka timers count in ticks of 100 ns. One extra tick prevents an early wake-up.
-        if (_courier.Wait(now) is { } wait)
-            _timer.Set(wait + new Duration(100));
+        _scheduler.ScheduleTellOnce((wait + new Duration(100)).ToTimeSpan(), _self, new Continuation(() => OnTimer(due)), _self);
+    }
+
+    /// <summary>Ignores a timer that an earlier one has replaced.</summary>
+    private void OnTimer(VirtualTime due)
+    {
+        if (due != _timerAt)
+            return;
+        _timerAt = VirtualTime.Never;
+        Continue(_courier.CheckTimeouts);
     }
 }
