@@ -96,7 +96,7 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
             Proposal { Body: null } proposal => SendInParts(to, proposal.References, part => new Proposal(part, null), trafficClass),
             BodyPull pull => SendInParts(to, pull.References, part => new BodyPull(part), trafficClass),
             _ => throw new InvariantException(_self, $"a {message.GetType().Name} for {to} has {message.WireSize} bytes, but the largest "
-                + $"frame has {largest}; if `batching.maxBytes` was lowered while the log holds larger batches, raise it again"),
+                + $"frame has {largest}"),
         };
     }
 

@@ -20,13 +20,11 @@ using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
-using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Units;
-using Aurigraph.Worlds;
 using Aurigraph.Worlds.Journal;
 using Aurigraph.Worlds.Load;
 using Microsoft.Extensions.Logging;
@@ -35,7 +33,7 @@ namespace Aurigraph.Live.Nodes;
 
 /// <summary>Runs one live node: the same actors as in a simulation, with real sockets, disks, threads and clocks. This class only assembles
 /// the parts.</summary>
-internal sealed class LiveNode : IAsyncDisposable
+internal sealed partial class LiveNode : IAsyncDisposable
 {
     /// <summary>The balance that each account starts with.</summary>
     internal const long InitialBalance = 1_000_000;
@@ -163,6 +161,7 @@ internal sealed class LiveNode : IAsyncDisposable
         MappedJournal? file = _options.JournalFolder is { } folderOf ? _opened.Add(new MappedJournal(folderOf(Id))) : null;
         NodeStorageSettings stored = StorageSettingsOf(container, settings);
         NodeStorage storage = OpenStorage(stored);
+        RequireFramesForLog(storage.Log, settings.Frames);
         LedgerState state = storage.RecoverState();
         HistoryGuard history = OpenHistory(storage, stored, state, meter);
         meter.StartFrom(state);
@@ -273,23 +272,6 @@ internal sealed class LiveNode : IAsyncDisposable
         return history;
     }
 
-    private NodeStorageSettings StorageSettingsOf(Container container, NodeSettings settings)
-    {
-        ExperimentDefinition experiment = _options.Experiment;
-        double share = _shared.Budget.StoreShare;
-        Container fitted = container with
-        {
-            StateCache = new ByteCount((long)(container.StateCache.Bytes * share)),
-            WriteBuffer = new ByteCount((long)(container.WriteBuffer.Bytes * share)),
-        };
-        var stored = NodeStorageSettings.Of(
-            experiment.Live.Cluster, Id, fitted, experiment.Storage, AccountsOnDisk(experiment, settings),
-            experiment.Workload.Accounts.AtStart);
-        AccountSettings? whole = settings.WholeCheckpointEntries is null ? null : settings.Accounts;
-        stored = stored with { Disk = _faults?.Disk, State = stored.State with { SharedCache = _shared.Cache, WholeAccounts = whole } };
-        return stored with { Ledger = FolderSettings.Of(experiment) };
-    }
-
     private NodeStorage OpenStorage(NodeStorageSettings stored)
     {
         NodeStorage storage = _opened.Add(StorageProvider.Open(_options.DataFolder(Id), stored, Break, TimeProvider.System));
@@ -332,32 +314,6 @@ internal sealed class LiveNode : IAsyncDisposable
             _entry?.Connected(peer);
     }
 
-    /// <summary>Returns the accounts for a state store on disk; null if the scenario keeps accounts in memory, or the node keeps
-    /// none.</summary>
-    private static AccountSettings? AccountsOnDisk(ExperimentDefinition experiment, NodeSettings settings) =>
-        settings.KeepsAccounts && experiment.Storage.IsOnDisk ? settings.Accounts : null;
-
-    private NodeSettings SettingsOf(ExperimentDefinition experiment, Container container)
-    {
-        int index = container.Nodes.ToList().IndexOf(Id);
-        NodeSettings settings = new NodeSettingsBuilder(experiment).Build(container, index);
-        return settings with
-        {
-            Replica = settings.Replica with
-            {
-                GathersInbox = true,
-                RetainedEntries = _shared.Budget.RetainedEntries,
-                EntriesForLaggards = _shared.Budget.LogEntries,
-            },
-            Origin = settings.Origin with { BatchBytes = ByteCount.Min(settings.Origin.BatchBytes, ProcessBudget.BatchBytes(experiment)) },
-            StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
-            Accounts = AccountsOf(experiment),
-            MayGrow = !experiment.ChangesMembers,
-            IncarnationFloor = Storage.Folders.NodeIdentity.IncarnationFloor,
-            StartedAt = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
-        };
-    }
-
     /// <summary>Opens the journal, and records first what the node found on its disk.</summary>
     private JournalProbe OpenJournal(MappedJournal file, NodeStorage storage, LedgerState state)
     {
@@ -373,56 +329,4 @@ internal sealed class LiveNode : IAsyncDisposable
             probe.On(new Restarted(Id, state));
         return probe;
     }
-
-    private SocketNetworkOptions NetworkOptions(ExperimentDefinition experiment, AddressBook addresses, NodeCredentials credentials)
-    {
-        FrameLimits frames = NodeSettingsBuilder.FramesOf(experiment);
-        return new SocketNetworkOptions
-        {
-            Self = Id,
-            Listen = new IPEndPoint(IPAddress.Parse(experiment.Live.Listen), addresses.Peers(Id).Port),
-            Peers = addresses.All.Keys.Where(p => p != Id).ToDictionary(p => p, p => EndPointOf(addresses.Peers(p))),
-            Cluster = experiment.Live.Cluster,
-            ScenarioDigest = _options.Digest,
-            Incarnation = MonotonicClock.Instance.Now.Nanoseconds,
-            Chunk = experiment.Network.Chunk,
-            Window = experiment.Network.Window,
-            PeerBuffer = experiment.Network.PeerBuffer,
-            MaxFrame = frames.Bulk,
-            MaxControlFrame = frames.Control,
-            MaxClientFrame = frames.Client,
-            ElectionTimeout = TimeSpan.FromSeconds(experiment.Consensus.ElectionTimeoutMin.Seconds),
-            Secret = credentials.Secret,
-            Security = credentials.Certificates,
-            Rules = _faults?.Paths,
-            Retransmission = experiment.Network.Retransmission,
-            Emulated = EmulatedNetwork.Of(experiment, _options.BandwidthFile),
-            ClientLatency = experiment.Live.EmulateNetwork ? experiment.Workload.ClientLatency : Duration.Zero,
-        };
-    }
-
-    private NodeIdentity Identity(ExperimentDefinition experiment, AddressBook addresses, NodeSettings settings) => new()
-    {
-        Cluster = experiment.Live.Cluster,
-        Scenario = experiment.Name,
-        Version = _options.Version,
-        Started = TimeProvider.System.GetUtcNow(),
-        Admits = settings.IsOrigin,
-        Nodes = [.. addresses.All.Keys.Select(n => (n, $"{addresses.Http(n).Host}:{addresses.Http(n).Port}"))],
-        Scheme = experiment.Crypto.Scheme.ToString(),
-        TransactionSize = (int)experiment.Workload.TransactionSize.Bytes,
-        SignatureSize = (int)experiment.Crypto.SignatureSize.Bytes,
-        Accounts = experiment.Workload.Accounts.Count,
-        OrdersNonces = experiment.Storage.Nonces == NonceRule.Ordered,
-    };
-
-    /// <summary>The accounts of a live ledger.</summary>
-    internal static AccountSettings AccountsOf(ExperimentDefinition experiment) =>
-        new(experiment.Workload.Accounts.Count, InitialBalance) { HasNonces = experiment.Storage.Nonces == NonceRule.Ordered };
-
-    /// <summary>Converts an address for sockets. A host name is looked up at each connection.</summary>
-    internal static EndPoint EndPointOf(NodeAddress address) =>
-        IPAddress.TryParse(address.Host, out IPAddress? ip)
-            ? new IPEndPoint(ip, address.Port)
-            : new DnsEndPoint(address.Host, address.Port);
 }

@@ -45,6 +45,12 @@ public sealed record FrameLimits(ByteCount Bulk, ByteCount Control, ByteCount Cl
         return new FrameLimits(new(bulk), new(Math.Min(append, bulk)), new(Math.Max(4_000_000, transaction.Bytes + Margin)));
     }
 
+    /// <summary>Returns a size of frame that is enough for a batch.</summary>
+    public static ByteCount For(ByteCount batch) => new(batch.Bytes + Margin);
+
+    /// <summary>Whether a message with this batch alone fits into a frame. An append has the longest header.</summary>
+    public bool Holds(ByteCount batch) => batch.Bytes + AppendHeader + WireFormat.EntryHeader + WireFormat.Reference + 1 <= Bulk.Bytes;
+
     /// <summary>The largest frame of a traffic class.</summary>
     public ByteCount Of(TrafficClass trafficClass) => trafficClass == TrafficClass.Control ? Control : Bulk;
 

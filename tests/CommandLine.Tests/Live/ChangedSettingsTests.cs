@@ -93,6 +93,26 @@ public sealed class ChangedSettingsTests
     }
 
     [Fact]
+    public async Task A_validator_with_peers_refuses_frames_that_are_too_small_for_a_batch_in_its_log()
+    {
+        string[] large = ["crypto.scheme=none", "workload.transactionSize=100KB"];
+        await using RunningNodes first = Of([.. large, "batching={ maxTransactions: 3, maxDelay: 1m }"]);
+        await first.StartAsync(Validator);
+        await first.UntilReadyAsync(Validator);
+        await Task.WhenAll(Enumerable.Range(1, 3)
+            .Select(nonce => first.FinalizeAsync(Validator, new { fromAddress = 1, toAddress = 2, amount = 1, nonce })));
+        await first.StopAsync(Validator);
+        await using RunningNodes changed =
+            Of([.. large, "deployment.containers[0].count=3", "batching.maxBytes=100KB", "network.peerBuffer=100KB"]);
+        FolderContent.Copy(first.FolderOf(Validator), changed.FolderOf(Validator));
+
+        DataFolderException refusal = await Assert.ThrowsAsync<DataFolderException>(() => changed.StartAsync(Validator));
+
+        Assert.Contains("a batch of 300000 bytes", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("Set `network.peerBuffer` to 364000B", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_folder_without_data_is_not_bound_to_the_settings_of_its_first_start()
     {
         await using RunningNodes mistyped = Of("deployment.containers[0].count=3", "workload.transactionSize=640B");

@@ -1,0 +1,127 @@
+using System.Net;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Network;
+using Aurigraph.Live.Network.Shaping;
+using Aurigraph.Live.Time;
+using Aurigraph.Node;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Ports;
+using Aurigraph.Node.Wire;
+using Aurigraph.Storage;
+using Aurigraph.Units;
+using Aurigraph.Worlds;
+using DataFolderException = Aurigraph.Storage.Folders.DataFolderException;
+using FolderError = Aurigraph.Storage.Folders.FolderError;
+
+namespace Aurigraph.Live.Nodes;
+
+/// <content>Derives the settings of each part from the scenario and the budget of the process.</content>
+internal sealed partial class LiveNode
+{
+    /// <summary>Returns the accounts for a state store on disk; null if the scenario keeps accounts in memory, or the node keeps
+    /// none.</summary>
+    private static AccountSettings? AccountsOnDisk(ExperimentDefinition experiment, NodeSettings settings) =>
+        settings.KeepsAccounts && experiment.Storage.IsOnDisk ? settings.Accounts : null;
+
+    private NodeSettings SettingsOf(ExperimentDefinition experiment, Container container)
+    {
+        int index = container.Nodes.ToList().IndexOf(Id);
+        NodeSettings settings = new NodeSettingsBuilder(experiment).Build(container, index);
+        return settings with
+        {
+            Replica = settings.Replica with
+            {
+                GathersInbox = true,
+                RetainedEntries = _shared.Budget.RetainedEntries,
+                EntriesForLaggards = _shared.Budget.LogEntries,
+            },
+            Origin = settings.Origin with { BatchBytes = ByteCount.Min(settings.Origin.BatchBytes, ProcessBudget.BatchBytes(experiment)) },
+            StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
+            Accounts = AccountsOf(experiment),
+            MayGrow = !experiment.ChangesMembers,
+            IncarnationFloor = Storage.Folders.NodeIdentity.IncarnationFloor,
+            StartedAt = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
+        };
+    }
+
+    private NodeStorageSettings StorageSettingsOf(Container container, NodeSettings settings)
+    {
+        ExperimentDefinition experiment = _options.Experiment;
+        double share = _shared.Budget.StoreShare;
+        Container fitted = container with
+        {
+            StateCache = new ByteCount((long)(container.StateCache.Bytes * share)),
+            WriteBuffer = new ByteCount((long)(container.WriteBuffer.Bytes * share)),
+        };
+        var stored = NodeStorageSettings.Of(
+            experiment.Live.Cluster, Id, fitted, experiment.Storage, AccountsOnDisk(experiment, settings),
+            experiment.Workload.Accounts.AtStart);
+        AccountSettings? whole = settings.WholeCheckpointEntries is null ? null : settings.Accounts;
+        stored = stored with { Disk = _faults?.Disk, State = stored.State with { SharedCache = _shared.Cache, WholeAccounts = whole } };
+        return stored with { Ledger = FolderSettings.Of(experiment) };
+    }
+
+    /// <summary>A peer that lags may ask for any body in the log. Sending one that fits into no frame would stop this node then.</summary>
+    private void RequireFramesForLog(ILogStore log, FrameLimits frames)
+    {
+        long largest = log.Recover().Bodies.Select(body => (long)body.Bytes).DefaultIfEmpty().Max();
+        if (frames.Holds(new ByteCount(largest)) || _options.Experiment.Deployment.AllNodes.All(node => node == Id))
+            return;
+        throw new DataFolderException(FolderError.OtherSettings, _options.DataFolder(Id),
+            $"its log holds a batch of {largest} bytes, but `batching.maxBytes` and `network.peerBuffer` allow messages of only "
+            + $"{frames.Bulk.Bytes}",
+            $"Set `network.peerBuffer` to {FrameLimits.For(new ByteCount(largest)).Bytes}B on all nodes, until the logs are compacted");
+    }
+
+    private SocketNetworkOptions NetworkOptions(ExperimentDefinition experiment, AddressBook addresses, NodeCredentials credentials)
+    {
+        FrameLimits frames = NodeSettingsBuilder.FramesOf(experiment);
+        return new SocketNetworkOptions
+        {
+            Self = Id,
+            Listen = new IPEndPoint(IPAddress.Parse(experiment.Live.Listen), addresses.Peers(Id).Port),
+            Peers = addresses.All.Keys.Where(p => p != Id).ToDictionary(p => p, p => EndPointOf(addresses.Peers(p))),
+            Cluster = experiment.Live.Cluster,
+            ScenarioDigest = _options.Digest,
+            Incarnation = MonotonicClock.Instance.Now.Nanoseconds,
+            Chunk = experiment.Network.Chunk,
+            Window = experiment.Network.Window,
+            PeerBuffer = experiment.Network.PeerBuffer,
+            MaxFrame = frames.Bulk,
+            MaxControlFrame = frames.Control,
+            MaxClientFrame = frames.Client,
+            ElectionTimeout = TimeSpan.FromSeconds(experiment.Consensus.ElectionTimeoutMin.Seconds),
+            Secret = credentials.Secret,
+            Security = credentials.Certificates,
+            Rules = _faults?.Paths,
+            Retransmission = experiment.Network.Retransmission,
+            Emulated = EmulatedNetwork.Of(experiment, _options.BandwidthFile),
+            ClientLatency = experiment.Live.EmulateNetwork ? experiment.Workload.ClientLatency : Duration.Zero,
+        };
+    }
+
+    private NodeIdentity Identity(ExperimentDefinition experiment, AddressBook addresses, NodeSettings settings) => new()
+    {
+        Cluster = experiment.Live.Cluster,
+        Scenario = experiment.Name,
+        Version = _options.Version,
+        Started = TimeProvider.System.GetUtcNow(),
+        Admits = settings.IsOrigin,
+        Nodes = [.. addresses.All.Keys.Select(n => (n, $"{addresses.Http(n).Host}:{addresses.Http(n).Port}"))],
+        Scheme = experiment.Crypto.Scheme.ToString(),
+        TransactionSize = (int)experiment.Workload.TransactionSize.Bytes,
+        SignatureSize = (int)experiment.Crypto.SignatureSize.Bytes,
+        Accounts = experiment.Workload.Accounts.Count,
+        OrdersNonces = experiment.Storage.Nonces == NonceRule.Ordered,
+    };
+
+    /// <summary>The accounts of a live ledger.</summary>
+    internal static AccountSettings AccountsOf(ExperimentDefinition experiment) =>
+        new(experiment.Workload.Accounts.Count, InitialBalance) { HasNonces = experiment.Storage.Nonces == NonceRule.Ordered };
+
+    /// <summary>Converts an address for sockets. A host name is looked up at each connection.</summary>
+    internal static EndPoint EndPointOf(NodeAddress address) =>
+        IPAddress.TryParse(address.Host, out IPAddress? ip)
+            ? new IPEndPoint(ip, address.Port)
+            : new DnsEndPoint(address.Host, address.Port);
+}
