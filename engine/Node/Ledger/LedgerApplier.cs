@@ -378,6 +378,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         return result;
     }
 
+    /// <summary>Tells the witness which point the ledger has reached.</summary>
     /// <param name="balances">The balances at the book's index; null if there are none yet.</param>
     private void Witness(ILedgerBalances? balances) => ports.Witness?.OnReached(_book.Point(balances?.Hash), _book.CoversContent);
 

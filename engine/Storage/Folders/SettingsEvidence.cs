@@ -104,6 +104,7 @@ internal sealed class SettingsEvidence(string path, LedgerSettings wanted, State
         }
     }
 
+    /// <summary>Checks the batches of a log against the settings.</summary>
     /// <param name="log">The log.</param>
     /// <param name="checksAccounts">Whether only the transfers tell anything of the number of accounts. The endpoints admit none with an
     /// account that does not exist.</param>
