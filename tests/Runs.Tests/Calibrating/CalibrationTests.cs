@@ -45,7 +45,7 @@ public class CalibrationTests
             Node = NodeCosts.None.With(NodeCost.WakeUp, 45e3).With(NodeCost.Submission, 30e3).With(NodeCost.SyncCpu, 200e3)
                 .With(NodeCost.IdlePerProcess, 30e6).With(NodeCost.DriverPerSubmission, 20e3).With(NodeCost.ColdWakeUp, 100e3),
         };
-        string[] seen = ["idle", "heartbeats", "batches", "alone", "large"];
+        string[] seen = ["idle", "heartbeats", "batches", "alone", "tiny", "large"];
         var fit = new NodeCostFit([.. seen.Select(name => Measured(Read(name), truth))], timed, CancellationToken.None);
         Assert.InRange(Cores(fit.Table) / Cores(truth), 0.9, 1.1);
         Assert.InRange(fit.Table.Node.Of(NodeCost.SyncCpu), 170e3, 230e3);
