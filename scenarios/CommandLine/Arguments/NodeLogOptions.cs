@@ -9,13 +9,15 @@ internal sealed class NodeLogOptions
 {
     private readonly Option<string> _level = new Option<string>("--log-level")
     {
-        Description = "The lowest level in the log on standard error.",
+        Description = "The lowest level in the log on standard error: debug, info, warning or error.",
+        HelpName = "LEVEL",
         DefaultValueFactory = _ => "info",
     }.AcceptOnlyFromAmong("debug", "info", "warning", "error");
 
     private readonly Option<string> _format = new Option<string>("--log-format")
     {
-        Description = "The form of the log's lines. Default: json with --json, otherwise text.",
+        Description = "The form of the log's lines: text or json. Default: json with --json, otherwise text.",
+        HelpName = "FORMAT",
     }.AcceptOnlyFromAmong("text", "json");
 
     /// <summary>Adds the options to a command.</summary>

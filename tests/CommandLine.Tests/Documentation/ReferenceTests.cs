@@ -48,7 +48,8 @@ public sealed class ReferenceTests
 
     [Fact]
     public void Every_warning_says_what_to_do() => new ReferencePage("docs/reference/warnings.md").Explains("Codes",
-        TextSearch.All(Sources.Value, """(Warning\(\s*|\.When\([^;]*?,\s+|(NoEffect|WarningCode) = |\((?="faults\.))"(?<it>[a-z]+\.[a-z-]+)"[,;]"""));
+        TextSearch.All(Sources.Value,
+            """(Warning\(\s*|\.When\([^;]*?,\s+|(NoEffect|WarningCode|NotCaughtUp) = |\((?="faults\.))"(?<it>[a-z]+\.[a-z-]+)"[,;]"""));
 
     [Fact]
     public void Advice_names_keys_that_exist()
