@@ -52,7 +52,7 @@ public sealed class NodeCommandTests : IDisposable
 
     [Theory]
     [InlineData("cluster: .*", "cluster: other",
-        "the folder belongs to cluster 'other', but this node is in 'aurigraph'. Use this node's own folder, or the right cluster.")]
+        "the folder belongs to cluster 'other', but this node is in 'aurigraph'. Use this node's own folder, or the right `live.cluster`.")]
     [InlineData("node: .*", "node: validator-2",
         "the folder belongs to validator-2, but this node is validator-1. Use this node's own folder.")]
     [InlineData("format: .*", "format: 99",

@@ -20,7 +20,7 @@ internal static class NodeMutants
             new Edit("Bodies/BodyTable.cs", IsReady, "public bool IsReady(BatchId id) => HasBody(id) ||")),
         OfOrdering("a body counts as durable when its write is issued",
             new Edit("Bodies/BodyExchange.cs",
-                "output(new StoreBody(held));", "bodies.MarkDurable(held.Reference.Id);\n            output(new StoreBody(held));")),
+                "writes.Add(held, now);", "bodies.MarkDurable(held.Reference.Id);\n            writes.Add(held, now);")),
         OfOrdering("a body is dropped while an entry names it",
             new Edit("Bodies/BodyTable.cs",
                 "if (held.IsReleased || !held.IsReady || isNamed(held.Reference.Id))", "if (held.IsReleased || !held.IsReady)"),
