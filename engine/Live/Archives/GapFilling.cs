@@ -65,7 +65,7 @@ internal sealed class GapFilling(ArchiveFeed archive, IReadOnlyList<NodeId> peer
             long before = archive.FilledEntries;
             bool answers = await FillAsync(lanes, peer, gap, stop).ConfigureAwait(false);
             if (archive.FilledEntries > before)
-                log.Inform($"has archived {archive.FilledEntries - before} of the {gap} from {peer}");
+                log.Inform($"has filled in {archive.FilledEntries - before} records of {gap} from {peer}");
             if (!answers)
                 return;
         }

@@ -93,7 +93,8 @@ internal static class Dialer
         return answer.Outcome switch
         {
             RefusalKind.Secret => $"{who} has another secret of the cluster, or this side has none: give both the same `live.secret`",
-            RefusalKind.UnknownNode => $"{who} does not know {greeting.Sender}: restart it with a file that has this node",
+            RefusalKind.UnknownNode => $"{who} does not know {greeting.Sender}: restart it with a file that has this node, "
+                + "or stop this node if it was removed from the network",
             RefusalKind.Version => $"{who} {greeting.Versions.Against(answer.Versions)}",
             RefusalKind.Cluster =>
                 $"{who} belongs to another cluster ('{greeting.Cluster}' here, '{answer.Cluster}' there): "

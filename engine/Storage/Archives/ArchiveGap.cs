@@ -9,7 +9,7 @@ public sealed record ArchiveGap(long First, long Last, ulong? HashBefore, ulong?
 {
     /// <summary>What becomes of a gap, for messages.</summary>
     public const string Filling =
-        "A running node fills a gap from the archive of another slim node, if one has the entries. Validators cannot fill it";
+        "A running node fills a gap from the archive of another slim node. If no other archive has the entries, the gap stays";
 
     /// <summary>Gaps that a message names one by one.</summary>
     private const int NamedMax = 10;

@@ -57,7 +57,7 @@ public sealed class FolderVerification
         using FileStream? held = DataFolder.LockForReading(path);
         var run = new FolderVerification(path);
         run.Check("identity", () => run.ReadIdentity(settings));
-        run.CheckSettingsFile();
+        run.Check("settings", () => run.ReadSettings(settings));
         run.Check("protocol", run.ReadProtocol);
         run.Check("log", run.ReadLog);
         run.CheckStates(settings.Engine, accounts);
@@ -90,16 +90,19 @@ public sealed class FolderVerification
             throw new CorruptStoreException(file, 0, "the identity of the node is missing");
         _identity = NodeIdentity.Parse(InputFile.ReadText(file, DataFolder.NoteBytesMax), file);
         DataFolder.RequireOwner(_identity, settings.Cluster, settings.Node, settings.OrdersNonces, _path);
-        StoredSettings.RequireOfLocked(_path, settings);
         return $"{_identity.Node} of cluster '{_identity.Cluster}'";
     }
 
-    private void CheckSettingsFile()
+    private string? ReadSettings(NodeStorageSettings settings)
     {
+        if (_identity is null)
+            return null;
+        StoredSettings.RequireOfLocked(_path, settings);
         string file = Path.Combine(_path, StorageProvider.SettingsFile);
         if (Parts.HasSettings && !File.Exists(file))
             _damage.Add(("settings", new StorageException(file, "the file with the settings is missing, although the node had one",
                 "Start the node with the scenario that it ran with. It checks its data against that, and records the settings again")));
+        return null;
     }
 
     private string? ReadProtocol() =>
@@ -138,7 +141,7 @@ public sealed class FolderVerification
         if (mustBeWhole && GapsOf(archive.Extent) is [_, ..] gaps)
         {
             _damage.Add(("archive", new StorageException(
-                folder, ArchiveGap.Describe(gaps), $"Keep the data folder, and start the node. {ArchiveGap.Filling}")));
+                folder, ArchiveGap.Describe(gaps), $"Keep the data folder. {ArchiveGap.Filling}")));
         }
         return $"entries: {archive.Entries.Count}, bodies: {archive.Entries.Count(e => e.Body is not null)}";
     });

@@ -58,8 +58,8 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
         if (found.Length == 0)
             return null;
         string others = found.Length > NamedMax ? $"; nor did {found.Length - NamedMax} more" : "";
-        return new Warning(Warning.NotCaughtUp, $"{string.Join("; ", found.Take(NamedMax))}{others}. Unless a fault holds it back, it "
-            + "needs more disk, bandwidth, cores or `consensus.snapshotRate`, or its sender more disk for the log.");
+        return new Warning(Warning.NotCaughtUp, $"{string.Join("; ", found.Take(NamedMax))}{others}. If no fault slows such a node, "
+            + "give it a faster disk, more bandwidth or more cores, raise `consensus.snapshotRate`, or give the validators larger disks.");
     }
 
     private string? Describe(NodeId node, Duration limit)
