@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
+using Aurigraph.Node.Operations;
 using Aurigraph.Storage.Audits;
 using Aurigraph.Units;
 using Xunit.Abstractions;
@@ -66,7 +67,9 @@ public sealed class KilledExportTests(ITestOutputHelper output)
         await last.SignalAsync("TERM");
         (await last.EndAsync()).Exits(ExitCode.Done);
         using var stopped = StoppedNode.Open(nodes.FolderOf(Slim), TimeProvider.System);
-        string[] archived = [.. stopped.Archived().Select(c => c.Body!.Reference).Select(r => $"{r.Id} {r.Count}").Distinct()];
+        // The one operation is the switch to ledger version 3.
+        IEnumerable<CommittedEntry> batches = stopped.Archived().Where(c => c.Entry.Payload is not OperationPayload);
+        string[] archived = [.. batches.Select(c => c.Body!.Reference).Select(r => $"{r.Id} {r.Count}").Distinct()];
         Assert.Equal(archived, await QueryAsync(
             "SELECT concat_ws('/', origin, incarnation, sequence), transactions FROM aurigraph_batches ORDER BY log_index"));
         output.WriteLine($"{kills} kills of each side: {accepted.Count} transfers in {archived.Length} batches, each in one row.");
