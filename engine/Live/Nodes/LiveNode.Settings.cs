@@ -7,6 +7,7 @@ using Aurigraph.Node;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -64,7 +65,9 @@ internal sealed partial class LiveNode
     /// <summary>A peer that lags may ask for any body in the log. Sending one that fits into no frame would stop this node then.</summary>
     private void RequireFramesForLog(ILogStore log, FrameLimits frames)
     {
-        long largest = log.Recover().Bodies.Select(body => (long)body.Bytes).DefaultIfEmpty().Max();
+        RecoveredLog found = log.Recover();
+        IEnumerable<BatchPayload> ordered = found.State?.Entries.Select(entry => entry.Payload).OfType<BatchPayload>() ?? [];
+        long largest = found.Bodies.Concat(ordered.Select(batch => batch.Reference)).Select(r => (long)r.Bytes).DefaultIfEmpty().Max();
         if (frames.Holds(new ByteCount(largest)) || _options.Experiment.Deployment.AllNodes.All(node => node == Id))
             return;
         throw new DataFolderException(FolderError.OtherSettings, _options.DataFolder(Id),
