@@ -1,5 +1,7 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 
 namespace Aurigraph.Capacity.Tests.Ceilings;
 
@@ -12,21 +14,25 @@ public sealed class RandomDesignTests
     [Fact]
     public void Overloaded_designs_commit_their_lowest_ceiling()
     {
-        (string Scarce, double Error)[] designs = [.. Enumerable.Range(0, 30).Select(Compare)];
-        string all = string.Join('\n', designs.Select((d, i) => $"{i} {d.Scarce}: {d.Error:P1}"));
+        (string Scarce, double Error, double OfSlowest)[] designs = [.. Enumerable.Range(0, 30).Select(Compare)];
+        string all = string.Join('\n', designs.Select((d, i) => $"{i} {d.Scarce}: {d.Error:P1}, slowest node {d.OfSlowest:P1}"));
         Assert.True(designs.Count(d => Math.Abs(d.Error) <= 0.05) >= 25, all);
-        Assert.True(designs.All(d => d.Error is >= -0.05 and <= 0.14), all);
+        Assert.True(designs.All(d => d.Error >= -0.05), all);
+        // A ceiling counts the work of following the log. A business node that falls behind puts that off, and admits more meanwhile.
+        Assert.True(designs.All(d => (d.Scarce == Resources.EventLoop ? d.OfSlowest : d.Error) <= 0.14), all);
     }
 
-    private static (string Scarce, double Error) Compare(int design)
+    private static (string Scarce, double Error, double OfSlowest) Compare(int design)
     {
         (ExperimentDefinition experiment, string scarce) = RandomDesign.Of(Seed, design);
         Ceiling ceiling = CeilingLadder.Lowest(experiment)!;
         Assert.Equal(scarce, ceiling.Resource);
-        double share = Given.Run(experiment, 1.5 * ceiling.Tps).Throughput.CommittedTps / ceiling.Tps;
-        // Overload itself can cost throughput: a loop reads what it then refuses, and larger batches fill a window less well.
-        if (share < 0.95)
-            share = Given.Run(experiment, 1.1 * ceiling.Tps).Throughput.CommittedTps / ceiling.Tps;
-        return (scarce, share - 1);
+        RunResult result = Given.Run(experiment, 1.5 * ceiling.Tps);
+        // Overload itself can cost throughput: larger batches fill a window less well.
+        if (result.Throughput.CommittedTps < 0.95 * ceiling.Tps)
+            result = Given.Run(experiment, 1.1 * ceiling.Tps);
+        double share = result.Throughput.CommittedTps / ceiling.Tps;
+        double fallsBehind = LagTrend.Of(experiment, result).Select(lag => lag.Share).DefaultIfEmpty().Max();
+        return (scarce, share - 1, (share * (1 - fallsBehind)) - 1);
     }
 }
