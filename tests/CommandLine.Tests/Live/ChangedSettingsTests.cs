@@ -62,6 +62,15 @@ public sealed class ChangedSettingsTests
     }
 
     [Fact]
+    public async Task A_garbled_record_is_named_as_damage_of_the_settings()
+    {
+        await using RunningNodes first = await RunAsync();
+        await File.WriteAllTextAsync(Path.Combine(first.FolderOf(Validator), "settings"), "x\n");
+
+        Assert.Equal("settings", Assert.Single(NodeVerification.Run(first.Experiment, Validator, first.FolderOf(Validator)).Damage).Part);
+    }
+
+    [Fact]
     public async Task Other_settings_may_change()
     {
         await using RunningNodes first = await RunAsync();

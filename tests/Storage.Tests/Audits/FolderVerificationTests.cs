@@ -123,15 +123,6 @@ public sealed class FolderVerificationTests : IDisposable
     }
 
     [Fact]
-    public async Task Garbled_settings_are_named_as_such()
-    {
-        await FillAsync("rows");
-        await File.WriteAllTextAsync(Path.Combine(_folder.Path, "settings"), "x\n");
-
-        Assert.Equal("settings", Assert.Single(Verify().Damage).Part);
-    }
-
-    [Fact]
     public async Task Lost_settings_are_named_but_do_not_stop_a_start()
     {
         await FillAsync("rows");
