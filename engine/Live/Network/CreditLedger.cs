@@ -6,7 +6,7 @@ namespace Aurigraph.Live.Network;
 /// node that falls behind stops its sender either way.</para></summary>
 internal sealed class CreditLedger(long window, Action wake)
 {
-    private readonly long _threshold = Math.Max(1, window / 8);
+    private readonly long _threshold = ThresholdOf(window);
     private long _undelivered;
     private long _parked;
     private long _pending;
@@ -18,6 +18,9 @@ internal sealed class CreditLedger(long window, Action wake)
 
     /// <summary>Whether enough credit is owed to send it, or it is to be repeated.</summary>
     public bool HasNews => _repeats || Volatile.Read(ref _pending) >= _threshold;
+
+    /// <summary>The credit that a receiver collects before it sends any. Less than this may stay owed for ever.</summary>
+    public static long ThresholdOf(long window) => Math.Max(1, window / 8);
 
     /// <summary>Counts a part of a large frame that arrived.</summary>
     public void RecordPartial(long bytes)

@@ -88,8 +88,15 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
         _lanes.TryGetValue(peer, out PeerLane[]? lanes) && lanes[(int)trafficClass].IsConnected;
 
     /// <inheritdoc/>
-    public long UndeliveredTo(NodeId peer) => _lanes.TryGetValue(peer, out PeerLane[]? lanes)
-        ? lanes[(int)TrafficClass.Bulk].InFlight + lanes[(int)TrafficClass.Bulk].Count().QueuedBytes : 0;
+    public long UndeliveredTo(NodeId peer)
+    {
+        if (!_lanes.TryGetValue(peer, out PeerLane[]? lanes))
+            return 0;
+        PeerLane bulk = lanes[(int)TrafficClass.Bulk];
+        // Credit below the threshold comes only after more bytes, so a sender that waited for it would wait for ever.
+        long surelyUnderWay = Math.Max(0, bulk.InFlight - CreditLedger.ThresholdOf(_options.Window.Bytes));
+        return surelyUnderWay + bulk.Count().QueuedBytes;
+    }
 
     /// <summary>Bytes sent to a peer and not yet delivered there.</summary>
     public long InFlight(NodeId peer, TrafficClass trafficClass) =>

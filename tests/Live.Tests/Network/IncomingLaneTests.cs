@@ -53,6 +53,18 @@ public sealed class IncomingLaneTests
         await Wait.UntilAsync(() => pair.NetworkB.Counts.KnownConnections == 2, "there is one connection per lane");
     }
 
+    [Fact]
+    public async Task What_was_delivered_does_not_count_as_under_way_although_its_credit_is_still_owed()
+    {
+        await using var pair = new Pair(o => o with { Window = new ByteCount(1_000_000_000) });
+        await pair.ConnectedAsync(TrafficClass.Bulk);
+
+        pair.Send(1, TrafficClass.Bulk, body: 1_000_000);
+
+        await Wait.UntilAsync(() => pair.InboxB.Count == 1 && pair.NetworkA.UndeliveredTo(Pair.B) == 0, "nothing is under way");
+        Assert.InRange(pair.NetworkA.InFlight(Pair.B, TrafficClass.Bulk), 1_000_000, 1_001_000);
+    }
+
     private static byte[] Broken(string error)
     {
         byte[] frame = Frame(Pair.A, Pair.B, 2);
