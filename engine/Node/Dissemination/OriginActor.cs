@@ -25,6 +25,10 @@ internal sealed class OriginActor : UntypedActor
 
     // Batches that are sent and not final, in sequence.
     private readonly Queue<OriginBatch> _open = new();
+
+    // For each validator, the sequences of requested bodies that its connection has not taken yet. Each is there once.
+    private readonly Dictionary<NodeId, List<long>> _owedBodies = [];
+
     private readonly RetransmissionTimer _retransmission;
     private long _incarnation;
     private bool _incarnationDurable;
@@ -105,7 +109,8 @@ internal sealed class OriginActor : UntypedActor
             case Received { Message: BodyPull pull } received:
                 Answer(received.From, pull);
                 break;
-            case Drained:
+            case Drained drained:
+                SendOwedBodies(drained.Peer);
                 if (_proposeAgain)
                     ProposeAll();
                 else if (_hasUnsentBodies)
@@ -297,18 +302,29 @@ internal sealed class OriginActor : UntypedActor
 
     private void Answer(NodeId asker, BodyPull pull)
     {
-        foreach (BatchReference reference in pull.References)
+        if (!_owedBodies.TryGetValue(asker, out List<long>? owed))
+            _owedBodies[asker] = owed = [];
+        HashSet<long> earlier = [.. owed];
+        owed.AddRange(pull.References.Where(r => r.Id.Incarnation == _incarnation && !earlier.Contains(r.Id.Sequence))
+            .Select(r => r.Id.Sequence));
+        SendOwedBodies(asker);
+    }
+
+    /// <summary>Sends requested bodies until the connection is full. Dropping the rest would leave one body for each time-out of the
+    /// asker.</summary>
+    private void SendOwedBodies(NodeId asker)
+    {
+        if (!_owedBodies.TryGetValue(asker, out List<long>? owed))
+            return;
+        int done = 0;
+        foreach (long sequence in owed)
         {
-            if (reference.Id.Incarnation != _incarnation)
-                continue;
-            foreach (OriginBatch batch in _open)
-            {
-                if (batch.Reference!.Id.Sequence != reference.Id.Sequence)
-                    continue;
-                _link.Send(asker, new BodyPush(Body(batch), pulled: true), TrafficClass.Bulk);
+            if (_open.FirstOrDefault(b => b.Reference!.Id.Sequence == sequence) is { } batch
+                && _link.Send(asker, new BodyPush(Body(batch), pulled: true), TrafficClass.Bulk) == SendResult.Full)
                 break;
-            }
+            done++;
         }
+        owed.RemoveRange(0, done);
     }
 
     private void ArmBlockTimer()

@@ -274,6 +274,21 @@ public sealed class OriginActorTests : IDisposable
     }
 
     [Fact]
+    public void Requested_bodies_that_the_network_refuses_follow_once_when_there_is_room()
+    {
+        SubmitBatches(3);
+        _node.Forget();
+        _node.Network.Full.Add((Given.V2, TrafficClass.Bulk));
+        var pull = new BodyPull([Given.Reference(Given.B1, 2), Given.Reference(Given.B1, 3)]);
+        _node.Receive(Given.V2, pull);
+        _node.Receive(Given.V2, pull);
+
+        _node.Drained(Given.V2, TrafficClass.Bulk);
+
+        Assert.Equal([2L, 3L], _node.Sent<BodyPush>(Given.V2).Select(push => push.Body.Reference.Id.Sequence));
+    }
+
+    [Fact]
     public void With_dissemination_through_the_leader_a_body_is_sent_once_and_a_new_leader_pulls_it()
     {
         NodeSettings settings = Given.Node(Given.B1);
