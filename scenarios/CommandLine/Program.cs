@@ -7,7 +7,7 @@ using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.History;
 using Aurigraph.Live.Nodes;
-using Aurigraph.Runs.Workers;
+using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine;

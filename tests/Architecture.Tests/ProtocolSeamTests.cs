@@ -10,8 +10,8 @@ public sealed class ProtocolSeamTests
     [
         ("Raft",
         [
-            "engine/Conformance/", "engine/Simulation/Elections/", "tests/Benchmarks/CoreBenchmarks.cs", "tests/Consensus.Tests/",
-            "engine/Fuzzing/Cores/", "tests/PlantedFaults/",
+            "engine/Protocol/Conformance/", "engine/Worlds/Simulation/Elections/", "tests/Benchmarks/CoreBenchmarks.cs", "tests/Consensus.Tests/",
+            "engine/Tools/Fuzzing/Cores/", "tests/PlantedFaults/",
             // These tests need some protocol, and play its other members or write its records.
             "tests/Contracts.Tests/Storage/GivenLog.cs", "tests/Node.Tests/", "tests/Storage.Tests/Crashes/CrashWriter.cs",
             "tests/Hosts/Engine/",
@@ -25,7 +25,7 @@ public sealed class ProtocolSeamTests
         foreach ((string protocol, string[] rooms) in Protocols)
         {
             string[] allowed =
-                [$"engine/Consensus/{protocol}/", "engine/Consensus/OrderingProtocols.cs", "tests/Architecture.Tests/", .. rooms];
+                [$"engine/Protocol/Consensus/{protocol}/", "engine/Protocol/Consensus/OrderingProtocols.cs", "tests/Architecture.Tests/", .. rooms];
             Assert.DoesNotContain(Sources(), file => !allowed.Any(room => file.StartsWith(room, StringComparison.Ordinal)) &&
                 Regex.IsMatch(File.ReadAllText(RepositoryFolder.PathOf(file)),
                     $@"\bAurigraph\.Consensus\.{protocol}\b|(^|[^\w.]){protocol}\.[A-Z]", RegexOptions.NonBacktracking));
@@ -35,7 +35,7 @@ public sealed class ProtocolSeamTests
     [Fact]
     public void Every_protocol_has_a_rule() =>
         Assert.Equal(
-            RepositoryFolder.Files("engine/Consensus", "*Protocol.cs").Where(f => f != "engine/Consensus/OrderingProtocol.cs")
+            RepositoryFolder.Files("engine/Protocol/Consensus", "*Protocol.cs").Where(f => f != "engine/Protocol/Consensus/OrderingProtocol.cs")
                 .Select(f => f.Split('/')[2]),
             Protocols.Select(p => p.Protocol));
 

@@ -40,7 +40,7 @@ public sealed partial class DrawnKeysTests
 
         string[] missing = [.. keys.Select(Plain).Distinct(StringComparer.Ordinal).Where(key => values[key].Count() < 2)];
 
-        Assert.True(missing.Length == 0, $"Draw these keys in engine/Fuzzing/Drawing, or say here why not: {string.Join(", ", missing)}");
+        Assert.True(missing.Length == 0, $"Draw these keys in engine/Tools/Fuzzing/Drawing, or say here why not: {string.Join(", ", missing)}");
     }
 
     [Fact]

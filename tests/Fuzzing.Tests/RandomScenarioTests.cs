@@ -1,5 +1,5 @@
-using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.Fuzzing.Tests;
 

@@ -10,7 +10,7 @@ public sealed class CoreFaultTests(ITestOutputHelper output)
 {
     private const ulong Seeds = 1000;
 
-    private static readonly MutantCompiler Compiler = new("engine/Consensus");
+    private static readonly MutantCompiler Compiler = new("engine/Protocol/Consensus");
 
     public static TheoryData<string> FaultsOfDiskGenerations => [.. CoreMutants.OfDiskGenerations.Select(m => m.Name)];
 
@@ -28,5 +28,5 @@ public sealed class CoreFaultTests(ITestOutputHelper output)
 
     [Fact]
     public void Without_a_fault_the_same_trials_find_nothing() =>
-        Assert.Null(FaultHunt.Find(Compiler, new Mutant("nothing", "engine/Consensus"), typeof(CoreTrial), Seeds));
+        Assert.Null(FaultHunt.Find(Compiler, new Mutant("nothing", "engine/Protocol/Consensus"), typeof(CoreTrial), Seeds));
 }

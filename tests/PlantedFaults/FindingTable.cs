@@ -25,7 +25,7 @@ internal static class FindingTable
         has the first seed, counted from 1, that showed the fault. The tests try that seed first, and all others when it no longer shows the
         fault.
 
-        For faults in `engine/Consensus`, the trial is [`fuzz --core`](../guide/debugging.md#fuzzing). For all others, the last column has
+        For faults in `engine/Protocol/Consensus`, the trial is [`fuzz --core`](../guide/debugging.md#fuzzing). For all others, the last column has
         the first seed with which `fuzz` finds the fault in the whole simulated network, or how many seeds did not find it. Faults at the
         end of the table have no other trial.
 

@@ -17,9 +17,9 @@ public sealed class FindingTableTests
     [InlineData("private void HandleAppend(AppendRequest append)", "it does not compile")]
     public void An_outdated_fault_is_reported(string find, string why)
     {
-        var mutant = new Mutant("an old one", "engine/Consensus", new Edit("Raft/HyperRaft.Following.cs", find, "?"));
+        var mutant = new Mutant("an old one", "engine/Protocol/Consensus", new Edit("Raft/HyperRaft.Following.cs", find, "?"));
         InvalidOperationException thrown =
-            Assert.Throws<InvalidOperationException>(() => new MutantCompiler("engine/Consensus").Compile(mutant));
+            Assert.Throws<InvalidOperationException>(() => new MutantCompiler("engine/Protocol/Consensus").Compile(mutant));
         Assert.Contains($"The mutant \"an old one\" is outdated: ", thrown.Message, StringComparison.Ordinal);
         Assert.Contains(why, thrown.Message, StringComparison.Ordinal);
     }

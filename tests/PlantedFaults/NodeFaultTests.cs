@@ -10,7 +10,7 @@ public sealed class NodeFaultTests(ITestOutputHelper output)
 {
     private const ulong Seeds = 100;
 
-    private static readonly MutantCompiler Compiler = new("engine/Node", "engine/Ordering");
+    private static readonly MutantCompiler Compiler = new("engine/Protocol/Node", "engine/Protocol/Ordering");
 
     public static TheoryData<string> Faults => [.. NodeMutants.All.Select(m => m.Name)];
 
@@ -21,5 +21,5 @@ public sealed class NodeFaultTests(ITestOutputHelper output)
 
     [Fact]
     public void Without_a_fault_the_same_trials_find_nothing() =>
-        Assert.Null(FaultHunt.Find(Compiler, new Mutant("nothing", "engine/Node"), typeof(NodeTrial), Seeds));
+        Assert.Null(FaultHunt.Find(Compiler, new Mutant("nothing", "engine/Protocol/Node"), typeof(NodeTrial), Seeds));
 }

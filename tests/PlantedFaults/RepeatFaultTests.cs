@@ -10,7 +10,7 @@ public sealed class RepeatFaultTests(ITestOutputHelper output)
 {
     private const ulong Seeds = 40;
 
-    private static readonly MutantCompiler Compiler = new("engine/Node");
+    private static readonly MutantCompiler Compiler = new("engine/Protocol/Node");
 
     public static TheoryData<string> Faults => [.. RepeatMutants.All.Select(m => m.Name)];
 
@@ -21,5 +21,5 @@ public sealed class RepeatFaultTests(ITestOutputHelper output)
 
     [Fact]
     public void Without_a_fault_the_same_trials_find_nothing() =>
-        Assert.Null(FaultHunt.Find(Compiler, new Mutant("nothing", "engine/Node"), typeof(RepeatTrial), Seeds));
+        Assert.Null(FaultHunt.Find(Compiler, new Mutant("nothing", "engine/Protocol/Node"), typeof(RepeatTrial), Seeds));
 }

@@ -1,5 +1,5 @@
 using Aurigraph.Measurement;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.Runs.Tests;
 

@@ -1,6 +1,6 @@
 using Aurigraph.Live.Network.Agreement;
-using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.Runs.Tests;
 

@@ -3,9 +3,9 @@ using Aurigraph.CommandLine.Output;
 using Aurigraph.Experiment;
 using Aurigraph.Fuzzing;
 using Aurigraph.Runs.Jobs;
-using Aurigraph.Runs.Workers;
 using Aurigraph.Studies.Accuracy;
-using Aurigraph.Sweeps;
+using Aurigraph.Studies.Sweeps;
+using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Arguments;

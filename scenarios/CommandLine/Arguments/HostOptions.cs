@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Aurigraph.CommandLine.Output;
-using Aurigraph.Runs.Hosts;
-using Aurigraph.Runs.Workers;
+using Aurigraph.Testbed.Hosts;
+using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Arguments;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Aurigraph.Runs.Hosts;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Hosts;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Arguments;
 

@@ -1,17 +1,16 @@
 using System.CommandLine;
 using Aurigraph.Calibration;
+using Aurigraph.Calibration.Calibrating;
 using Aurigraph.Calibration.CostTables;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
-using Aurigraph.Live.Runs;
 using Aurigraph.Runs;
-using Aurigraph.Runs.Calibrating;
-using Aurigraph.Runs.Hosts;
-using Aurigraph.Runs.Hosts.Serving;
-using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios.Costs;
+using Aurigraph.Testbed;
+using Aurigraph.Testbed.Hosts;
+using Aurigraph.Testbed.Hosts.Serving;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;

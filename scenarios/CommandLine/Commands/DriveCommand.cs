@@ -7,8 +7,8 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Load;
 using Aurigraph.Live.Network;
 using Aurigraph.Reports.Output;
-using Aurigraph.Runs.Driving;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Driving;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;

@@ -1,4 +1,5 @@
 using Aurigraph.Calibration.CostTables;
+using Aurigraph.Calibration.Learning;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
@@ -7,7 +8,6 @@ using Aurigraph.Measurement.Learning;
 using Aurigraph.Reports.Learning;
 using Aurigraph.Reports.Output;
 using Aurigraph.Runs;
-using Aurigraph.Runs.Learning;
 
 namespace Aurigraph.CommandLine.Commands;
 

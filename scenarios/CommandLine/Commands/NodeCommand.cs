@@ -4,10 +4,11 @@ using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
-using Aurigraph.Live.Runs;
 using Aurigraph.Runs;
-using Aurigraph.Runs.Live;
 using Aurigraph.Storage;
+using Aurigraph.Testbed;
+using Aurigraph.Testbed.Processes;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 using Microsoft.Extensions.Logging;
 

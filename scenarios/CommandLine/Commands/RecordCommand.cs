@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.History.Regression;
 using Aurigraph.Measurement;
-using Aurigraph.Regression;
 using Aurigraph.Runs;
 using Aurigraph.Units;
 

@@ -2,13 +2,13 @@ using System.CommandLine;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
-using Aurigraph.Live.Runs;
-using Aurigraph.Rehearsal;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Rehearsal;
+using Aurigraph.Rollout.Rehearsal;
 using Aurigraph.Runs;
-using Aurigraph.Runs.Hosts;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed;
+using Aurigraph.Testbed.Hosts;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Commands;
 

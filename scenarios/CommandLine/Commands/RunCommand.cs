@@ -4,7 +4,6 @@ using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Experiment;
 using Aurigraph.History;
-using Aurigraph.Live.Runs;
 using Aurigraph.Measurement;
 using Aurigraph.Reports;
 using Aurigraph.Reports.Checks;
@@ -13,8 +12,9 @@ using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Runs;
-using Aurigraph.Runs.Hosts;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed;
+using Aurigraph.Testbed.Hosts;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Commands;
 

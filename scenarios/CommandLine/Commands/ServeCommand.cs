@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
-using Aurigraph.Explorer;
+using Aurigraph.History.Explorer;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;

@@ -6,7 +6,7 @@ using Aurigraph.Experiment.Sweeps;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Sweeps;
 using Aurigraph.Scenarios.Sweeps;
-using Aurigraph.Sweeps;
+using Aurigraph.Studies.Sweeps;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;

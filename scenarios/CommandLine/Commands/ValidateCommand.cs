@@ -4,8 +4,8 @@ using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Reports;
-using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;

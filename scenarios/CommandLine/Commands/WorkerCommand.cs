@@ -4,9 +4,9 @@ using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Reports.Output;
-using Aurigraph.Runs.Hosts.Serving;
 using Aurigraph.Runs.Jobs;
-using Aurigraph.Runs.Workers;
+using Aurigraph.Testbed.Hosts.Serving;
+using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;

@@ -3,7 +3,7 @@ using Aurigraph.CommandLine.Output;
 using Aurigraph.Reports.Output;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
-using Aurigraph.Runs.Workers;
+using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Execution;

@@ -1,8 +1,8 @@
+using Aurigraph.Calibration.Scaling;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
-using Aurigraph.Runs.Scaling;
 using Aurigraph.Scenarios;
 
 namespace Aurigraph.CommandLine.Execution;

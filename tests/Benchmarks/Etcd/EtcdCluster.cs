@@ -4,7 +4,7 @@ using System.Net.Http;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Aurigraph.Live.Time;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Benchmarks.Etcd;

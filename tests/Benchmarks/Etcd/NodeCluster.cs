@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net.Http;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.Benchmarks.Etcd;
 

@@ -4,9 +4,9 @@ using System.Net.Http;
 using System.Text.Json;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Live.Nodes;
-using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Commands;

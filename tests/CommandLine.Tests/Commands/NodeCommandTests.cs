@@ -6,9 +6,9 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
-using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Commands;

@@ -1,6 +1,6 @@
 using Aurigraph.CommandLine.Tests.Running;
-using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Tests;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Tests.Commands;
 

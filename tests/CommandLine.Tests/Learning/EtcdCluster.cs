@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http;
 using Aurigraph.CommandLine.Tests.Live.Services;
-using Aurigraph.Live.Budgets;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
+using Aurigraph.Testbed.Budgets;
 
 namespace Aurigraph.CommandLine.Tests.Learning;
 

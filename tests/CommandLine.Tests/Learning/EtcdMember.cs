@@ -1,8 +1,7 @@
 using System.Diagnostics;
 using Aurigraph.CommandLine.Tests.Live.Services;
-using Aurigraph.Live.Budgets;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Budgets;
 
 namespace Aurigraph.CommandLine.Tests.Learning;
 

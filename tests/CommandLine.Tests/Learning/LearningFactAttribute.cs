@@ -1,5 +1,5 @@
-using Aurigraph.Live.Tests.Budgets;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
+using Aurigraph.Testbed.Tests.Budgets;
 
 namespace Aurigraph.CommandLine.Tests.Learning;
 

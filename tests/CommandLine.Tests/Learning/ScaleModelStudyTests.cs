@@ -3,8 +3,8 @@ using Aurigraph.CommandLine.Tests.Live;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
-using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Sessions;
 using Xunit.Abstractions;
 
 namespace Aurigraph.CommandLine.Tests.Learning;

@@ -6,7 +6,7 @@ using Aurigraph.Live.Load;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Transactions;
-using Aurigraph.Rehearsal;
+using Aurigraph.Rollout.Rehearsal;
 using Aurigraph.Units;
 using Microsoft.Extensions.Logging.Abstractions;
 

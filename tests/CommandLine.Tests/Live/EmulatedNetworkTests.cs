@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Aurigraph.CommandLine.Tests.Running;
-using Aurigraph.Live.Runs;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Faults;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 

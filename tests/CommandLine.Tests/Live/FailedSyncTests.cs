@@ -1,7 +1,7 @@
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
-using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Tests;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 

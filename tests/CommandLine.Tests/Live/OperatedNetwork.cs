@@ -7,10 +7,10 @@ using Aurigraph.Live.Load;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Transactions;
-using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
 using Aurigraph.Storage.Audits;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Live;

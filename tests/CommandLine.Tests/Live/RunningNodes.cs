@@ -7,8 +7,8 @@ using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Nodes;
-using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 using Microsoft.Extensions.Logging;
 

@@ -5,9 +5,9 @@ using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
-using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Live;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Architecture.Tests;
 using Aurigraph.CommandLine.Tests.Running;
-using Aurigraph.Regression;
+using Aurigraph.History.Regression;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
 

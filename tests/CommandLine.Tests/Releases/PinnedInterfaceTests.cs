@@ -6,7 +6,7 @@ using Aurigraph.Architecture.Tests;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Tests.Documentation;
 using Aurigraph.Experiment;
-using Aurigraph.Explorer;
+using Aurigraph.History.Explorer;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Endpoints.Metrics;
 using Aurigraph.Live.Nodes;

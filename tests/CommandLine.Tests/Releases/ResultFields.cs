@@ -11,11 +11,11 @@ using Aurigraph.Reports.Rehearsal;
 using Aurigraph.Reports.Tests;
 using Aurigraph.Reports.Tests.Learning;
 using Aurigraph.Runs;
-using Aurigraph.Runs.Driving;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Costs;
 using Aurigraph.Studies.Metastability;
+using Aurigraph.Testbed.Driving;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Releases;

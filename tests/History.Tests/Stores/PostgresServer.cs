@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Sessions;
 using Npgsql;
 
 namespace Aurigraph.History.Tests.Stores;

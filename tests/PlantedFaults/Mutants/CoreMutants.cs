@@ -95,5 +95,5 @@ internal static partial class CoreMutants
 
     private static Mutant Of(string name, string file, string find, string replace) => Of(name, new Edit(file, find, replace));
 
-    private static Mutant Of(string name, params Edit[] edits) => new(name, "engine/Consensus", edits);
+    private static Mutant Of(string name, params Edit[] edits) => new(name, "engine/Protocol/Consensus", edits);
 }

@@ -27,12 +27,12 @@ internal static class FuzzMutants
             new Edit("Dissemination/OriginActor.cs", "if (notice.Last.Incarnation != _incarnation)\n                    break;", "")),
         OfNode("a batch of an earlier incarnation makes one of the current incarnation final",
             new Edit("Dissemination/OriginActor.cs", "if (applied.Id.Incarnation == _incarnation)", "")),
-        new("a write without a vote erases the stored vote", "engine/Simulation",
+        new("a write without a vote erases the stored vote", "engine/Worlds/Simulation",
             new Edit("Storage/VirtualLogStore.cs", "_state = write.ProtocolState ?? _state;", "_state = write.ProtocolState;")),
     ];
 
-    private static Mutant OfNode(string name, params Edit[] edits) => new(name, "engine/Node", edits);
+    private static Mutant OfNode(string name, params Edit[] edits) => new(name, "engine/Protocol/Node", edits);
 
     private static Mutant OfOrdering(string name, string file, string find, string replace) =>
-        new(name, "engine/Ordering", new Edit(file, find, replace));
+        new(name, "engine/Protocol/Ordering", new Edit(file, find, replace));
 }

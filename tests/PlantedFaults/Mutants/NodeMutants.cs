@@ -3,7 +3,7 @@ namespace Aurigraph.PlantedFaults.Tests.Mutants;
 /// <summary>Faults planted in the ordering rules and in the actors of a node, including the one that runs the core.</summary>
 internal static class NodeMutants
 {
-    private const string Node = "engine/Node";
+    private const string Node = "engine/Protocol/Node";
     private const string Write = "=> _log.Write(write);";
     private const string SendAfter = "foreach (ProtocolMessage m in write.MessagesAfter) ((ICoreEnvironment)this).Send(m);";
     private const string IsReady = "public bool IsReady(BatchId id) => _durable.Contains(id) ||";
@@ -95,5 +95,5 @@ internal static class NodeMutants
 
     private static Mutant Of(string name, params Edit[] edits) => new(name, Node, edits);
 
-    private static Mutant OfOrdering(string name, params Edit[] edits) => new(name, "engine/Ordering", edits);
+    private static Mutant OfOrdering(string name, params Edit[] edits) => new(name, "engine/Protocol/Ordering", edits);
 }

@@ -13,5 +13,5 @@ internal static class RepeatMutants
     ];
 
     private static Mutant Of(string name, string file, string find, string replace) =>
-        new(name, "engine/Node", new Edit(file, find, replace));
+        new(name, "engine/Protocol/Node", new Edit(file, find, replace));
 }

@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Services;
 using Aurigraph.Rollout.Tests.Running;
-using Aurigraph.Runs.Live;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Sessions;
 using Npgsql;
 
 namespace Aurigraph.Rollout.Tests.Services;

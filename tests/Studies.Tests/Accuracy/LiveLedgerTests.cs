@@ -44,7 +44,7 @@ public sealed class LiveLedgerTests : IDisposable
     [Fact]
     public void A_disturbed_run_is_done_once_more_and_its_rows_say_if_that_did_not_help()
     {
-        _worlds.Warnings = [new Warning(Aurigraph.Runs.Live.ForeignLoad.WarningCode, "busy")];
+        _worlds.Warnings = [new Warning(Aurigraph.Testbed.Sessions.ForeignLoad.WarningCode, "busy")];
 
         _ledger.Add(Loaded, repeats: false);
 

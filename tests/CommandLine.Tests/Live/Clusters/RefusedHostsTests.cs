@@ -2,10 +2,10 @@ using System.Net;
 using System.Net.Sockets;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Live.Network;
-using Aurigraph.Runs.Hosts.Serving;
 using Aurigraph.Runs.Jobs;
-using Aurigraph.Runs.Live;
-using Aurigraph.Runs.Workers;
+using Aurigraph.Testbed.Hosts.Serving;
+using Aurigraph.Testbed.Sessions;
+using Aurigraph.Testbed.Workers;
 
 namespace Aurigraph.CommandLine.Tests.Live.Clusters;
 

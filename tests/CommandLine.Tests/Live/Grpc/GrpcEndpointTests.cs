@@ -267,7 +267,7 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
     public async Task A_node_serves_the_published_proto_and_names_its_port()
     {
         await StartAsync();
-        Assert.Equal(await File.ReadAllTextAsync(RepositoryFolder.PathOf("engine/Live/Grpc/transactions.proto")),
+        Assert.Equal(await File.ReadAllTextAsync(RepositoryFolder.PathOf("engine/Worlds/Live/Grpc/transactions.proto")),
             await _http.GetStringAsync("/api/v11/transactions.proto"));
         Assert.Equal(_node!.GrpcPort, (int?)JsonNode.Parse(await _http.GetStringAsync("/api/v11/info"))!["network"]!["ports"]!["grpc"]);
     }

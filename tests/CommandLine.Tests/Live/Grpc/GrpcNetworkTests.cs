@@ -1,8 +1,8 @@
 using System.Net.Http;
 using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Running;
-using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Tests;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 using Aurigraph.V11;
 using Google.Protobuf;

@@ -5,8 +5,8 @@ using Aurigraph.CommandLine.Tests.Live.Clusters;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
-using Aurigraph.Runs.Live;
 using Aurigraph.Runs.Tests;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Tests.Live.Services;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Runs;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Processes;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Tests.Live.Services;
 

@@ -4,7 +4,7 @@ using System.Net;
 using System.Net.Http;
 using System.Text.Json.Nodes;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Tests.Live.Tracing;
 

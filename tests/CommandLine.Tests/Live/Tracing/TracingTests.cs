@@ -6,7 +6,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Tracing;
 using Aurigraph.Node.Events;
 using Aurigraph.Ordering.Batches;
-using Aurigraph.Runs.Live;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -120,9 +120,9 @@ internal sealed class PrometheusServer : IAsyncDisposable
     public string Url => _client.BaseAddress!.GetLeftPart(UriPartial.Authority);
 
     /// <summary>Freezes the server, so that it misses scrapes.</summary>
-    public void Freeze() => Aurigraph.Live.Runs.ProcessSignal.Freeze(_process);
+    public void Freeze() => Aurigraph.Testbed.Processes.ProcessSignal.Freeze(_process);
 
-    public void Continue() => Aurigraph.Live.Runs.ProcessSignal.Continue(_process);
+    public void Continue() => Aurigraph.Testbed.Processes.ProcessSignal.Continue(_process);
 
     /// <summary>Copies what it has scraped to a folder, which another server can take as <c>--storage.tsdb.path</c>.</summary>
     public void SaveData(string folder)

@@ -1,0 +1,91 @@
+using Aurigraph.Experiment;
+
+namespace Aurigraph.Calibration.Calibrating;
+
+/// <summary>A small network that a calibration runs live. Each stresses other costs, so that together they separate them. They are the
+/// same on every machine, and never follow from a user's design.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Validators">Its processes of validators, and the nodes in each.</param>
+/// <param name="Business">Nodes in its process of business nodes.</param>
+/// <param name="Rate">Transactions per second.</param>
+/// <param name="BatchMs">The age at which a batch closes, in milliseconds.</param>
+public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Validators, int Business, int Rate, int BatchMs)
+{
+    /// <summary>All networks.</summary>
+    public static IReadOnlyList<ReferenceNetwork> All { get; } =
+    [
+        new("idle", (3, 1), 1, 3, 10) { Slim = 1, HeartbeatMs = 500 },
+        new("heartbeats", (1, 5), 2, 20, 10) { HeartbeatMs = 10 },
+        new("batches", (3, 1), 1, 600, 3) { Accounts = 10_000 },
+        new("alone", (1, 1), 1, 1_500, 1) { Accounts = 1_000 },
+        new("tiny", (1, 3), 1, 6_000, 5) { BatchMax = 3, Accounts = 1_000 },
+        new("many", (1, 3), 1, 25_000, 50) { Size = 100, Accounts = 20_000, WriteBufferMB = 64 },
+        new("large", (3, 1), 1, 2_000, 40) { Slim = 1, Size = 4_000, Accounts = 20_000 },
+        new("observers", (1, 3), 3, 200, 25) { Slim = 5 },
+        new("signed", (1, 1), 1, 6_000, 25) { IsSigned = true, Accounts = 1_000_000, WriteBufferMB = 64 },
+        new("full", (1, 3), 1, 32_000, 15) { IsSigned = true, Accounts = 50_000 },
+        new("flushed", (1, 3), 1, 80_000, 35) { Size = 100, Accounts = 600_000, WriteBufferMB = 10 },
+        new("cached", (1, 3), 1, 2_500, 30) { IsOnDisk = true, Accounts = 20_000 },
+        new("missed", (1, 1), 1, 2_500, 60) { IsOnDisk = true, Accounts = 500_000, CacheMB = 4, WriteBufferMB = 4 },
+        new("wide", (2, 8), 10, 20, 150) { Slim = 9, IsOnDisk = true, HeartbeatMs = 500, Accounts = 50_000 },
+        new("distant", (1, 3), 1, 500, 8) { IsEmulated = true },
+    ];
+
+    private int Slim { get; init; }
+
+    private int HeartbeatMs { get; init; } = 200;
+
+    private int BatchMax { get; init; } = 100_000;
+
+    private int Size { get; init; } = 250;
+
+    private int Accounts { get; init; } = 100_000;
+
+    private int CacheMB { get; init; } = 32;
+
+    private int WriteBufferMB { get; init; } = 16;
+
+    private bool IsSigned { get; init; }
+
+    private bool IsOnDisk { get; init; }
+
+    private bool IsEmulated { get; init; }
+
+    /// <summary>Whether it measures only costs that an experiment can have.</summary>
+    public bool IsNeededFor(ExperimentDefinition experiment) => (!IsSigned || experiment.Crypto.Scheme != SignatureScheme.None)
+        && (!IsOnDisk || experiment.Storage.IsOnDisk) && (!IsEmulated || experiment.Live.EmulateNetwork);
+
+    /// <summary>The scenario on a machine, without its costs.</summary>
+    /// <param name="cores">Cores of the machine.</param>
+    public string Yaml(int cores)
+    {
+        string Containers(string role, int count, int nodes) => FormattableString.Invariant(
+            $"{{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores}, memory: 1GB, host: here, cpuLimit: quota }}");
+        string slim = Slim > 0 ? $", {Containers("slim", 1, Slim)}" : "";
+        string latency = IsEmulated ? "2ms" : "10us";
+        return FormattableString.Invariant($$"""
+            schema: aurigraph.sim/1
+            name: {{Name}}
+            warmup: 10s
+            duration: 8s
+            drain: 3s
+            deployment:
+              hosts: [ { id: here, cores: {{cores}}, memory: 8GB } ]
+              containers: [ {{Containers("validator", Validators.Processes, Validators.Nodes)}},
+                {{Containers("business", 1, Business)}}{{slim}} ]
+            network: { default: { latency: {{latency}} }, local: { latency: {{latency}}, bandwidth: 25Gbps } }
+            live: { emulateNetwork: {{(IsEmulated ? "true" : "false")}} }
+            consensus: { electionTimeout: 2s, heartbeat: {{HeartbeatMs}}ms }
+            batching: { maxDelay: {{BatchMs}}ms, maxTransactions: {{BatchMax}} }
+            runtime: { start: cold }
+            storage: { state: {{(IsOnDisk ? "disk" : "memory")}}, cache: {{CacheMB}}MB, writeBuffer: {{WriteBufferMB}}MB }
+            crypto: { scheme: {{(IsSigned ? "ed25519" : "none")}} }
+            workload:
+              transactionSize: {{Size}}B
+              accounts: { count: {{Accounts}} }
+              client: { host: here }
+              stages: [ { rate: {{Rate}}/s, for: rest } ]
+
+            """);
+    }
+}

@@ -1,0 +1,147 @@
+using Aurigraph.Calibration.Calibrating;
+using Aurigraph.Calibration.CostTables;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Runs;
+using Aurigraph.Runs.Progress;
+using Aurigraph.Scenarios;
+using Aurigraph.Simulation;
+using Aurigraph.Simulation.Elections;
+using Aurigraph.Testbed;
+using Aurigraph.Testbed.Sessions;
+using Aurigraph.Units;
+using Aurigraph.Worlds;
+
+namespace Aurigraph.Calibration.Projection;
+
+/// <summary>The projection of a live run. It is complete before the run starts, so nothing that the run measures can enter it.</summary>
+public sealed class LiveProjection
+{
+    private readonly RunFigures[] _simulated;
+    private readonly double? _latencyMs;
+    private readonly ProjectionBasis _basis;
+    private readonly IReadOnlyList<string> _guesses;
+    private readonly Warning[] _warnings;
+
+    /// <summary>Simulates a scenario with its costs, and with all costs at either end of their uncertainty.</summary>
+    /// <param name="scenario">The scenario on this machine.</param>
+    /// <param name="pilot">What a pilot found; null without one.</param>
+    /// <param name="inProcess">Whether all nodes of the live run are in one process.</param>
+    /// <param name="cancellation">Cancels the simulations.</param>
+    /// <exception cref="LiveRunException">The cost table cannot be read.</exception>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    public LiveProjection(ProjectedScenario scenario, PilotFit? pilot, bool inProcess, CancellationToken cancellation)
+    {
+        ArgumentNullException.ThrowIfNull(scenario);
+        double factor = pilot?.CpuFactor ?? 1;
+        ScenarioReading reading = scenario.Read(factor);
+        ExperimentDefinition experiment = reading.Experiment!;
+        ExperimentDefinition[] variants = [experiment, Scaled(experiment, -1), Scaled(experiment, 1)];
+        _simulated = [.. variants.AsParallel().AsOrdered().Select(e => Simulate(e, cancellation))];
+        cancellation.ThrowIfCancellationRequested();
+        Leader = scenario.HasDistances ? FirstLeader.Of(experiment, cancellation) : NodeId.None;
+        _latencyMs = scenario.HasDistances ? LatencyMs(scenario.ReadWithoutCosts().Experiment!, cancellation) : 0;
+        _basis = new ProjectionBasis(pilot is not null, factor, _simulated[0].Result.TraceHash, reading.ResolvedYaml);
+        _guesses = ProjectionGuesses.Of(experiment, scenario, pilot, inProcess);
+        _warnings = [.. reading.Warnings.Where(w => w.Code.StartsWith("costs.", StringComparison.Ordinal))
+            .Select(w => new Warning(w.Code, w.Text))];
+    }
+
+    /// <summary>The first leader of the projection, if nodes are apart on a network; otherwise none.</summary>
+    public NodeId Leader { get; }
+
+    /// <summary>Projects a live run, after a calibration and a pilot if the options ask for them.</summary>
+    /// <exception cref="LiveRunException">The pilot cannot be run, or the cost table cannot be read.</exception>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    internal static LiveProjection Of(
+        LoadedScenario scenario, string output, LiveArguments live, IProgressDisplay display, CancellationToken cancellation)
+    {
+        bool calibrates = live.Compare!.Length == 0;
+        // A wrong cost table is refused before any worker is awaited.
+        if (live.Cluster is not null && !calibrates)
+            _ = new ProjectedScenario(scenario, Path.GetFullPath(live.Compare), Environment.ProcessorCount, ThisMachine.Memory).Read();
+        MeasuredCluster? cluster = live.Cluster is null ? null
+            : MeasuredCluster.OfAsync(live.Cluster, scenario, calibrates, cancellation).GetAwaiter().GetResult();
+        string table = calibrates ? Calibrate(scenario.Experiment, cluster, output, display, cancellation) : Path.GetFullPath(live.Compare);
+        var projected = new ProjectedScenario(scenario, table,
+            cluster?.Hosts[0].Environment.Cores ?? Environment.ProcessorCount, cluster?.Hosts[0].Memory ?? ThisMachine.Memory)
+        {
+            Cluster = cluster,
+        };
+        PilotFit? pilot = live.Pilot ? PilotRun.Fit(scenario, projected, output, live, display, cancellation) : null;
+        display.Say($"Simulating the run on a model of {(cluster is null ? "this machine" : "the cluster")}.");
+        var projection = new LiveProjection(projected, pilot, live.InProcess, cancellation);
+        // This process drives the load next, and may hold nodes. The garbage of the simulations must not be measured with them.
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        return projection;
+    }
+
+    /// <summary>Returns the result of a live run with the projection beside it.</summary>
+    /// <param name="measured">The result.</param>
+    /// <param name="experiment">What ran live.</param>
+    public RunResult AddTo(RunResult measured, ExperimentDefinition experiment)
+    {
+        var live = new RunFigures(measured, experiment);
+        Bottleneck bottleneck = _simulated[0].Result.Bottleneck;
+        string machine = measured.Cluster is [var host] ? $"host {host.Id}" : "this machine";
+        return measured with
+        {
+            Projection = Beside(live, run => run.Totals(_latencyMs)),
+            ProjectionStages = Beside(live, run => run.Stages()),
+            ProjectionBasis = _basis,
+            // Live runs have this name for the machine.
+            ProjectedBottleneck =
+                bottleneck.Where == $"host {ProjectedScenario.HostId}" ? bottleneck with { Where = machine } : bottleneck,
+            ProjectionGuesses = _guesses,
+            Warnings = [.. _warnings, .. measured.Warnings],
+        };
+    }
+
+    /// <summary>Simulates without safety checks, which do not change a run. A cancelled simulation has a partial result.</summary>
+    internal static RunFigures Simulate(ExperimentDefinition experiment, CancellationToken cancellation) => new(
+        SimulationRun.Execute(experiment with { SafetyChecks = false }, new RunIdentity(ThisMachine.Version, ThisMachine.Environment),
+            cancellation: cancellation).Result,
+        experiment);
+
+    /// <summary>Writes the cost table of this machine, or of the host that a cluster has calibrated. Returns its path.</summary>
+    private static string Calibrate(
+        ExperimentDefinition experiment, MeasuredCluster? cluster, string output, IProgressDisplay display, CancellationToken cancellation)
+    {
+        Directory.CreateDirectory(output);
+        string name = cluster?.Calibrated is { } of ? $"host-{of.Host.Id}" : "this-machine";
+        string path = Path.GetFullPath(Path.Combine(output, $".costs-of-{name}.yaml"));
+        MachineCalibration calibration =
+            cluster?.Calibrated?.Calibration ?? MachineCalibration.For(experiment, output, display, cancellation);
+        foreach (string warning in calibration.Warnings)
+            display.Say(warning);
+        File.WriteAllText(path,
+            CalibratedTable.Text(calibration.Table(name, cluster?.Calibrated?.Host.Environment ?? ThisMachine.Environment)));
+        return path;
+    }
+
+    /// <summary>The part of finality that the network accounts for. It depends on where the leader is, so it is unknown if the
+    /// simulation without costs elects another one.</summary>
+    private double? LatencyMs(ExperimentDefinition withoutCosts, CancellationToken cancellation)
+    {
+        double? latency = FirstLeader.Of(withoutCosts, cancellation) == Leader
+            ? Simulate(withoutCosts, cancellation).Result.Delays?.WithoutTimersP50 : null;
+        cancellation.ThrowIfCancellationRequested();
+        return latency;
+    }
+
+    private ProjectedFigure[] Beside(RunFigures live, Func<RunFigures, IReadOnlyList<(string Name, double? Value)>> figures)
+    {
+        IReadOnlyList<(string Name, double? Value)>[] projected = [.. _simulated.Select(figures)];
+        return [.. figures(live).Select((figure, i) => new ProjectedFigure(
+            figure.Name, projected[0][i].Value, projected.Min(p => p[i].Value), projected.Max(p => p[i].Value), figure.Value))];
+    }
+
+    /// <summary>Raises or lowers all costs by their uncertainty.</summary>
+    private static ExperimentDefinition Scaled(ExperimentDefinition experiment, int side)
+    {
+        CostTable costs = experiment.Costs;
+        foreach ((string key, double uncertainty) in costs.Uncertainties)
+            costs = costs.Scaled(key, 1 + (side * uncertainty));
+        return experiment with { Costs = costs };
+    }
+}

@@ -1,0 +1,14 @@
+using System.Text.Json.Serialization;
+
+namespace Aurigraph.History.Explorer.Runs;
+
+/// <summary>The state of a requested run.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<RunState>))]
+internal enum RunState
+{
+    Waiting,
+    Running,
+    Done,
+    Failed,
+    Cancelled,
+}

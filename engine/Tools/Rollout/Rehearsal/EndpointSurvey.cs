@@ -1,0 +1,176 @@
+using System.Diagnostics;
+using System.Net.Http;
+using System.Text.Json.Nodes;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Transactions;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
+using Aurigraph.Rollout.Monitoring;
+using Aurigraph.Units;
+
+namespace Aurigraph.Rollout.Rehearsal;
+
+/// <summary>Tests the HTTP endpoints of a running network: queries every node, including its metrics, submits one transfer, and deploys
+/// one contract. A network that is held at a version without contracts must refuse that.</summary>
+public sealed class EndpointSurvey(ExperimentDefinition experiment)
+{
+    private const string Ready = "/q/health/ready";
+    private const string Metrics = "/q/metrics";
+    private const string Info = "/api/v11/info";
+    private const string Transactions = "/api/v11/transactions";
+    private const string Contracts = "/api/v11/contracts";
+
+    // Driver number of the transfer. Load drivers have lower numbers, so their transfers differ.
+    private const uint Driver = (1 << 24) - 1;
+    private static readonly string[] Paths = ["/q/health/live", Info, "/api/v11/stats", "/api/v11/consensus/status",
+        "/api/v11/consensus/nodes", "/api/v11/state/hash"];
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+
+    private readonly List<EndpointAnswer> _answers = [];
+    private HashSet<string>? _given;
+
+    /// <summary>The answers of the nodes.</summary>
+    public IReadOnlyList<EndpointAnswer> Answers => _answers;
+
+    /// <summary>Names of the metrics that every node provides.</summary>
+    public IReadOnlyList<string> Given => [.. MetricNames.All.Select(m => m.Name).Where(n => _given?.Contains(n) == true)];
+
+    /// <summary>The first bytes of every WebAssembly module. The ledger only stores them.</summary>
+    private static ReadOnlySpan<byte> Code => "\0asm\u0001\0\0\0"u8;
+
+    private NodeId Admitting => experiment.Deployment.Nodes(experiment.Workload.SubmitTo).First();
+
+    /// <summary>Queries all nodes and submits the transactions.</summary>
+    public async Task AskAsync(AddressBook addresses, CancellationToken cancellation)
+    {
+        using var client = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false })
+        {
+            Timeout = TimeSpan.FromSeconds(5),
+        };
+        foreach (NodeId node in addresses.All.Keys)
+        {
+            (int status, _) = await UntilAsync(() => GetAsync(client, addresses, node, Ready, cancellation), a => a.Status == 200,
+                cancellation);
+            _answers.Add(new EndpointAnswer(node.ToString(), Ready, status));
+        }
+        await TransactAsync(client, addresses, cancellation);
+        foreach (NodeId node in addresses.All.Keys)
+        {
+            foreach (string path in Paths)
+                _answers.Add(new EndpointAnswer(node.ToString(), path,
+                    (await GetAsync(client, addresses, node, path, cancellation)).Status));
+            await MetricsAsync(client, addresses, node, cancellation);
+        }
+    }
+
+    /// <summary>Names of the metrics whose series are all in a text in Prometheus format.</summary>
+    internal static IEnumerable<string> NamesIn(string text)
+    {
+        HashSet<string> series = [.. text.Split('\n').Where(l => l.Length > 0 && l[0] != '#').Select(l => l[..l.IndexOfAny(['{', ' '])])];
+        return MetricNames.All.Where(m => m.Series.All(series.Contains)).Select(m => m.Name);
+    }
+
+    private async Task MetricsAsync(HttpClient client, AddressBook addresses, NodeId node, CancellationToken cancellation)
+    {
+        (int status, string text) = await GetAsync(client, addresses, node, Metrics, cancellation);
+        _answers.Add(new EndpointAnswer(node.ToString(), Metrics, status));
+        HashSet<string> names = [.. NamesIn(status == 200 ? text : "")];
+        if (_given is null)
+            _given = names;
+        else
+            _given.IntersectWith(names);
+    }
+
+    private async Task TransactAsync(HttpClient client, AddressBook addresses, CancellationToken cancellation)
+    {
+        using AccountKeys? keys = experiment.Crypto.Scheme == SignatureScheme.None
+            ? null : new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
+        var source = new TransferSource(experiment, keys, Driver);
+        await SubmitAsync(client, addresses, source.Next(1), "transfer", 202, cancellation);
+        int size = (int)experiment.Workload.TransactionSize.Bytes;
+        byte[] code = Code[..Math.Min(Code.Length, ContractDeployment.Room(size))].ToArray();
+        if (code.Length == 0)
+            return; // Transactions of this size have no room for code.
+        byte[] deployment = source.Next(1);
+        var head = Transfer.Read(deployment);
+        ContractDeployment.Write(deployment.AsSpan(0, size), head.From, head.Nonce, code);
+        keys?.Sign(head.From, deployment);
+        bool isHeld = experiment.Live.ProtocolVersion < ProtocolVersions.WithContracts;
+        // Nodes agree on their version a moment after they have all started. If they do not, the deployment is refused and counts as wrong.
+        if (!isHeld)
+            await UntilAsync(() => GetAsync(client, addresses, Admitting, Info, cancellation),
+                a => a.Status == 200 && (int?)JsonNode.Parse(a.Text)!["protocol"]?["stateVersion"] >= ProtocolVersions.WithContracts,
+                cancellation);
+        await SubmitAsync(client, addresses, deployment, "deployment of a contract", isHeld ? 503 : 202, cancellation);
+        if (isHeld)
+            return;
+        string path = $"{Contracts}/{ContractStore.HashOf(code)}";
+        foreach (NodeId node in addresses.All.Keys.Where(n => n.Role != NodeRole.Slim))
+        {
+            (int status, string reply) = await UntilAsync(() => GetAsync(client, addresses, node, path, cancellation), a => a.Status == 200,
+                cancellation);
+            bool isOther = status == 200 && (string?)JsonNode.Parse(reply)!["data"] != Convert.ToBase64String(code);
+            _answers.Add(new EndpointAnswer(node.ToString(), path, status, Wrong: isOther ? "other code was deployed" : null));
+            if (status != 200)
+                return; // Each further node would take the whole timeout.
+        }
+    }
+
+    private async Task SubmitAsync(
+        HttpClient client, AddressBook addresses, byte[] transaction, string what, int expected, CancellationToken cancellation)
+    {
+        NodeId node = Admitting;
+        using var body = new StringContent(new JsonObject { ["raw"] = Convert.ToBase64String(transaction) }.ToJsonString(),
+            System.Text.Encoding.UTF8, "application/json");
+        (int status, string reply) = await AnswerAsync(() => client.PostAsync(At(addresses, node, Transactions), body, cancellation),
+            cancellation);
+        _answers.Add(new EndpointAnswer(node.ToString(), Transactions, status, expected));
+        if (status != 202)
+            return;
+        string path = $"{Transactions}/{JsonNode.Parse(reply)!["id"]}";
+        string? seen = null;
+        (int found, _) = await UntilAsync(() => GetAsync(client, addresses, node, path, cancellation),
+            a => a.Status == 200 && (seen = JsonNode.Parse(a.Text)!["status"]?.ToString()) == "FINALIZED", cancellation);
+        _answers.Add(new EndpointAnswer(node.ToString(), path, found,
+            Wrong: seen == "FINALIZED" ? null : $"the {what} is {seen ?? "unknown"} after {Timeout.TotalSeconds:0} s"));
+    }
+
+    private static async Task<(int Status, string Text)> UntilAsync(Func<Task<(int Status, string Text)>> ask,
+        Func<(int Status, string Text), bool> isEnough, CancellationToken cancellation)
+    {
+        var waited = Stopwatch.StartNew();
+        while (true)
+        {
+            (int Status, string Text) answer = await ask();
+            if (isEnough(answer) || waited.Elapsed > Timeout)
+                return answer;
+            await Task.Delay(Pause, cancellation);
+        }
+    }
+
+    private static Task<(int Status, string Text)> GetAsync(HttpClient client, AddressBook addresses, NodeId node, string path,
+        CancellationToken cancellation) =>
+        AnswerAsync(() => client.GetAsync(At(addresses, node, path), cancellation), cancellation);
+
+    private static async Task<(int Status, string Text)> AnswerAsync(Func<Task<HttpResponseMessage>> ask, CancellationToken cancellation)
+    {
+        try
+        {
+            using HttpResponseMessage response = await ask();
+            return ((int)response.StatusCode, await response.Content.ReadAsStringAsync(cancellation));
+        }
+        catch (Exception silence) when (silence is HttpRequestException
+            || (silence is OperationCanceledException && !cancellation.IsCancellationRequested))
+        {
+            return (0, ""); // No answer is reported as status 0.
+        }
+    }
+
+    private static Uri At(AddressBook addresses, NodeId node, string path)
+    {
+        NodeAddress address = addresses.Http(node);
+        return new UriBuilder(Uri.UriSchemeHttp, address.Host, address.Port, path).Uri;
+    }
+}

@@ -1,0 +1,149 @@
+using Aurigraph.Capacity.Accuracy;
+using Aurigraph.Measurement;
+using Aurigraph.Measurement.Accuracy;
+using Aurigraph.Reports.Thresholds;
+using Aurigraph.Runs;
+using Aurigraph.Scenarios.Validation;
+using Aurigraph.Testbed.Sessions;
+using Aurigraph.Units;
+
+namespace Aurigraph.Studies.Accuracy;
+
+/// <summary>Fills a ledger: projects each design, runs it live, and saves its rows at once. No measurement reaches a projection, and
+/// which metrics a design has is decided before it runs live.</summary>
+/// <param name="folder">The ledger, with its cost table.</param>
+/// <param name="machine">The machine.</param>
+/// <param name="worlds">Runs the designs.</param>
+/// <param name="say">Receives a line for each design and each failure.</param>
+public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedgerWorlds worlds, Action<string> say)
+{
+    /// <summary>Gives 160 samples of finality in the window.</summary>
+    private const long TpsMin = 20;
+
+    /// <summary>A run that commits this share of what it is offered shows no limit.</summary>
+    private const double CarriedShare = 0.95;
+
+    /// <summary>A design gets an overload only if the driver can offer this multiple of its projected highest rate.</summary>
+    private const double OverloadMin = 1.25;
+
+    /// <summary>The simulation for the highest rate: long enough for an election, and with compiled code as in the window.</summary>
+    private static readonly string[] Short = ["warmup=6s", "duration=2s", "drain=1s", "runtime.start=warm"];
+
+    private readonly List<MeasuredRow> _rows = [];
+    private readonly List<string> _failures = [];
+
+    /// <summary>The runs that failed so far, each with its design and the cause.</summary>
+    public IReadOnlyList<string> Failures => _failures;
+
+    /// <summary>Whether a run violated a safety property.</summary>
+    public bool IsUnsafe { get; private set; }
+
+    /// <summary>Adds the rows of a design, or a failure.</summary>
+    /// <param name="drawn">The design.</param>
+    /// <param name="repeats">Whether it runs live a second time. Errors are those of the first run.</param>
+    /// <exception cref="OperationCanceledException">A run was cancelled. All rows before it are saved.</exception>
+    public void Add(DrawnDesign drawn, bool repeats)
+    {
+        string stage = drawn.Name;
+        try
+        {
+            (DrawnDesign design, long tps) = Loaded(drawn);
+            (LoadedScenario scenario, RunResult projected, RunResult measured) = Compare(design, tps);
+            LedgerMetric[] metrics = design.IsOverloaded ? [LedgerMetric.Cpu, LedgerMetric.Memory, LedgerMetric.Throughput]
+                : [LedgerMetric.P50, LedgerMetric.P95, LedgerMetric.Cpu, LedgerMetric.Memory];
+            MeasuredRow[] rows = [.. metrics.Select(m => Row(design, m, projected, measured))];
+            _rows.AddRange(rows);
+            folder.Save(_rows);
+            say($"{design.Name} at {NumberFormat.Short(measured.Throughput.OfferedTps)} TPS: " + string.Join(", ",
+                rows.Zip(metrics, (row, m) => $"{m.Key} {NumberFormat.Change(new PredictedRow(row, row.Projected).Error)}")));
+            if (!repeats)
+                return;
+            stage += ", second run";
+            RunResult again = Measure(scenario);
+            MeasuredRow[] repeated = [.. rows.Zip(metrics, (row, m) => row with { Repeated = Measured(again, m) })];
+            _rows.RemoveRange(_rows.Count - rows.Length, rows.Length);
+            _rows.AddRange(repeated);
+            folder.Save(_rows);
+        }
+        catch (PredictionException problem)
+        {
+            IsUnsafe |= problem.IsUnsafe;
+            _failures.Add($"{stage}: {problem.Message.ReplaceLineEndings(" ")}");
+            folder.SaveFailures(_failures);
+            say($"failed: {_failures[^1]}");
+        }
+    }
+
+    private static bool IsCarried(RunResult result) => result.Throughput.CommittedTps >= CarriedShare * result.Throughput.OfferedTps;
+
+    private static bool IsDisturbed(RunResult result) => result.Warnings.Any(w => w.Code == ForeignLoad.WarningCode);
+
+    private static RunResult Safe(RunResult result) => result.Safety.Violations is [var violation, ..]
+        ? throw new PredictionException($"the {result.Mode} run violated safety ({violation})") { IsUnsafe = true } : result;
+
+    private static double? Figure(RunResult result, LedgerMetric metric) =>
+        MetricReading.Of(result, metric.Path) is { } value && Math.Round(value, 6) is > 0 and var rounded ? rounded : null;
+
+    private static double Measured(RunResult result, LedgerMetric metric) =>
+        Figure(result, metric) ?? throw new PredictionException($"the live run measured no {metric.Words}");
+
+    /// <summary>Chooses the rate of a design from simulations alone. If the driver cannot overload it, it gets signatures, and if that
+    /// does not help, the highest ordinary load.</summary>
+    private (DrawnDesign Design, long Tps) Loaded(DrawnDesign design)
+    {
+        long most = machine.DriverTpsMax(design);
+        double highest = Committed(design, most);
+        // Making and rejecting far too much takes CPU time from the nodes.
+        if (highest * 4 < most)
+            highest = Math.Max(highest, Committed(design, (long)Math.Max(TpsMin, highest * 2)));
+        if (design.IsOverloaded && highest * OverloadMin > most)
+            return Loaded(design.IsSigned ? design with { LoadShare = DesignDraw.ShareMax } : design with { IsSigned = true });
+        return (design, Math.Clamp((long)(highest * design.LoadShare), TpsMin, most));
+    }
+
+    /// <summary>Runs live, and once more if others disturbed the run. Its error has no part in that choice.</summary>
+    private RunResult Measure(LoadedScenario scenario)
+    {
+        RunResult first = Safe(worlds.Measure(scenario));
+        if (!IsDisturbed(first))
+            return first;
+        say($"{scenario.Experiment.Name}: other programs or virtual machines took CPU time, so it runs again");
+        return Safe(worlds.Measure(scenario));
+    }
+
+    private double Committed(DrawnDesign design, long tps) =>
+        Safe(worlds.Project(folder.Put(design.Name, design.Yaml(machine, tps), Short))).Throughput.CommittedTps;
+
+    /// <summary>Projects and measures. If the nodes carry what was meant as an overload, the load is doubled: to leave such a design out
+    /// would hide the projections that are furthest too low.</summary>
+    private (LoadedScenario Scenario, RunResult Projected, RunResult Measured) Compare(DrawnDesign design, long tps)
+    {
+        LoadedScenario scenario = folder.Put(design.Name, design.Yaml(machine, tps));
+        RunResult projected = Safe(worlds.Project(scenario));
+        RunResult measured = Measure(scenario);
+        long most = machine.DriverTpsMax(design);
+        return design.IsOverloaded && IsCarried(measured) && tps < most ? Compare(design, Math.Min(most, tps * 2))
+            : (scenario, projected, measured);
+    }
+
+    private MeasuredRow Row(DrawnDesign design, LedgerMetric metric, RunResult projected, RunResult measured)
+    {
+        bool saysNothing = metric == LedgerMetric.Throughput && IsCarried(measured);
+        return new MeasuredRow
+        {
+            Table = LedgerTables.LiveName,
+            Id = $"{design.Name}-{metric.Key}",
+            Scenario = $"{design.Name}.yaml",
+            Set = [],
+            Metric = metric.Path,
+            Unit = metric.Unit,
+            Measured = Measured(measured, metric),
+            IsDrawn = true,
+            Projected = Figure(projected, metric),
+            Use = saysNothing ? RowUse.Compared : RowUse.HeldOut,
+            Source = machine.Source,
+            Note = ((saysNothing ? "all that the driver can offer was committed" : design.IsOverloaded ? "overload" : "")
+                + (IsDisturbed(measured) ? " (the machine was busy)" : "")).TrimStart(),
+        };
+    }
+}

@@ -1,0 +1,30 @@
+using System.Globalization;
+
+namespace Aurigraph.Testbed.Budgets;
+
+/// <summary>Reads and writes the files of control groups. A file holds one value, or lines of a name and a number.</summary>
+internal static class GroupFile
+{
+    /// <summary>File that lists the processes of a group.</summary>
+    public const string Processes = "cgroup.procs";
+
+    /// <summary>Length of a CPU quota period in microseconds.</summary>
+    public const long PeriodMicroseconds = 100_000;
+
+    /// <summary>CPU quota per period in microseconds, at least the kernel's minimum of 1 ms.</summary>
+    public static long Quota(double cores) => Math.Max(1_000, (long)(cores * PeriodMicroseconds));
+
+    public static void Write(string folder, string file, string value) => File.WriteAllText(Path.Combine(folder, file), value);
+
+    public static void Write(string folder, string file, long value) => Write(folder, file, value.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>Reads the number of a name; null if the file or the name does not exist.</summary>
+    public static long? Counted(string folder, string file, string word)
+    {
+        string path = Path.Combine(folder, file);
+        string? line = File.Exists(path)
+            ? File.ReadLines(path).FirstOrDefault(l => l.StartsWith(word + " ", StringComparison.Ordinal))
+            : null;
+        return line is null ? null : long.Parse(line.AsSpan(word.Length + 1), CultureInfo.InvariantCulture);
+    }
+}

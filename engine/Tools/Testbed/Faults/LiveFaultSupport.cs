@@ -1,0 +1,38 @@
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Testbed.Processes;
+
+namespace Aurigraph.Testbed.Faults;
+
+/// <summary>Checks which faults live runs support.</summary>
+public static class LiveFaultSupport
+{
+    /// <summary>Returns a message for each fault of a scenario that live runs do not support; empty if they support all.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="inProcess">Whether all nodes run in one process.</param>
+    public static IEnumerable<string> Unsupported(ExperimentDefinition experiment, bool inProcess) =>
+        from fault in experiment.Faults
+        let reason = ReasonAgainst(fault, inProcess)
+        where reason is not null
+        select $"faults: {fault.Kind} at {fault.At}: {reason}";
+
+    private static string? ReasonAgainst(Fault fault, bool inProcess)
+    {
+        if (fault is PauseFault && inProcess)
+            return "nodes that share a process cannot be paused one by one; remove --in-process";
+        if (fault is PauseFault && !ProcessSignal.IsSupported)
+            return "live runs can pause processes only on Linux and macOS";
+        if (fault.ApplierIn(LiveFaultAppliers.Instance) is not null)
+            return null;
+        string reason = fault switch
+        {
+            CrashFault => "`disk: unsynced` needs a power failure, and a killed process loses no write that it has made",
+            SlowFault => "the cores and disks of this machine cannot be slowed down for one node",
+            ClockFault => "all nodes use the clock of this machine",
+            MemoryFault => "taking memory would disturb all nodes on this machine",
+            DuplicateFault => "TCP delivers no message twice",
+            _ => "not implemented",
+        };
+        return $"{reason}; live runs support only {LiveFaultAppliers.Supported}";
+    }
+}

@@ -1,0 +1,174 @@
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Live.Journal;
+using Aurigraph.Live.Load;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Nodes.Orders;
+using Aurigraph.Live.Time;
+using Aurigraph.Measurement;
+using Aurigraph.Storage.Faults;
+using Aurigraph.Testbed.Audits;
+using Aurigraph.Testbed.Budgets;
+using Aurigraph.Testbed.Processes;
+using Aurigraph.Units;
+using Aurigraph.Worlds.Journal;
+
+namespace Aurigraph.Testbed.Hosts;
+
+/// <summary>Runs containers of a live run on this machine, under their limits. A run without a cluster has one such host with all
+/// containers; a worker has one with those of its host. Disposing kills the nodes.</summary>
+public sealed class LocalHost : IRunHost
+{
+    private readonly LiveRunOptions _options;
+    private readonly ExperimentDefinition _experiment;
+    private readonly RunFolder _folder;
+    private readonly ContainerBudgets _budgets;
+    private readonly Janitor _janitor;
+    private readonly RunProcesses _launches;
+    private readonly ProcessGroup<INodeProcess> _processes;
+    private MappedJournal? _journal;
+    private LoadDriver? _driver;
+    private Warning? _exportWarning;
+
+    /// <summary>Creates the control groups. No node runs yet.</summary>
+    /// <param name="options">The run, with a folder on this machine.</param>
+    /// <param name="containers">The containers on this machine; at least one.</param>
+    public LocalHost(LiveRunOptions options, IReadOnlyList<Container> containers)
+    {
+        (_options, _experiment, _folder) = (options, options.Experiment, new RunFolder(options.WorkFolder));
+        _budgets = new ContainerBudgets(_experiment.Deployment with { Containers = containers }, _experiment.Live.CoreShare,
+            isolated: options.Command is not null, Environment.ProcessorCount);
+        _janitor = new Janitor(options.KeepsFolder ? null : options.WorkFolder, _budgets.Folders);
+        _launches = new RunProcesses(options, containers, _budgets);
+        _processes = new ProcessGroup<INodeProcess>(_launches.All);
+    }
+
+    /// <inheritdoc/>
+    public HostMachine Machine => new(null, _options.Identity.Environment);
+
+    /// <inheritdoc/>
+    public IReadOnlyList<NodeId> Nodes => _processes.Nodes;
+
+    /// <inheritdoc/>
+    public HostState State => new(MonotonicClock.Instance.Now)
+    {
+        Submitted = _driver?.Submitted ?? 0,
+        Unsent = _driver?.Unsent ?? 0,
+        Refused = _driver?.Refused ?? 0,
+        Open = _driver?.Open ?? 0,
+        Lateness = _driver?.Lateness ?? Duration.Zero,
+        DriverCpu = new Duration((long)Environment.CpuUsage.TotalTime.TotalNanoseconds),
+    };
+
+    /// <inheritdoc/>
+    public HostClock Clock => HostClock.Same;
+
+    /// <inheritdoc/>
+    public Acknowledgements Acknowledged => _driver?.Acknowledged ?? new Acknowledgements();
+
+    /// <inheritdoc/>
+    public IReadOnlyList<string> Logs => _launches.Logs;
+
+    /// <summary>What has made the transactions of its driver.</summary>
+    internal IReadOnlyList<Transactions.TransferSource> Sources => _driver?.Sources ?? [];
+
+    /// <summary>The data folder of a node.</summary>
+    internal string DataOf(NodeId node) => _folder.DataOf(node);
+
+    /// <inheritdoc/>
+    public bool IsUp(NodeId node) => _processes.IsUp(node);
+
+    /// <inheritdoc/>
+    public Task<bool> StartAsync(NodeId node, CancellationToken cancellation) => _processes.Of(node).StartAsync(node, cancellation);
+
+    /// <inheritdoc/>
+    public void Send(NodeId node, NodeOrder order) => _processes.Of(node).Send(node, order);
+
+    /// <inheritdoc/>
+    public Action Pause(IReadOnlyList<NodeId> nodes) => _processes.Pause(nodes);
+
+    /// <inheritdoc/>
+    public Task KillAsync(IReadOnlyList<NodeId> nodes) => _processes.KillAsync(nodes);
+
+    /// <inheritdoc/>
+    public async Task StopAsync()
+    {
+        _exportWarning = await ExportEnd.AwaitAsync(_experiment, this).ConfigureAwait(false);
+        await _processes.StopAsync().ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
+    public LiveRunException WhyEnded(NodeId node) => _processes.Of(node).WhyEnded(node);
+
+    /// <inheritdoc/>
+    public LatencyHistogram TakeRecentFinality() => _driver?.TakeRecentFinality() ?? new LatencyHistogram();
+
+    /// <inheritdoc/>
+    public Task<bool> ChangeDiskAsync(NodeId node, DiskAfterCrash disk)
+    {
+        string folder = _folder.DataOf(node);
+        if (disk == DiskAfterCrash.Wiped)
+            Directory.Delete(folder, recursive: true);
+        else if (disk == DiskAfterCrash.Torn)
+            LogDamage.TearWrite(folder);
+        return Task.FromResult(disk == DiskAfterCrash.Damaged && LogDamage.FlipBit(folder));
+    }
+
+    /// <inheritdoc/>
+    public async Task ConnectDriverAsync(CancellationToken cancellation)
+    {
+        var addresses = new AddressBook(_experiment);
+        NodeId[] admitting = [.. _experiment.Deployment.Nodes(_experiment.Workload.SubmitTo)];
+        NodeId[] own = [.. admitting.Intersect(Nodes)];
+        if (own.Length == 0)
+            return;
+        _journal = new MappedJournal(_folder.DriverJournalOf(null));
+        _driver = new LoadDriver(_experiment, _options.Digest, admitting.ToDictionary(n => n, addresses.Peers),
+            new JournalProbe(MonotonicClock.Instance, _journal), 0, _options.Log, own);
+        await _driver.ConnectAsync(cancellation).ConfigureAwait(false);
+        // Signing is cheaper than checking. So this is time enough for a load that nodes carry on cores which they share with the driver.
+        var patience = Duration.Max(Duration.FromSeconds(5), _experiment.LoadTime / 2);
+        _driver.Prepare(PreparedTransactions((double)own.Length / admitting.Length), patience);
+    }
+
+    /// <inheritdoc/>
+    public void StartLoad(VirtualTime start) => _driver?.Start(start);
+
+    /// <inheritdoc/>
+    public Task EndLoadAsync(bool submitsRest) =>
+        _driver is not { } driver ? Task.CompletedTask : Task.Run(submitsRest ? driver.Finish : driver.Stop, CancellationToken.None);
+
+    /// <inheritdoc/>
+    public Task DisconnectDriverAsync() => _driver?.DisconnectAsync() ?? Task.CompletedTask;
+
+    /// <inheritdoc/>
+    public Task<HostLimits?> LimitsAsync() => Task.FromResult<HostLimits?>(new HostLimits(
+        _exportWarning is null ? _budgets.Warnings : [_exportWarning, .. _budgets.Warnings],
+        _budgets.ThrottledMs(), _budgets.MemoryKills()));
+
+    /// <inheritdoc/>
+    public Task<IReadOnlyList<DiskSurvey>?> SurveyAsync(IReadOnlyList<NodeId> nodes) => Task.Run<IReadOnlyList<DiskSurvey>?>(() =>
+        [.. nodes.Select(_folder.DataOf).Where(Directory.Exists).AsParallel().AsOrdered().Select(DiskSurvey.Of)]);
+
+    /// <inheritdoc/>
+    public Task<LogCount?> CountAsync(NodeId holder, LogIndex upTo, IReadOnlyList<(ulong First, long Count)> acknowledged) =>
+        Task.Run<LogCount?>(() => LogCount.Of(_experiment, _folder.DataOf(holder), upTo, acknowledged));
+
+    /// <inheritdoc/>
+    public async ValueTask DisposeAsync()
+    {
+        if (_driver is not null)
+            await _driver.DisposeAsync().ConfigureAwait(false);
+        _journal?.Dispose();
+        await _processes.DisposeAsync().ConfigureAwait(false);
+        _budgets.Dispose();
+        _janitor.Dispose();
+    }
+
+    /// <summary>Number of transactions to create and sign before the load starts: a share of the load, up to 500 MB.</summary>
+    private long PreparedTransactions(double share)
+    {
+        double load = _experiment.Workload.Stages.Sum(s => (s.From.PerSecond + s.To.PerSecond) / 2 * (s.End - s.Start).Seconds);
+        return (long)Math.Min(load * share * 1.05, 500e6 / (_experiment.Workload.TransactionSize + _experiment.Crypto.SignatureSize).Bytes);
+    }
+}

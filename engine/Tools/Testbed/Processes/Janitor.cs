@@ -1,0 +1,52 @@
+using System.Diagnostics;
+
+namespace Aurigraph.Testbed.Processes;
+
+/// <summary>Cleans up after a live run whose own process was killed and could not. It is a shell that waits on a pipe from the run, which
+/// ends when the run dies. Windows has none.</summary>
+internal sealed class Janitor : IDisposable
+{
+    // The first argument is the folder to delete, or empty. The others are control groups, which must be empty to be removed.
+    // The pause lets nodes outside of control groups end: they do when their standard input does.
+    private const string Script = """
+        exec >/dev/null 2>&1
+        trap '' HUP INT QUIT TERM
+        read -r _
+        folder=$1
+        shift
+        for group; do xargs kill -KILL < "$group/cgroup.procs"; done
+        for _ in 1 2 3 4 5; do
+          sleep 1
+          for group; do rmdir -- "$group"; done
+          [ -z "$folder" ] || rm -rf -- "$folder"
+        done
+        """;
+
+    private const string NewSession = "/usr/bin/setsid";
+
+    private readonly Process? _shell;
+
+    /// <summary>Starts to wait.</summary>
+    /// <param name="folder">The folder of the run; null if it is to be kept.</param>
+    /// <param name="groups">The folders of the run's control groups.</param>
+    public Janitor(string? folder, IEnumerable<string> groups)
+    {
+        if (!File.Exists("/bin/sh"))
+            return;
+        // In a session of its own, it survives a signal to the whole process group of the run.
+        string[] command = [.. File.Exists(NewSession) ? [NewSession] : Array.Empty<string>(), "/bin/sh", "-c", Script, "janitor"];
+        _shell = Process.Start(new ProcessStartInfo(command[0], [.. command[1..], folder ?? "", .. groups])
+        {
+            RedirectStandardInput = true,
+            UseShellExecute = false,
+        });
+    }
+
+    /// <summary>Dismisses the janitor: the run cleans up itself.</summary>
+    public void Dispose()
+    {
+        _shell?.Kill();
+        _shell?.WaitForExit();
+        _shell?.Dispose();
+    }
+}

@@ -1,0 +1,85 @@
+using System.Diagnostics;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Logging;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Testbed.Budgets;
+using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
+
+namespace Aurigraph.Testbed.Processes;
+
+/// <summary>Prepares the processes of a live run on this machine, in the shape of the deployment: one for each container, or one for each
+/// node. None runs yet.</summary>
+internal sealed class RunProcesses
+{
+    /// <summary>Time for a node to start, for every eight nodes that start on one core at the same time.</summary>
+    private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(90);
+
+    private readonly List<string> _logs = [];
+
+    public RunProcesses(LiveRunOptions options, IReadOnlyList<Container> containers, ContainerBudgets budgets)
+    {
+        Folder = new RunFolder(options.WorkFolder);
+        All = options.Command is { } program
+            ? [.. containers.SelectMany(c => ProcessBudget.ProcessesOf(c).Select(nodes => Child(options, program, c, nodes, budgets)))]
+            : [Own(options, [.. containers.SelectMany(c => c.Nodes).Order()])];
+    }
+
+    /// <summary>The processes.</summary>
+    public IReadOnlyList<INodeProcess> All { get; }
+
+    /// <summary>The files with the output of the processes that have been launched.</summary>
+    public IReadOnlyList<string> Logs => [.. _logs.Where(File.Exists)];
+
+    private RunFolder Folder { get; }
+
+    private OwnProcess Own(LiveRunOptions options, IReadOnlyList<NodeId> nodes) => new(new NodeHostOptions
+    {
+        Experiment = options.Experiment,
+        Digest = options.Digest,
+        Nodes = nodes,
+        DataFolder = Folder.DataOf,
+        JournalFolder = Folder.JournalOf,
+        JournalsMessages = options.JournalsMessages,
+        TakesFaults = true,
+        Version = options.Identity.Version,
+        Logs = NodeLogs.To(options.Log, LogLevel.Warning),
+    });
+
+    private ChildProcess Child(
+        LiveRunOptions options, ProgramCommand program, Container container, IReadOnlyList<NodeId> nodes, ContainerBudgets budgets)
+    {
+        string name = nodes.Count == 1 ? nodes[0].ToString() : container.Id;
+        _logs.Add(Folder.LogOf(name));
+        return new ChildProcess(new ChildProcessOptions
+        {
+            Name = name,
+            Nodes = nodes,
+            Command = program with
+            {
+                Arguments =
+                [
+                    .. program.Arguments, "node", "--config", options.ScenarioFile, .. nodes.SelectMany(n => (string[])["--id", $"{n}"]),
+                    "--run-folder", Folder.Root, .. options.JournalsMessages ? ["--journal-messages"] : Array.Empty<string>(),
+                ],
+            },
+            LogFile = Folder.LogOf(name),
+            StartTimeout = StartTime * Math.Max(1, options.Experiment.Deployment.AllNodes.Count() / (8.0 * Environment.ProcessorCount)),
+            MemoryLimit = container.Memory,
+            Launched = process => Enter(budgets, container, process),
+            WasKilledForMemory = () => budgets.MemoryKills().GetValueOrDefault(container.Id) > 0,
+        });
+    }
+
+    private static void Enter(ContainerBudgets budgets, Container container, Process process)
+    {
+        try
+        {
+            budgets.Enter(container.Id, process.Id);
+        }
+        catch (IOException) when (process.HasExited)
+        {
+            // The start of its nodes reports why it has ended.
+        }
+    }
+}

@@ -1,0 +1,76 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Net.Sockets;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Export;
+using Aurigraph.Live.Services;
+using Aurigraph.Live.Statuses;
+using Aurigraph.Testbed;
+using Aurigraph.Units;
+
+namespace Aurigraph.Live.Nodes;
+
+/// <summary>Asks the services of a scenario whether they are there, before any node starts.</summary>
+public static class ServiceChecks
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    /// <summary>Refuses a new ledger whose services cannot be used from this machine. See <see cref="UnansweredAsync"/>.</summary>
+    /// <exception cref="LiveRunException">A service cannot be used. The message has a line for each.</exception>
+    /// <exception cref="OperationCanceledException">The caller cancelled.</exception>
+    public static async Task RequireAsync(
+        ExperimentDefinition experiment, LiveServices services, IReadOnlyList<NodeId> nodes, CancellationToken cancellation)
+    {
+        if (await UnansweredAsync(experiment, services, nodes, cancellation).ConfigureAwait(false) is { Count: > 0 } problems)
+            throw new LiveRunException(string.Join('\n', problems)) { IsRefusal = true, IsAboutServices = true };
+    }
+
+    /// <summary>Asks PostgreSQL, Redis and Jaeger at once whether they can serve a new ledger. Takes about 5 s at most.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="services">The services to ask.</param>
+    /// <param name="nodes">The nodes on this machine. A service that none of them uses is not asked.</param>
+    /// <param name="cancellation">Cancels asking.</param>
+    /// <returns>A sentence with key, address, cause and remedy for each that does not answer, refuses the password, lacks its password
+    /// file or holds another ledger, in that order of services. No sentence holds a password.</returns>
+    /// <exception cref="OperationCanceledException">The caller cancelled.</exception>
+    public static async Task<IReadOnlyList<string>> UnansweredAsync(
+        ExperimentDefinition experiment, LiveServices services, IReadOnlyList<NodeId> nodes, CancellationToken cancellation)
+    {
+        List<Task<string?>> checks = [];
+        if (services.Postgres is { } postgres && nodes.Contains(postgres.ExporterIn(experiment.Deployment)))
+            checks.Add(AskAsync(
+                Service.Of(postgres), stop => ExportDatabase.CheckAsync(postgres, LedgerRules.Of(experiment), stop), cancellation));
+        if (services.Redis is { } redis && nodes.Any(n => n.Role == experiment.Workload.SubmitTo))
+            checks.Add(AskAsync(Service.Of(redis), _ => RedisStatuses.CheckAsync(redis, experiment.Live.Cluster), cancellation));
+        if (services.Jaeger is { } jaeger)
+            checks.Add(JaegerAsync(jaeger, cancellation));
+        return [.. (await Task.WhenAll(checks).ConfigureAwait(false)).OfType<string>()];
+    }
+
+    /// <summary>The sentence for a Jaeger that takes no connection; null if it takes one.</summary>
+    internal static Task<string?> JaegerAsync(NodeAddress address, CancellationToken cancellation) =>
+        AskAsync(new Service("jaeger", "Jaeger", address), async stop =>
+        {
+            using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+            await socket.ConnectAsync(LiveNode.EndPointOf(address), stop).ConfigureAwait(false);
+        }, cancellation);
+
+    [SuppressMessage("Design", "CA1031", Justification = "Whatever a client library throws is the cause that the sentence names.")]
+    private static async Task<string?> AskAsync(Service service, Func<CancellationToken, Task> ask, CancellationToken cancellation)
+    {
+        using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        CancellationToken end = ends.Token;
+        ends.CancelAfter(Patience);
+        try
+        {
+            await Task.Run(() => ask(end), end).WaitAsync(end).ConfigureAwait(false);
+            return null;
+        }
+        catch (Exception failure)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return failure is ServiceException ? failure.Message
+                : service.IsSilent(end.IsCancellationRequested ? $"no reply within {Patience.TotalSeconds} s"
+                    : failure.GetBaseException().Message);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+using Aurigraph.Calibration.Calibrating;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Runs;
+using Aurigraph.Scenarios;
+using Aurigraph.Simulation;
+using Aurigraph.Simulation.Threads;
+using Aurigraph.Testbed;
+using Aurigraph.Units;
+using Aurigraph.Worlds;
+using Aurigraph.Worlds.Journal;
+
+namespace Aurigraph.Calibration.Tests.Calibrating;
+
+public class CalibrationTests
+{
+    private static readonly RunIdentity Identity = new("", ThisMachine.Environment);
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(64)]
+    public void Each_reference_network_can_run_live_on_a_machine_with_these_cores(int cores) => Assert.All(ReferenceNetwork.All, network =>
+    {
+        ScenarioReading reading = ScenarioReader.ReadText(network.Yaml(cores), "network.yaml");
+        Assert.Empty(reading.Errors);
+        Assert.Empty(Aurigraph.Testbed.Sessions.LiveSession.Refusals(new LoadedScenario("network.yaml", [], reading.Experiment!, reading)));
+    });
+
+    [Fact]
+    public void A_comparison_leaves_out_the_networks_whose_costs_it_does_not_need()
+    {
+        ExperimentDefinition plain = Read("alone");
+        Assert.Equal(
+            ["signed", "full", "cached", "missed", "wide", "distant"],
+            ReferenceNetwork.All.Where(n => !n.IsNeededFor(plain)).Select(n => n.Name));
+    }
+
+    [Fact]
+    public void Costs_fitted_to_some_networks_project_the_CPU_time_of_another()
+    {
+        CostTable timed = Read("signed").Costs with { Node = NodeCosts.None, MessageConstantNs = 3_000 };
+        CostTable truth = timed with
+        {
+            MessageConstantNs = 12_000,
+            Node = NodeCosts.None.With(NodeCost.WakeUp, 45e3).With(NodeCost.Submission, 30e3).With(NodeCost.SyncCpu, 200e3)
+                .With(NodeCost.IdlePerProcess, 30e6).With(NodeCost.DriverPerSubmission, 20e3).With(NodeCost.ColdWakeUp, 100e3),
+        };
+        string[] seen = ["idle", "heartbeats", "batches", "alone", "tiny", "large"];
+        var fit = new NodeCostFit([.. seen.Select(name => Measured(Read(name), truth))], timed, CancellationToken.None);
+        Assert.InRange(Cores(fit.Table) / Cores(truth), 0.9, 1.1);
+        Assert.InRange(fit.Table.Node.Of(NodeCost.SyncCpu), 170e3, 230e3);
+        Assert.DoesNotContain(fit.Costs, c => c.Key is "verifySignature" or "emulationPerMessage");
+
+        static double Cores(CostTable costs) =>
+            SimulationRun.Execute(Read("observers") with { Costs = costs }, Identity).Result.Containers.Sum(c => c.CpuUtilisation);
+    }
+
+    [Fact]
+    public void All_signature_schemes_get_the_factor_of_the_one_that_ran_live()
+    {
+        MeasuredCost[] timed = [Cost("verifySignature.ed25519", 40), Cost("verifySignature.ml-dsa-44", 100), Cost("messageConstant", 3)];
+        CalibrationResult combined = MachineCalibration.Combined(
+            new CalibrationResult(1, new Dictionary<string, double>(), timed), [Cost("verifySignature", 60), Cost("messageConstant", 20)]);
+        Assert.Equal(
+            [("verifySignature.ed25519", 60), ("verifySignature.ml-dsa-44", 150), ("messageConstant", 20)],
+            combined.Costs.Select(c => (c.Key, c.Value)));
+
+        static MeasuredCost Cost(string key, double value) => new(key, value, 0.1, null, "measured", 1);
+    }
+
+    [Theory]
+    [InlineData(500e6, 9e9, "1500MB of memory, and this process may use 500MB; raise its limit")]
+    [InlineData(9e9, 100e6, "2000MB on the disk of data, which has 100MB free; free some space")]
+    public void A_machine_without_room_is_refused_with_a_remedy(double memory, double disk, string message) => Assert.Contains(
+        message, Assert.Throws<LiveRunException>(() => ReferenceRunner.RequireRoom((long)memory, (long)disk, "data")).Message,
+        StringComparison.Ordinal);
+
+    private static ExperimentDefinition Read(string name) => ScenarioReader.ReadText(
+        ReferenceNetwork.All.Single(n => n.Name == name).Yaml(2), "network.yaml", ["warmup=1s", "duration=2s"]).Experiment!;
+
+    /// <summary>A simulation with known costs stands in for a live run.</summary>
+    private static ReferenceRun Measured(ExperimentDefinition experiment, CostTable truth)
+    {
+        (RunResult result, CountedWork start, CountedWork end) =
+            SimulationRun.Count(experiment with { Costs = truth }, Identity, CancellationToken.None);
+        return new ReferenceRun(
+            experiment,
+            result.Throughput.CommittedTps,
+            result.Finality.P50!.Value,
+            end.Nodes.ToDictionary(n => n.Key, n => new NodeUse(Duration.Zero, Used(start.Nodes[n.Key]), Used(n.Value.Since(start.Nodes[n.Key])))),
+            end.Driver!.Since(start.Driver!).Busy.Seconds / experiment.Duration.Seconds);
+    }
+
+    private static UsageSample Used(WorkCounts work) => new()
+    {
+        CpuNanoseconds = work.Busy.Nanoseconds,
+        ResidentBytes = 0,
+        SentBytes = 0,
+        ReceivedBytes = 0,
+        WrittenBytes = 0,
+        DiskBusyNanoseconds = 0,
+        Memory = [],
+    };
+}
