@@ -3,47 +3,65 @@ namespace Aurigraph.Architecture.Tests;
 /// <summary>Lists which projects and packages each project may reference.</summary>
 internal static class ProjectRules
 {
+    private const string Units = "engine/Foundation/Units";
+    private const string Measurement = "engine/Foundation/Measurement";
+    private const string Consensus = "engine/Protocol/Consensus";
+    private const string Ordering = "engine/Protocol/Ordering";
+    private const string Node = "engine/Protocol/Node";
+    private const string Checkers = "engine/Protocol/Checkers";
+    private const string Conformance = "engine/Protocol/Conformance";
+    private const string Experiment = "engine/Models/Experiment";
+    private const string Capacity = "engine/Models/Capacity";
+    private const string Shared = "engine/Worlds/Shared";
+    private const string Simulation = "engine/Worlds/Simulation";
+    private const string Storage = "engine/Worlds/Storage";
+    private const string Live = "engine/Worlds/Live";
+    private const string Runs = "engine/Tools/Runs";
+    private const string Testbed = "engine/Tools/Testbed";
+    private const string Calibration = "engine/Tools/Calibration";
+    private const string Studies = "engine/Tools/Studies";
+    private const string Fuzzing = "engine/Tools/Fuzzing";
+    private const string Rollout = "engine/Tools/Rollout";
+    private const string History = "engine/Tools/History";
+    private const string Format = "scenarios/Format";
+
+    /// <summary>The folders of <c>engine</c> that hold projects, lowest first. None refers to a later one.</summary>
+    public static IReadOnlyList<string> Layers { get; } = ["Foundation", "Protocol", "Models", "Worlds", "Tools", "Testing"];
+
     /// <summary>Rules of all product projects, by folder.</summary>
     public static IReadOnlyDictionary<string, ProjectRule> ByFolder { get; } =
         new SortedDictionary<string, ProjectRule>(StringComparer.Ordinal)
     {
-        ["engine/Foundation/Units"] = new(true, [], []),
-        ["engine/Protocol/Consensus"] = new(true, ["engine/Foundation/Units"], []),
-        ["engine/Foundation/Measurement"] = new(true, ["engine/Foundation/Units"], []),
-        ["engine/Protocol/Ordering"] = new(true, ["engine/Protocol/Consensus", "engine/Foundation/Units"], []),
-        ["engine/Protocol/Node"] = new(true, ["engine/Protocol/Consensus", "engine/Foundation/Measurement", "engine/Protocol/Ordering"], ["Akka"]),
-        ["engine/Protocol/Checkers"] = new(true, ["engine/Protocol/Consensus", "engine/Foundation/Measurement"], []),
-        ["engine/Protocol/Conformance"] = new(true, ["engine/Protocol/Consensus", "engine/Foundation/Units"], []),
-        ["network-models"] = new(true, ["engine/Foundation/Units"], []),
-        ["engine/Models/Experiment"] = new(true, ["engine/Protocol/Consensus", "engine/Foundation/Units", "network-models"], []),
-        ["engine/Models/Capacity"] = new(false, ["engine/Models/Experiment", "engine/Foundation/Measurement"], ["MathNet.Numerics"]),
-        ["engine/Tools/Calibration"] = new(false,
-            ["engine/Worlds/Live/Crypto", "engine/Models/Experiment", "engine/Protocol/Node", "engine/Worlds/Storage", "scenarios/Format", "reports"], ["MathNet.Numerics"]),
-        ["engine/Worlds/Live/Crypto"] = new(false, ["engine/Models/Experiment"], ["BouncyCastle.Cryptography", "NSec.Cryptography"]),
-        ["engine/Worlds/Shared"] = new(true, ["engine/Protocol/Node", "engine/Models/Experiment", "engine/Protocol/Checkers"], []),
-        ["engine/Worlds/Simulation"] = new(true, ["engine/Worlds/Shared"], []),
-        ["engine/Worlds/Storage"] = new(false, ["engine/Protocol/Node", "engine/Models/Experiment"], ["RocksDB"]),
-        ["engine/Worlds/Live"] = new(false, ["engine/Worlds/Shared", "engine/Worlds/Storage", "engine/Worlds/Live/Crypto"],
-            ["Akka.Cluster", "Grpc.AspNetCore", "Npgsql", "OpenTelemetry.Exporter.OpenTelemetryProtocol", "StackExchange.Redis"]),
-        ["engine/Tools/Rollout"] = new(false, ["engine/Models/Experiment"], []),
-        ["engine/Tools/Runs"] = new(false, ["scenarios/Format", "engine/Worlds/Simulation", "engine/Worlds/Live", "engine/Tools/Calibration", "reports"], []),
-        ["engine/Tools/History/Explorer"] = new(false, ["engine/Tools/History"], ["Microsoft.AspNetCore.OpenApi"]),
-        ["engine/Tools/Fuzzing"] = new(false, ["engine/Tools/Runs"], []),
-        ["engine/Tools/History"] = new(false, ["engine/Tools/Runs"], ["Microsoft.Data.Sqlite", "Npgsql"]),
-        ["engine/Testing"] = new(false, ["engine/Worlds/Simulation", "reports", "scenarios/Format"],
-            ["Akka", "CsvHelper", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit", "YamlDotNet"]),
-        ["engine/Tools/History/Regression"] = new(false, ["engine/Tools/Runs"], []),
-        ["engine/Tools/Rollout/Rehearsal"] = new(false, ["engine/Tools/Runs", "engine/Tools/Rollout"], []),
-        ["engine/Tools/Studies"] = new(false, ["engine/Tools/Runs"], []),
-        ["engine/Tools/Studies/Sweeps"] = new(false, ["engine/Tools/Runs"], []),
-        ["reports"] = new(false, ["engine/Foundation/Measurement", "engine/Models/Experiment", "engine/Models/Capacity"],
+        [Units] = new(true, [], []),
+        [Measurement] = new(true, [Units], []),
+        [Consensus] = new(true, [Units], []),
+        [Ordering] = new(true, [Consensus, Units], []),
+        [Node] = new(true, [Consensus, Measurement, Ordering], ["Akka"]),
+        [Checkers] = new(true, [Consensus, Measurement], []),
+        [Conformance] = new(true, [Consensus, Units], []),
+        ["network-models"] = new(true, [Units], []),
+        [Experiment] = new(true, [Consensus, Units, "network-models"], []),
+        [Capacity] = new(false, [Experiment, Measurement], ["MathNet.Numerics"]),
+        [Shared] = new(true, [Node, Experiment, Checkers], []),
+        [Simulation] = new(true, [Shared], []),
+        [Storage] = new(false, [Node, Experiment], ["RocksDB"]),
+        [Live] = new(false, [Shared, Storage],
+            ["Akka.Cluster", "BouncyCastle.Cryptography", "Grpc.AspNetCore", "Npgsql", "NSec.Cryptography",
+                "OpenTelemetry.Exporter.OpenTelemetryProtocol", "StackExchange.Redis"]),
+        ["reports"] = new(false, [Measurement, Experiment, Capacity],
             ["CsvHelper", "HarfBuzzSharp.NativeAssets.Linux", "MathNet.Numerics", "Parquet.Net", "ScottPlot", "SkiaSharp",
                 "SkiaSharp.HarfBuzz", "SkiaSharp.NativeAssets.Linux.NoDependencies", "Spectre.Console"]),
-        ["scenarios/Format"] = new(false, ["engine/Models/Experiment", "engine/Models/Capacity"], ["CsvHelper", "YamlDotNet"]),
-        ["scenarios/CommandLine"] = new(false,
-            ["engine/Protocol/Conformance", "engine/Tools/History/Explorer", "engine/Tools/Fuzzing", "engine/Tools/History", "engine/Tools/History/Regression", "engine/Tools/Rollout/Rehearsal",
-                "engine/Tools/Studies", "engine/Tools/Studies/Sweeps"],
-            ["Spectre.Console", "System.CommandLine"]),
+        [Format] = new(false, [Experiment, Capacity], ["CsvHelper", "YamlDotNet"]),
+        [Runs] = new(false, [Format, Simulation, "reports"], []),
+        [Testbed] = new(false, [Runs, Live], []),
+        [Calibration] = new(false, [Testbed], ["MathNet.Numerics"]),
+        [Studies] = new(false, [Calibration], []),
+        [Fuzzing] = new(false, [Runs], []),
+        [Rollout] = new(false, [Testbed], []),
+        [History] = new(false, [Runs], ["Microsoft.AspNetCore.OpenApi", "Microsoft.Data.Sqlite", "Npgsql"]),
+        ["engine/Testing"] = new(false, [Simulation, "reports", Format],
+            ["Akka", "CsvHelper", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit", "YamlDotNet"]),
+        ["scenarios/CommandLine"] = new(false, [Conformance, Fuzzing, History, Rollout, Studies], ["Spectre.Console", "System.CommandLine"]),
     };
 }
 

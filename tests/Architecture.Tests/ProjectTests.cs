@@ -35,6 +35,18 @@ public sealed class ProjectTests
             p => Assert.All(p.References, r => Assert.True(Project(r).IsDeterministic, r)));
 
     [Fact]
+    public void No_layer_of_the_engine_refers_to_a_later_one()
+    {
+        static int Layer(string folder) => folder.Split('/') is ["engine", var name, ..] ? ProjectRules.Layers.ToList().IndexOf(name) : -1;
+
+        Assert.All(ProjectFile.All.Where(p => p.Folder.StartsWith("engine/", StringComparison.Ordinal)), p =>
+        {
+            Assert.NotEqual(-1, Layer(p.Folder));
+            Assert.DoesNotContain(p.References, r => Layer(r) > Layer(p.Folder));
+        });
+    }
+
+    [Fact]
     public void Only_test_projects_reference_test_projects() =>
         Assert.All(ProjectFile.All.Where(p => !p.IsTest),
             p => Assert.DoesNotContain(p.References, r => r.StartsWith("tests/", StringComparison.Ordinal)));

@@ -43,8 +43,9 @@ public sealed class HistoryRecorder(HistoryLocation? location, Action<string> wa
         ArgumentNullException.ThrowIfNull(result);
         ArgumentNullException.ThrowIfNull(scenario);
         string resolved = ForAnySeed(scenario);
+        string build = result.Mode == "simulation" ? ProgramBuild.Id : ProgramBuild.WholeId;
         Add(folder, () => new NewResult(
-            new ResultFacts(command, result.Scenario, HashOf(resolved), result.Mode, result.Version, ProgramBuild.Id, result.Seed, exitCode,
+            new ResultFacts(command, result.Scenario, HashOf(resolved), result.Mode, result.Version, build, result.Seed, exitCode,
                 FullPath(folder)),
             new KeyFigures(result.Throughput.CommittedTps, result.Finality.P95, null, result.Finality.AtLeast.Contains("p95")),
             SummaryDocument.Text(result), resolved));

@@ -10,9 +10,12 @@ public static class ProgramBuild
     private const string Prefix = "Aurigraph.";
     private const int Digits = 8;
 
-    /// <summary>Hash of the program's libraries, 8 hexadecimal digits. Equal code that was built in the same folder has the same
+    /// <summary>Hash of the libraries that simulate, 8 hexadecimal digits. Equal code that was built in the same folder has the same
     /// hash.</summary>
     public static string Id { get; } = Hash([]);
+
+    /// <summary>Like <see cref="Id"/>, but it covers all libraries of the running program, so also those of live nodes.</summary>
+    public static string WholeId => Hash(Assembly.GetEntryAssembly()?.EntryPoint?.DeclaringType is { } program ? [program] : []);
 
     /// <summary>The version and <see cref="Id"/>, for example <c>0.2.0+1f0c9a77</c>.</summary>
     public static string Current { get; } = $"{ThisMachine.Version}+{Id}";

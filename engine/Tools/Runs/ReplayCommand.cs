@@ -1,5 +1,4 @@
 using Aurigraph.Measurement;
-using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Runs;
@@ -13,22 +12,23 @@ public static class ReplayCommand
     /// <param name="file">The scenario as the user named it.</param>
     /// <param name="seed">Seed of the run.</param>
     /// <param name="overrides">Overrides of the run. <paramref name="seed"/> replaces an override of the seed.</param>
-    /// <param name="live">Options of a live run; null for a simulation. <c>--keep</c> is left out, because it needs a new folder each
-    /// time.</param>
-    public static string For(string file, ulong seed, IReadOnlyList<string> overrides, LiveArguments? live = null)
+    /// <param name="live">The arguments that make the run live; null for a simulation.</param>
+    public static string For(string file, ulong seed, IReadOnlyList<string> overrides, IReadOnlyList<string>? live = null)
     {
         // The option applies after every --set, so it can stand only for the last override of `live`.
         string? factor = overrides.LastOrDefault(o => o.StartsWith("live", StringComparison.Ordinal)) is { } last ? FactorOf(last) : null;
         string slowdown = factor is null ? "" : $" --slowdown {factor}";
         IReadOnlyList<string> others = factor is null ? overrides : [.. overrides.Where(o => FactorOf(o) is null)];
-        return $"aurigraph-sim run {Scenario(file, seed, others)}{(live is null ? "" : Live(live))}{slowdown}";
+        string mode = string.Concat((live ?? []).Select(word => $" {Word(word)}"));
+        return $"aurigraph-sim run {Scenario(file, seed, others)}{mode}{slowdown}";
     }
 
     /// <summary>Describes the safety violations and how to reproduce them; empty if there are none.</summary>
     /// <param name="result">Result of the run.</param>
     /// <param name="scenario">Scenario of the run.</param>
-    /// <param name="live">Options of a live run; null for a simulation.</param>
-    public static IReadOnlyList<string> AfterViolation(RunResult result, LoadedScenario scenario, LiveArguments? live = null) =>
+    /// <param name="live">The arguments that make the run live; null for a simulation.</param>
+    public static IReadOnlyList<string> AfterViolation(
+        RunResult result, LoadedScenario scenario, IReadOnlyList<string>? live = null) =>
         result.Safety.Violations.Count == 0
         ? []
         :
@@ -52,11 +52,6 @@ public static class ReplayCommand
 
     private static string? FactorOf(string change) =>
         change.Split('=') is ["live.slowdown", var factor] && factor.All(c => char.IsAsciiDigit(c) || c == '.') ? factor : null;
-
-    private static string Live(LiveArguments live) =>
-        $" --live{(live.InProcess ? " --in-process" : "")}{(live.Compare is null ? "" : " --compare")}"
-            + (live.Compare is { Length: > 0 } costs ? $" --costs {Word(costs)}" : "") + (live.Pilot ? "" : " --no-pilot")
-            + string.Concat((live.Cluster?.Arguments ?? []).Select(word => $" {Word(word)}"));
 
     private static string Word(string text) =>
         text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || Bare.Contains(c, StringComparison.Ordinal))

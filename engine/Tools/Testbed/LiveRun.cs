@@ -79,7 +79,8 @@ public sealed class LiveRun : IAsyncDisposable
     {
         // The hosts of a cluster have asked when they were prepared.
         if (_options.Hosts is null)
-            await ServiceChecks.RequireAsync(_experiment, _options.RequiredServices, _hosts.Nodes, _cancellation).ConfigureAwait(false);
+            await ServiceRefusal.ThrowIfAnyAsync(_experiment, _options.RequiredServices, _hosts.Nodes, _cancellation)
+                .ConfigureAwait(false);
         foreach (Warning note in Notes())
         {
             _options.Log($"warning: {note.Text}");

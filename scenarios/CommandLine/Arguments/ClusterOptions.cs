@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Aurigraph.Calibration.Calibrating;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Experiment;
 using Aurigraph.Fuzzing;
@@ -15,7 +16,8 @@ namespace Aurigraph.CommandLine.Arguments;
 /// <param name="wait">How long it waits by default.</param>
 internal sealed class ClusterOptions(string awaited, Duration wait)
 {
-    private static readonly Type[] Kinds = [typeof(SweepJob), typeof(SimulationJob), typeof(SeedJob), typeof(ElectionJob)];
+    private static readonly Type[] Kinds =
+        [typeof(SweepJob), typeof(SimulationJob), typeof(SeedJob), typeof(ElectionJob), typeof(CalibrationJob), typeof(ComparisonJob)];
 
     private readonly Option<string> _secret = File("--secret", "The secret that the coordinator and all workers share. Turns on TLS.");
 

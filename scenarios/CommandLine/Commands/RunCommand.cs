@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Aurigraph.Calibration.Projection;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
@@ -15,6 +16,7 @@ using Aurigraph.Runs;
 using Aurigraph.Testbed;
 using Aurigraph.Testbed.Hosts;
 using Aurigraph.Testbed.Sessions;
+using Aurigraph.Worlds;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -68,11 +70,11 @@ internal static class RunCommand
             using EventLogFile? log = opened;
             RunResult result = Execute(request, scenario, log, interrupt.Token);
             Print(result, scenario, folder, request);
-            Terminal.Warn(ReplayCommand.AfterViolation(result, scenario, request.Live));
+            Terminal.Warn(ReplayCommand.AfterViolation(result, scenario, request.Live?.Words()));
             JUnitFile.Write(request.JUnit, "run", RunConditions.Of(result), TimeSpan.FromSeconds(result.Wall.Seconds ?? 0));
             RunReport.Write(folder, result, scenario.Experiment, scenario.Reading.ResolvedYaml, RunReportOptions.Default with
             {
-                ReplayCommand = ReplayCommand.For(request.File, result.Seed, scenario.Overrides, request.Live),
+                ReplayCommand = ReplayCommand.For(request.File, result.Seed, scenario.Overrides, request.Live?.Words()),
                 Date = DateOnly.FromDateTime(DateTime.Now),
             });
             int code = Judgement.Of(result);
@@ -99,9 +101,10 @@ internal static class RunCommand
     {
         IntervalStream? stream = request.Stream ? new IntervalStream(s => Console.Out.WriteLine(s.ToJsonString())) : null;
         var display = new ProgressDisplay();
+        Action<RunProgress>? observer = stream is null ? null : stream.Add;
         RunResult result = request.Live is { } live
-            ? LiveSession.Run(scenario, request.Output, live, log, display, cancellation, stream is null ? null : stream.Add)
-            : Simulator.Run(scenario, log, display, cancellation, stream is null ? null : stream.Add).Result;
+            ? ProjectedRun.Run(new LiveRequest(scenario, request.Output, live, display) { Log = log, Observer = observer }, cancellation)
+            : Simulator.Run(scenario, log, display, cancellation, observer).Result;
         stream?.End(result);
         return result;
     }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Aurigraph.CommandLine.Tests.Live.Services;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
 using Aurigraph.Testbed.Budgets;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Tests.Learning;
 

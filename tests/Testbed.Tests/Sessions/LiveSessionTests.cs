@@ -1,3 +1,4 @@
+using Aurigraph.Calibration.Projection;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Progress;
@@ -52,8 +53,8 @@ public sealed class LiveSessionTests : IDisposable
     private RunResult Run(LiveArguments live, CancellationToken cancellation)
     {
         ScenarioReading reading = ScenarioReader.Read(_folder["alone.yaml"], []);
-        return LiveSession.Run(new LoadedScenario(_folder["alone.yaml"], [], reading.Experiment!, reading), _folder["results"],
-            live, null, new Silence(), cancellation);
+        var scenario = new LoadedScenario(_folder["alone.yaml"], [], reading.Experiment!, reading);
+        return ProjectedRun.Run(new LiveRequest(scenario, _folder["results"], live, new Silence()), cancellation);
     }
 
     private sealed class Silence : IProgressDisplay, IProgressTask

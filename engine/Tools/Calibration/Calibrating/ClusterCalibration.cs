@@ -18,7 +18,7 @@ public sealed record ClusterCalibration(IReadOnlyList<CalibratedHost> Hosts, Mea
     /// <param name="ids">The hosts; null for those that join one soon after the other.</param>
     /// <param name="isQuick">Whether only the speed of the machines is measured, and no costs.</param>
     /// <param name="cancellation">Cancels the calibration.</param>
-    /// <exception cref="Workers.ClusterException">A host has no worker, or not the right one.</exception>
+    /// <exception cref="Testbed.Workers.ClusterException">A host has no worker, or not the right one.</exception>
     /// <exception cref="Aurigraph.Testbed.LiveRunException">A host cannot be measured.</exception>
     public static async Task<ClusterCalibration> RunAsync(
         HostCluster cluster, IReadOnlyList<string>? ids, bool isQuick, CancellationToken cancellation)
@@ -32,9 +32,8 @@ public sealed record ClusterCalibration(IReadOnlyList<CalibratedHost> Hosts, Mea
             MeasuredLinks links = await sites.MeasureLinksAsync(withBandwidth: true, cancellation).ConfigureAwait(false);
             CalibratedHost[] machines = await Task.WhenAll(sites.All.DistinctBy(s => s.Machine.Hardware).Select(async site =>
                 new CalibratedHost(site.Machine,
-                    await site.Worker.AskAsync<MeasuredMachine>(new HostRequest.Compare(), cancellation).ConfigureAwait(false),
-                    isQuick ? null : await site.Worker.AskAsync<MachineCalibration>(new HostRequest.Calibrate(null), cancellation)
-                        .ConfigureAwait(false)))).ConfigureAwait(false);
+                    await site.Worker.RunAsync(new ComparisonJob(), cancellation).ConfigureAwait(false),
+                    isQuick ? null : await site.Worker.RunAsync(new CalibrationJob(null), cancellation).ConfigureAwait(false)))).ConfigureAwait(false);
             return new ClusterCalibration(
                 [.. sites.All.Select(s => machines.First(m => m.Machine.Hardware == s.Machine.Hardware) with { Machine = s.Machine })],
                 links);

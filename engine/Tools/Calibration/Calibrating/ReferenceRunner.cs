@@ -90,8 +90,7 @@ internal sealed class ReferenceRunner : IDisposable
         LiveOutcome seen;
         try
         {
-            seen = LiveSession.Run(scenario, scenario.Experiment, _folder, new LiveArguments(false, null, null), Duration.Zero, null,
-                _display, _cancellation);
+            seen = LiveSession.Measure(new LiveRequest(scenario, _folder, new LiveArguments(false, null, null), _display), _cancellation);
         }
         catch (LiveRunException problem)
         {

@@ -3,7 +3,6 @@ using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Testbed.Hosts;
 using Aurigraph.Testbed.Hosts.Links;
-using Aurigraph.Testbed.Hosts.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Calibration.Projection;
@@ -17,7 +16,7 @@ public sealed record MeasuredCluster(IReadOnlyList<HostMachine> Hosts, MeasuredL
     internal (HostMachine Host, MachineCalibration Calibration)? Calibrated { get; init; }
 
     /// <summary>Measures the hosts. No node of the scenario runs.</summary>
-    /// <exception cref="Workers.ClusterException">A host has no worker, or not the right one.</exception>
+    /// <exception cref="Testbed.Workers.ClusterException">A host has no worker, or not the right one.</exception>
     /// <exception cref="Aurigraph.Testbed.LiveRunException">A host cannot run its part, or cannot be measured.</exception>
     internal static async Task<MeasuredCluster> OfAsync(
         HostCluster cluster, LoadedScenario scenario, bool calibrates, CancellationToken cancellation)
@@ -36,8 +35,7 @@ public sealed record MeasuredCluster(IReadOnlyList<HostMachine> Hosts, MeasuredL
             return measured with
             {
                 Calibrated = (site.Machine,
-                    await site.Worker.AskAsync<MachineCalibration>(new HostRequest.Calibrate(experiment), cancellation)
-                        .ConfigureAwait(false)),
+                    await site.Worker.RunAsync(new CalibrationJob(experiment), cancellation).ConfigureAwait(false)),
             };
         }
     }

@@ -29,7 +29,8 @@ internal static class PilotRun
         _ = projected.Read(); // A wrong cost table is refused before any node starts.
         ExperimentDefinition pilot = PilotOf(scenario.Experiment, Duration.Zero);
         display.Say($"A pilot at {NumberFormat.Percent(LoadShare)} of the load measures the CPU time of the nodes; --no-pilot skips it.");
-        LiveOutcome seen = LiveSession.Run(scenario, pilot, output, live.ForPilot, Duration.Zero, null, display, cancellation);
+        LiveOutcome seen = LiveSession.Measure(
+            new LiveRequest(scenario, output, live.ForPilot, display) { Experiment = pilot }, cancellation);
         cancellation.ThrowIfCancellationRequested();
         var fit = PilotFit.Of(new RunFigures(seen.Result, pilot).Cores, factor => SimulatedCores(projected, factor, cancellation));
         display.Say(fit.ToString());

@@ -81,7 +81,8 @@ public sealed class AutoSlowdown
             display.Say(FormattableString.Invariant($"A pilot at --slowdown {factor} measures what the nodes need on this machine."));
             LoadedScenario scenario = At(factor);
             ExperimentDefinition pilot = SteadyLoad.Of(scenario.Experiment, 1, Duration.Zero, Warmup, Window);
-            LiveOutcome seen = LiveSession.Run(scenario, pilot, _output, live.ForPilot, IdleTime, null, display, cancellation);
+            LiveOutcome seen = LiveSession.Measure(
+                new LiveRequest(scenario, _output, live.ForPilot, display) { Experiment = pilot, Idle = IdleTime }, cancellation);
             cancellation.ThrowIfCancellationRequested();
             double cores = seen.Usage.Nodes(Warmup, Warmup + Window) + seen.Usage.Driver(Warmup, Warmup + Window);
             double share = cores / _fit.MachineCores;

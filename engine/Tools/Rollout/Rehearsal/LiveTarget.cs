@@ -40,8 +40,15 @@ public sealed class LiveTarget(LoadedScenario scenario, string output, IProgress
         EndpointSurvey? survey = _survey is null && !isGrown ? new EndpointSurvey(experiment) : null;
         try
         {
-            RunResult result = LiveSession.Execute(scenario, experiment, folder, isGrown, survey is null ? null : survey.AskAsync,
-                display, cancellation, Cluster, _runs == 1 ? ExportUse.Export : ExportUse.None);
+            ExportUse export = _runs == 1 ? ExportUse.Export : ExportUse.None;
+            var live = new LiveArguments(isGrown, null, null) { Cluster = Cluster, Export = export };
+            var request = new LiveRequest(scenario, folder, live, display)
+            {
+                Experiment = experiment,
+                NodeFolder = folder,
+                WhileRunning = survey is null ? null : survey.AskAsync,
+            };
+            RunResult result = LiveSession.Run(request, cancellation);
             cancellation.ThrowIfCancellationRequested();
             if (result.Cluster.FirstOrDefault(h => h.LostAtMs is not null) is { } lost && result.Safety.Violations.Count == 0)
                 throw new LiveRunException($"Host {lost.Id} was lost during the run.");

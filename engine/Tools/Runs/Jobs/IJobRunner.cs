@@ -6,9 +6,8 @@ public interface IJobRunner
     /// <summary>How many jobs run at a time; at least 1. It changes when workers come and go.</summary>
     int Slots { get; }
 
-    /// <summary>Runs a job as soon as a slot is free.</summary>
+    /// <summary>Runs a job as soon as a slot is free. A runner with workers fails if none joins in time.</summary>
     /// <exception cref="JobFailedException">The job failed on a worker. In this process, a job throws its own exception.</exception>
-    /// <exception cref="Workers.ClusterException">No worker joined in time.</exception>
     /// <exception cref="OperationCanceledException">The job was cancelled.</exception>
     Task<TResult> RunAsync<TResult>(IJob<TResult> job, CancellationToken cancellation)
         where TResult : class;

@@ -27,7 +27,8 @@ public sealed class LedgerWorlds(string output, IProgressDisplay display, Cancel
         string folder = Path.GetFullPath(Path.Combine(output, FormattableString.Invariant($".ledger-{Environment.ProcessId}-{++_runs}")));
         try
         {
-            RunResult result = LiveSession.Execute(scenario, scenario.Experiment, folder, inProcess: false, null, display, cancellation);
+            var live = new LiveArguments(InProcess: false, null, null);
+            RunResult result = LiveSession.Run(new LiveRequest(scenario, folder, live, display) { NodeFolder = folder }, cancellation);
             cancellation.ThrowIfCancellationRequested();
             return result.Partial ? throw new PredictionException("the live run ended early") : result;
         }

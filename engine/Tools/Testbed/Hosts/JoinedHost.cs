@@ -80,6 +80,11 @@ internal sealed class JoinedHost : IDisposable
         where T : class => await TryAsync<T>(request).WaitAsync(cancellation).ConfigureAwait(false)
         ?? throw new LiveRunException($"Host {Id} was lost: {Loss}. Nothing was measured.") { IsRefusal = true };
 
+    /// <summary>Has the host do a job, before any load begins.</summary>
+    /// <exception cref="LiveRunException">It failed on the worker, or the worker is lost.</exception>
+    public Task<T> RunAsync<T>(IHostJob<T> job, CancellationToken cancellation)
+        where T : class => AskAsync<T>(new HostRequest.Measure(job.GetType().Name, JobJson.Write(job)), cancellation);
+
     /// <inheritdoc/>
     public void Dispose() => _link.Dispose();
 

@@ -5,6 +5,7 @@ using Aurigraph.Live.Load;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Time;
+using Aurigraph.Live.Transactions;
 using Aurigraph.Measurement;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Testbed.Audits;
@@ -70,7 +71,7 @@ public sealed class LocalHost : IRunHost
     public IReadOnlyList<string> Logs => _launches.Logs;
 
     /// <summary>What has made the transactions of its driver.</summary>
-    internal IReadOnlyList<Transactions.TransferSource> Sources => _driver?.Sources ?? [];
+    internal IReadOnlyList<TransferSource> Sources => _driver?.Sources ?? [];
 
     /// <summary>The data folder of a node.</summary>
     internal string DataOf(NodeId node) => _folder.DataOf(node);

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Aurigraph.Calibration.Projection;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
@@ -37,93 +36,26 @@ public static class LiveSession
             .Concat(onCluster ? HostFit.Unplaced(scenario.Experiment.Deployment) : []).Select(f => $"{scenario.File}: {f}"),
     ];
 
-    /// <summary>Runs a scenario, after a projection if requested.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="output">Folder for the results.</param>
-    /// <param name="live">Options of the live run.</param>
-    /// <param name="log">Receives all events; null for none.</param>
-    /// <param name="display">Shows the progress and what nodes report.</param>
-    /// <param name="cancellation">Cancels the run.</param>
-    /// <param name="observer">Receives the figures of each second as the run goes on; null for none.</param>
+    /// <summary>Runs a scenario, and judges the result.</summary>
     /// <exception cref="LiveRunException">The scenario cannot be run on this machine.</exception>
     /// <exception cref="IOException">A folder cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to a folder is denied.</exception>
     /// <exception cref="OperationCanceledException">The run was cancelled before anything was measured. The files of the nodes are
     /// deleted, unless they were to be kept.</exception>
-    public static RunResult Run(
-        LoadedScenario scenario, string output, LiveArguments live, EventLogFile? log, IProgressDisplay display,
-        CancellationToken cancellation, Action<RunProgress>? observer = null)
+    public static RunResult Run(LiveRequest request, CancellationToken cancellation)
     {
-        if (live.Keep is not null)
-            EnsureKeepable(live.Keep);
-        LiveProjection? projection = live.Compare is null ? null : LiveProjection.Of(scenario, output, live, display, cancellation);
-        if (projection is not null)
-            live = live with { Leader = projection.Leader };
-        RunResult measured =
-            Run(scenario, scenario.Experiment, output, live, Duration.Zero, log, display, cancellation, observer).Result;
-        if (projection is not null && !measured.Partial)
-            measured = projection.AddTo(measured, scenario.Experiment);
-        return Completed(scenario, scenario.Experiment, measured);
+        EnsureKeepable(request.Live.Keep);
+        return Complete(request, Measure(request, cancellation).Result);
     }
 
     /// <summary>Runs a scenario and returns the bare measurements.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="experiment">Its experiment, or a variant of it with another load and other faults.</param>
-    /// <param name="output">Folder for the results. Nodes write their files there, too, unless <paramref name="live"/> names another
-    /// folder.</param>
-    /// <param name="live">Options of the live run.</param>
-    /// <param name="idle">How long the nodes run without load first.</param>
-    /// <param name="log">Receives all events; null for none.</param>
-    /// <param name="display">Shows the progress and what nodes report.</param>
-    /// <param name="cancellation">Cancels the run.</param>
-    /// <param name="observer">Receives the figures of each second as the run goes on; null for none.</param>
     /// <exception cref="LiveRunException">The scenario cannot be run on this machine.</exception>
-    internal static LiveOutcome Run(
-        LoadedScenario scenario, ExperimentDefinition experiment, string output, LiveArguments live, Duration idle,
-        EventLogFile? log, IProgressDisplay display, CancellationToken cancellation, Action<RunProgress>? observer = null)
-    {
-        string folder = Path.GetFullPath(live.Keep ?? Path.Combine(output, $".{scenario.Experiment.Name}-live-{Environment.ProcessId}"));
-        return RunIn(folder, scenario, experiment, live, idle, null, log, display, cancellation, observer);
-    }
-
-    /// <summary>Runs a scenario, or a variant of it with another load and other faults.</summary>
-    /// <param name="scenario">The scenario that node processes read.</param>
-    /// <param name="experiment">The variant. It must have the network of the scenario, unless all nodes run in this process.</param>
-    /// <param name="folder">Folder for the files of the nodes. It is deleted, except for files that an error names.</param>
-    /// <param name="inProcess">Whether all nodes run in this process.</param>
-    /// <param name="whileRunning">Called once before the load starts; may be null.</param>
-    /// <param name="display">Shows the progress and what nodes report.</param>
-    /// <param name="cancellation">Cancels the run.</param>
-    /// <param name="cluster">The coordinator whose workers run the nodes; null to run them on this machine.</param>
-    /// <param name="export">What the run does with the database of <c>live.postgres</c>.</param>
-    /// <exception cref="LiveRunException">The scenario cannot be run on this machine.</exception>
-    public static RunResult Execute(LoadedScenario scenario, ExperimentDefinition experiment, string folder, bool inProcess,
-        Func<AddressBook, CancellationToken, Task>? whileRunning, IProgressDisplay display, CancellationToken cancellation,
-        HostCluster? cluster = null, ExportUse export = ExportUse.Export) =>
-        Completed(scenario, experiment,
-            RunIn(folder, scenario, experiment, new LiveArguments(inProcess, null, null) { Cluster = cluster, Export = export },
-                Duration.Zero, whileRunning, null, display, cancellation).Result);
-
-    /// <summary>Checks before a run that the files of the nodes can be kept in a folder, and creates it.</summary>
-    private static void EnsureKeepable(string folder)
-    {
-        if (File.Exists(folder))
-            throw new LiveRunException($"--keep: {folder} is a file; name a new folder.") { IsRefusal = true };
-        if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any())
-            throw new LiveRunException($"--keep: {folder} is not empty; name a new folder, " +
-                "so that nodes do not read data of another run.") { IsRefusal = true };
-        AtomicFile.CreateWritableFolder(folder);
-    }
-
-    private static LiveOutcome RunIn(
-        string folder, LoadedScenario scenario, ExperimentDefinition experiment, LiveArguments live, Duration idle,
-        Func<AddressBook, CancellationToken, Task>? whileRunning, EventLogFile? log, IProgressDisplay display,
-        CancellationToken cancellation, Action<RunProgress>? observer = null)
+    internal static LiveOutcome Measure(LiveRequest request, CancellationToken cancellation)
     {
         Exception? failure = null;
         try
         {
-            return RunKept(folder, scenario, experiment, live, idle, whileRunning, log, display, cancellation, observer);
+            return RunKept(request, cancellation);
         }
         catch (Exception problem)
         {
@@ -132,16 +64,28 @@ public static class LiveSession
         }
         finally
         {
-            if (live.Keep is null)
-                new RunFolder(folder).Clear(failure);
+            if (request.Live.Keep is null)
+                new RunFolder(request.NodeFolder).Clear(failure);
         }
     }
 
-    private static LiveOutcome RunKept(
-        string folder, LoadedScenario scenario, ExperimentDefinition experiment, LiveArguments live, Duration idle,
-        Func<AddressBook, CancellationToken, Task>? whileRunning, EventLogFile? log, IProgressDisplay display,
-        CancellationToken cancellation, Action<RunProgress>? observer = null)
+    /// <summary>Checks before a run that the files of the nodes can be kept in a folder, and creates it. Null is no folder.</summary>
+    internal static void EnsureKeepable(string? folder)
     {
+        if (folder is null)
+            return;
+        if (File.Exists(folder))
+            throw new LiveRunException($"--keep: {folder} is a file; name a new folder.") { IsRefusal = true };
+        if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any())
+            throw new LiveRunException($"--keep: {folder} is not empty; name a new folder, " +
+                "so that nodes do not read data of another run.") { IsRefusal = true };
+        AtomicFile.CreateWritableFolder(folder);
+    }
+
+    private static LiveOutcome RunKept(LiveRequest request, CancellationToken cancellation)
+    {
+        (LoadedScenario scenario, _, LiveArguments live, IProgressDisplay display) = request;
+        (ExperimentDefinition experiment, string folder) = (request.Experiment, request.NodeFolder);
         Directory.CreateDirectory(folder);
         ScenarioReading reading = live.Cluster is not null ? scenario.Reading
             : WithConnections(scenario, experiment.Deployment.AllNodes.Count(), Path.Combine(folder, SecretName));
@@ -160,11 +104,11 @@ public static class LiveSession
             Command = live.InProcess ? null : ThisProgram.Command,
             // Between regions, finality depends on where the leader is. With the simulation's leader, the two can be compared.
             FirstLeader = experiment.Live.EmulateNetwork && live.Leader.IsNone ? FirstLeader.Of(experiment, cancellation) : live.Leader,
-            IdleTime = idle,
-            Progress = observer,
-            WhileRunning = whileRunning,
-            Events = log,
-            JournalsMessages = log is { IsFull: true },
+            IdleTime = request.Idle,
+            Progress = request.Observer,
+            WhileRunning = request.WhileRunning,
+            Events = request.Log,
+            JournalsMessages = request.Log is { IsFull: true },
             Log = display.Say,
         };
         return (live.Cluster is { } cluster
@@ -185,13 +129,15 @@ public static class LiveSession
         return others.Aggregate(seen, (outcome, machine) => machine.AddTo(outcome));
     }
 
-    private static RunResult Completed(LoadedScenario scenario, ExperimentDefinition experiment, RunResult measured)
+    /// <summary>Adds the warnings about the scenario to bare measurements, and judges them.</summary>
+    internal static RunResult Complete(LiveRequest request, RunResult measured)
     {
         // The terminal shows only the first warnings, and a lost host or a busy machine spoils every figure.
-        IEnumerable<Warning> warnings = scenario.Reading.Warnings.Select(w => new Warning(w.Code, w.Text)).Union(measured.Warnings)
+        IEnumerable<Warning> warnings = request.Scenario.Reading.Warnings.Select(w => new Warning(w.Code, w.Text))
+            .Union(measured.Warnings)
             .OrderByDescending(w => w.Code is "live.host-lost" or "live.audit-incomplete")
             .ThenByDescending(w => w.Code == ForeignLoad.WarningCode);
-        return ResultCompletion.Complete(measured with { Warnings = [.. warnings] }, experiment);
+        return ResultCompletion.Complete(measured with { Warnings = [.. warnings] }, request.Experiment);
     }
 
     /// <summary>Sets free ports, unless the scenario has its own live settings. Draws a secret for the run, unless the scenario has one or

@@ -10,7 +10,7 @@ namespace Aurigraph.Testbed.Workers;
 public sealed record ClusterSettings(IReadOnlyList<Type> Kinds, TimeSpan Wait, Action<string> Log)
 {
     /// <summary>Version and build of the code that runs jobs. All members must have the same.</summary>
-    public string Build { get; init; } = ProgramBuild.Of(Kinds);
+    public string Build { get; init; } = ProgramBuild.Of([.. Kinds, typeof(ClusterSettings)]);
 
     /// <summary>File with the secret that all members share; null for none.</summary>
     public string? Secret { get; init; }

@@ -107,7 +107,7 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
             return null;
         settings.Log($"Joined {coordinator} as host {offer.Id}, {(systems.IsSecure ? "with" : "without")} TLS.");
         using var link = new HostLink(socket, stream);
-        var session = new HostSession(offer, _ports ??= new HostPorts(Listen), own, link, settings.Log);
+        var session = new HostSession(offer, settings.Kinds, _ports ??= new HostPorts(Listen), own, link, settings.Log);
         try
         {
             return await session.ServeAsync(cancellation).ConfigureAwait(false);

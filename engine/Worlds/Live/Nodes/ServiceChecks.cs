@@ -4,7 +4,6 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
-using Aurigraph.Testbed;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Nodes;
@@ -13,16 +12,6 @@ namespace Aurigraph.Live.Nodes;
 public static class ServiceChecks
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
-
-    /// <summary>Refuses a new ledger whose services cannot be used from this machine. See <see cref="UnansweredAsync"/>.</summary>
-    /// <exception cref="LiveRunException">A service cannot be used. The message has a line for each.</exception>
-    /// <exception cref="OperationCanceledException">The caller cancelled.</exception>
-    public static async Task RequireAsync(
-        ExperimentDefinition experiment, LiveServices services, IReadOnlyList<NodeId> nodes, CancellationToken cancellation)
-    {
-        if (await UnansweredAsync(experiment, services, nodes, cancellation).ConfigureAwait(false) is { Count: > 0 } problems)
-            throw new LiveRunException(string.Join('\n', problems)) { IsRefusal = true, IsAboutServices = true };
-    }
 
     /// <summary>Asks PostgreSQL, Redis and Jaeger at once whether they can serve a new ledger. Takes about 5 s at most.</summary>
     /// <param name="experiment">The scenario.</param>

@@ -2,15 +2,12 @@ using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Threading.Channels;
-using Aurigraph.Calibration;
-using Aurigraph.Calibration.Calibrating;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
-using Aurigraph.Scenarios.Costs;
 using Aurigraph.Testbed.Hosts.Links;
 using Aurigraph.Testbed.Hosts.Wire;
 using Aurigraph.Testbed.Workers;
@@ -20,12 +17,14 @@ namespace Aurigraph.Testbed.Hosts.Serving;
 
 /// <summary>The work of a host for one coordinator. However it ends, no node is left running.</summary>
 /// <param name="offer">The host.</param>
+/// <param name="kinds">The types of the jobs that it may do.</param>
 /// <param name="ports">Finds ports.</param>
 /// <param name="own">The address that leads to the coordinator.</param>
 /// <param name="link">Leads to the coordinator.</param>
 /// <param name="log">Receives lines for the worker's user.</param>
 [SuppressMessage("Design", "CA1001", Justification = "ServeAsync closes all that the session has opened.")]
-internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress own, HostLink link, Action<string> log)
+internal sealed class HostSession(
+    HostOffer offer, IReadOnlyList<Type> kinds, HostPorts ports, IPAddress own, HostLink link, Action<string> log)
 {
     private const int RequestsMax = 1 << 14;
 
@@ -114,12 +113,13 @@ internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress ow
                 return null;
             case HostRequest.Probe probe:
                 return await Task.Run(() => LinkProbe.Measure(probe), cancellation).ConfigureAwait(false);
-            case HostRequest.Compare or HostRequest.Calibrate:
-                return await Task.Run(() => Measure(request, cancellation), cancellation).ConfigureAwait(false);
+            case HostRequest.Measure measure:
+                return await Task.Run(() => Measure(measure, cancellation), cancellation).ConfigureAwait(false);
             case HostRequest.Prepare prepare when _run is null:
                 (_run, _keepsFolder) = (new HostedRun(prepare, Place.Folder, link, FailureOf), prepare.KeepsFolder);
                 IReadOnlyList<NodeId> nodes = _run.Nodes;
-                await ServiceChecks.RequireAsync(prepare.Experiment, prepare.RequiredServices, nodes, cancellation).ConfigureAwait(false);
+                await ServiceRefusal.ThrowIfAnyAsync(prepare.Experiment, prepare.RequiredServices, nodes, cancellation)
+                    .ConfigureAwait(false);
                 Runs++;
                 log($"Running {Counted.Of(nodes.Count, "node")} of {prepare.Experiment.Name} on {Place.Address}, in {Place.Folder}.");
                 return null;
@@ -145,12 +145,11 @@ internal sealed class HostSession(HostOffer offer, HostPorts ports, IPAddress ow
         return _place = new HostPlace($"{address}", first, folder);
     }
 
-    private object Measure(HostRequest request, CancellationToken cancellation)
+    private object Measure(HostRequest.Measure request, CancellationToken cancellation)
     {
-        var lines = new Lines(link);
-        lines.Say(request is HostRequest.Compare ? "Measuring the speed of its cores." : "Measuring its costs, in up to 10 minutes.");
-        return request is HostRequest.Calibrate { For: var needed } ? MachineCalibration.For(needed, Place.Folder, lines, cancellation)
-            : MachineComparison.Run(CostTableFile.Reference.Kernel, MachineComparison.UsualTime, _ => { }, cancellation);
+        Type kind = kinds.FirstOrDefault(k => k.Name == request.Kind && k.IsAssignableTo(typeof(IHostJob<object>)))
+            ?? throw new LiveRunException($"this worker does not know the job {request.Kind}.") { IsRefusal = true };
+        return ((IHostJob<object>)JobJson.Read(request.Job, kind)).Run(Place.Folder, new Lines(link), cancellation);
     }
 
     private async Task CloseAsync()

@@ -26,12 +26,10 @@ internal abstract record HostRequest : HostMessage
     /// <summary>Measures the way to another host.</summary>
     internal sealed record Probe(string Address, int Port, byte[] Token, bool WithBandwidth) : HostRequest;
 
-    /// <summary>Compares the machine with that of the reference costs.</summary>
-    internal sealed record Compare : HostRequest;
-
-    /// <summary>Calibrates the machine.</summary>
-    /// <param name="For">The experiment whose costs are needed soon; null for all costs, at full effort.</param>
-    internal sealed record Calibrate(ExperimentDefinition? For) : HostRequest;
+    /// <summary>Does an <see cref="IHostJob{TResult}"/>.</summary>
+    /// <param name="Kind">Name of its type.</param>
+    /// <param name="Job">The job as JSON.</param>
+    internal sealed record Measure(string Kind, string Job) : HostRequest;
 
     /// <summary>Prepares the containers of the host.</summary>
     /// <param name="Experiment">The experiment, with the addresses of all nodes.</param>
