@@ -7,6 +7,7 @@ using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.History;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Testbed.Processes;
 using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 
@@ -31,6 +32,8 @@ public static class Program
     {
         try
         {
+            if (StartsNodes(arguments))
+                MachineCode.Ensure(Console.Error.WriteLine, CancellationToken.None);
             if (arguments is ["node", ..] && ThisProcess.IsProgram)
                 NodeEnvironment.RestartIfMissing();
             StartupProfile.Start(arguments);
@@ -45,6 +48,10 @@ public static class Program
             return Fail(problem);
         }
     }
+
+    /// <summary>Whether the process is a node, or offers its machine for nodes.</summary>
+    private static bool StartsNodes(string[] arguments) =>
+        arguments is ["node", _, _, ..] || (arguments is ["worker", ..] && arguments.Contains("--host"));
 
     private static int Invoke(string[] arguments)
     {

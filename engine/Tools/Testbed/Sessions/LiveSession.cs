@@ -86,6 +86,8 @@ public static class LiveSession
     {
         (LoadedScenario scenario, _, LiveArguments live, IProgressDisplay display) = request;
         (ExperimentDefinition experiment, string folder) = (request.Experiment, request.NodeFolder);
+        if (live is { InProcess: false, Cluster: null })
+            MachineCode.Ensure(display.Say, cancellation);
         Directory.CreateDirectory(folder);
         ScenarioReading reading = live.Cluster is not null ? scenario.Reading
             : WithConnections(scenario, experiment.Deployment.AllNodes.Count(), Path.Combine(folder, SecretName));
