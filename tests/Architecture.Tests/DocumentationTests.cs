@@ -65,7 +65,7 @@ public sealed class DocumentationTests
     public void Every_transcript_is_listed_with_the_statement_it_proves()
     {
         Assert.NotEmpty(Transcripts);
-        string list = File.ReadAllText(RepositoryFolder.PathOf("docs/trust/raft-paper.md"));
+        string list = File.ReadAllText(RepositoryFolder.PathOf("tests/Consensus.Tests/Paper/README.md"));
         Assert.DoesNotContain(Transcripts, name => !list.Contains($"`{name}`", StringComparison.Ordinal));
     }
 

@@ -4,7 +4,7 @@ using Aurigraph.PlantedFaults.Tests.Mutants;
 
 namespace Aurigraph.PlantedFaults.Tests;
 
-/// <summary>Reads and writes the table in docs/trust/planted-faults.md. The tests check it, or rewrite it when
+/// <summary>Reads and writes the table in tests/PlantedFaults/README.md. The tests check it, or rewrite it when
 /// AURIGRAPH_APPROVE=1.</summary>
 internal static class FindingTable
 {
@@ -38,7 +38,7 @@ internal static class FindingTable
 
     private static readonly Lock Access = new();
 
-    private static string File { get; } = Path.Combine(RepositoryFolder.Root, "docs", "trust", "planted-faults.md");
+    private static string File { get; } = Path.Combine(RepositoryFolder.Root, "tests", "PlantedFaults", "README.md");
 
     /// <summary>Whether findings are written instead of compared.</summary>
     public static bool IsApproving { get; } = Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1";

@@ -1,7 +1,7 @@
 namespace Aurigraph.PlantedFaults.Tests.Mutants;
 
 /// <summary>A known protocol fault, planted by changing the source text. Production code has no switch for it.</summary>
-/// <param name="Name">The description of the fault, which is also its key in docs/trust/planted-faults.md.</param>
+/// <param name="Name">The description of the fault, which is also its key in tests/PlantedFaults/README.md.</param>
 /// <param name="Project">The folder of the changed project.</param>
 /// <param name="Edits">The changes.</param>
 internal sealed record Mutant(string Name, string Project, params Edit[] Edits)
