@@ -58,7 +58,7 @@ internal static class FaultHunt
             FindingTable.Approve(mutant, known => new Row(found.Property, found.Seed, known?.Fuzz ?? ""));
         else
             Assert.True(row?.Property == found.Property,
-                $"\"{mutant.Name}\" was found by {found.Property} with seed {found.Seed}, where tests/PlantedFaults/README.md says {row}. " +
+                $"\"{mutant.Name}\" was found by {found.Property} with seed {found.Seed}, but tests/PlantedFaults/README.md says {row}. " +
                 "If this change is intended, run the tests with AURIGRAPH_APPROVE=1.");
     }
 }
