@@ -25,9 +25,9 @@ internal static class FindingTable
         has the first seed, counted from 1, that showed the fault. The tests try that seed first, and all others when it no longer shows the
         fault.
 
-        For faults in `engine/Consensus`, the trial is [`fuzz --core`](../../docs/guide/debugging.md#fuzzing). For all others, the last
-        column has the first seed with which `fuzz` finds the fault in the whole simulated network, or how many seeds did not find it.
-        Faults at the end of the table have no other trial.
+        For faults in `engine/Protocol/Consensus`, the trial is [`fuzz --core`](../../docs/guide/debugging.md#fuzzing). For all others,
+        the last column has the first seed with which `fuzz` finds the fault in the whole simulated network, or how many seeds did not find
+        it. Faults at the end of the table have no other trial.
 
         "The node's own invariant" means that a node detected the fault and stopped before any other node could see its effect.
 
