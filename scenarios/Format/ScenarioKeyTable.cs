@@ -51,7 +51,7 @@ public static class ScenarioKeyTable
             if (FaultKeys.Times.Contains(key))
                 shown = $"faults[].{key.Name}";
             if (shown.Length > 0 && seen.Add(shown))
-                text.Append("| `").Append(shown).Append("` | ").Append(key.Support == Support.None ? "" : key.Form.Term).Append(" | ")
+                text.Append("| `").Append(shown).Append("` | ").Append(TypeOf(key)).Append(" | ")
                     .Append(Default(key)).Append(" | ").Append(key.Meaning).Append(" |\n");
         }
         foreach ((string name, string type, string standard, string meaning) in UncertainForm.Keys)
@@ -69,6 +69,9 @@ public static class ScenarioKeyTable
             return path;
         return "LATENCY" + path[bracket..];
     }
+
+    private static string TypeOf(Key key) =>
+        key.Support == Support.None ? "" : key.Form.Term.Replace("` or `", "`, `", StringComparison.Ordinal);
 
     private static string Default(Key key)
     {

@@ -7,7 +7,7 @@ using Aurigraph.Worlds;
 
 namespace Aurigraph.Runs.Tests;
 
-/// <summary>A run names each setting of its scenario that it does not honour, and docs/reference/worlds.md lists them.</summary>
+/// <summary>A run names each setting of its scenario that it does not honour, and docs/reference/limits.md lists them.</summary>
 public sealed class IgnoredSettingsTests
 {
     private const string Scenario = """
@@ -78,14 +78,21 @@ public sealed class IgnoredSettingsTests
     [Fact]
     public void The_manual_lists_each_with_its_world_and_only_keys_that_exist()
     {
-        string[][] rows = [.. File.ReadLines(RepositoryFolder.PathOf("docs/reference/worlds.md"))
-            .Where(l => l.StartsWith("| `", StringComparison.Ordinal)).Select(l => l[2..].Split(" | "))];
-        string keys = ScenarioKeyTable.Markdown();
+        string[] ofLiveRuns = KeysBelow("### Not honoured by live runs");
+        string[] ofSimulations = KeysBelow("### Not honoured by simulations");
 
-        Assert.All(IgnoredSettings.LiveKeys, key => Assert.Contains(rows, r => r[0] == $"`{key}`" && r[1] == "live"));
-        Assert.All(IgnoredSettings.SimulatedKeys, key => Assert.Contains(rows, r => r[0] == $"`{key}`" && r[1] == "simulation"));
-        Assert.All(rows.SelectMany(r => r[0].Split(", ")), key => Assert.Contains($"| {key} |", keys, StringComparison.Ordinal));
+        Assert.Empty(IgnoredSettings.LiveKeys.Except(ofLiveRuns));
+        Assert.Empty(IgnoredSettings.SimulatedKeys.Except(ofSimulations));
+        Assert.Empty(ofLiveRuns.Concat(ofSimulations).Except(ScenarioKeyTable.Paths));
     }
+
+    private static string[] KeysBelow(string heading) =>
+    [
+        .. File.ReadLines(RepositoryFolder.PathOf("docs/reference/limits.md"))
+            .SkipWhile(line => line != heading).Skip(1).TakeWhile(line => !line.StartsWith('#'))
+            .Where(line => line.StartsWith("| `", StringComparison.Ordinal))
+            .SelectMany(row => row.Split('|')[1].Split(',')).Select(key => key.Trim(' ', '`')),
+    ];
 
     private static ExperimentDefinition With(params string[] changes)
     {

@@ -4,7 +4,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Worlds;
 
-/// <summary>The settings that one world does not honour. A run warns of those that its scenario uses; docs/reference/worlds.md lists
+/// <summary>The settings that one world does not honour. A run warns of those that its scenario uses; docs/reference/limits.md lists
 /// all of them.</summary>
 public static class IgnoredSettings
 {

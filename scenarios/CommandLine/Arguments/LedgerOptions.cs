@@ -10,8 +10,8 @@ internal sealed class LedgerOptions
 
     private readonly Option<bool> _live = new("--live")
     {
-        Description = "Draws designs, projects each without a pilot, runs it live on this machine, and writes the rows to the ledger " +
-            "DIR/ledger-SEED. Takes about half a minute for each design.",
+        Description = "Draws designs, projects each without a pilot, runs it live on this machine, and writes the rows to the " +
+            "validation set DIR/ledger-SEED. Takes about half a minute for each design.",
     };
 
     private readonly Option<string> _designs =

@@ -27,7 +27,7 @@ internal static class AccuracyCommand
         var folder = new Argument<string>("FOLDER")
         {
             Description = "Folder of measurements: CSV tables in which each row names the scenario that predicts it (see " +
-                "docs/reference/ledger.md).",
+                "docs/reference/formats.md#validation-sets).",
             DefaultValueFactory = _ => DefaultFolder,
         };
         var record = new Option<bool>("--record")
@@ -47,7 +47,7 @@ internal static class AccuracyCommand
             if (live.Read(new ArgumentReading(parsed)) is null)
                 return;
             if (parsed.GetResult(folder) is { Tokens.Count: > 0 })
-                parsed.AddError("FOLDER: --live writes a new ledger and reads none; remove it, and name the results with --out.");
+                parsed.AddError("FOLDER: --live writes a validation set and reads none; remove it, and name the results with --out.");
             foreach (Option option in ofFolders.Where(o => parsed.GetResult(o) is { Implicit: false }))
                 parsed.AddError($"{option.Name}: it does not apply to --live, which runs one design at a time on this machine; remove it.");
         });
@@ -82,7 +82,7 @@ internal static class AccuracyCommand
         catch (OperationCanceledException)
         {
             isCancelled = true;
-            Console.Error.WriteLine("aurigraph-sim: cancelled; the ledger has the designs that were done.");
+            Console.Error.WriteLine("aurigraph-sim: cancelled; the validation set has the designs that were done.");
         }
         Report(new AccuracyResult(path, ThisMachine.Version, folder.Rows(), []) { Failures = ledger.Failures }, json, page,
             $"  ledger  {path}");

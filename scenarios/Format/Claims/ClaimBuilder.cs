@@ -77,7 +77,7 @@ internal static class ClaimBuilder
             if (metric is null)
                 errors.Add(item.At(ClaimKeys.Metric), item.PathOf(ClaimKeys.Metric),
                     $"`{name}` is not a metric of claims{NearestName.Hint(name, ClaimMetrics.All.Select(m => m.Name))}; " +
-                    "docs/reference/claims.md lists them");
+                    "docs/reference/formats.md#metrics-of-claims lists them");
             else if (Misfit(kind, metric) is { } error)
                 errors.Add(item.At(ClaimKeys.Metric), item.PathOf(ClaimKeys.Metric),
                     $"`{name}` cannot be the metric of a claim of kind `{Name(kind)}`, {error}");

@@ -77,7 +77,8 @@ internal static class DeploymentKeys
         "Containers. Nodes and containers are numbered per role, in the order of this list.") { IsRequired = true };
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Infrastructure = new("infrastructure",
         new ListShape<KeyValues>(HostKeys.Reservation, 0, HostKeys.MaxReservations),
-        "Other software on the hosts. It only reserves cores and memory.") { DefaultNote = "none" };
+        "Other software on the hosts. It reserves cores and memory. `rollout` starts the servers named `postgres`, `redis` and `jaeger`.")
+    { DefaultNote = "none" };
     public static readonly Key<bool> ProcessPerNode = new("process", new ChoiceShape<bool>(("container", false), ("node", true)),
         "`container`: the nodes of a container share one process with its runtime, threads, cache and write buffers. `node`: " +
         "each node has a process of its own.") { Default = "container" };

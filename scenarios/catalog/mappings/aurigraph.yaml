@@ -1,4 +1,4 @@
-# The metrics of this project's node. See docs/reference/mappings.md.
+# The metrics of this project's node. See docs/reference/formats.md#mappings.
 schema: aurigraph.sim/mapping/1
 settle: 30s  # the runtime compiles the hot code in this time
 nodes: aurigraph_consensus_is_leader

@@ -1,4 +1,4 @@
-# The metrics of etcd 3.4 and later. See docs/reference/mappings.md.
+# The metrics of etcd 3.4 and later. See docs/reference/formats.md#mappings.
 schema: aurigraph.sim/mapping/1
 software: etcd
 describedBy: [consensus.dissemination=leader, batching.policy=waiting, batching.underWay=2, storage.engine=memory, crypto.scheme=none]

@@ -73,7 +73,7 @@ public sealed class MappingTests
 
     /// <summary>The first block of the manual's page with a heading.</summary>
     internal static string Block(string heading) =>
-        File.ReadAllText(Path.Combine(RepositoryFolder.Root, "docs", "reference", "mappings.md"))
+        File.ReadAllText(Path.Combine(RepositoryFolder.Root, "docs", "reference", "formats.md"))
             .Split($"```{heading}\n")[1].Split("```")[0];
 
     internal static MadeUpNetwork JavaService()

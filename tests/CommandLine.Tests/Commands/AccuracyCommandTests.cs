@@ -43,8 +43,8 @@ public sealed class AccuracyCommandTests : IDisposable
         Assert.Contains("rates  held out   1 row   mean absolute", first.Output, StringComparison.Ordinal);
         Assert.All((string[])["recorded.csv", "out/accuracy/accuracy.html", "out/accuracy/accuracy.json", "out/accuracy/accuracy.csv"],
             file => Assert.True(new FileInfo(_folder[file]).Length > 0, file));
-        Assert.Equal(WrittenFigures.In(_folder["out/accuracy"])["accuracy.csv"],
-            new ReferencePage("docs/reference/ledger.md").Rows("accuracy.csv").Select(row => row[0]));
+        Assert.Equal(WrittenFigures.In(_folder["out/accuracy"])["accuracy.csv"].Order(StringComparer.Ordinal),
+            WrittenFigures.Page.RowsByName("accuracy.csv").Select(row => row[0]).Order(StringComparer.Ordinal));
         using var document =
             JsonDocument.Parse((await _folder.RunAsync("accuracy", ".", "--json", "--out", "out")).Exits(0).Output);
         Assert.All(document.RootElement.GetProperty("rows").EnumerateArray(),

@@ -4,7 +4,7 @@ using Aurigraph.Runs.Tests;
 
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
-/// <summary>Compares the references with the files of results that have every optional part.</summary>
+/// <summary>Compares the reference with the files of results that have every optional part.</summary>
 [Collection(nameof(ReferencePage))]
 public sealed class FigureReferenceTests
 {
@@ -13,7 +13,7 @@ public sealed class FigureReferenceTests
     {
         using var folder = new ScenarioFolder();
         WholeResults.WriteRun(folder["run"]);
-        Explains(WrittenFigures.OfRuns, folder["run"]);
+        Explains("Figures of a run", folder["run"]);
     }
 
     [Fact]
@@ -21,7 +21,7 @@ public sealed class FigureReferenceTests
     {
         using var folder = new ScenarioFolder();
         WholeResults.WriteStudy(folder["study"]);
-        Explains(WrittenFigures.OfStudies, folder["study"]);
+        Explains("Figures of a capacity study", folder["study"]);
     }
 
     [Fact]
@@ -32,14 +32,14 @@ public sealed class FigureReferenceTests
         await File.WriteAllTextAsync(folder["sweep.yaml"],
             $"schema: aurigraph.sim/sweep/1\nname: delays\nscenario: small.yaml\nvary: {{ {Key}: [5ms, 9ms] }}");
         (await folder.RunAsync("sweep", "sweep.yaml")).Exits(0);
-        new ReferencePage("docs/guide/sweeps.md").Explains("sweep.csv", WrittenFigures.In(folder["results/delays"])["sweep.csv"]
+        WrittenFigures.Page.Explains("sweep.csv", WrittenFigures.In(folder["results/delays"])["sweep.csv"]
             .Select(name => name == Key ? "KEY" : MetricTable.All.Any(m => m.Path == name) ? "METRIC" : name));
     }
 
     [Fact]
     public void Documented_units_are_those_of_thresholds()
     {
-        List<string[]> rows = [.. WrittenFigures.OfRuns.Rows("summary.json"), .. WrittenFigures.OfStudies.Rows("capacity.json")];
+        List<string[]> rows = [.. WrittenFigures.Page.RowsByName("summary.json"), .. WrittenFigures.Page.RowsByName("capacity.json")];
         Assert.All(MetricTable.All.Concat(MetricTable.OfStudy).Where(m => m.Unit != MetricUnit.Count), metric =>
         {
             string list = metric.Scope switch
@@ -60,10 +60,11 @@ public sealed class FigureReferenceTests
         });
     }
 
-    private static void Explains(ReferencePage page, string folder)
+    private static void Explains(string section, string folder)
     {
+        ReferencePage page = WrittenFigures.Page;
         ILookup<string, string> files = WrittenFigures.In(folder);
-        Assert.Equal(files.Select(f => "## " + f.Key).Order(), page.Lines.Where(l => l is ['#', '#', ..]).Order());
+        Assert.Equal(files.Select(f => f.Key).Order(), page.Subheadings(section).Order());
         Assert.All(files, file => page.Explains(file.Key, file.Where(name => !file.Any(other => WrittenFigures.IsBelow(other, name)))));
     }
 }

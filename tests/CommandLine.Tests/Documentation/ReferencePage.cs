@@ -18,6 +18,14 @@ internal sealed class ReferencePage(string path)
     /// <summary>The rows of the first table below a heading.</summary>
     public IReadOnlyList<string[]> Rows(string heading) => [.. Lines[Table(heading)].Skip(HeadLines).Select(Cells)];
 
+    /// <summary>The same rows, with one for each name of a <see cref="NameFamily"/>.</summary>
+    public IReadOnlyList<string[]> RowsByName(string heading) =>
+        [.. Rows(heading).SelectMany(row => NameFamily.Expand(row[0]).Select(name => (string[])[name, .. row[1..]]))];
+
+    /// <summary>The headings of the third level below one of the second.</summary>
+    public IEnumerable<string> Subheadings(string heading) => Lines.SkipWhile(l => l != "## " + heading).Skip(1)
+        .TakeWhile(l => l is not ['#', '#', ' ', ..]).Where(l => l is ['#', '#', '#', ' ', ..]).Select(l => l.TrimStart('#', ' '));
+
     /// <summary>Asserts the whole page.</summary>
     public void Is(IEnumerable<string> lines)
     {
@@ -35,15 +43,18 @@ internal sealed class ReferencePage(string path)
         Is([.. Lines[..table.Start], .. TableOf(columns, rows), .. Lines[table.End..]]);
     }
 
-    /// <summary>Asserts that a table has exactly these rows. The program gives their names; people write the other cells.</summary>
+    /// <summary>Asserts that a table has each of these names once, and no other. The program gives the names; people write the other
+    /// cells, and may join rows into a <see cref="NameFamily"/>.</summary>
     public void Explains(string heading, IEnumerable<string> names)
     {
         string[] columns = Cells(Lines[Table(heading).Start]);
-        string[] wanted = [.. names];
-        List<string[]> kept = [.. Rows(heading).Where(r => wanted.Contains(r[0]))];
-        IEnumerable<string[]> added = wanted.Except(kept.Select(r => r[0])).Select(n => (string[])[n, .. columns[1..].Select(_ => "?")]);
+        string[] wanted = [.. names.Distinct(StringComparer.Ordinal)];
+        List<string[]> kept = [.. Rows(heading).Where(r => NameFamily.Expand(r[0]).Intersect(wanted).Any())];
+        IEnumerable<string[]> added = wanted.Except(kept.SelectMany(r => NameFamily.Expand(r[0])))
+            .Select(n => (string[])[n, .. columns[1..].Select(_ => "?")]);
         HasTable(heading, columns, kept.Concat(added));
         Assert.All(Rows(heading), r => Assert.False(r.Any(c => c is "" or "?"), $"{path}: fill in the row `{r[0]}` under {heading}."));
+        Assert.Equal(wanted.Order(StringComparer.Ordinal), RowsByName(heading).Select(r => r[0]).Order(StringComparer.Ordinal));
     }
 
     /// <summary>The lines of a table whose first column is code.</summary>
@@ -56,7 +67,7 @@ internal sealed class ReferencePage(string path)
     private Range Table(string heading)
     {
         string[] lines = Lines;
-        int section = Array.IndexOf(lines, "## " + heading);
+        int section = Array.FindIndex(lines, l => l is ['#', '#', ..] && l.TrimStart('#') == " " + heading);
         Assert.True(section >= 0, $"{path} needs a heading `## {heading}` with a table below it.");
         int start = Array.FindIndex(lines, section, l => l.StartsWith('|'));
         return start..(start + lines.Skip(start).TakeWhile(l => l.StartsWith('|')).Count());

@@ -1,10 +1,7 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Aurigraph.Architecture.Tests;
 using Aurigraph.Checkers;
-using Aurigraph.CommandLine.Arguments;
-using Aurigraph.CommandLine.Commands;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios;
 
@@ -19,31 +16,36 @@ public sealed class ReferenceTests
     [Fact]
     public void Every_command_and_option_is_listed()
     {
-        IReadOnlyList<CommandGroup> groups = CommandGroup.All();
-        new ReferencePage("docs/reference/commands.md").Is(
-        [
-            "# Commands", "",
-            "Generated from the code. `--help` after a command prints the same. See also the [exit codes](../guide/results.md#exit-codes).",
-            "",
-            .. groups.SelectMany<CommandGroup, string>(g =>
-                [$"**{g.Title}**", "", .. g.Commands.Select(c => $"- [{c.Name}](#{c.Name}): {Meaning(c)}"), ""]),
-            $"All commands take `--quiet`: {Meaning(CommonArguments.Quiet())}",
-            .. groups.SelectMany(g => g.Commands).SelectMany(c => Section(c, c.Name)),
-        ]);
+        var page = new ReferencePage("docs/reference/commands.md");
+        page.Is([.. CommandPage.Lines(), .. page.Lines.SkipWhile(line => line != "## Exit codes")]);
     }
+
+    [Fact]
+    public void Every_exit_code_is_explained() => new ReferencePage("docs/reference/commands.md").Explains("Exit codes",
+        typeof(ExitCode).GetFields().Select(code => $"{code.GetValue(null)}"));
 
     [Fact]
     public void Every_metric_is_listed_with_a_value_that_thresholds_accept()
     {
-        string[][] ofRuns = [.. MetricTable.All.Select(m =>
-            new[] { m.Scope == MetricScope.Run ? m.Path : $"{MetricTable.NameOf(m.Scope)}.{m.Path}.max", Example(m) })];
-        string[][] ofStudies = [.. MetricTable.OfStudy.Select(m => new[] { m.Path, Example(m) })];
-        Assert.All(ofRuns, r => Assert.Null(ThresholdReader.Read($"{r[0]} < {r[1]}", out _)));
-        Assert.All(ofStudies, r => Assert.Null(ThresholdReader.ReadOfStudy($"{r[0]} < {r[1]}", out _)));
-        var page = new ReferencePage("docs/reference/thresholds.md");
-        string[] columns = ["metric", "example of a value"];
-        page.HasTable("Metrics of a run", columns, ofRuns);
-        page.HasTable("Metrics of a capacity study", columns, ofStudies);
+        static string Name(Metric metric) =>
+            metric.Scope is MetricScope.Run or MetricScope.Study ? metric.Path : $"{MetricTable.NameOf(metric.Scope)}.{metric.Path}";
+        static IEnumerable<string[]> Rows(IEnumerable<Metric> metrics) =>
+            metrics.GroupBy(Example, Name, StringComparer.Ordinal).Select(names => new[] { names.Key, NameFamily.Fold(names) });
+
+        Assert.All(MetricTable.All,
+            m => Assert.Null(ThresholdReader.Read($"{Name(m)}{(m.Scope == MetricScope.Run ? "" : ".max")} < {Example(m)}", out _)));
+        Assert.All(MetricTable.OfStudy, m => Assert.Null(ThresholdReader.ReadOfStudy($"{Name(m)} < {Example(m)}", out _)));
+        string[] columns = ["example of a value", "metrics"];
+        WrittenFigures.Page.HasTable("Metrics of a run", columns, Rows(MetricTable.All));
+        WrittenFigures.Page.HasTable("Metrics of a capacity study", columns, Rows(MetricTable.OfStudy));
+    }
+
+    [Fact]
+    public void A_family_stands_for_the_names_that_were_folded_into_it()
+    {
+        string[] names = ["seed", "mode", "finality.p50", "finality.p95", "wall.events"];
+        Assert.Equal("`seed`, `mode`, `finality.{p50, p95}`, `wall.events`", NameFamily.Fold(names));
+        Assert.Equal(names, NameFamily.Expand(NameFamily.Fold(names)));
     }
 
     [Fact]
@@ -108,33 +110,6 @@ public sealed class ReferenceTests
             Assert.Equal(((double)figures["throughput.committedTps"]! / 1000).ToString("0.0'K'", CultureInfo.InvariantCulture), plan[3]);
             Assert.Equal(figures["throughput.lost"]!.ToJsonString(), plan[4]);
         });
-    }
-
-    private static IEnumerable<string> Section(Command command, string name)
-    {
-        string[][] rows =
-        [
-            .. command.Arguments.Select(a => new[]
-            {
-                a.Name + (a.Arity.MaximumNumberOfValues > 1 ? "..." : ""),
-                a.HasDefaultValue ? Default(a.GetDefaultValue()) : a.Arity.MinimumNumberOfValues > 0 ? "required" : "", Meaning(a),
-            }),
-            .. command.Options.Where(o => !o.Hidden).Select(o => new[]
-            {
-                o.ValueType == typeof(bool) ? o.Name : $"{o.Name} {o.HelpName ?? "VALUE"}",
-                o.Required ? "required" : o.HasDefaultValue ? Default(o.GetDefaultValue()) : "", Meaning(o),
-            }),
-        ];
-        string[] table = rows.Length == 0 ? [] : ["", .. ReferencePage.TableOf(["argument or option", "default", "meaning"], rows)];
-        return ["", $"## {name}", "", Meaning(command), .. table, .. command.Subcommands.SelectMany(c => Section(c, $"{name} {c.Name}"))];
-    }
-
-    private static string Default(object? value) => value is null or false or Array ? "" : $"`{value}`";
-
-    private static string Meaning(Symbol symbol)
-    {
-        Assert.False(string.IsNullOrWhiteSpace(symbol.Description), $"{symbol.Name} needs a description.");
-        return symbol.Description.ReplaceLineEndings(" ");
     }
 
     private static string Example(Metric metric) => metric.Unit switch

@@ -17,7 +17,7 @@ public sealed class ShownRequestTests
         await using RunningNodes nodes = await RunningNodes.StartAsync(folder["alone.yaml"], 1);
         int port = nodes.Addresses.Http(await nodes.LeaderAsync()).Port;
         using var client = new HttpClient();
-        CodeBlock[] blocks = [.. CodeBlock.In("docs/reference/endpoints.md")];
+        CodeBlock[] blocks = [.. CodeBlock.In("docs/reference/api.md")];
         string? id = null;
 
         // The submission comes first, because a node reports some fields only after it has applied a transaction.

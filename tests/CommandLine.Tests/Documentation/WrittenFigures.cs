@@ -6,9 +6,7 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 /// <summary>Lists the fields and columns in the files of a result.</summary>
 internal static class WrittenFigures
 {
-    public static ReferencePage OfRuns { get; } = new("docs/reference/run-figures.md");
-
-    public static ReferencePage OfStudies { get; } = new("docs/reference/capacity-figures.md");
+    public static ReferencePage Page { get; } = new("docs/reference/figures.md");
 
     /// <summary>The names in each JSON and CSV file of a folder, by file name.</summary>
     public static ILookup<string, string> In(string folder) =>
@@ -25,15 +23,15 @@ internal static class WrittenFigures
 
     public static bool IsBelow(string path, string group) => path.StartsWith(group + ".", StringComparison.Ordinal);
 
-    /// <summary>Asserts that the references explain everything in the results below a folder.</summary>
+    /// <summary>Asserts that the reference explains everything in the results below a folder.</summary>
     public static void AreExplained(string folder)
     {
-        foreach ((string marker, ReferencePage page) in new[] { ("timeline.csv", OfRuns), ("knees.csv", OfStudies) })
+        foreach (string marker in (string[])["timeline.csv", "knees.csv"])
         {
             foreach (IGrouping<string, string> file in
                 Directory.EnumerateFiles(folder, marker, SearchOption.AllDirectories).SelectMany(f => In(Path.GetDirectoryName(f)!)))
             {
-                IReadOnlyList<string[]> rows = page.Rows(file.Key);
+                IReadOnlyList<string[]> rows = Page.RowsByName(file.Key);
                 Assert.DoesNotContain(file, name => !rows.Any(r => r[0] == name || IsBelow(r[0], name)));
             }
         }

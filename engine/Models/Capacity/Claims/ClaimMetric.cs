@@ -8,7 +8,7 @@ public sealed record ClaimMetric
     /// <summary>Name as in claims files, for example <c>finality.p95</c>.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Description in a few words. docs/reference/claims.md lists it, and a test compares both.</summary>
+    /// <summary>Description in a few words. docs/reference/formats.md lists it, and a test compares both.</summary>
     public required string Meaning { get; init; }
 
     /// <summary>Its unit.</summary>

@@ -14,7 +14,7 @@ using Microsoft.AspNetCore.Http;
 namespace Aurigraph.Live.Endpoints;
 
 /// <summary>Serves the HTTP endpoints of a node: health, metrics, state and submission of transactions, also over gRPC.
-/// docs/reference/endpoints.md describes paths and formats.</summary>
+/// docs/reference/api.md describes paths and formats.</summary>
 /// <remarks>The endpoints depend only on their settings, not on environment variables, files or signals, and write nothing to the console.
 /// One exception: with <see cref="EndpointSettings.OtlpEndpoint"/> set, the OpenTelemetry SDK reads its own <c>OTEL_</c>
 /// variables.</remarks>

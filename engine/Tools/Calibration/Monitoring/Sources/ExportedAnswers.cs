@@ -10,7 +10,7 @@ internal static class ExportedAnswers
     /// <summary>Name and version of the format.</summary>
     public const string Format = "aurigraph.sim/metrics/1";
 
-    private const string Remedy = "Make an export with --export, or as docs/reference/mappings.md shows.";
+    private const string Remedy = "Make an export with --export, or as docs/reference/formats.md#exports shows.";
     private const long BytesMax = 300_000_000;
     private const int StepsMax = 1_000;
 

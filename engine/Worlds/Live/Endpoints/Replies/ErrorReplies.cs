@@ -47,7 +47,7 @@ internal sealed class ErrorReplies(RequestDelegate next, EndpointContext context
     {
         { HasStarted: true } => null,
         { StatusCode: StatusCodes.Status404NotFound } => new Refusal(StatusCodes.Status404NotFound, "there is nothing at this path",
-            "a path below /q or /api/v11; docs/reference/endpoints.md lists them"),
+            "a path below /q or /api/v11; docs/reference/api.md lists them"),
         { StatusCode: StatusCodes.Status405MethodNotAllowed } => new Refusal(StatusCodes.Status405MethodNotAllowed,
             "this path does not support this method", $"one of: {http.Response.Headers.Allow}"),
         _ => null,

@@ -22,7 +22,7 @@ internal static class TransactionBytes
         if ((ulong)transfer.From >= (ulong)identity.Accounts || (!deploys && (ulong)transfer.To >= (ulong)identity.Accounts))
             throw Wrong("raw", "an account is out of range", $"accounts from 0 to {identity.Accounts - 1}");
         if (deploys && ContractDeployment.CodeOf(transaction.AsSpan(0, identity.TransactionSize)).IsEmpty)
-            throw Wrong("raw", "the length or the digest of the code is wrong", "a deployment as docs/reference/contracts.md describes it");
+            throw Wrong("raw", "the length or the digest of the code is wrong", "a deployment as docs/reference/api.md describes it");
         if (!deploys && transfer.Amount < 0)
             throw Wrong("raw", "the amount is negative", "an amount of 0 or more");
         return transaction;
