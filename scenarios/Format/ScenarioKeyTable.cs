@@ -16,13 +16,15 @@ public static class ScenarioKeyTable
 
         | kind of value | examples |
         | --- | --- |
-        | duration | `80us`, `40ms`, `2s`, `5m`, `3h` |
+        | duration | `80us`, `40ms`, `2s`, `5m` or `5min`, `3h`, `7d`, `2w`, `1h30m`, `90 minutes` |
         | size | `64KB`, `384MB` (powers of ten), `64KiB`, `1GiB` (powers of two) |
         | network bandwidth, in bits | `10Gbps` |
         | disk bandwidth, in bytes | `500MB/s` |
         | rate | `200K/s` |
         | count | `512`, `100K`, `1M` |
         | ratio | `0.01`, `1%` |
+
+        Tables and options take the same durations. The JSON Schema has only their short spellings.
 
         Any number, named option or boolean can be uncertain: `{ value: 40ms, range: [20ms, 80ms], source: "guess: two switches" }` or
         `{ value: disk, among: [memory, disk], source: ... }`. `aurigraph-sim run` uses `value`, and `aurigraph-sim capacity` draws from the
