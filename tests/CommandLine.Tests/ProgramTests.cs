@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Aurigraph.Architecture.Tests;
 using Aurigraph.CommandLine.Tests.Documentation;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;

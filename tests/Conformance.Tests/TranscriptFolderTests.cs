@@ -6,11 +6,9 @@ namespace Aurigraph.Conformance.Tests;
 
 public sealed class TranscriptFolderTests
 {
-    private const string Yardstick = "etcd-raft";
-
     public static TheoryData<string> OwnTranscripts => [.. Files(Path.Combine(AppContext.BaseDirectory, "Cases"))];
 
-    public static TheoryData<string> PublicTranscripts => [.. Files(YardstickTheoryAttribute.Folder(Yardstick))];
+    public static TheoryData<string> PublicTranscripts => [.. Files(ExternalData.RaftTranscripts)];
 
     [Theory]
     [MemberData(nameof(OwnTranscripts))]
@@ -32,11 +30,11 @@ public sealed class TranscriptFolderTests
         Assert.InRange(comment, 2, 5);
     }
 
-    [YardstickTheory(Yardstick)]
+    [RequiresTheory(Need.RaftTranscripts)]
     [MemberData(nameof(PublicTranscripts))]
     public void The_core_matches_third_party_transcripts_on_every_level(string file)
     {
-        FileOutcome outcome = Run(Path.Combine(YardstickTheoryAttribute.Folder(Yardstick)!, file));
+        FileOutcome outcome = Run(Path.Combine(ExternalData.RaftTranscripts!, file));
         Assert.True(outcome.Passes, string.Join('\n', TextReport.Lines(outcome)));
     }
 

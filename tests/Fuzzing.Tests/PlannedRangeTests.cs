@@ -1,6 +1,5 @@
 using System.Globalization;
 using Aurigraph.Capacity.Planning;
-using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
 
 namespace Aurigraph.Fuzzing.Tests;
@@ -26,7 +25,7 @@ public sealed class PlannedRangeTests
     [Fact]
     public void The_million_and_every_option_of_a_search_around_it_are_in_the_drawn_range()
     {
-        string file = Path.Combine(RepositoryScenario.Root, "scenarios/catalog/million.yaml");
+        string file = Path.Combine(RepositoryFolder.Root, "scenarios/catalog/million.yaml");
         // With ordered nonces, a search would not move the accounts.
         Design million = DesignOf(ScenarioReader.Read(file, ["storage.nonces=any"]));
         var target = new PlanTarget(1e6, million.Experiment.Thresholds);

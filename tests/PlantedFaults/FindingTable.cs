@@ -1,5 +1,4 @@
 using System.Globalization;
-using Aurigraph.PlantedFaults.Tests.Compiling;
 using Aurigraph.PlantedFaults.Tests.Mutants;
 
 namespace Aurigraph.PlantedFaults.Tests;

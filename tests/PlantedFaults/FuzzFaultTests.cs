@@ -9,6 +9,12 @@ public sealed class FuzzFaultTests(ITestOutputHelper output)
 {
     private const ulong Seeds = 500;
 
+    /// <summary>How many seeds to try for each fault of the other trials; 0 unless that was asked for.</summary>
+    private static readonly ulong SeedsOfLongRun = ulong.Parse(Environment.GetEnvironmentVariable("AURIGRAPH_FUZZ_FAULTS") ?? "0");
+
+    public static string? Obstacle =>
+        SeedsOfLongRun > 0 ? null : "This takes ten minutes. Set AURIGRAPH_FUZZ_FAULTS=500 to try so many seeds for each fault.";
+
     public static TheoryData<string> Faults => [.. FuzzMutants.All.Select(m => m.Name)];
 
     public static TheoryData<string> FaultsOfOtherTrials => [.. NodeMutants.All.Concat(RepeatMutants.All).Select(m => m.Name)];
@@ -36,15 +42,15 @@ public sealed class FuzzFaultTests(ITestOutputHelper output)
         Assert.All(FuzzMutants.All.Select(m => FindingTable.Row(m)!.FuzzSeed!.Value).Distinct(), seed => Assert.Null(FuzzTrial.Run(seed)));
 
     /// <summary>Checks, or records, the last column of the table.</summary>
-    [LongRunTheory]
+    [RequiresTheory(typeof(FuzzFaultTests))]
     [MemberData(nameof(FaultsOfOtherTrials))]
     public void The_table_has_what_the_fuzzer_finds_of(string error)
     {
         Mutant mutant = FaultHunt.All.Single(m => m.Name == error);
 
-        Finding? found = FaultHunt.Fuzz(mutant, LongRunTheoryAttribute.Seeds, known: null);
+        Finding? found = FaultHunt.Fuzz(mutant, SeedsOfLongRun, known: null);
 
-        string result = Row.FuzzResult(found, LongRunTheoryAttribute.Seeds);
+        string result = Row.FuzzResult(found, SeedsOfLongRun);
         output.WriteLine($"{error}: {result}: {found?.Text}");
         if (FindingTable.IsApproving)
             FindingTable.Approve(mutant, row => row! with { Fuzz = result });

@@ -10,7 +10,7 @@ public class FaultSampleTests
     private const string WithoutSyncs = "power-failure.yaml";
 
     private static readonly string[] Names =
-        [.. Directory.EnumerateFiles(Path.Combine(RepositoryScenario.Root, "samples", "faults"), "*.yaml")
+        [.. Directory.EnumerateFiles(Path.Combine(RepositoryFolder.Root, "samples", "faults"), "*.yaml")
             .Select(f => Path.GetFileName(f)).Order(StringComparer.Ordinal)];
 
     public static TheoryData<string> Samples { get; } = [.. Names];

@@ -1,4 +1,3 @@
-using Aurigraph.Architecture.Tests;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Scenarios;

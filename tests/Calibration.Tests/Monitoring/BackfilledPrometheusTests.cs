@@ -8,7 +8,7 @@ namespace Aurigraph.Calibration.Tests.Monitoring;
 
 public sealed class BackfilledPrometheusTests
 {
-    [BackfillFact]
+    [Requires("prometheus", "promtool")]
     public async Task A_real_Prometheus_with_three_networks_gives_each_its_exact_rates()
     {
         MadeUpNetwork networks = Troubled().WithEtcd();
@@ -30,7 +30,7 @@ public sealed class BackfilledPrometheusTests
             Assert.Throws<MonitoringException>(() => Read(request with { Mapping = folder["wrong.yaml"] })).Message);
     }
 
-    [BackfillFact("bash", "curl")]
+    [Requires("prometheus", "promtool", "bash", "curl")]
     public async Task The_script_of_the_manual_makes_an_export()
     {
         using ScenarioFolder folder = new();
@@ -61,19 +61,5 @@ public sealed class BackfilledPrometheusTests
         string errors = await process.StandardError.ReadToEndAsync();
         await process.WaitForExitAsync();
         Assert.True(process.ExitCode == 0, errors);
-    }
-
-    /// <summary>A test that needs Prometheus, promtool and further programs; skipped where one is not installed.</summary>
-    [AttributeUsage(AttributeTargets.Method)]
-    private sealed class BackfillFactAttribute : FactAttribute
-    {
-        public BackfillFactAttribute(params string[] programs)
-        {
-            Programs = ["prometheus", "promtool", .. programs];
-            if (Programs.FirstOrDefault(name => ProgramOnPath.Find(name) is null) is { } missing)
-                Skip = $"There is no program named {missing} on PATH.";
-        }
-
-        public string[] Programs { get; }
     }
 }

@@ -2,7 +2,6 @@ using Aurigraph.Calibration.Monitoring;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Mappings;
-using Aurigraph.Scenarios.Tests;
 
 namespace Aurigraph.Calibration.Tests.Monitoring;
 

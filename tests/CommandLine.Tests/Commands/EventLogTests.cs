@@ -38,7 +38,7 @@ public class EventLogTests
         Assert.Equal(["small.yaml"], folder.Entries);
     }
 
-    [SignalFact]
+    [Requires(Need.Signals)]
     public async Task A_log_on_a_full_disk_is_an_error_before_the_run()
     {
         using var folder = ScenarioFolder.WithSmall();

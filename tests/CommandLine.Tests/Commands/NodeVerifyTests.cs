@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Aurigraph.Architecture.Tests;
 using Aurigraph.CommandLine.Tests.Live;
 using Aurigraph.CommandLine.Tests.Releases;
 using Aurigraph.CommandLine.Tests.Running;

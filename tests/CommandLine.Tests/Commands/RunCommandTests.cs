@@ -83,7 +83,7 @@ public sealed class RunCommandTests(RunCommandTests.OneRun one) : IClassFixture<
         Assert.Contains("seed: 43\n", File.ReadAllText(folder["results/small/scenario.yaml"]), StringComparison.Ordinal);
     }
 
-    [FusedMultiplyFact]
+    [Requires(Need.SwitchableFusedMultiply)]
     public async Task A_processor_without_fused_multiply_add_gives_the_same_trace()
     {
         using var folder = ScenarioFolder.WithSmall();
@@ -108,7 +108,7 @@ public sealed class RunCommandTests(RunCommandTests.OneRun one) : IClassFixture<
         Assert.Contains("maxDelay: 20ms", File.ReadAllText(folder["results/small/scenario.yaml"]), StringComparison.Ordinal);
     }
 
-    [SignalFact]
+    [Requires(Need.Signals)]
     public async Task A_report_that_cannot_be_written_after_the_run_does_not_cost_its_figures()
     {
         using var folder = ScenarioFolder.WithSmall();

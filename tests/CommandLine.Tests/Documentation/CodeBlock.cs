@@ -1,5 +1,3 @@
-using Aurigraph.Architecture.Tests;
-
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
 /// <summary>A fenced block of a document. CONTRIBUTING.md describes the marks.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Aurigraph.Architecture.Tests;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
 

@@ -1,4 +1,3 @@
-using Aurigraph.Architecture.Tests;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Tests;

@@ -1,5 +1,3 @@
-using Aurigraph.Architecture.Tests;
-
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
 /// <summary>A page whose tables follow the program. <c>AURIGRAPH_APPROVE=1</c> writes them instead of comparing them.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Aurigraph.Architecture.Tests;
 using Aurigraph.Checkers;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios;

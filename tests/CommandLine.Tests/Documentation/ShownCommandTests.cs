@@ -1,5 +1,3 @@
-using Aurigraph.Architecture.Tests;
-
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
 [Collection(nameof(ReferencePage))]

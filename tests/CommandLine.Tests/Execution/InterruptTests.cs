@@ -6,13 +6,13 @@ namespace Aurigraph.CommandLine.Tests.Execution;
 
 public class InterruptTests
 {
-    [SignalFact]
+    [Requires(Need.Signals)]
     public Task Ctrl_C_exits_130_and_writes_a_partial_result() => IsCancelledBy("INT");
 
-    [SignalFact]
+    [Requires(Need.Signals)]
     public Task A_termination_signal_exits_130_and_writes_a_partial_result() => IsCancelledBy("TERM");
 
-    [SignalFact]
+    [Requires(Need.Signals)]
     public async Task A_cancelled_recording_leaves_no_golden_file()
     {
         using ScenarioFolder folder = Long();

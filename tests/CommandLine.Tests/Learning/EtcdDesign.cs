@@ -1,5 +1,3 @@
-using Aurigraph.Architecture.Tests;
-
 namespace Aurigraph.CommandLine.Tests.Learning;
 
 /// <summary>A cluster of etcd and its load, which can be both described to the simulator and measured.</summary>

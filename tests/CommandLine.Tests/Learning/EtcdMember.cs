@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Aurigraph.CommandLine.Tests.Live.Services;
-using Aurigraph.Live.Tests.Endpoints.Prometheus;
 using Aurigraph.Testbed.Budgets;
 using Aurigraph.Testbed.Sessions;
 

@@ -12,7 +12,7 @@ namespace Aurigraph.CommandLine.Tests.Learning;
 [Collection(LiveCollection.Name)]
 public sealed class MonitoredEtcdTests
 {
-    [LearningFact(etcd: true, study: false)]
+    [Requires("etcd", "prometheus")]
     public async Task The_metrics_of_etcd_give_a_table_that_a_run_uses()
     {
         var design = new EtcdDesign("small", Members: 3, Quota: 1, ValueBytes: 256, Rate: 100);

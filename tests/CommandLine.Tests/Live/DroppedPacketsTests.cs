@@ -31,7 +31,7 @@ public sealed class DroppedPacketsTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [TwoHostsFact]
+    [Requires(typeof(TwoHosts))]
     public async Task Nodes_and_drivers_give_up_stalled_connections_and_commit_again_after_the_cut()
     {
         ClusterSecret.Create(_folder["cluster.secret"]);

@@ -8,7 +8,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 [Trait("Category", "live")]
 public sealed class FailedSyncTests
 {
-    [StraceTheory]
+    [RequiresTheory(Need.Strace)]
     [InlineData("data/identity.new", "Cannot sync the file: 'data/identity.new'")]
     [InlineData("data", "Cannot sync the folder: 'data'")]
     [InlineData("data/log/000000000001.segment", "Cannot sync the file: 'data/log/000000000001.segment'")]

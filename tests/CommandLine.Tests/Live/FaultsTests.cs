@@ -8,7 +8,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 [Trait("Category", "live")]
 public sealed class FaultsTests
 {
-    [SignalFact]
+    [Requires(Need.Signals)]
     public async Task A_paused_leader_is_replaced_and_follows_when_it_wakes_up()
     {
         JsonElement summary = await RunAsync("{ at: 1500ms, pause: leader, for: 3s }");
@@ -16,7 +16,7 @@ public sealed class FaultsTests
         Assert.Equal(0, Restarts(summary));
     }
 
-    [SignalFact]
+    [Requires(Need.Signals)]
     public async Task A_paused_node_can_be_killed_and_runs_when_it_starts_again()
     {
         JsonElement summary = await RunAsync(

@@ -25,7 +25,10 @@ public sealed class GrowthStudyTests(ITestOutputHelper output)
         "storage.cache=6MB", "storage.writeBuffer=12MB", "storage.writeBuffers=1",
     ];
 
-    [GrowthStudyFact]
+    public static string? Obstacle => Environment.GetEnvironmentVariable("AURIGRAPH_GROWTH_STUDY") == "1"
+        ? null : "This runs 65 nodes for three minutes. Set AURIGRAPH_GROWTH_STUDY=1.";
+
+    [Requires(typeof(GrowthStudyTests))]
     public async Task Option_B_grows_to_the_nodes_and_settings_of_Option_C_under_load()
     {
         await using var network = new OperatedNetwork(65);

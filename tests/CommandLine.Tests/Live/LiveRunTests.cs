@@ -69,7 +69,7 @@ public sealed class LiveRunTests
         Assert.Empty(summary.GetProperty("safety").GetProperty("violations").EnumerateArray());
     }
 
-    [SignalFact]
+    [Requires(Need.Signals)]
     public async Task A_run_interrupted_during_its_warm_up_exits_130_with_one_sentence_and_leaves_no_files()
     {
         using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);
@@ -83,7 +83,7 @@ public sealed class LiveRunTests
         Assert.Equal(["live.yaml", "results"], folder.Entries);
     }
 
-    [SignalFact]
+    [Requires(Need.Signals)]
     public async Task Nodes_leave_Ctrl_C_to_their_run_so_that_it_measures_no_outage()
     {
         using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);

@@ -41,7 +41,7 @@ public sealed partial class ScrapedRunTests
     // Scrapes are half a second apart, so the ends of a rate may differ that much from those of the 20 s window.
     private const double Tolerance = 0.05;
 
-    [PrometheusFact]
+    [Requires("prometheus")]
     public async Task The_commit_rate_in_Prometheus_matches_the_report()
     {
         using var folder = ScenarioFolder.With("live.yaml", Scenario);

@@ -13,6 +13,24 @@ internal sealed class TwoHosts : IDisposable
     {
     }
 
+    /// <summary>Why packets cannot be dropped here; null if they can.</summary>
+    public static string? Obstacle
+    {
+        get
+        {
+            try
+            {
+                using TwoHosts hosts = Create();
+                hosts.Cut();
+                return null;
+            }
+            catch (IOException problem)
+            {
+                return $"Dropping packets needs Linux, root, iproute2 and nftables: {problem.Message}";
+            }
+        }
+    }
+
     /// <summary>The address of a host.</summary>
     public static string AddressOf(int host) => $"10.222.0.{host}";
 

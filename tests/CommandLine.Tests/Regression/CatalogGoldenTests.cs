@@ -11,7 +11,7 @@ public class CatalogGoldenTests
         var data = new TheoryData<string>();
         foreach (string folder in new[] { "scenarios/catalog", "samples" })
         {
-            foreach (string file in Directory.EnumerateFiles(Path.Combine(Root, folder), "*.yaml").Order(StringComparer.Ordinal))
+            foreach (string file in Directory.EnumerateFiles(Path.Combine(RepositoryFolder.Root, folder), "*.yaml").Order(StringComparer.Ordinal))
             {
                 if (File.Exists(Path.ChangeExtension(file, ".golden.json")))
                     data.Add($"{folder}/{Path.GetFileName(file)}");
@@ -20,13 +20,11 @@ public class CatalogGoldenTests
         return data;
     }
 
-    private static string Root { get; } = FindRoot();
-
     [Theory]
     [MemberData(nameof(Recorded))]
     public async Task A_recorded_scenario_gives_the_same_trace(string scenario)
     {
-        CommandOutcome outcome = await CommandCall.RunAnywhereAsync("check", Path.Combine(Root, scenario), "--no-history");
+        CommandOutcome outcome = await CommandCall.RunAnywhereAsync("check", Path.Combine(RepositoryFolder.Root, scenario), "--no-history");
         Assert.True(outcome.ExitCode == 0, outcome.Output + outcome.Error);
     }
 
@@ -35,16 +33,7 @@ public class CatalogGoldenTests
         Assert.Superset(
             new HashSet<string>(["scenarios/catalog/baseline.yaml", "scenarios/catalog/option-a.yaml", "scenarios/catalog/option-b.yaml",
                 "scenarios/catalog/option-b-one-host.yaml", "scenarios/catalog/option-c.yaml",
-            .. Directory.EnumerateFiles(Path.Combine(Root, "samples"), "*.yaml").Select(f => $"samples/{Path.GetFileName(f)}")],
+            .. Directory.EnumerateFiles(Path.Combine(RepositoryFolder.Root, "samples"), "*.yaml").Select(f => $"samples/{Path.GetFileName(f)}")],
                 StringComparer.Ordinal),
                 new HashSet<string>(Recorded().Cast<object[]>().Select(r => (string)r[0]), StringComparer.Ordinal));
-
-    private static string FindRoot()
-    {
-        string? folder = AppContext.BaseDirectory;
-        while (folder is not null && !File.Exists(Path.Combine(folder, "Aurigraph.Sim.sln")))
-            folder = Path.GetDirectoryName(folder);
-        return folder
-            ?? throw new InvalidOperationException("The tests run from a checkout: no Aurigraph.Sim.sln is above their assembly.");
-    }
 }

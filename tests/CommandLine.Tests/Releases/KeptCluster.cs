@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Text.Json;
-using Aurigraph.Architecture.Tests;
 using Aurigraph.CommandLine.Tests.Live;
 
 namespace Aurigraph.CommandLine.Tests.Releases;

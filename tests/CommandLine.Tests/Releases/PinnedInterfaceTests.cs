@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Globalization;
 using System.Net.Http;
 using System.Text.Json.Nodes;
-using Aurigraph.Architecture.Tests;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Tests.Documentation;
 using Aurigraph.Experiment;

@@ -11,7 +11,7 @@ public sealed class LevelBalanceStoreTests
         [.. typeof(BalanceStoreContract).GetMethods().Where(m => m.GetCustomAttribute<FactAttribute>() is not null).Select(m =>
             m.Name).Order(StringComparer.Ordinal)];
 
-    [LevelDbTheory]
+    [RequiresTheory(typeof(InstalledLevelDb))]
     [MemberData(nameof(Facts))]
     public void It_keeps_the_contract(string fact)
     {

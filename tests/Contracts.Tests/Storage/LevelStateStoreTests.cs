@@ -12,7 +12,7 @@ public sealed class LevelStateStoreTests
         [.. typeof(StateStoreContract).GetMethods().Where(m => m.GetCustomAttribute<FactAttribute>() is not null).Select(m => m.Name)
             .Order(StringComparer.Ordinal)];
 
-    [LevelDbTheory]
+    [RequiresTheory(typeof(InstalledLevelDb))]
     [MemberData(nameof(Facts))]
     public void It_keeps_the_contract(string fact)
     {
@@ -20,7 +20,7 @@ public sealed class LevelStateStoreTests
         typeof(StateStoreContract).GetMethod(fact)!.Invoke(store, BindingFlags.DoNotWrapExceptions, null, null, null);
     }
 
-    [LevelDbTheory]
+    [RequiresTheory(typeof(InstalledLevelDb))]
     [InlineData("")]
     public void A_file_in_place_of_the_database_folder_is_a_clear_error(string content)
     {

@@ -6,14 +6,14 @@ namespace Aurigraph.History.Tests.Explorer;
 [Trait("Category", "live")]
 public sealed class ExplorerInBrowserTests(ExplorerFixture explorer) : IClassFixture<ExplorerFixture>
 {
-    [BrowserTheory]
+    [RequiresTheory(typeof(BrowserScript))]
     [InlineData("/")]
     [InlineData("/new")]
     [InlineData("/compare?run=one&run=two")]
     public void No_text_touches_another_or_is_cut_off_at_any_width_in_either_colour(string page) =>
         BrowserScript.Run("layout.test.mjs", new Uri(explorer.Client.BaseAddress!, page));
 
-    [BrowserTheory]
+    [RequiresTheory(typeof(BrowserScript))]
     [InlineData("/")]
     public void Results_are_compared_and_a_changed_scenario_is_simulated(string page) =>
         BrowserScript.Run("explorer.test.mjs", new Uri(explorer.Client.BaseAddress!, page));

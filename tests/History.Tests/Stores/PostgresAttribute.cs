@@ -7,11 +7,7 @@ namespace Aurigraph.History.Tests.Stores;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class PostgresAttribute : DataAttribute
 {
-    public PostgresAttribute()
-    {
-        if (PostgresServer.Programs is null)
-            Skip = "PostgreSQL is not installed: there is no initdb on the PATH or in Debian's folder.";
-    }
+    public PostgresAttribute() => Skip = Obstacles.First(Need.Postgres);
 
     public override IEnumerable<object[]> GetData(MethodInfo testMethod) => [["PostgreSQL"]];
 }

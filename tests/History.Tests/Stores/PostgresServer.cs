@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Aurigraph.Live.Tests.Endpoints.Prometheus;
 using Aurigraph.Testbed.Sessions;
 using Npgsql;
 
@@ -8,8 +7,6 @@ namespace Aurigraph.History.Tests.Stores;
 /// <summary>A PostgreSQL server on loopback, with a random password and temporary files. It starts when a test first needs it.</summary>
 public sealed class PostgresServer : IDisposable
 {
-    private const string DebianFolder = "/usr/lib/postgresql";
-
     /// <summary>PostgreSQL refuses to run as root.</summary>
     private static readonly string? User = Environment.IsPrivilegedProcess ? "nobody" : null;
 
@@ -18,9 +15,7 @@ public sealed class PostgresServer : IDisposable
 
     public PostgresServer() => _connection = new Lazy<string>(Start);
 
-    /// <summary>The folder of the server's programs; null if it is not installed.</summary>
-    public static string? Programs { get; } = Path.GetDirectoryName(ProgramOnPath.Find("initdb") ?? (Directory.Exists(DebianFolder)
-        ? Directory.GetFiles(DebianFolder, "initdb", SearchOption.AllDirectories).Max(StringComparer.Ordinal) : null));
+    private static string? Programs => ProgramOnPath.PostgresFolder;
 
     /// <summary>Creates an empty schema and returns the connection string for it.</summary>
     public string NewSchema()

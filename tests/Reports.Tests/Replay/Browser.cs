@@ -19,7 +19,7 @@ internal sealed class Browser : IAsyncDisposable
 
     private Browser()
     {
-        var start = new ProcessStartInfo(Program!) { RedirectStandardError = true, UseShellExecute = false };
+        var start = new ProcessStartInfo(ProgramOnPath.Chromium!) { RedirectStandardError = true, UseShellExecute = false };
         foreach (string option in (string[])["--headless", "--disable-gpu", "--disable-quic", "--no-first-run",
             "--disable-background-networking", "--disable-component-update", "--disable-sync", "--window-size=1280,800",
             "--remote-debugging-port=0", $"--user-data-dir={_profile}", "about:blank"])
@@ -29,11 +29,6 @@ internal sealed class Browser : IAsyncDisposable
         _process = Process.Start(start)!;
         _socket.Options.Proxy = null;
     }
-
-    /// <summary>The path of the browser; null if there is none.</summary>
-    public static string? Program { get; } = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-        .SelectMany(folder => ((string[])["chromium", "chromium-browser", "google-chrome"]).Select(name => Path.Combine(folder, name)))
-        .FirstOrDefault(File.Exists);
 
     /// <summary>Opens a file and waits until it is loaded.</summary>
     public static async Task<Browser> OpenAsync(string file)

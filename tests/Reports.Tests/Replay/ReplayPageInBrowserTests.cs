@@ -11,7 +11,7 @@ public class ReplayPageInBrowserTests
 
     private const string Selected = "document.getElementById('selected').textContent";
 
-    [ChromiumFact]
+    [Requires(Need.Chromium)]
     public async Task Readers_step_through_the_events_before_a_violation_and_hide_nodes()
     {
         using var folder = new TemporaryFolder();

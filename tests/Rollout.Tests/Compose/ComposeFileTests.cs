@@ -99,7 +99,7 @@ public sealed class ComposeFileTests
         Assert.Equal(("1", "512000000b"), (limits.Text("cpus"), limits.Text("memory")));
     }
 
-    [ComposeFact]
+    [Requires(Need.ComposePlugin)]
     public async Task Compose_accepts_the_file()
     {
         DirectoryInfo folder = Directory.CreateTempSubdirectory("aurigraph-rollout-");

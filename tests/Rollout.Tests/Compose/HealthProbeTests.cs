@@ -12,7 +12,7 @@ public sealed class HealthProbeTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task A_container_is_healthy_when_all_its_nodes_are_ready()
     {
         using TcpListener first = Answering("200 OK"), second = Answering("200 OK");
@@ -20,7 +20,7 @@ public sealed class HealthProbeTests : IDisposable
         Assert.Equal(0, await ProbeAsync(PortOf(first), PortOf(second)));
     }
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task A_node_that_is_not_ready_makes_its_container_unhealthy()
     {
         using TcpListener first = Answering("200 OK"), second = Answering("503 Service Unavailable");
@@ -28,7 +28,7 @@ public sealed class HealthProbeTests : IDisposable
         Assert.NotEqual(0, await ProbeAsync(PortOf(first), PortOf(second)));
     }
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task A_node_that_does_not_listen_makes_its_container_unhealthy()
     {
         int port;
@@ -38,7 +38,7 @@ public sealed class HealthProbeTests : IDisposable
         Assert.NotEqual(0, await ProbeAsync(port));
     }
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task The_first_word_can_name_the_check()
     {
         using TcpListener live = Answering("200 OK", "live"), ready = Answering("200 OK");

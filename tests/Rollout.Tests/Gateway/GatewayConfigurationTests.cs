@@ -46,7 +46,7 @@ public sealed partial class GatewayConfigurationTests
             StringComparison.Ordinal);
     }
 
-    [ToolFact("haproxy")]
+    [Requires("haproxy")]
     public async Task Haproxy_accepts_the_configuration()
     {
         DirectoryInfo folder = Directory.CreateTempSubdirectory("aurigraph-rollout-");

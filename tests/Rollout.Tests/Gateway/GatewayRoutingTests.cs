@@ -27,10 +27,10 @@ public sealed partial class GatewayRoutingTests : IDisposable
         _folder.Delete(recursive: true);
     }
 
-    [ToolFact("haproxy")]
+    [Requires("haproxy")]
     public Task The_status_of_a_transaction_comes_from_the_business_node_that_admitted_it() => SubmitAndAskAsync("business");
 
-    [ToolFact("haproxy")]
+    [Requires("haproxy")]
     public Task Transactions_reach_validators_that_admit_them_although_there_are_business_nodes() => SubmitAndAskAsync("validator");
 
     private async Task SubmitAndAskAsync(string admitting)

@@ -36,7 +36,7 @@ public sealed class GrpcGatewayTests
         Assert.Throws<RolloutException>(() => SampleRollout.Read(WithServers.With("9100", port))).Message, StringComparison.Ordinal);
 
     /// <summary>The stand-ins speak what gRPC needs of a gateway: HTTP/2 without TLS, with trailers.</summary>
-    [ToolFact("haproxy")]
+    [Requires("haproxy")]
     public async Task Each_connection_goes_to_the_next_admitting_node_and_stays_there()
     {
         string address = RunningUnit.NewAddress();

@@ -105,7 +105,7 @@ public sealed class HostFilesTests
     public void Containers_that_cannot_be_placed_are_refused(string old, string changed, string message) => Assert.Contains(
         message, Assert.Throws<RolloutException>(() => SampleRollout.Read(TwoHosts.With(old, changed))).Message, StringComparison.Ordinal);
 
-    [ToolFact("docker-compose")]
+    [Requires("docker-compose")]
     public async Task Compose_accepts_every_file()
     {
         foreach (string scenario in (string[])[TwoHosts.Text, WithServers.Text])
@@ -116,7 +116,7 @@ public sealed class HostFilesTests
         }
     }
 
-    [ToolFact("systemd-analyze")]
+    [Requires("systemd-analyze")]
     public async Task Systemd_accepts_every_unit_without_a_warning()
     {
         foreach (string scenario in (string[])[TwoHosts.Text, WithServers.Text])
@@ -129,7 +129,7 @@ public sealed class HostFilesTests
         }
     }
 
-    [ToolFact("haproxy")]
+    [Requires("haproxy")]
     public async Task Haproxy_accepts_the_configuration_with_real_addresses()
     {
         using WrittenRollout plain = new(TwoHosts.Text), withGrpc = new(WithServers.Text);

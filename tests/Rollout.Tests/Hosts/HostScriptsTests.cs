@@ -17,7 +17,7 @@ public sealed class HostScriptsTests : IDisposable
 
     public void Dispose() => _written.Dispose();
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task Bash_accepts_every_script()
     {
         using var withServers = new WrittenRollout(WithServers.Text);
@@ -25,7 +25,7 @@ public sealed class HostScriptsTests : IDisposable
             await _written.PassesAsync("bash", "-n", script);
     }
 
-    [ToolFact("timeout")]
+    [Requires("timeout")]
     public async Task Start_installs_the_secret_for_root_only_and_waits_until_all_nodes_are_live()
     {
         await File.WriteAllTextAsync(_written["hosts/a/probe.sh"], "echo \"$@\" >> asked; [ $(wc -l < asked) -ge 2 ]");
@@ -37,7 +37,7 @@ public sealed class HostScriptsTests : IDisposable
         Assert.Equal(["live 7602 7605 7611 7614", "live 7602 7605 7611 7614"], await File.ReadAllLinesAsync(_written["hosts/a/asked"]));
     }
 
-    [ToolFact("timeout")]
+    [Requires("timeout")]
     public async Task Start_gives_up_after_its_time_and_says_where_to_look()
     {
         await File.WriteAllTextAsync(_written["hosts/a/probe.sh"], "echo silent; exit 1");
@@ -47,7 +47,7 @@ public sealed class HostScriptsTests : IDisposable
             await RunAsync(". hosts/a/start.sh compose 1"));
     }
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task Start_installs_passwords_for_root_only_and_names_a_server_that_does_not_answer()
     {
         using var written = new WrittenRollout(WithServers.Text);
@@ -67,7 +67,7 @@ public sealed class HostScriptsTests : IDisposable
         Assert.Contains("c: Redis does not answer on 127.0.0.4:7507. Nothing was stopped.", said, StringComparison.Ordinal);
     }
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task Wrong_arguments_and_missing_rights_start_nothing()
     {
         foreach (string call in (string[])[". hosts/a/start.sh", ". hosts/a/start.sh compose soon", ". hosts/a/stop.sh all"])
@@ -80,7 +80,7 @@ public sealed class HostScriptsTests : IDisposable
             await RunAsync("user=1000; . hosts/a/start.sh systemd"));
     }
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task Stop_keeps_the_data()
     {
         Assert.Equal((0, "docker compose down\n"), await RunAsync(". hosts/b/stop.sh compose"));
@@ -88,7 +88,7 @@ public sealed class HostScriptsTests : IDisposable
             "aurigraph-two-haproxy.service\n"), await RunAsync(". hosts/b/stop.sh systemd"));
     }
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task Nodes_of_a_named_host_listen_on_the_address_behind_the_name_unless_others_cannot_reach_it()
     {
         using var named = new WrittenRollout(

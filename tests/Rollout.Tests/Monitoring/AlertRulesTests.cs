@@ -41,7 +41,7 @@ public sealed class AlertRulesTests
             rollout.Yaml($"{folder}docker-compose.yml").List("services", "prometheus", "volumes"));
     }
 
-    [ToolFact("promtool")]
+    [Requires("promtool")]
     public async Task Promtool_accepts_the_rules_and_configurations_of_both_layouts()
     {
         using var written = new WrittenRollout(WithThresholds);
@@ -53,11 +53,11 @@ public sealed class AlertRulesTests
             .Where(f => !f.Contains("datasources", StringComparison.Ordinal))]);
     }
 
-    [ToolFact("promtool")]
+    [Requires("promtool")]
     public Task The_default_alerts_are_silent_in_a_healthy_network_and_fire_in_a_sick_one() => FiresAsync(TwoHosts.Text,
         "NoLeader", "NodeDown", "ThroughputBehind", "Rejections", "MemoryHigh", "FinalitySlow", "CpuHigh", "FrequentElections");
 
-    [ToolFact("promtool")]
+    [Requires("promtool")]
     public Task The_alerts_of_thresholds_are_silent_in_a_healthy_network_and_fire_in_a_sick_one() => FiresAsync(WithThresholds,
         "FinalityThreshold", "ThroughputThreshold", "CpuThreshold", "MemoryThreshold", "ElectionsThreshold");
 

@@ -44,7 +44,7 @@ public sealed partial class MonitoringTests
         Assert.All(MetricNames.All, m => Assert.Matches("^[a-z][a-z0-9_]*$", m.Name));
     }
 
-    [ToolFact("promtool")]
+    [Requires("promtool")]
     public async Task Promtool_accepts_the_configuration_and_every_query_of_the_dashboard()
     {
         DirectoryInfo folder = Directory.CreateTempSubdirectory("aurigraph-rollout-");

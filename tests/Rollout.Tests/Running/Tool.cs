@@ -7,15 +7,10 @@ internal static class Tool
 {
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
 
-    /// <summary>Full path of a program; null when it is not installed.</summary>
-    public static string? Find(string name) =>
-        (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
-        .Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
-
     /// <summary>Runs a program and returns its exit code and output.</summary>
     public static async Task<(int ExitCode, string Said)> RunAsync(string name, string folder, params string[] arguments)
     {
-        var start = new ProcessStartInfo(Find(name)!)
+        var start = new ProcessStartInfo(ProgramOnPath.Find(name)!)
         {
             WorkingDirectory = folder,
             RedirectStandardOutput = true,

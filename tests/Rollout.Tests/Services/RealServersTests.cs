@@ -17,7 +17,7 @@ public sealed partial class RealServersTests
 {
     private const string Ready = "ready to accept connections";
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task The_user_of_the_scenario_owns_its_database_and_keeps_the_data_after_a_stale_lock_and_a_new_password()
     {
         using WrittenRollout written = Write("grpcPort: 9100", "postgres: { at: 'x:1', database: My-Ledger, user: select }");
@@ -44,7 +44,7 @@ public sealed partial class RealServersTests
         await Assert.ThrowsAsync<PostgresException>(() => AskAsync(settings, first, "SELECT 1"));
     }
 
-    [ToolFact("redis-server")]
+    [Requires("redis-server")]
     public async Task Redis_needs_the_password_and_drops_old_keys_when_it_is_full()
     {
         using WrittenRollout written = Write();
@@ -71,7 +71,7 @@ public sealed partial class RealServersTests
         await HidesAsync(server, password);
     }
 
-    [ToolFact("jaeger-all-in-one")]
+    [Requires("jaeger-all-in-one")]
     public async Task Jaeger_opens_no_port_that_its_unit_does_not_name()
     {
         using WrittenRollout written = Write();
@@ -92,7 +92,7 @@ public sealed partial class RealServersTests
         Assert.All(open, socket => Assert.InRange(Convert.ToInt32(socket[1], 16), first, next - 1));
     }
 
-    [ToolFact("bash")]
+    [Requires("bash")]
     public async Task No_server_starts_with_an_empty_password()
     {
         using WrittenRollout written = Write();

@@ -49,7 +49,7 @@ public sealed class ServicePasswordsTests : IDisposable
             () => ServicePasswords.Of(SampleRollout.Read(OwnRedis).Experiment, _earlier["."])).Message, StringComparison.Ordinal);
     }
 
-    [ToolFact("docker-compose")]
+    [Requires("docker-compose")]
     public async Task Compose_reads_the_password_of_an_own_server_as_it_is()
     {
         const string Password = """a $HOME ${X} $$ 'b' "c" #d \n \$e \""";

@@ -7,7 +7,7 @@ namespace Aurigraph.Runs.Tests.Browser;
 internal static class BrowserScript
 {
     private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(4);
-    private static readonly string Folder = Path.Combine(RepositoryScenario.Root, "tests", "Browser");
+    private static readonly string Folder = Path.Combine(RepositoryFolder.Root, "tests", "Browser");
     private static readonly Lazy<string?> Missing = new(FindMissing);
 
     /// <summary>Why the scripts cannot run here; null if they can.</summary>
@@ -17,24 +17,19 @@ internal static class BrowserScript
     public static void Run(string script, Uri page)
     {
         (int code, string output) = Execute("node", ["--test", "--test-reporter=spec", script],
-            ("BROWSER_PROGRAM", Program("chromium", "chromium-browser", "google-chrome")!), ("PAGE_ADDRESS", page.AbsoluteUri));
+            ("BROWSER_PROGRAM", ProgramOnPath.Chromium!), ("PAGE_ADDRESS", page.AbsoluteUri));
         Assert.True(code == 0, output);
     }
 
     private static string? FindMissing()
     {
-        if (Program("chromium", "chromium-browser", "google-chrome") is null)
-            return "There is no chromium, chromium-browser or google-chrome on the PATH.";
-        if (Program("node") is null || Program("npm") is null)
-            return "There is no Node.js on the PATH.";
+        if (Obstacles.First(Need.Chromium, "node", "npm") is { } missing)
+            return missing;
         if (Directory.Exists(Path.Combine(Folder, "node_modules", "playwright-core")))
             return null;
         (int code, string output) = Execute("npm", ["ci", "--no-audit", "--no-fund"]);
         return code == 0 ? null : $"npm cannot install Playwright: {output}";
     }
-
-    private static string? Program(params string[] names) => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-        .SelectMany(folder => names.Select(name => Path.Combine(folder, name))).FirstOrDefault(File.Exists);
 
     private static (int Code, string Output) Execute(string program, string[] arguments, params (string Name, string Value)[] variables)
     {

@@ -6,7 +6,7 @@ namespace Aurigraph.Runs.Tests.Browser;
 [Trait("Category", "live")]
 public sealed class LearnedInBrowserTests
 {
-    [BrowserTheory]
+    [RequiresTheory(typeof(BrowserScript))]
     [InlineData(false)]
     [InlineData(true)]
     public void No_text_touches_another_or_is_cut_off_at_any_width_in_either_colour(bool isLong)

@@ -10,7 +10,7 @@ public sealed class ReportInBrowserTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [BrowserTheory]
+    [RequiresTheory(typeof(BrowserScript))]
     [InlineData("samples/quickstart.yaml")]
     [InlineData("samples/leader-crash.yaml")]
     [InlineData("samples/members.yaml")]
@@ -20,7 +20,7 @@ public sealed class ReportInBrowserTests : IDisposable
     public void No_text_touches_another_or_is_cut_off_at_any_width_in_either_colour(string scenario) =>
         BrowserScript.Run("layout.test.mjs", Report(scenario));
 
-    [BrowserTheory]
+    [RequiresTheory(typeof(BrowserScript))]
     [InlineData("samples/leader-crash.yaml")]
     public void Charts_answer_to_pointer_keys_and_touch_and_have_a_table_without_scripts(string scenario) =>
         BrowserScript.Run("charts.test.mjs", Report(scenario));

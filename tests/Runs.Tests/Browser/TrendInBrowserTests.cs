@@ -5,7 +5,7 @@ namespace Aurigraph.Runs.Tests.Browser;
 [Trait("Category", "live")]
 public sealed class TrendInBrowserTests
 {
-    [BrowserTheory]
+    [RequiresTheory(typeof(BrowserScript))]
     [InlineData("throughput.committedTps")]
     public void No_text_touches_another_or_is_cut_off_at_any_width_in_either_colour(string metric)
     {

@@ -11,9 +11,9 @@ namespace Aurigraph.Runs.Tests.Jobs;
 public sealed class JobJsonTests
 {
     public static TheoryData<string> Scenarios { get; } = [.. ((string[])["samples", "scenarios/catalog", "scenarios/validation"])
-        .SelectMany(f => Directory.GetFiles(Path.Combine(RepositoryScenario.Root, f), "*.yaml", SearchOption.AllDirectories))
+        .SelectMany(f => Directory.GetFiles(Path.Combine(RepositoryFolder.Root, f), "*.yaml", SearchOption.AllDirectories))
         .Where(f => File.ReadLines(f).Contains("schema: aurigraph.sim/1", StringComparer.Ordinal))
-        .Select(f => Path.GetRelativePath(RepositoryScenario.Root, f))];
+        .Select(f => Path.GetRelativePath(RepositoryFolder.Root, f))];
 
     [Theory]
     [MemberData(nameof(Scenarios))]

@@ -85,7 +85,7 @@ public sealed class ComposeProjectTests
         Assert.Equal("mine", ComposeFolder.Valid(draft.Text()).Name);
     }
 
-    [DockerComposeTheory]
+    [RequiresTheory("docker-compose")]
     [MemberData(nameof(Projects))]
     public async Task Docker_compose_resolves_a_project_to_the_same_containers(string files, string containers)
     {

@@ -8,7 +8,7 @@ namespace Aurigraph.Simulation.Tests.Elections;
 public sealed class PublishedElectionsTests
 {
     private static readonly string[] Table =
-        [.. File.ReadAllLines(Path.Combine(Root(), "docs", "guide", "elections.md"))
+        [.. File.ReadAllLines(Path.Combine(RepositoryFolder.Root, "docs", "guide", "elections.md"))
             .Where(line => line.StartsWith("| `", StringComparison.Ordinal) && line.Contains("ms..", StringComparison.Ordinal))];
 
     [Theory]
@@ -59,13 +59,4 @@ public sealed class PublishedElectionsTests
         Trials = 1000,
         Seed = seed,
     });
-
-    private static string Root()
-    {
-        string? folder = AppContext.BaseDirectory;
-        while (folder is not null && !File.Exists(Path.Combine(folder, "Aurigraph.Sim.sln")))
-            folder = Path.GetDirectoryName(folder);
-        return folder
-            ?? throw new InvalidOperationException("The tests run from a checkout: no Aurigraph.Sim.sln is above their assembly.");
-    }
 }

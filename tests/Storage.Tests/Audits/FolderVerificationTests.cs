@@ -48,7 +48,7 @@ public sealed class FolderVerificationTests : IDisposable
             verdict.Intact.Select(i => i.Content));
     }
 
-    [LevelDbTheory]
+    [RequiresTheory(typeof(InstalledLevelDb))]
     [InlineData("rows", "*.log")]
     [InlineData("pages", "*.ldb")]
     [InlineData("whole", "accounts-*")]

@@ -23,7 +23,7 @@ public sealed class FullDiskTests : IDisposable
 
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
 
-    [SmallDiskFact]
+    [Requires(typeof(SmallDisk))]
     public void A_data_folder_that_does_not_fit_leaves_nothing()
     {
         using SmallDisk disk = SmallDisk.TryMount(1)!;
@@ -34,7 +34,7 @@ public sealed class FullDiskTests : IDisposable
         Assert.False(Directory.Exists(data));
     }
 
-    [SmallDiskFact]
+    [Requires(typeof(SmallDisk))]
     public void A_log_on_a_full_disk_stops_reports_it_once_and_keeps_acknowledged_writes()
     {
         using SmallDisk disk = SmallDisk.TryMount(6)!;
@@ -54,7 +54,7 @@ public sealed class FullDiskTests : IDisposable
         Assert.True(again.Recover().Bodies.Count >= acknowledged.Count);
     }
 
-    [SmallDiskFact]
+    [Requires(typeof(SmallDisk))]
     public void A_state_store_on_a_full_disk_stops_and_reports_it()
     {
         using SmallDisk disk = SmallDisk.TryMount(8)!;

@@ -7,6 +7,16 @@ internal sealed class SmallDisk : IDisposable
 {
     private SmallDisk(string path) => Path = path;
 
+    /// <summary>Why no small disk can be mounted here; null if one can.</summary>
+    public static string? Obstacle
+    {
+        get
+        {
+            using SmallDisk? disk = TryMount(1);
+            return disk is null ? "This machine does not let us mount a small disk (mount -t tmpfs), so none can be filled." : null;
+        }
+    }
+
     public string Path { get; }
 
     /// <summary>Mounts a disk.</summary>

@@ -120,7 +120,7 @@ public sealed class LiveLedgerTests : IDisposable
     [Fact]
     public void The_summary_that_the_program_contains_is_that_of_the_rows_of_its_ledger()
     {
-        string folder = Path.Combine(RepositoryScenario.Root, "scenarios", "validation", "live");
+        string folder = Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live");
         string ofRows = ErrorLedgerFile.Text(new LedgerFolder(folder).Summary());
 
         Assert.Equal(ofRows, File.ReadAllText(Path.Combine(folder, ErrorLedgerFile.Name)));

@@ -79,7 +79,7 @@ public sealed class SweepExecutionTests : IDisposable
         Assert.EndsWith("small.yaml --seed 1 --set batching.maxDelay=20ms", failure.Message, StringComparison.Ordinal);
     }
 
-    [BrowserTheory]
+    [RequiresTheory(typeof(BrowserScript))]
     [Trait("Category", "live")]
     [InlineData("""
         samples: 16

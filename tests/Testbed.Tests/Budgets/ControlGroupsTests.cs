@@ -9,6 +9,23 @@ public sealed class ControlGroupsTests : IDisposable
 {
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("aurigraph-groups-");
 
+    /// <summary>Why control groups cannot be made here; null if they can.</summary>
+    public static string? Obstacle
+    {
+        get
+        {
+            try
+            {
+                ControlGroups.Detect().Make($"aurigraph-test-{Environment.ProcessId}", 1, new ByteCount(100_000_000)).Remove();
+                return null;
+            }
+            catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+            {
+                return $"Control groups cannot be made here: {problem.Message}";
+            }
+        }
+    }
+
     public void Dispose() => _root.Delete(recursive: true);
 
     [Fact]
@@ -79,7 +96,7 @@ public sealed class ControlGroupsTests : IDisposable
         Assert.ThrowsAny<IOException>(() => groups.Make("one", 1, null));
     }
 
-    [ControlGroupFact]
+    [Requires(typeof(ControlGroupsTests))]
     public void A_process_of_this_machine_gets_no_more_than_its_budget()
     {
         IControlGroup group = ControlGroups.Detect().Make($"aurigraph-test-{Environment.ProcessId}-busy", 0.1, null);

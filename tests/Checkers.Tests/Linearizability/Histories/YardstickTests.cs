@@ -1,17 +1,14 @@
 using Aurigraph.Checkers.Linearizability;
 using Aurigraph.Checkers.Linearizability.Histories;
-using Aurigraph.Conformance.Tests;
 
 namespace Aurigraph.Checkers.Tests.Linearizability.Histories;
 
 public class YardstickTests
 {
-    private const string Name = "porcupine";
-
     // A hundredth of the default budget. All histories need far less.
     private static readonly SearchBudget Budget = new(20_000, 1 << 23);
 
-    [YardstickTheory(Name)]
+    [RequiresTheory(Need.PorcupineHistories)]
     [InlineData("etcd_002.log")]
     [InlineData("etcd_005.log")]
     [InlineData("etcd_007.log")]
@@ -22,7 +19,7 @@ public class YardstickTests
     public void A_history_known_to_be_linearizable_passes(string name) =>
         Assert.Equal(Verdict.Linearizable, Read(name).Check(Budget).Verdict);
 
-    [YardstickTheory(Name)]
+    [RequiresTheory(Need.PorcupineHistories)]
     [InlineData("etcd_000.log", 86)]
     [InlineData("etcd_003.log", 70)]
     [InlineData("etcd_010.log", 59)]
@@ -44,7 +41,7 @@ public class YardstickTests
     private static RecordedHistory FirstLines(string name, int count)
     {
         HistoryReading reading =
-            HistoryReader.Read(string.Join('\n', File.ReadLines(Path.Combine(YardstickTheoryAttribute.Folder(Name)!, name)).Take(count)));
+            HistoryReader.Read(string.Join('\n', File.ReadLines(Path.Combine(ExternalData.PorcupineHistories!, name)).Take(count)));
         Assert.Empty(reading.Errors);
         return reading.History!;
     }

@@ -25,6 +25,24 @@ internal sealed class DelayedHosts : IDisposable
     private int _made;
     private volatile bool _isOver;
 
+    /// <summary>Why such hosts cannot be made here; null if they can.</summary>
+    public static string? Obstacle
+    {
+        get
+        {
+            try
+            {
+                using var hosts = new DelayedHosts(TimeSpan.Zero);
+                hosts.Cut(1);
+                return null;
+            }
+            catch (IOException problem)
+            {
+                return $"Such hosts need Linux 5.6, root, TUN, util-linux, iproute2 and nftables: {problem.Message}";
+            }
+        }
+    }
+
     /// <summary>Creates the hosts.</summary>
     /// <exception cref="IOException">A program is missing, or this user or kernel cannot do it.</exception>
     public DelayedHosts(TimeSpan delay)

@@ -26,7 +26,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
         _hosts.Dispose();
     }
 
-    [DelayedHostsFact]
+    [Requires(typeof(DelayedHosts))]
     public async Task A_crashed_host_and_a_host_that_is_cut_off_for_a_while_lose_nothing()
     {
         _folder.Dispose();
@@ -61,7 +61,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
         Assert.All(Hosts, host => Assert.Empty(Directory.GetFileSystemEntries(_folder.Files[$"h{host}"])));
     }
 
-    [DelayedHostsFact]
+    [Requires(typeof(DelayedHosts))]
     public async Task A_killed_host_and_a_cut_end_a_long_run_early_with_what_it_has()
     {
         CommandProcess run = Run("--set", "duration=9m");
@@ -83,7 +83,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
             Assert.Single(_folder.Warnings("live.audit-incomplete")), StringComparison.Ordinal);
     }
 
-    [DelayedHostsFact]
+    [Requires(typeof(DelayedHosts))]
     public async Task Workers_end_their_nodes_when_the_coordinator_is_killed_and_nodes_end_with_their_worker()
     {
         CommandProcess run = Run("--set", "duration=9m");
@@ -101,7 +101,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
     }
 
     /// <summary>With AURIGRAPH_COSTS, the path of this machine's cost table, it runs long enough to show the projection's error.</summary>
-    [DelayedHostsFact]
+    [Requires(typeof(DelayedHosts))]
     public async Task A_projection_has_the_measured_network_and_not_the_stated_one()
     {
         string? costs = Environment.GetEnvironmentVariable("AURIGRAPH_COSTS");
@@ -121,7 +121,7 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
             StringComparison.Ordinal);
     }
 
-    [DelayedHostsFact]
+    [Requires(typeof(DelayedHosts))]
     public async Task A_calibration_prints_keys_that_a_scenario_can_use()
     {
         CommandOutcome outcome = await Coordinate("calibrate", "--quick", "--hosts", "h1,h2,h3").EndAsync();

@@ -3,7 +3,6 @@ using System.Net.Http;
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
-using Aurigraph.Architecture.Tests;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Tests.Endpoints;

@@ -41,7 +41,7 @@ public sealed class GrpcNetworkTests
         Assert.Null((await nodes.GetAsync(NodeId.Validator(1), "/api/v11/info"))["network"]!["ports"]!["grpc"]);
     }
 
-    [ProcessMapsTheory]
+    [RequiresTheory(Need.Linux)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_node_loads_gRPC_only_if_it_has_the_port_and_stops_on_a_signal(bool hasPort)

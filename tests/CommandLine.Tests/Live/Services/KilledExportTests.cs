@@ -18,7 +18,7 @@ public sealed class KilledExportTests(ITestOutputHelper output)
 {
     private static readonly NodeId Slim = NodeId.Slim(1);
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task The_rows_equal_the_ledger_after_kills_of_both_sides()
     {
         int kills = int.TryParse(Environment.GetEnvironmentVariable("AURIGRAPH_EXPORT_KILLS"), out int set) ? set : 3;

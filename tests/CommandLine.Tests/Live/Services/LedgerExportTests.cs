@@ -16,7 +16,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
 
     public Task DisposeAsync() => Task.CompletedTask;
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task Each_transfer_has_the_outcome_that_the_ledger_gives_it_also_after_a_restart()
     {
         await using var archive = new ExportedArchive();
@@ -40,7 +40,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         Assert.Empty(archive.Log);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task Ordered_nonces_are_remembered_across_a_restart()
     {
         AccountSettings accounts = ExportedArchive.Accounts with { HasNonces = true };
@@ -55,7 +55,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         Assert.Equal(["applied", "uncovered", "nonce-used", "nonce-too-old", "applied", "applied"], await QueryAsync(Outcomes));
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task A_restart_remembers_as_many_transfers_as_the_ledger_and_no_more()
     {
         await using var archive = new ExportedArchive();
@@ -70,7 +70,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         Assert.Equal(["repeated", "repeated", "applied"], (await QueryAsync(Outcomes)).TakeLast(3));
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task Two_exporters_write_each_row_once()
     {
         await using ExportedArchive one = new(), other = new();
@@ -85,7 +85,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         await IsWholeAsync(9_000);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task A_database_that_is_restored_to_an_earlier_point_is_filled_again()
     {
         await using var archive = new ExportedArchive();
@@ -105,7 +105,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         await IsWholeAsync(1_500);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task An_outage_is_logged_once_shows_as_lag_and_loses_nothing()
     {
         await using var archive = new ExportedArchive();
@@ -125,7 +125,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
             $"slim-1: live.postgres: PostgreSQL at {server.At} does not answer", archive.Log.First(), StringComparison.Ordinal);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task Rows_of_another_ledger_or_layout_are_left_alone()
     {
         await using ExportedArchive owner = new(), other = new();
@@ -150,7 +150,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         Assert.False(owner.Reading.IsUp || other.Reading.IsUp);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task A_gap_stops_the_export_until_a_node_with_a_whole_archive_takes_over()
     {
         await using ExportedArchive holed = new(), whole = new();
@@ -168,7 +168,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         await IsWholeAsync(20);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task A_database_that_only_reads_is_not_called_broken()
     {
         await QueryAsync($"ALTER DATABASE {_database.Database} SET default_transaction_read_only = on");
@@ -179,7 +179,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         await archive.SaysAsync("is read-only; name the primary server");
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task The_export_goes_on_when_a_gap_is_filled()
     {
         await using ExportedArchive holed = new(), whole = new();
@@ -196,7 +196,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         await IsWholeAsync(20);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task A_gap_that_the_numbers_of_batches_hide_is_found_and_may_be_accepted()
     {
         await using var archive = new ExportedArchive();
@@ -218,7 +218,7 @@ public sealed class LedgerExportTests(TestPostgres server) : IClassFixture<TestP
         Assert.Empty(await QueryAsync("SELECT * FROM aurigraph_accounts"));
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task The_archive_of_an_earlier_release_is_exported_up_to_a_missing_batch()
     {
         await using var archive = new ExportedArchive { HasLinks = false };

@@ -72,7 +72,7 @@ public sealed class ServedRunTests : IDisposable
             StringComparison.Ordinal);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task A_run_after_its_pilot_exports_everything_and_the_next_run_is_refused()
     {
         using var server = new TestPostgres();
@@ -92,7 +92,7 @@ public sealed class ServedRunTests : IDisposable
             again.Exits(ExitCode.Usage).Error);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task A_run_that_loses_its_database_warns()
     {
         using var server = new TestPostgres();
@@ -107,10 +107,10 @@ public sealed class ServedRunTests : IDisposable
         Assert.Contains(Incomplete, Codes(LiveScenario.Summary(_folder)));
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public Task A_rehearsal_exports_its_first_run_with_the_deployment_and_no_later_one() => RehearseAsync("results", ".live-rehearsal-*-2");
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task So_does_a_rehearsal_on_a_worker()
     {
         string address = $"127.0.0.1:{FreePorts.Find(1)}";

@@ -45,7 +45,7 @@ public sealed class ServiceChecksTests
         Assert.InRange(waited.Elapsed.TotalSeconds, 0, 14);
     }
 
-    [PostgresFact]
+    [Requires(Need.Postgres)]
     public async Task What_PostgreSQL_refuses_is_named()
     {
         using var server = new TestPostgres();
@@ -56,7 +56,7 @@ public sealed class ServiceChecksTests
             await CheckAsync($"live.postgres.at={server.At}", $"live.postgres.password={server.PasswordFile}")), StringComparison.Ordinal);
     }
 
-    [RedisFact]
+    [Requires("redis-server")]
     public async Task What_Redis_refuses_is_named()
     {
         using var server = new TestRedis();

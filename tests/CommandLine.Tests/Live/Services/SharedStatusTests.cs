@@ -18,7 +18,7 @@ public sealed class SharedStatusTests
 {
     private const string Unknown = "00000000000000000000000000000000";
 
-    [RedisFact]
+    [Requires("redis-server")]
     public async Task Any_admitting_node_answers_and_says_when_it_could_not_ask()
     {
         using var redis = new TestRedis();
@@ -55,7 +55,7 @@ public sealed class SharedStatusTests
             Eventually.HoldsAsync(async () => await network.StatusAsync(node, id) == "FINALIZED", () => $"{node} calls {id} final");
     }
 
-    [RedisFact]
+    [Requires("redis-server")]
     public async Task A_new_ledger_of_the_same_name_sees_no_status_of_the_old_one_but_restarted_nodes_do()
     {
         using var redis = new TestRedis();
@@ -85,7 +85,7 @@ public sealed class SharedStatusTests
         }
     }
 
-    [RedisFact]
+    [Requires("redis-server")]
     public async Task A_status_never_goes_backwards_and_expires()
     {
         using var redis = new TestRedis();
@@ -119,7 +119,7 @@ public sealed class SharedStatusTests
         Assert.Null(StatusText.Read(Unknown, (await store.ReadAsync(status.Id))!));
     }
 
-    [RedisFact]
+    [Requires("redis-server")]
     public async Task While_Redis_hangs_few_statuses_wait_and_all_remembered_ones_arrive_afterwards()
     {
         using var redis = new TestRedis();

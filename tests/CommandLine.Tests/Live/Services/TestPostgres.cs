@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Tests.Endpoints.Prometheus;
 using Aurigraph.Units;
 using Npgsql;
 
@@ -9,13 +8,10 @@ namespace Aurigraph.CommandLine.Tests.Live.Services;
 /// <summary>A PostgreSQL whose data outlives a kill.</summary>
 public sealed class TestPostgres : TestServer
 {
-    private const string DebianFolder = "/usr/lib/postgresql";
-
     /// <summary>PostgreSQL refuses to run as root.</summary>
     private static readonly string? User = Environment.IsPrivilegedProcess ? "nobody" : null;
 
-    public static string? Programs { get; } = Path.GetDirectoryName(ProgramOnPath.Find("initdb") ?? (Directory.Exists(DebianFolder)
-        ? Directory.GetFiles(DebianFolder, "initdb", SearchOption.AllDirectories).Max(StringComparer.Ordinal) : null));
+    private static string? Programs => ProgramOnPath.PostgresFolder;
 
     /// <summary>Starts the server unless it runs, and creates an empty database.</summary>
     public async Task<PostgresSettings> NewDatabaseAsync()
@@ -66,16 +62,5 @@ public sealed class TestPostgres : TestServer
         Task asking = QueryAsync("postgres", "SELECT 1");
         await asking.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return asking.IsCompletedSuccessfully;
-    }
-}
-
-/// <summary>A test that needs PostgreSQL; skipped where it is not installed.</summary>
-[AttributeUsage(AttributeTargets.Method)]
-internal sealed class PostgresFactAttribute : FactAttribute
-{
-    public PostgresFactAttribute()
-    {
-        if (TestPostgres.Programs is null)
-            Skip = "PostgreSQL is not installed: there is no initdb on the PATH or in Debian's folder.";
     }
 }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Tests.Endpoints.Prometheus;
 
 namespace Aurigraph.CommandLine.Tests.Live.Services;
 
@@ -15,16 +14,5 @@ internal sealed class TestRedis : TestServer
     {
         File.WriteAllText(Path.Combine(Folder, "redis.conf"), $"bind 127.0.0.1\nport {Address.Port}\nsave \"\"\nrequirepass {Password}\n");
         return Run(null, Program!, "redis.conf");
-    }
-}
-
-/// <summary>A test that needs Redis; skipped where it is not installed.</summary>
-[AttributeUsage(AttributeTargets.Method)]
-internal sealed class RedisFactAttribute : FactAttribute
-{
-    public RedisFactAttribute()
-    {
-        if (TestRedis.Program is null)
-            Skip = "There is no program named redis-server on PATH (Debian: package redis-server).";
     }
 }

@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Http;
 using System.Text.Json.Nodes;
-using Aurigraph.Live.Tests.Endpoints.Prometheus;
 using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Tests.Live.Tracing;

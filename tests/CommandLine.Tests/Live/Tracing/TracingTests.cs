@@ -18,7 +18,7 @@ public sealed class TracingTests
 {
     private static readonly NodeId Origin = NodeId.Business(1);
 
-    [JaegerFact]
+    [Requires("jaeger-all-in-one")]
     public async Task One_transaction_is_one_trace_across_all_nodes()
     {
         await using JaegerServer jaeger = new();

@@ -8,7 +8,7 @@ public sealed class PrometheusTests
     private const double PerSecond = 1_000;
     private const double Tolerance = 0.1;   // the timestamp of a scrape is its start, but the values are read slightly later
 
-    [PrometheusFact]
+    [Requires("prometheus")]
     public async Task Sums_in_Prometheus_match_what_the_nodes_report()
     {
         await using RunningEndpoints first = await StartAsync(NodeId.Business(1), () => 1_000);
@@ -24,7 +24,7 @@ public sealed class PrometheusTests
         Assert.Equal(0.05, median!.Value, 9);   // all samples are below 0.1 s, and a histogram assumes an even spread
     }
 
-    [PrometheusFact]
+    [Requires("prometheus")]
     public async Task Prometheus_computes_the_commit_rate_of_a_node()
     {
         long start = Stopwatch.GetTimestamp();
@@ -38,13 +38,13 @@ public sealed class PrometheusTests
             v => Math.Abs(v - PerSecond) <= PerSecond * Tolerance);
     }
 
-    [PromtoolFact]
+    [Requires("promtool")]
     public async Task Promtool_reports_no_problem_with_the_metrics()
     {
         await using RunningEndpoints node = await StartAsync(NodeId.Business(1), () => 7);
         string metrics = await node.Client.GetStringAsync("/q/metrics");
 
-        using Process tool = Process.Start(new ProcessStartInfo(PromtoolFactAttribute.Tool, ["check", "metrics"])
+        using Process tool = Process.Start(new ProcessStartInfo("promtool", ["check", "metrics"])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

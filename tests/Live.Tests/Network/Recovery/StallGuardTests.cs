@@ -10,7 +10,7 @@ public sealed class StallGuardTests
     private const int TcpUserTimeout = 18;
     private const int Bytes = 32_000_000;
 
-    [LinuxFact]
+    [Requires(Need.Linux)]
     public async Task A_receiver_that_does_not_read_keeps_its_connection()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);

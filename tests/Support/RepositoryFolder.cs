@@ -1,4 +1,4 @@
-namespace Aurigraph.Architecture.Tests;
+namespace Aurigraph.Tests.Support;
 
 /// <summary>Finds files of the repository.</summary>
 internal static class RepositoryFolder
