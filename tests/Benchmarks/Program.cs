@@ -23,6 +23,10 @@
 //       the model of the state store and RocksDB, with a cost table of this machine; two minutes
 //   decisions PROGRAM FOLDER [--costs FILE]
 //       pairs of designs, ranked by projection and by live runs; a quarter of an hour
+//   learn-etcd PROGRAM FOLDER [--seed N]
+//       learns the costs of etcd from its metrics, projects other designs, measures them and records the errors; 16 minutes
+//   learn-options PROGRAM FOLDER [--seed N]
+//       the same from a scale model of Option B to one of Option C; 7 minutes
 //   drawn PROGRAM FOLDER [--first N] [--seeds N] [--jobs N]
 //       scenarios that the fuzzer draws, with full-size windows and backlogs, live and simulated; 6 s of load per seed
 //   kills PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--shared]
@@ -35,6 +39,7 @@
 using System.Globalization;
 using Aurigraph.Benchmarks.Crashes;
 using Aurigraph.Benchmarks.Etcd;
+using Aurigraph.Benchmarks.Learning;
 using Aurigraph.Benchmarks.Network;
 using Aurigraph.Benchmarks.Projection;
 using Aurigraph.Benchmarks.Replication;
@@ -52,6 +57,10 @@ if (args is ["loss", .. var lossy])
     return LossComparison.Run(lossy);
 if (args is ["etcd", .. var beside])
     return await EtcdComparison.RunAsync(beside).ConfigureAwait(false);
+if (args is ["learn-etcd", .. var ofEtcd])
+    return await EtcdStudy.RunAsync(ofEtcd).ConfigureAwait(false);
+if (args is ["learn-options", .. var ofOptions])
+    return await ScaleModelStudy.RunAsync(ofOptions).ConfigureAwait(false);
 if (args is ["drawn", .. var drawn])
     return DrawnStudy.Run(drawn);
 if (args is ["kills", .. var kills])

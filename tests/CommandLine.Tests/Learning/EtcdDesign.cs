@@ -32,7 +32,8 @@ internal sealed record EtcdDesign(string Name, int Members, double Quota, int Va
             ("rate: 500/s", $"rate: {Rate!.Value}/s"),
             ("costs: free                             # no work takes time, until the table replaces this", $"costs: {costs}")])
         {
-            Assert.Contains(sample, text);
+            if (!text.Contains(sample, StringComparison.Ordinal))
+                throw new InvalidOperationException($"samples/etcd.yaml no longer contains `{sample}`.");
             text = text.Replace(sample, here, StringComparison.Ordinal);
         }
         return text;

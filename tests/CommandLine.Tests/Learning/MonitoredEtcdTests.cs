@@ -6,8 +6,8 @@ using Aurigraph.Runs.Tests;
 
 namespace Aurigraph.CommandLine.Tests.Learning;
 
-/// <summary>The way from a real etcd through a real Prometheus to a projection. How good that is, <see cref="EtcdStudyTests"/> shows on a
-/// machine that does nothing else.</summary>
+/// <summary>The way from a real etcd through a real Prometheus to a projection. How good that is, the command <c>learn-etcd</c> of
+/// tests/Benchmarks shows on a machine that does nothing else.</summary>
 [Trait("Category", "live")]
 [Collection(LiveCollection.Name)]
 public sealed class MonitoredEtcdTests
@@ -23,12 +23,12 @@ public sealed class MonitoredEtcdTests
             using var client = new EtcdClient(await cluster.StartAsync());
             await using PrometheusServer prometheus = await cluster.MonitorAsync();
             var load = new EtcdLoad(cluster.Members, seed: 1);
-            string from = StudyFolder.TextOf(DateTimeOffset.UtcNow);
+            string from = Now();
             foreach (double rate in (double[])[100, 20, 200, 60])
                 await load.OpenAsync(random => client.PutAsync(random, design.ValueBytes), rate, 0, 5);
 
             (await folder.RunAsProcessAsync("calibrate", "--prometheus", prometheus.Url, "--scenario", "monitored.yaml",
-                "--mapping", "etcd", "--from", from, "--to", StudyFolder.TextOf(DateTimeOffset.UtcNow), "--out", "costs.yaml")).Exits(0);
+                "--mapping", "etcd", "--from", from, "--to", Now(), "--out", "costs.yaml")).Exits(0);
         }
 
         Assert.Contains("costs.html", folder.Entries);
@@ -36,4 +36,6 @@ public sealed class MonitoredEtcdTests
         Assert.InRange((double)summary["throughput"]!["committedTps"]!, 80, 120);
         Assert.All(summary["containers"]!.AsArray(), container => Assert.True((double)container!["cpuUtilisation"]! > 0));
     }
+
+    private static string Now() => $"{DateTime.UtcNow:s}Z";
 }

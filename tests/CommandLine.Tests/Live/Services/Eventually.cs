@@ -14,7 +14,7 @@ internal static class Eventually
         while (!await condition())
         {
             if (waited.Elapsed > TimeSpan.FromSeconds(60))
-                Assert.Fail($"This did not happen within a minute: {what()}");
+                throw new TimeoutException($"This did not happen within a minute: {what()}");
             await pause.WaitForNextTickAsync();
         }
     }

@@ -88,6 +88,7 @@ public abstract class TestServer : IDisposable
     protected void Complete(string? user, string program, params string[] arguments)
     {
         using Process process = Run(user, program, arguments);
-        Assert.True(process.WaitForExit(TimeSpan.FromMinutes(3)) && process.ExitCode == 0, $"{program} failed");
+        if (!process.WaitForExit(TimeSpan.FromMinutes(3)) || process.ExitCode != 0)
+            throw new InvalidOperationException($"{program} failed.");
     }
 }

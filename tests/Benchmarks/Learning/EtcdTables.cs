@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
+using Aurigraph.CommandLine.Tests.Learning;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
 
-namespace Aurigraph.CommandLine.Tests.Learning;
+namespace Aurigraph.Benchmarks.Learning;
 
 /// <summary>What <c>calibrate --prometheus --json</c> learns from three ranges in the life of one cluster of etcd.</summary>
 /// <param name="Constant">From one constant load.</param>
@@ -11,9 +12,6 @@ internal sealed record EtcdTables(JsonNode Constant, JsonNode Varying, JsonNode 
 {
     private const int StepSeconds = 15;
 
-    /// <summary>Where the ledger has the scenario and its costs. Each seed has its own, so that ledgers can be joined.</summary>
-    public static string Folder => $"learned/seed-{StudyFolder.Seed}";
-
     /// <summary>Loads a new cluster for a step at each rate, and for six steps at their mean.</summary>
     public static async Task<EtcdTables> LearnAsync(StudyFolder study, EtcdDesign design, double[] rates)
     {
@@ -21,7 +19,7 @@ internal sealed record EtcdTables(JsonNode Constant, JsonNode Varying, JsonNode 
         EtcdMember leader = await cluster.StartAsync();
         await using PrometheusServer prometheus = await cluster.MonitorAsync();
         using var client = new EtcdClient(leader);
-        var load = new EtcdLoad([leader], StudyFolder.Seed);
+        var load = new EtcdLoad([leader], study.Seed);
         double mean = Math.Round(rates.Average());
         async Task StepAsync(double rate, int steps = 1) => study.Note($"end of a step at {rate}/s, with the leader's CPU time: "
             + await load.OpenAsync(random => client.PutAsync(random, design.ValueBytes), rate, 0, steps * StepSeconds));
@@ -43,24 +41,29 @@ internal sealed record EtcdTables(JsonNode Constant, JsonNode Varying, JsonNode 
         await StepAsync(mean);
         string end = Now();
 
-        async Task<JsonNode> FitAsync(string name, string first, string last, string table) => JsonNode.Parse((await study.RunAsync(
+        async Task<JsonNode> FitAsync(string name, string first, string last, string table) => JsonNode.Parse(await study.RunAsync(
             $"calibrate-{name}", "calibrate", "--prometheus", prometheus.Url, "--scenario", "monitored.yaml", "--mapping", "etcd",
-            "--from", first, "--to", last, "--export", $"metrics-{name}.json", "--json", "--out", table)).Output)!;
+            "--from", first, "--to", last, "--export", $"metrics-{name}.json", "--json", "--out", table))!;
         prometheus.SaveData(study["prometheus"]);
         return new EtcdTables(await FitAsync("constant", start, from, "costs-constant.yaml"),
-            await FitAsync("varying", from, to, $"ledger/{Folder}/etcd-costs.yaml"),
+            await FitAsync("varying", from, to, $"ledger/{study.Learned}/etcd-costs.yaml"),
             await FitAsync("disturbed", from, end, "costs-disturbed.yaml"));
     }
 
-    public void SurviveARestartAndAGap() => Assert.All(CostsOf(Varying), cost =>
-        Assert.InRange(CostsOf(Disturbed)[cost.Key].Value, 0.95 * cost.Value.Value, 1.05 * cost.Value.Value));
-
-    /// <summary>Nobody knows the true costs of etcd, so the CPU times of the varying load stand in for them.</summary>
-    public void AdmitWhatOneLoadLeavesOpen()
+    /// <summary>Notes how far the restart and the gap move each cost, and whether the intervals from one load contain the costs. Nobody
+    /// knows the true costs of etcd, so those of the varying load stand in for them.</summary>
+    public void Compare(StudyFolder study)
     {
-        Assert.Contains("cannot separate", Constant["open"]!.ToJsonString(), StringComparison.Ordinal);
-        Assert.All(CostsOf(Constant).Where(c => !c.Key.StartsWith("memory", StringComparison.Ordinal) && c.Key != "diskSyncLatency"),
-            cost => Assert.InRange(CostsOf(Varying)[cost.Key].Value, cost.Value.Low, cost.Value.High));
+        Dictionary<string, (double Value, double Low, double High)> ofConstant = CostsOf(Constant), ofDisturbed = CostsOf(Disturbed);
+        foreach ((string key, (double value, _, _)) in CostsOf(Varying))
+        {
+            study.Note($"{key}: {value:G5}; with a restart and a gap: {ofDisturbed[key].Value:G5}");
+            if (!ofConstant.TryGetValue(key, out (double Value, double Low, double High) interval))
+                continue;
+            string verdict = value >= interval.Low && value <= interval.High ? "inside" : "outside";
+            study.Note($"{key}: {verdict} the interval from one load, {interval.Low:G5} to {interval.High:G5}");
+        }
+        study.Note($"left open by one load: {Constant["open"]!.ToJsonString()}");
     }
 
     private static Dictionary<string, (double Value, double Low, double High)> CostsOf(JsonNode learned) => learned["costs"]!.AsArray()

@@ -1,14 +1,10 @@
 using System.Text.Json.Nodes;
-using Aurigraph.CommandLine.Tests.Live;
-using Xunit.Abstractions;
+using Aurigraph.CommandLine.Tests.Learning;
 
-namespace Aurigraph.CommandLine.Tests.Learning;
+namespace Aurigraph.Benchmarks.Learning;
 
-/// <summary>Learns the costs of etcd from its metrics, projects other designs, and only then measures them. Leaves a ledger in the folder
-/// <c>ledger</c> of the study.</summary>
-[Trait("Category", "slow")]
-[Collection(SerialCollection.Name)]
-public sealed class EtcdStudyTests(ITestOutputHelper output)
+/// <summary>Learns the costs of etcd from its metrics, projects other designs, and only then measures them.</summary>
+internal static class EtcdStudy
 {
     private const int Steps = 30;
     private const double LowestShare = 0.02;
@@ -17,29 +13,29 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     // With this quota, five members, the load and Prometheus fit two cores.
     private static readonly EtcdDesign Monitored = new("base", Members: 3, Quota: 0.3, ValueBytes: 256, Rate: null);
 
-    private static readonly Metric Cpu = new("cpu", "container.cpuUtilisation.sum", "ratio", Goal: 0.20,
+    private static readonly Metric Cpu = new("cpu", "container.cpuUtilisation.sum", "ratio",
         summary => summary["containers"]!.AsArray().Sum(c => (double)c!["cpuUtilisation"]!),
         (d, figures) => figures.Cores.Sum() / d.Quota);
 
-    private static readonly Metric P50 = new("p50", "finality.p50", "ms", Goal: 0.25,
+    private static readonly Metric P50 = new("p50", "finality.p50", "ms",
         summary => (double?)summary["finality"]?["p50"] ?? 0, (_, figures) => figures.P50Ms);
 
-    private static readonly Metric Highest = new("highest", "throughput.committedTps", "/s", Goal: 0.20,
+    private static readonly Metric Highest = new("highest", "throughput.committedTps", "/s",
         summary => (double)summary["throughput"]!["committedTps"]!, (_, figures) => figures.Tps);
 
-    private static string ScenarioFile => $"{EtcdTables.Folder}/etcd.yaml";
+    public static Task<int> RunAsync(string[] arguments) => StudyFolder.ConductAsync("etcd", arguments, ["etcd", "prometheus"], ConductAsync);
 
-    [LearningFact(etcd: true, study: true)]
-    public async Task Costs_from_the_metrics_of_etcd_project_designs_that_never_ran()
+    private static string ScenarioFile(StudyFolder study) => $"{study.Learned}/etcd.yaml";
+
+    private static async Task ConductAsync(StudyFolder study)
     {
-        var study = new StudyFolder("etcd", output);
-        Directory.CreateDirectory(study[$"ledger/{EtcdTables.Folder}"]);
         (double limit, double roundTripMs) = await ProbeAsync(study);
-        double[] loads = StudyFolder.Loads(LowestShare * limit, HighestShare * limit, Steps);
+        double[] loads = study.Loads(LowestShare * limit, HighestShare * limit, Steps);
         EtcdDesign mean = Monitored with { Rate = Math.Round(loads.Average()) };
         await File.WriteAllTextAsync(study["monitored.yaml"], mean.Scenario(roundTripMs, "free"));
-        await File.WriteAllTextAsync(study[$"ledger/{ScenarioFile}"], mean.Scenario(roundTripMs, "etcd-costs.yaml"));
+        await File.WriteAllTextAsync(study[$"ledger/{ScenarioFile(study)}"], mean.Scenario(roundTripMs, "etcd-costs.yaml"));
         EtcdTables tables = await EtcdTables.LearnAsync(study, Monitored, loads);
+        tables.Compare(study);
 
         EtcdDesign[] changed =
         [
@@ -62,11 +58,6 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
         await WriteLedgerAsync(study, rows);
         foreach (Row row in rows)
             study.Note($"{row.Name}: projected {row.Projected:G5}, measured {row.Measured:G5} ({row.Spread}): {row.Error:+0.0%;-0.0%}");
-        (Metric Metric, double Error)[] errors = [.. rows.GroupBy(r => r.Metric).Select(g => (g.Key, g.Average(r => Math.Abs(r.Error))))];
-        foreach ((Metric metric, double error) in errors)
-            study.Note($"mean error of {metric.Name}: {error:0.0%}; goal {metric.Goal:0%}");
-        Assert.Multiple(tables.SurviveARestartAndAGap, tables.AdmitWhatOneLoadLeavesOpen,
-            () => Assert.All(errors, e => Assert.True(e.Error <= e.Metric.Goal, $"The mean error of {e.Metric.Name} is {e.Error:0.0%}.")));
     }
 
     private static Metric[] MetricsOf(EtcdDesign design) => design.Rate is null ? [Highest] : [Cpu, P50];
@@ -76,7 +67,7 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     {
         using var cluster = new EtcdCluster(Monitored.Members, Monitored.Quota);
         using var client = new EtcdClient(await cluster.StartAsync());
-        var load = new EtcdLoad(cluster.Members, StudyFolder.Seed);
+        var load = new EtcdLoad(cluster.Members, study.Seed);
         EtcdFigures limit = await load.ClosedAsync(random => client.PutAsync(random, Monitored.ValueBytes), 3, 5);
         study.Note($"limit: {limit}");
         EtcdFigures trivial = await load.OpenAsync(_ => client.CheckAsync(), limit.Tps * (LowestShare + HighestShare) / 2, 2, 2);
@@ -93,7 +84,7 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
         {
             foreach (EtcdDesign design in designs.Where(d => d.Rate is not null || round % 2 == 0))
             {
-                runs.Add((design, await design.MeasureAsync((100 * StudyFolder.Seed) + round)));
+                runs.Add((design, await design.MeasureAsync((100 * study.Seed) + round)));
                 study.Note($"measured {design.Name}: {runs[^1].Figures}; {string.Join("; ", design.Overrides)}");
             }
         }
@@ -103,30 +94,25 @@ public sealed class EtcdStudyTests(ITestOutputHelper output)
     private static async Task<JsonNode> ProjectAsync(StudyFolder study, EtcdDesign design)
     {
         string name = $"projected-{design.Name}{(design.Rate is null ? "-highest" : "")}";
-        JsonNode summary = JsonNode.Parse((await study.RunAsync(name,
-            ["run", $"ledger/{ScenarioFile}", "--json", "--out", name, .. StudyFolder.Sets(design.Overrides)])).Output)!;
+        JsonNode summary = JsonNode.Parse(await study.RunAsync(name,
+            ["run", $"ledger/{ScenarioFile(study)}", "--json", "--out", name, .. StudyFolder.Sets(design.Overrides)]))!;
         study.Note($"{name}: {string.Join(", ", MetricsOf(design).Select(m => $"{m.Name} {m.Projected(summary):G5} {m.Unit}"))}");
         return summary;
     }
 
     private static async Task WriteLedgerAsync(StudyFolder study, Row[] rows)
     {
-        string source = $"live run of {await EtcdMember.VersionAsync()} on {Environment.ProcessorCount} cores";
-        // A table for each metric, so that the small errors of CPU time do not hide the others in a mean.
+        string system = await EtcdMember.VersionAsync();
         foreach (IGrouping<Metric, Row> table in rows.GroupBy(r => r.Metric))
         {
-            await File.WriteAllLinesAsync(study[$"ledger/learned-etcd-{table.Key.Name}.csv"],
-            [
-                "row,scenario,set,metric,measured,unit,use,source,note",
-                .. table.Select(r => $"{r.Name}-seed-{StudyFolder.Seed},{ScenarioFile},\"{string.Join("; ", r.Design.Overrides)}\"," +
-                    $"{r.Metric.Key},{r.Measured:0.####},{r.Metric.Unit},held-out,{source}," +
-                    $"median of {r.Spread}; projected before: {r.Projected:0.####}"),
-            ]);
+            await study.WriteTableAsync($"learned-etcd-{table.Key.Name}", table.Select(r => new StudyRow(
+                r.Name, ScenarioFile(study), r.Design.Overrides, r.Metric.Key, r.Measured, r.Metric.Unit, system,
+                $"median of {r.Spread}; projected before: {r.Projected:0.####}")));
         }
     }
 
-    /// <summary>A compared figure. Its goal is the largest mean error.</summary>
-    private sealed record Metric(string Name, string Key, string Unit, double Goal,
+    /// <summary>A compared figure.</summary>
+    private sealed record Metric(string Name, string Key, string Unit,
         Func<JsonNode, double> Projected, Func<EtcdDesign, EtcdFigures, double> Measured);
 
     /// <summary>One figure of one design. Its runs are an odd number, in rising order.</summary>

@@ -1,28 +1,29 @@
 using System.Text.Json.Nodes;
-using Aurigraph.CommandLine.Tests.Live;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Tests.Endpoints.Prometheus;
 using Aurigraph.Scenarios;
 using Aurigraph.Testbed.Sessions;
-using Xunit.Abstractions;
 
-namespace Aurigraph.CommandLine.Tests.Learning;
+namespace Aurigraph.Benchmarks.Learning;
 
 /// <summary>Learns costs from the metrics of a live scale model of Option B, and projects one of Option C with them.</summary>
-[Trait("Category", "slow")]
-[Collection(SerialCollection.Name)]
-public sealed class ScaleModelStudyTests(ITestOutputHelper output)
+internal static class ScaleModelStudy
 {
-    private const double GoalPercent = 15;
-
     // The model's times are 60 times as long as those here: 24 s of warm-up, six steps of 21 s for B, and 48 s for C.
     private static readonly string[] Model = ["--slowdown", "60", "--set", "warmup=400ms"];
 
-    [LearningFact(etcd: false, study: true)]
-    public async Task Costs_from_the_metrics_of_Option_B_project_Option_C()
+    private static readonly (string Name, string Metric, string Unit, Func<JsonNode, double> Measured)[] Metrics =
+    [
+        ("cpu", "container.cpuUtilisation.sum", "ratio", s => s["containers"]!.AsArray().Sum(c => (double)c!["cpuUtilisation"]!)),
+        ("memory", "node.memoryPeak.mean", "B", s => s["nodes"]!.AsArray().Average(n => (double)n!["memoryPeak"]!)),
+        ("p50", "finality.p50", "ms", s => (double)s["finality"]!["p50"]!),
+    ];
+
+    public static Task<int> RunAsync(string[] arguments) => StudyFolder.ConductAsync("options", arguments, ["prometheus"], ConductAsync);
+
+    private static async Task ConductAsync(StudyFolder study)
     {
-        var study = new StudyFolder("options", output);
         await LearnAsync(study);
 
         // Scrapes cost CPU time and memory, which are part of what was learned.
@@ -31,17 +32,28 @@ public sealed class ScaleModelStudyTests(ITestOutputHelper output)
         await study.RunAsync("option-c", ["run", "option-c", "--live", "--compare", "--no-pilot", "--costs", "costs.yaml", .. Model,
             .. StudyFolder.Sets(["duration=800ms", "workload.stages=[{ rate: 3K/s, for: rest }]", ports])]);
 
-        JsonArray figures = JsonNode.Parse(await File.ReadAllTextAsync(study["results/option-c/summary.json"]))!["projection"]!.AsArray();
-        foreach (JsonNode? f in figures)
+        JsonNode summary = JsonNode.Parse(await File.ReadAllTextAsync(study["results/option-c/summary.json"]))!;
+        foreach (JsonNode? f in summary["projection"]!.AsArray())
             study.Note($"{f!["metric"]}: projected {f["projected"]}, measured {f["measured"]}, error {f["errorPercent"]} %");
-        Assert.All((string[])["cpu.cores", "node.memoryPeak.mean"], metric =>
-            Assert.InRange((double)figures.Single(f => (string?)f!["metric"] == metric)!["errorPercent"]!, -GoalPercent, GoalPercent));
+        await WriteLedgerAsync(study, summary);
+    }
+
+    /// <summary>The projected scenario contains the learned costs, so the ledger needs no other file.</summary>
+    private static async Task WriteLedgerAsync(StudyFolder study, JsonNode summary)
+    {
+        string scenario = $"{study.Learned}/option-c.yaml";
+        File.Copy(study["results/option-c/projected.yaml"], study[$"ledger/{scenario}"]);
+        foreach ((string name, string metric, string unit, Func<JsonNode, double> measured) in Metrics)
+        {
+            await study.WriteTableAsync($"learned-options-{name}",
+                [new StudyRow($"option-c-{name}", scenario, [], metric, measured(summary), unit, "a scale model of Option C", "one run")]);
+        }
     }
 
     private static async Task LearnAsync(StudyFolder study)
     {
         (string ports, string configuration) = Monitoring("option-b");
-        string steps = string.Join(", ", StudyFolder.Loads(300, 6000, 6).Select(rate => $"{{ rate: {rate}/s, for: 350ms }}"));
+        string steps = string.Join(", ", study.Loads(300, 6000, 6).Select(rate => $"{{ rate: {rate}/s, for: 350ms }}"));
         string[] model =
             [.. Model, .. StudyFolder.Sets(["duration=2100ms", $"workload.stages=[{{ rate: 3K/s, for: 400ms }}, {steps}]", ports])];
         await File.WriteAllTextAsync(study["prometheus.yml"], configuration);
@@ -58,7 +70,8 @@ public sealed class ScaleModelStudyTests(ITestOutputHelper output)
     private static async Task<string> TimeWithAllUpAsync(PrometheusServer prometheus, string end)
     {
         double? time = await prometheus.QueryAsync($"{end}_over_time(timestamp(min(up) == 1)[30m:1s])");
-        Assert.True(time is not null, "Prometheus never reached all nodes.");
+        if (time is null)
+            throw new InvalidOperationException("Prometheus never reached all nodes.");
         return StudyFolder.TextOf(DateTimeOffset.FromUnixTimeSeconds((long)time.Value));
     }
 
