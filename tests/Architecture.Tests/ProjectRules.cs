@@ -56,7 +56,7 @@ internal static class ProjectRules
         [Testbed] = new(false, [Runs, Live], []),
         [Calibration] = new(false, [Testbed], ["MathNet.Numerics"]),
         [Studies] = new(false, [Calibration], []),
-        [Fuzzing] = new(false, [Runs], []),
+        [Fuzzing] = new(false, [Conformance, Runs], []),
         [Rollout] = new(false, [Testbed], []),
         [History] = new(false, [Runs], ["Microsoft.AspNetCore.OpenApi", "Microsoft.Data.Sqlite", "Npgsql"]),
         ["engine/Testing"] = new(false, [Simulation, "reports", Format],

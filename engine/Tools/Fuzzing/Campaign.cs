@@ -35,7 +35,7 @@ public sealed class Campaign
 
     private Campaign(Func<ulong, Draw> draw, IJobRunner runner) => (_draw, _runner) = (draw, runner);
 
-    /// <summary>Creates a campaign of consensus cores alone. See <see cref="CoreSchedule"/>.</summary>
+    /// <summary>Creates a campaign of consensus cores alone. See <see cref="WatchedCores"/>.</summary>
     public static Campaign OfCores(IJobRunner runner) => new(seed => new Draw(new CoreJob(seed)), runner);
 
     /// <summary>Runs seeds in order, until the last one or until a deadline.</summary>

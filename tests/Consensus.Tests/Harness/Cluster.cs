@@ -84,6 +84,9 @@ internal sealed class Cluster
     /// <summary>Called for every message that is sent, including lost ones.</summary>
     public Action<ProtocolMessage> OnSent { get; set; } = _ => { };
 
+    /// <summary>Takes the messages that are not lost instead of <see cref="InTransit"/>; null unless a schedule carries them.</summary>
+    public Action<ProtocolMessage>? Carrier { get; set; }
+
     /// <summary>Machines whose disks complete no writes while <see cref="Settle"/> runs.</summary>
     public HashSet<int> StalledDisks { get; } = [];
 
@@ -270,10 +273,12 @@ internal sealed class Cluster
     {
         _checker.Sent(message);
         OnSent(message);
-        if (!IsLost(message))
-            _inTransit.Add(message);
-        else
+        if (IsLost(message))
             _lost.Enqueue(message);
+        else if (Carrier is not null)
+            Carrier(message);
+        else
+            _inTransit.Add(message);
     }
 
     /// <summary>Connects a machine to the others, its disk and the checker.</summary>

@@ -1,3 +1,4 @@
+using Aurigraph.Conformance.Schedules;
 using Aurigraph.Consensus.Raft;
 using Aurigraph.Consensus.Tests.Harness;
 using Aurigraph.Units;
@@ -11,18 +12,18 @@ namespace Aurigraph.Consensus.Tests.Properties;
 public sealed class ArbitraryScheduleTests(ITestOutputHelper output)
 {
     private sealed record Case(
-        int Voters, int Learners, QuorumRule Rule, bool PreVote, bool CheckQuorum, int Inflight, bool Storm, int Spares, int[] Codes)
+        int Voters, int Learners, QuorumRule Rule, bool PreVote, bool CheckQuorum, int Inflight, bool Storm, int Spares, int Steps, ulong Seed)
     {
         public override string ToString() =>
             $"{Voters} voters, {Learners} learners, {Rule}, pre-vote {PreVote}, check-quorum {CheckQuorum}, " +
-                $"{Inflight} in flight, storm {Storm}, {Spares} spares, [{string.Join(", ", Codes)}]";
+                $"{Inflight} in flight, storm {Storm}, {Spares} spares, {Steps} steps, seed {Seed}";
     }
 
     private static readonly Gen<Case> Cases = Gen.Select(
         Gen.Int[3, 7], Gen.Int[0, 1], Gen.Enum<QuorumRule>(), Gen.Bool, Gen.Bool, Gen.Int[1, 4], Gen.Bool, Gen.Int[0, 2],
-        Gen.Int[0, int.MaxValue].Array[20, 1200],
-        (voters, learners, rule, preVote, checkQuorum, inflight, storm, spares, codes) =>
-            new Case(voters, learners, rule, preVote && !storm, checkQuorum && !storm, inflight, storm, spares, codes));
+        Gen.Select(Gen.Int[20, 1200], Gen.ULong, (steps, seed) => (Steps: steps, Seed: seed)),
+        (voters, learners, rule, preVote, checkQuorum, inflight, storm, spares, events) =>
+            new Case(voters, learners, rule, preVote && !storm, checkQuorum && !storm, inflight, storm, spares, events.Steps, events.Seed));
 
     [Fact]
     public void Safety_holds_under_arbitrary_schedules_and_progress_resumes_when_they_end()
@@ -65,26 +66,26 @@ public sealed class ArbitraryScheduleTests(ITestOutputHelper output)
             MaxAppendBytes = 300,
             MaxAppendEntries = tried.Inflight,
             MaxUncommittedBytes = 5000,
-            EagerCommitUpdates = tried.Codes.Length % 2 == 0,
-            PromotionLag = tried.Codes.Length % 3 == 0 ? null : 3,
-            StepDownOnRemoval = tried.Codes.Length % 5 != 0,
+            EagerCommitUpdates = tried.Steps % 2 == 0,
+            PromotionLag = tried.Steps % 3 == 0 ? null : 3,
+            StepDownOnRemoval = tried.Steps % 5 != 0,
         }, spares: tried.Spares);
-        foreach (int code in tried.Codes)
-            Schedule.Happen(cluster, code, tried.Storm);
-        EndFaults(cluster);
+        CoreSchedule schedule = ScheduledCluster.Of(cluster, tried.Seed, tried.Storm);
+        for (int step = 0; step < tried.Steps; step++)
+            schedule.Step();
+        EndFaults(cluster, schedule);
         return cluster.Checker;
     }
 
-    private static void EndFaults(Cluster cluster)
+    private static void EndFaults(Cluster cluster, CoreSchedule schedule)
     {
         cluster.Heal();
         cluster.AcceptAll();
-        foreach (Machine? machine in cluster.Machines.Where(m => !m.IsUp))
-            cluster.Restart(machine.Id.Number);
+        schedule.EndFaults();
         int wanted = cluster.Checker.Committed + 1;
         for (int rounds = 0; rounds < 600; rounds++)
         {
-            cluster.Settle();
+            Assert.True(schedule.Settle(stepsMax: 100_000), "The members keep sending without time passing.");
             if (cluster.Leader is { } leader)
             {
                 if (cluster.Checker.Committed < wanted)

@@ -3,19 +3,19 @@ using Aurigraph.Consensus.Messages;
 using Aurigraph.Consensus.Raft.Messages;
 using Aurigraph.Units;
 
-namespace Aurigraph.Fuzzing.Cores;
+namespace Aurigraph.Conformance.Schedules;
 
 /// <content>The single events and their weights.</content>
-internal sealed partial class CoreSchedule
+public sealed partial class CoreSchedule
 {
-    private (int Weight, Action Fire)[] Events(bool storm) =>
+    private (int Weight, Action Fire)[] Events(bool storm, bool changesMembers) =>
     [
         (storm ? 24 : 30, () => Deliver(0)),
         (18, () => Deliver(Below(Math.Max(1, _inTransit.Count)))),
         (22, () => Work(Any())),
         (storm ? 1 : 6, RunUndisturbed),
         (storm ? 4 : 9, () => Pass(Any(), Duration.FromMilliseconds(Below(60)))),
-        (4, () => Pass(Any(), CoreMember.ElectionTimeoutMin * 2)),
+        (4, () => Pass(Any(), ElectionTimeoutMin * 2)),
         (storm ? 5 : 1, HoldElection),
         (storm ? 4 : 8, Propose),
         (6, () => Repeat(Below(Math.Max(1, _inTransit.Count)))),
@@ -25,7 +25,7 @@ internal sealed partial class CoreSchedule
         (storm ? 4 : 2, () => Reboot(Any())),
         (1, () => _cutOff = Any().Id),
         (2, () => _cutOff = NodeId.None),
-        (3, ChangeMembers),
+        (changesMembers ? 3 : 0, ChangeMembers),
         (2, () => Any().Compact(Below(5))),
         (1, () => Leader?.Do(core => core.TransferLeadership(Any().Id))),
         (3, () => (Below(2) == 0 ? Leader : Any())?.Read()),
@@ -33,7 +33,8 @@ internal sealed partial class CoreSchedule
         (2, RunSequence),
     ];
 
-    private void Step()
+    /// <summary>Lets one random event happen.</summary>
+    public void Step()
     {
         int choice = Below(_totalWeight);
         foreach ((int weight, Action fire) in _events)
@@ -49,19 +50,17 @@ internal sealed partial class CoreSchedule
             Report(lost, delivered: false);
     }
 
-    private CoreMember Any() => _members[Below(_members.Length)];
-
-    private CoreMember Member(NodeId id) => _members[id.Number - 1];
+    private IScheduledMember Member(NodeId id) => _members[id.Number - 1];
 
     private void Deliver(int position)
     {
         if (position >= _inTransit.Count)
             return;
-        (ProtocolMessage message, MemberState? content, long diskGeneration) = _inTransit[position];
+        Envelope envelope = _inTransit[position];
         _inTransit.RemoveAt(position);
-        CoreMember receiver = Member(message.To);
-        receiver.Step(message, content, diskGeneration);
-        Report(message, delivered: receiver.IsUp);
+        IScheduledMember receiver = Member(envelope.Message.To);
+        receiver.Receive(envelope);
+        Report(envelope.Message, delivered: receiver.IsUp);
     }
 
     private void Repeat(int position)
@@ -86,15 +85,16 @@ internal sealed partial class CoreSchedule
     }
 
     /// <summary>Advances the clock of a member, or of all members where leases rely on synchronous clocks.</summary>
-    private void Pass(CoreMember member, Duration time)
+    private void Pass(IScheduledMember member, Duration time)
     {
-        foreach (CoreMember own in _hasLeases ? _members : [member])
+        foreach (IScheduledMember own in _options.HasLeases ? _members : [member])
             own.Advance(time);
     }
 
-    private void Propose()
+    /// <summary>Proposes one to three entries to the leader, if there is one.</summary>
+    public void Propose()
     {
-        CoreMember? leader = Leader;
+        IScheduledMember? leader = Leader;
         for (int count = 1 + Below(3); count > 0; count--)
         {
             var payload = new NumberedPayload(++_proposals);
@@ -124,14 +124,14 @@ internal sealed partial class CoreSchedule
     }
 
     /// <summary>Completes a write. The slow member completes one where others complete six.</summary>
-    private void Work(CoreMember member)
+    private void Work(IScheduledMember member)
     {
         if (member.Id != _slow || Below(6) == 0)
             member.Work();
     }
 
     /// <summary>A short power failure.</summary>
-    private void Reboot(CoreMember member)
+    private void Reboot(IScheduledMember member)
     {
         member.Crash(writesKept: Below(3) / 2);
         member.Start();
@@ -142,7 +142,7 @@ internal sealed partial class CoreSchedule
     private void HoldElection()
     {
         for (int candidates = 1 + (Below(3) / 2); candidates > 0; candidates--)
-            Pass(Any(), CoreMember.ElectionTimeoutMin * 2);
+            Pass(Any(), ElectionTimeoutMin * 2);
         Vote(withCrashes: Below(2) == 0);
     }
 

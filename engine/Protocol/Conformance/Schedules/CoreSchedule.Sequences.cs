@@ -2,18 +2,18 @@ using Aurigraph.Consensus.Messages;
 using Aurigraph.Consensus.Raft.Messages;
 using Aurigraph.Units;
 
-namespace Aurigraph.Fuzzing.Cores;
+namespace Aurigraph.Conformance.Schedules;
 
 /// <content>Sequences of several steps that random single events hardly ever produce. For example, a deposed leader that does not know it
 /// yet gets a read, or an absent member returns after the others have compacted their logs.</content>
-internal sealed partial class CoreSchedule
+public sealed partial class CoreSchedule
 {
     private void RunSequence()
     {
         if (Leader is not { } leader)
             return;
-        CoreMember[] others = [.. _members.Where(m => m != leader)];
-        CoreMember other = others[Below(others.Length)];
+        IScheduledMember[] others = [.. _members.Where(m => m != leader)];
+        IScheduledMember other = others[Below(others.Length)];
         switch (Below(9))
         {
             case 0:
@@ -46,45 +46,45 @@ internal sealed partial class CoreSchedule
     }
 
     /// <summary>Cuts the leader off for longer than voters are bound to it.</summary>
-    private void Depose(CoreMember leader, CoreMember other)
+    private void Depose(IScheduledMember leader, IScheduledMember other)
     {
         _cutOff = leader.Id;
-        Pass(other, CoreMember.ElectionTimeoutMin);
+        Pass(other, ElectionTimeoutMin);
         TakeOver(leader, other);
     }
 
     /// <summary>Delivers the answers to the leader's last heartbeats after another member has taken over.</summary>
-    private void AnswerLate(CoreMember leader, CoreMember other)
+    private void AnswerLate(IScheduledMember leader, IScheduledMember other)
     {
-        Pass(leader, Duration.FromMilliseconds(50));
+        Pass(leader, HeartbeatInterval);
         DeliverAll(m => m is Heartbeat && m.From == leader.Id);
         _cutOff = leader.Id;
-        Pass(other, CoreMember.ElectionTimeoutMin);
+        Pass(other, ElectionTimeoutMin);
         TakeOver(leader, other);
         DeliverAll(m => m is HeartbeatResponse && m.To == leader.Id);
         leader.Read();
     }
 
     /// <summary>Cuts one member off from the leader. It campaigns right after the others have restarted.</summary>
-    private void RestartAndCampaign(CoreMember leader, CoreMember other)
+    private void RestartAndCampaign(IScheduledMember leader, IScheduledMember other)
     {
         _cutOff = other.Id;
         for (int i = 0; i < 4; i++)
         {
-            Pass(leader, Duration.FromMilliseconds(50));
+            Pass(leader, HeartbeatInterval);
             Drain(_ => true);
         }
-        foreach (CoreMember member in _members.Where(m => m != leader && m != other))
+        foreach (IScheduledMember member in _members.Where(m => m != leader && m != other))
             Reboot(member);
         _cutOff = leader.Id;
         TakeOver(leader, other);
     }
 
     /// <summary>Transfers leadership and cuts the old leader off, so that it does not learn the result.</summary>
-    private void HandOver(CoreMember leader, CoreMember other)
+    private void HandOver(IScheduledMember leader, IScheduledMember other)
     {
         _cutOff = NodeId.None;
-        Pass(leader, Duration.FromMilliseconds(50));
+        Pass(leader, HeartbeatInterval);
         Drain(_ => true);
         leader.Do(core => core.TransferLeadership(other.Id));
         if (Below(2) == 0)
@@ -96,9 +96,9 @@ internal sealed partial class CoreSchedule
 
     /// <summary>Cuts a member off, possibly the leader with entries that nobody else has, until the entries it lacks exist only in
     /// snapshots. Then the snapshots arrive, some twice, while its disk is slow.</summary>
-    private void StayAway(CoreMember leader, CoreMember other)
+    private void StayAway(IScheduledMember leader, IScheduledMember other)
     {
-        CoreMember away = Below(2) == 0 ? leader : _members.First(m => m != leader);
+        IScheduledMember away = Below(2) == 0 ? leader : _members.First(m => m != leader);
         _cutOff = away.Id;
         for (int count = Below(6); count > 0; count--)
             away.Do(core => core.Propose(new NumberedPayload(++_proposals)));
@@ -111,13 +111,13 @@ internal sealed partial class CoreSchedule
             Propose();
             Drain(m => m.To != away.Id, m => m == away);
         }
-        foreach (CoreMember member in _members.Where(m => m != away))
+        foreach (IScheduledMember member in _members.Where(m => m != away))
             member.Compact(Below(3));
         _cutOff = NodeId.None;
         _snapshotSent = null;
         for (int i = 0; i < 3; i++)
         {
-            Pass(Leader ?? other, Duration.FromMilliseconds(50));
+            Pass(Leader ?? other, HeartbeatInterval);
             Propose();
             Drain(m => m.From == away.Id || m.To == away.Id, Below(2) == 0 ? m => m == away : null);
             if (Below(2) == 0)
@@ -128,20 +128,20 @@ internal sealed partial class CoreSchedule
         DeliverLate(_snapshotSent);
         if (Leader is { } old && old != away)
         {
-            CoreMember third = _members.First(m => m != old && m != away);
+            IScheduledMember third = _members.First(m => m != old && m != away);
             _cutOff = old.Id;
-            Pass(third, CoreMember.ElectionTimeoutMin);
+            Pass(third, ElectionTimeoutMin);
             TakeOver(old, third);
         }
     }
 
     /// <summary>Delivers a snapshot late. Meanwhile the member, whose answers were lost, has received the entries in it and more.</summary>
-    private void SendSnapshotLate(CoreMember leader, CoreMember away)
+    private void SendSnapshotLate(IScheduledMember leader, IScheduledMember away)
     {
         Drain(_ => true);
         for (int count = 3; count > 0; count--)
             leader.Do(core => core.Propose(new NumberedPayload(++_proposals)));
-        CoreMember witness = _members.First(m => m != leader && m != away);
+        IScheduledMember witness = _members.First(m => m != leader && m != away);
         DeliverFirst(m => m is AppendRequest && m.From == leader.Id && m.To == witness.Id);
         Drain(m => m is AppendResponse && m.From == witness.Id, m => m == away);
         leader.Compact(0);
@@ -152,7 +152,7 @@ internal sealed partial class CoreSchedule
             return;
         DeliverLate(late);
         _cutOff = leader.Id;
-        Pass(witness, CoreMember.ElectionTimeoutMin);
+        Pass(witness, ElectionTimeoutMin);
         TakeOver(leader, witness);
     }
 
@@ -161,16 +161,16 @@ internal sealed partial class CoreSchedule
         _inTransit.Remove(late);
         _inTransit.Add(late);
         Deliver(_inTransit.Count - 1);
-        CoreMember receiver = Member(late.Message.To);
+        IScheduledMember receiver = Member(late.Message.To);
         for (int i = 0; i < 3; i++)
             receiver.Work();
     }
 
     /// <summary>A candidate with a slow disk loses power before its own vote is durable. It then campaigns again in the same term with the
     /// votes it had.</summary>
-    private void CampaignTwice(CoreMember candidate)
+    private void CampaignTwice(IScheduledMember candidate)
     {
-        Pass(candidate, CoreMember.ElectionTimeoutMin);
+        Pass(candidate, ElectionTimeoutMin);
         candidate.Do(core => core.Campaign());
         for (int i = 0; i < 3; i++)
         {
@@ -190,18 +190,18 @@ internal sealed partial class CoreSchedule
 
     /// <summary>The next leader overwrites entries that its predecessor sent only to one member, while the slow disk of that member is
     /// still writing them.</summary>
-    private void Overwrite(CoreMember leader, CoreMember other)
+    private void Overwrite(IScheduledMember leader, IScheduledMember other)
     {
-        CoreMember[] rest = [.. _members.Where(m => m != leader && m != other)];
-        CoreMember slow = rest[Below(rest.Length)];
+        IScheduledMember[] rest = [.. _members.Where(m => m != leader && m != other)];
+        IScheduledMember slow = rest[Below(rest.Length)];
         Propose();
         Drain(m => m.From == leader.Id && m.To == slow.Id, _ => true);
         _cutOff = leader.Id;
-        Pass(other, CoreMember.ElectionTimeoutMin);
+        Pass(other, ElectionTimeoutMin);
         other.Do(core => core.Campaign());
         Drain(IsAboutVotes, m => m == slow);
         Propose();
-        CoreMember witness = rest[Below(rest.Length)];
+        IScheduledMember witness = rest[Below(rest.Length)];
         foreach (Envelope append in _inTransit.Where(m => m.Message is AppendRequest && m.Message.To == slow.Id).ToArray())
             _inTransit.Add(append);
         Drain(m => m is AppendRequest or AppendResponse && m.From != leader.Id, m => m == slow || m == witness);
@@ -214,7 +214,7 @@ internal sealed partial class CoreSchedule
 
     /// <summary>Makes another member campaign and commit an entry while the former leader is cut off. Then the former leader gets a
     /// read.</summary>
-    private void TakeOver(CoreMember leader, CoreMember other)
+    private void TakeOver(IScheduledMember leader, IScheduledMember other)
     {
         other.Do(core => core.Campaign());
         Vote(withCrashes: false);
@@ -237,7 +237,7 @@ internal sealed partial class CoreSchedule
 
     /// <summary>Delivers the selected messages and lets members work, except stalled ones, until nothing is left or 200 steps have
     /// passed.</summary>
-    private void Drain(Func<ProtocolMessage, bool> which, Func<CoreMember, bool>? isStalled = null)
+    private void Drain(Func<ProtocolMessage, bool> which, Func<IScheduledMember, bool>? isStalled = null)
     {
         for (int i = 0; i < 200; i++)
         {

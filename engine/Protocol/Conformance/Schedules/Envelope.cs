@@ -1,6 +1,6 @@
 using Aurigraph.Consensus.Messages;
 
-namespace Aurigraph.Fuzzing.Cores;
+namespace Aurigraph.Conformance.Schedules;
 
-/// <summary>A message in transit, with the state that a snapshot carries.</summary>
-internal sealed record Envelope(ProtocolMessage Message, MemberState? Content, long DiskGeneration);
+/// <summary>A message in transit. Members may derive from it to send more than the cores see.</summary>
+public record Envelope(ProtocolMessage Message);

@@ -1,11 +1,13 @@
 using Aurigraph.Consensus.Log;
 
-namespace Aurigraph.Fuzzing.Cores;
+namespace Aurigraph.Conformance.Schedules;
 
 /// <summary>A payload that is identified by its number.</summary>
-internal sealed class NumberedPayload(int number) : EntryPayload
+public sealed class NumberedPayload(int number) : EntryPayload
 {
+    /// <inheritdoc/>
     public override long Size => 50 + (number % 100);
 
+    /// <inheritdoc/>
     public override ulong TraceHash => (ulong)number;
 }

@@ -9,9 +9,9 @@ public sealed record CoreJob(ulong Seed) : IJob<SeedRun>
     /// <inheritdoc/>
     public SeedRun Run(CancellationToken cancellation)
     {
-        var schedule = new CoreSchedule(Seed, losesDisks: Seed % 10 == 0);
-        schedule.Run();
-        Finding? finding = schedule.Monitor.Violations is [var first, ..] ? new Finding(first) : null;
-        return new SeedRun(Seed, Scenario: "", finding, schedule.Coverage, VirtualSeconds: 0); // Each core has its own clock.
+        var cores = new WatchedCores(Seed, losesDisks: Seed % 10 == 0);
+        cores.Run();
+        Finding? finding = cores.Monitor.Violations is [var first, ..] ? new Finding(first) : null;
+        return new SeedRun(Seed, Scenario: "", finding, cores.Coverage, VirtualSeconds: 0); // Each core has its own clock.
     }
 }

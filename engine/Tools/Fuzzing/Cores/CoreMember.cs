@@ -1,4 +1,5 @@
 using Aurigraph.Checkers;
+using Aurigraph.Conformance.Schedules;
 using Aurigraph.Consensus;
 using Aurigraph.Consensus.Driving;
 using Aurigraph.Consensus.Durability;
@@ -16,11 +17,9 @@ namespace Aurigraph.Fuzzing.Cores;
 /// <summary>One core with its disk and state, across restarts and lost disks. Reports to the safety checkers as a node does.</summary>
 /// <param name="options">The options of the core.</param>
 /// <param name="appliesLater">Whether the state machine applies entries with a delay.</param>
-/// <param name="schedule">The schedule it belongs to.</param>
-internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSchedule schedule) : ICoreEnvironment
+/// <param name="cores">The cores that it is one of.</param>
+internal sealed class CoreMember(CoreOptions options, bool appliesLater, WatchedCores cores) : IScheduledMember, ICoreEnvironment
 {
-    public static readonly Duration ElectionTimeoutMin = Duration.FromMilliseconds(150);
-
     private MemberDisk _disk = new();
     private long _diskGeneration;
     private readonly List<MemberState> _states = [];
@@ -54,9 +53,9 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
     {
         if (IsUp)
             return;
-        schedule.Monitor.Restarted(Id, State?.Index ?? LogIndex.Zero, []);
+        cores.Monitor.Restarted(Id, State?.Index ?? LogIndex.Zero, []);
         if (_diskGeneration != 0)
-            schedule.Monitor.DiskGenerationBegan(Id, _diskGeneration);
+            cores.Monitor.DiskGenerationBegan(Id, _diskGeneration);
         Act(() =>
         {
             RestoredState found = _disk.Restore(State?.Mark);
@@ -68,8 +67,8 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
             _core = new HyperRaft(options with { DiskGeneration = _diskGeneration }, found);
             _driver = new CoreDriver(_core, this);
             _logEnd = _disk.LastIndex;
-            schedule.Monitor.LogRecovered(Id, _disk.BeginIndex, _disk.Begin?.Term ?? Term.Zero, found.Entries);
-            schedule.Monitor.ConfigurationAdopted(Id, State?.ChangedAt ?? LogIndex.Zero, Voting(_core.Configuration));
+            cores.Monitor.LogRecovered(Id, _disk.BeginIndex, _disk.Begin?.Term ?? Term.Zero, found.Entries);
+            cores.Monitor.ConfigurationAdopted(Id, State?.ChangedAt ?? LogIndex.Zero, Voting(_core.Configuration));
         });
         Input(_ => { });
     }
@@ -83,14 +82,14 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
         if (!IsUp)
             return;
         _core = null;
-        schedule.Coverage.Count("fault crash", 1);
+        cores.Coverage.Count("fault crash", 1);
         _toApply.Clear();
         _disk.Crash(writesKept);
         int least = _disk.Begin is null ? 0 : _states.FindIndex(s => s.Index >= _disk.BeginIndex) + 1;
-        int kept = schedule.Below(2) == 0 ? _states.Count : least + schedule.Below(_states.Count - least + 1);
+        int kept = cores.Below(2) == 0 ? _states.Count : least + cores.Below(_states.Count - least + 1);
         _states.RemoveRange(kept, _states.Count - kept);
         if (isDamaging)
-            _disk.Corrupt(schedule.Below(1000));
+            _disk.Corrupt(cores.Below(1000));
     }
 
     /// <summary>The current disk generation.</summary>
@@ -101,7 +100,7 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
     {
         Crash(writesKept: 0);
         _disk = new MemberDisk();
-        schedule.Coverage.Count("new disk generation", 1);
+        cores.Coverage.Count("new disk generation", 1);
         _states.Clear();
         _diskGeneration = diskGeneration;
         Start();
@@ -109,8 +108,9 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
 
     public void Advance(Duration elapsed) => Input(core => core.Advance(elapsed));
 
-    public void Step(ProtocolMessage message, MemberState? content, long diskGeneration)
+    public void Receive(Envelope envelope)
     {
+        (ProtocolMessage message, MemberState? content, long diskGeneration) = (StateEnvelope)envelope;
         _arrived = content;
         Input(core => core.Step(message, diskGeneration));
     }
@@ -118,16 +118,16 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
     /// <summary>Gives the core any input.</summary>
     public void Do(Action<HyperRaft> input) => Input(input);
 
-    public void Read() => Input(core => core.Read(schedule.Reads.Asked(Id)));
+    public void Read() => Input(core => core.Read(cores.Reads.Asked(Id)));
 
     /// <summary>Completes a disk write. A delayed state machine also applies one or two entries.</summary>
     public void Work()
     {
         if (_toApply.Count > 0)
-            Input(core => Apply(core, 1 + schedule.Below(2)));
+            Input(core => Apply(core, 1 + cores.Below(2)));
         if (!IsUp || _disk.Complete() is not { } write)
             return;
-        schedule.Monitor.Durable(Id, write.Entries);
+        cores.Monitor.Durable(Id, write.Entries);
         Input(_ => _driver!.Complete(write));
     }
 
@@ -141,7 +141,7 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
             return;
         _disk.Compact(state.Mark);
         core.Compact(upTo);
-        schedule.Monitor.LogCompacted(Id, upTo);
+        cores.Monitor.LogCompacted(Id, upTo);
     });
 
     void ICoreEnvironment.Restore(SnapshotMark snapshot)
@@ -150,28 +150,28 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
         while (_toApply.TryPeek(out LogEntry? included) && included.Index <= snapshot.Index)
             _toApply.Dequeue();
         _states.Add(content with { Index = snapshot.Index, Term = snapshot.Term, Configuration = snapshot.Configuration });
-        schedule.Coverage.Count("snapshot restored", 1);
-        schedule.Monitor.SnapshotRestored(Id, snapshot.Index, content.Hash, []);
-        schedule.Monitor.ConfigurationAdopted(Id, content.ChangedAt, Voting(_core!.Configuration));
+        cores.Coverage.Count("snapshot restored", 1);
+        cores.Monitor.SnapshotRestored(Id, snapshot.Index, content.Hash, []);
+        cores.Monitor.ConfigurationAdopted(Id, content.ChangedAt, Voting(_core!.Configuration));
     }
 
     void ICoreEnvironment.Observe(CoreOutput output)
     {
         if (output.Write is { } write)
             ReportLog(write);
-        schedule.Monitor.LeaderView(Id, _core!.Term, _core.Leader);
+        cores.Monitor.LeaderView(Id, _core!.Term, _core.Leader);
         foreach (ReadResult read in output.Reads)
-            schedule.Reads.Answered(Id, read);
+            cores.Reads.Answered(Id, read);
     }
 
     void ICoreEnvironment.Send(ProtocolMessage message) =>
-        schedule.Send(message, message is SnapshotRequest ? State : null, _diskGeneration);
+        cores.Send(new StateEnvelope(message, message is SnapshotRequest ? State : null, _diskGeneration));
 
     void ICoreEnvironment.Write(DurableWrite write) => _disk.Issue(write);
 
     void ICoreEnvironment.Apply(IReadOnlyList<LogEntry> committed)
     {
-        schedule.Reads.Committed(Id, Leads, [.. committed]);
+        cores.Reads.Committed(Id, Leads, [.. committed]);
         foreach (LogEntry entry in committed)
             _toApply.Enqueue(entry);
         if (appliesLater)
@@ -209,7 +209,7 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
         }
         catch (InvariantException broken)
         {
-            schedule.Monitor.Failed(Id, broken.Message);
+            cores.Monitor.Failed(Id, broken.Message);
             _core = null;
         }
     }
@@ -231,19 +231,19 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
     {
         if (write.Snapshot is { } snapshot)
         {
-            schedule.Monitor.LogReplaced(Id, snapshot.Index, snapshot.Term);
+            cores.Monitor.LogReplaced(Id, snapshot.Index, snapshot.Term);
             _logEnd = snapshot.Index;
         }
         if (write.Entries.IsEmpty)
             return;
         if (write.Entries.First.Index <= _logEnd)
         {
-            schedule.Coverage.Count("log truncated", 1);
-            schedule.Monitor.LogTruncated(Id, _core!.Term, write.Entries.First.Index);
+            cores.Coverage.Count("log truncated", 1);
+            cores.Monitor.LogTruncated(Id, _core!.Term, write.Entries.First.Index);
         }
-        schedule.Monitor.LogAppended(Id, write.Entries);
+        cores.Monitor.LogAppended(Id, write.Entries);
         foreach (LogEntry change in write.Entries.Where(e => e.Payload is ConfigurationChange))
-            schedule.Monitor.ChangeAppended(Id, change.Index);
+            cores.Monitor.ChangeAppended(Id, change.Index);
         _logEnd = write.Entries.Last.Index;
     }
 
@@ -256,14 +256,14 @@ internal sealed class CoreMember(CoreOptions options, bool appliesLater, CoreSch
     private void Apply(HyperRaft core, LogEntry entry)
     {
         ulong hash = StableHash.Mix(State?.Hash ?? StableHash.Empty, entry.TraceHash);
-        schedule.Monitor.Applied(Id, entry.Index, NodeId.None, 0, 0, skipped: false, content: 0, hash);
+        cores.Monitor.Applied(Id, entry.Index, NodeId.None, 0, 0, skipped: false, content: 0, hash);
         MemberConfiguration before = core.Configuration;
         core.Applied(entry.Index);
         bool isChanged = core.Configuration != before;
         _states.Add(new MemberState(entry.Index, entry.Term, core.Configuration,
             isChanged ? entry.Index : State?.ChangedAt ?? LogIndex.Zero, hash));
         if (isChanged)
-            schedule.Monitor.ConfigurationAdopted(Id, entry.Index, Voting(core.Configuration));
+            cores.Monitor.ConfigurationAdopted(Id, entry.Index, Voting(core.Configuration));
     }
 
     private static VotingConfiguration Voting(MemberConfiguration members) =>

@@ -1,3 +1,4 @@
+using Aurigraph.Conformance.Schedules;
 using Aurigraph.Consensus.Durability;
 using Aurigraph.Consensus.Log;
 using Aurigraph.Consensus.Snapshots;

@@ -1,9 +1,10 @@
+using Aurigraph.Conformance.Schedules;
 using Aurigraph.Consensus.Membership;
 
 namespace Aurigraph.Fuzzing.Cores;
 
 /// <content>Voters lose their disks one at a time, and the leader adds them back with their new disk generation.</content>
-internal sealed partial class CoreSchedule
+internal sealed partial class WatchedCores
 {
     private long _diskGenerations;
 
@@ -11,9 +12,9 @@ internal sealed partial class CoreSchedule
     /// the other voters still form a quorum with its memory.</summary>
     private void LoseDisk()
     {
-        CoreMember member = Any();
+        CoreMember member = _members[Below(_members.Length)];
         if (member.Configuration.IsVoter(member.Id) && _members.All(m => m.Configuration.Voters.Count >= 3
-            && m.Configuration.Members.All(n => m.Configuration.DiskGenerationOf(n) == Member(n).DiskGeneration)))
+            && m.Configuration.Members.All(n => m.Configuration.DiskGenerationOf(n) == _members[n.Number - 1].DiskGeneration)))
             member.LoseDisk(++_diskGenerations);
     }
 
@@ -21,7 +22,7 @@ internal sealed partial class CoreSchedule
     /// in one step, which must be refused.</summary>
     private void Readmit()
     {
-        if (Leader is not { } leader)
+        if (_schedule.Leader is not { } leader)
             return;
         MemberConfiguration members = leader.Configuration;
         foreach (CoreMember member in _members.Where(m => members.Contains(m.Id)))
@@ -33,7 +34,7 @@ internal sealed partial class CoreSchedule
         }
     }
 
-    private static void Propose(CoreMember leader, MemberChangeKind kind, CoreMember member)
+    private static void Propose(IScheduledMember leader, MemberChangeKind kind, CoreMember member)
     {
         var change = new ConfigurationChange([new MemberChange(kind, member.Id, member.DiskGeneration)]);
         leader.Do(core => core.ProposeChange(change));
