@@ -5,8 +5,8 @@ using Xunit.Abstractions;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 
-/// <summary>A network under load is upgraded node by node, or grows. AURIGRAPH_OLD_PROGRAM names the aurigraph-sim.dll of a build to
-/// upgrade from; without it, this build is held at the protocol version of the release before it.</summary>
+/// <summary>A network under load is upgraded node by node, or grows. AURIGRAPH_OLD_PROGRAM names the aurigraph-sim.dll of the previous
+/// release, which .ci/previous-release builds. Without it, this build is held at the protocol version of that release.</summary>
 [Trait("Category", "live")]
 [Collection(SerialCollection.Name)]
 public sealed class UpgradeTests(ITestOutputHelper output)
@@ -36,8 +36,9 @@ public sealed class UpgradeTests(ITestOutputHelper output)
     [Fact]
     public async Task An_upgrade_node_by_node_loses_nothing_and_can_be_taken_back_until_the_last_node()
     {
-        string? old = Environment.GetEnvironmentVariable("AURIGRAPH_OLD_PROGRAM");
+        string? old = Environment.GetEnvironmentVariable("AURIGRAPH_OLD_PROGRAM") is { Length: > 0 } file ? file : null;
         string[] asOld = old is null ? Held : [];
+        output.WriteLine($"The upgrade starts from {old ?? $"this build at protocol version {Previous}: AURIGRAPH_OLD_PROGRAM is not set"}.");
         await using var network = new OperatedNetwork(5);
         IReadOnlyList<Container> all = network.Write("a.yaml", Scenario);
         foreach (Container container in all)
