@@ -1,38 +1,74 @@
 using Aurigraph.Capacity.Ceilings;
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
-using Aurigraph.Measurement;
 
 namespace Aurigraph.Capacity.Tests.Ceilings;
 
+/// <summary>RandomDesignErrors.csv records by how much each design's committed rate misses its ceiling. An error may only shrink:
+/// <c>AURIGRAPH_APPROVE=1</c> writes those that did, and those of new designs.</summary>
 [Trait("Category", "slow")]
 public sealed class RandomDesignTests
 {
     private const ulong Seed = 3;
+    private const int Designs = 30;
+    private const string Record = "tests/Capacity.Tests/Ceilings/RandomDesignErrors.csv";
 
-    /// <summary>docs/reference/ceilings.md names the designs that are further off than 5 %.</summary>
+    /// <summary>Runs are short, so any change of a trace moves their rates a little. This allowance for that is a guess.</summary>
+    private const double NoisePercent = 1;
+
     [Fact]
-    public void Overloaded_designs_commit_their_lowest_ceiling()
+    public void No_overloaded_design_is_further_from_its_lowest_ceiling_than_recorded()
     {
-        (string Scarce, double Error, double OfSlowest)[] designs = [.. Enumerable.Range(0, 30).Select(Compare)];
-        string all = string.Join('\n', designs.Select((d, i) => $"{i} {d.Scarce}: {d.Error:P1}, slowest node {d.OfSlowest:P1}"));
-        Assert.True(designs.Count(d => Math.Abs(d.Error) <= 0.05) >= 25, all);
-        Assert.True(designs.All(d => d.Error >= -0.05), all);
-        // A ceiling counts the work of following the log. A business node that falls behind puts that off, and admits more meanwhile.
-        Assert.True(designs.All(d => (d.Scarce == Resources.EventLoop ? d.OfSlowest : d.Error) <= 0.14), all);
+        var recorded = File.ReadLines(RepositoryFolder.PathOf(Record)).Skip(1).Select(Error.Parse).ToDictionary(e => e.Design);
+        Assert.All(recorded.Keys, design => Assert.InRange(design, 0, Designs - 1));
+        Error[] errors = [.. Enumerable.Range(0, Designs).Select(Measure)];
+
+        if (Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1")
+        {
+            foreach (Error error in errors.Where(e => !recorded.TryGetValue(e.Design, out Error? known) || e.IsBetterThan(known)))
+                recorded[error.Design] = error;
+            File.WriteAllLines(RepositoryFolder.PathOf(Record),
+                [Error.Header, .. recorded.Values.OrderBy(e => e.Design).Select(e => $"{e}")]);
+        }
+
+        Assert.All(errors, error =>
+        {
+            Assert.True(recorded.TryGetValue(error.Design, out Error? known), $"{error} is new; run this test with AURIGRAPH_APPROVE=1.");
+            Assert.False(error.IsWorseThan(known), $"{error} is worse than the record, {known.Percent} %. Mend the ceiling.");
+            Assert.False(error.IsBetterThan(known),
+                $"{error} is better than the record, {known.Percent} %; run this test with AURIGRAPH_APPROVE=1.");
+        });
     }
 
-    private static (string Scarce, double Error, double OfSlowest) Compare(int design)
+    private static Error Measure(int design)
     {
         (ExperimentDefinition experiment, string scarce) = RandomDesign.Of(Seed, design);
         Ceiling ceiling = CeilingLadder.Lowest(experiment)!;
         Assert.Equal(scarce, ceiling.Resource);
-        RunResult result = Given.Run(experiment, 1.5 * ceiling.Tps);
+        double Committed(double load) => Given.Run(experiment, load * ceiling.Tps).Throughput.CommittedTps / ceiling.Tps;
+        double share = Committed(1.5);
         // Overload itself can cost throughput: larger batches fill a window less well.
-        if (result.Throughput.CommittedTps < 0.95 * ceiling.Tps)
-            result = Given.Run(experiment, 1.1 * ceiling.Tps);
-        double share = result.Throughput.CommittedTps / ceiling.Tps;
-        double fallsBehind = LagTrend.Of(experiment, result).Select(lag => lag.Share).DefaultIfEmpty().Max();
-        return (scarce, share - 1, (share * (1 - fallsBehind)) - 1);
+        if (share < 0.95)
+            share = Math.Max(share, Committed(1.1));
+        return new Error(design, scarce, Math.Round(100 * (share - 1), 1));
+    }
+
+    /// <summary>The committed rate of a design relative to its ceiling, in percent; positive above the ceiling.</summary>
+    private sealed record Error(int Design, string Resource, double Percent)
+    {
+        public const string Header = "design,resource,errorPercent";
+
+        public static Error Parse(string line)
+        {
+            string[] cells = line.Split(',');
+            return new Error(int.Parse(cells[0]), cells[1], double.Parse(cells[2]));
+        }
+
+        /// <summary>A ceiling is an upper bound, so a design that rises above it is worse even if it ends up closer.</summary>
+        public bool IsWorseThan(Error known) =>
+            Math.Abs(Percent) > Math.Abs(known.Percent) + NoisePercent || Percent > Math.Max(0, known.Percent) + NoisePercent;
+
+        public bool IsBetterThan(Error known) => Math.Abs(Percent) < Math.Abs(known.Percent) - NoisePercent && !IsWorseThan(known);
+
+        public override string ToString() => $"{Design},{Resource},{Percent:+0.0;-0.0;0.0}";
     }
 }

@@ -16,12 +16,15 @@ internal sealed class Demand
         (Durable, Background, Reads) = (new double[machines], new double[machines], new double[machines]);
         (Blocks, BlockSeconds, Bursts) = (new double[machines], new double[machines], new double[machines]);
         (Loops, Allocated, Paused) = (new double[parties], new double[containers], new double[containers]);
-        Logged = new double[containers];
+        (Logged, FollowLoops) = (new double[containers], new double[parties]);
     }
 
     /// <summary>CPU nanoseconds per second on event loops, without wake-ups, by <see cref="Party.Loop"/>. They are also part of the CPU
     /// time of the containers.</summary>
     public double[] Loops { get; }
+
+    /// <summary>The part of <see cref="Loops"/> that sends or follows the committed stream.</summary>
+    public double[] FollowLoops { get; }
 
     /// <summary>Bytes allocated per second, by container.</summary>
     public double[] Allocated { get; }

@@ -94,6 +94,7 @@ internal sealed partial class DemandModel
     {
         Charge(demand, party.Container, work, nanoseconds, follows);
         demand.Loops[party.Loop] += nanoseconds;
+        demand.FollowLoops[party.Loop] += follows ? nanoseconds : 0;
     }
 
     /// <summary>Charges jobs that each cover one batch. A node with an event loop runs short ones there.</summary>

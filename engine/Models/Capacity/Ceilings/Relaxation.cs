@@ -29,7 +29,7 @@ public static class Relaxation
                 Cheaper(costs, factor, NodeCost.FlushPerByte) with { StoreMergePerByteNs = costs.StoreMergePerByteNs / factor } },
             Resources.SerialSection => experiment with { Costs = costs
                 with { SerialPerTransactionNs = costs.SerialPerTransactionNs / factor, SerialPerCopyNs = costs.SerialPerCopyNs / factor } },
-            Resources.EventLoop => experiment with { Costs = FasterLoop(costs, factor) },
+            Resources.EventLoop or Resources.StreamLoop => experiment with { Costs = FasterLoop(costs, factor) },
             Resources.LogWriter or Resources.ArchiveWriter =>
                 Disks(experiment with { Costs = Cheaper(costs, factor, NodeCost.WritePerByte) }, factor),
             Resources.Checkpoints when experiment.Storage.WritesWholeCheckpoints => experiment with { Costs = Cheaper(

@@ -7,37 +7,54 @@ namespace Aurigraph.Capacity.Ceilings;
 internal sealed partial class ResourceList
 {
     /// <summary>A saturated loop never sleeps, so it pays for no wake-up.</summary>
-    private ResourceModel EventLoop() => new()
+    private ResourceModel EventLoop(string resource, Func<Demand, IEnumerable<LoopTime>> loops)
     {
-        Resource = Resources.EventLoop,
-        Law = "event loop",
-        Keys = ["machine.coreSpeed", "batching.maxDelay", "batching.maxTransactions", "consensus.appendDelay", "consensus.dissemination"],
-        Use = d => Loops(d).Max(l => (l.Busy / _running) + l.Paused),
-        Where = d => Loops(d).MaxBy(l => (l.Busy / _running) + l.Paused).Where,
-        Formula = d =>
+        double Use(LoopTime loop) => (loop.Busy / _running) + loop.Paused;
+        LoopTime Busiest(Demand demand) => loops(demand).MaxBy(Use);
+        return new ResourceModel
         {
-            (_, double busy, double paused) = Loops(d).MaxBy(l => (l.Busy / _running) + l.Paused);
-            return $"1 thread / {Figures.Time(busy / d.Tps)} per transaction{Collecting(paused)}";
-        },
-    };
+            Resource = resource,
+            Law = "event loop",
+            Keys = ["machine.coreSpeed", "batching.maxDelay", "batching.maxTransactions", "consensus.appendDelay",
+                "consensus.dissemination"],
+            Use = d => Use(Busiest(d)),
+            Where = d => Busiest(d).Where,
+            Formula = d => $"1 thread / {Figures.Time(Busiest(d).Busy / d.Tps)} per transaction{Collecting(Busiest(d).Paused)}",
+        };
+    }
 
-    /// <summary>The loops that commits wait for, with the shares of the time in which they work and are stopped.</summary>
-    private IEnumerable<(string Where, double Busy, double Paused)> Loops(Demand demand)
+    /// <summary>A saturated loop serves its connections in turn. So one that carries the committed stream gets no more of it than one that
+    /// carries bodies, and business and slim nodes fall behind. Returns the part of the stream that still passes.</summary>
+    /// <param name="origin">The index of the admitting node whose loop it is; null for a validator that only receives bodies.</param>
+    private double StreamedUnderOverload(int? origin)
     {
-        double Shared(int c) => demand.Loops[Layout.All(c).Loop] / _containers[c].Nodes.Count;
-        double Other(int c) =>
-            Shared(c) + (demand.Loops[_layout.Others(c).Loop] / (_containers[c].Nodes.Count - (c == _layout.Leader ? 1 : 0)));
-        yield return ("the leader", (Shared(_layout.Leader) + demand.Loops[_layout.Leading.Loop]) / 1e9, demand.Paused[_layout.Leader]);
+        if (origin is { } index)
+            return _layout.Origins[index].Share;
+        return _experiment.Consensus.Dissemination == DisseminationMode.Leader ? 1 : LargestShare;
+    }
+
+    /// <summary>The loops that commits wait for.</summary>
+    /// <param name="demand">The demand.</param>
+    /// <param name="streamed">The part of the committed stream that a loop handles; see <see cref="StreamedUnderOverload"/>.</param>
+    private IEnumerable<LoopTime> Loops(Demand demand, Func<int?, double> streamed)
+    {
+        double Busy(Party party, int? origin) =>
+            (demand.Loops[party.Loop] - ((1 - streamed(origin)) * demand.FollowLoops[party.Loop])) / 1e9;
+        double Shared(int c, int? origin) => Busy(Layout.All(c), origin) / _containers[c].Nodes.Count;
+        double NotLeading(int c, int? origin) =>
+            Shared(c, origin) + (Busy(_layout.Others(c), origin) / (_containers[c].Nodes.Count - (c == _layout.Leader ? 1 : 0)));
+
+        yield return new LoopTime("the leader", Shared(_layout.Leader, null) + Busy(_layout.Leading, null), demand.Paused[_layout.Leader]);
         for (int c = 0; c < _containers.Count; c++)
         {
             if (_layout.Validators[c] > 0 && _layout.Others(c) != _layout.Leading)
-                yield return (_containers[c].Id, Other(c) / 1e9, demand.Paused[c]);
+                yield return new LoopTime(_containers[c].Id, NotLeading(c, null), demand.Paused[c]);
         }
         for (int i = 0; i < _layout.Origins.Length; i++)
         {
             Party origin = _layout.Origin(i);
             if (origin != _layout.Leading)
-                yield return (_layout.Origins[i].Node.ToString(), (Other(origin.Container) + demand.Loops[origin.Loop]) / 1e9,
+                yield return new LoopTime(_layout.Origins[i].Node.ToString(), NotLeading(origin.Container, i) + Busy(origin, i),
                     demand.Paused[origin.Container]);
         }
     }
@@ -100,4 +117,7 @@ internal sealed partial class ResourceList
 
     private static string Collecting(double paused) =>
         paused < 0.005 ? "" : $", stopped {Figures.Number(Math.Round(100 * paused))} % of the time by garbage collection";
+
+    /// <summary>The shares of the time in which a loop works, and in which its process is stopped.</summary>
+    private readonly record struct LoopTime(string Where, double Busy, double Paused);
 }

@@ -87,7 +87,8 @@ internal sealed partial class ResourceList
     }
 
     /// <summary>Validators return credit after a quarter of the window or after <see cref="Layout.CreditSeconds"/>, whichever comes
-    /// first. So they owe an eighth of it on average. Only whole batches are sent, which leaves half a batch unused.</summary>
+    /// first. The batch that completes a quarter is credited at once, so on average they owe an eighth of the window less a quarter of a
+    /// batch. Only whole batches are sent, which leaves half a batch unused.</summary>
     private ResourceModel Body()
     {
         double window = LoadWindows.OfBodies(_experiment).Bytes;
@@ -109,7 +110,11 @@ internal sealed partial class ResourceList
             },
         };
 
-        double Used(LatencyFloorModel times) => window - Math.Min((window / 8) + (times.BodyBytes / 2), window / 2);
+        double Used(LatencyFloorModel times)
+        {
+            double owed = Math.Max(0, (window / 8) - (times.BodyBytes / 4));
+            return window - Math.Min(owed + (times.BodyBytes / 2), window / 2);
+        }
 
         double Allowed(LatencyFloorModel times)
         {

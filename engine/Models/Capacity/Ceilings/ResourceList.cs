@@ -57,7 +57,9 @@ internal sealed partial class ResourceList
         yield return Merging();
         if (!_experiment.Costs.Node.IsStated)
             yield break;
-        yield return EventLoop();
+        yield return EventLoop(Resources.EventLoop, d => Loops(d, StreamedUnderOverload));
+        if (_layout.Origins.Length > 1)
+            yield return EventLoop(Resources.StreamLoop, d => Loops(d, _ => 1)) with { BoundsCommits = false };
         if (_experiment.Storage.Engine != StateEngine.Memory)
             yield return _experiment.Storage.WritesWholeCheckpoints ? WholeCheckpoints() : Checkpoints();
     }

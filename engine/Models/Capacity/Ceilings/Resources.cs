@@ -33,6 +33,9 @@ public static class Resources
     /// <summary>The one thread on which a validator or an admitting node handles all its messages.</summary>
     public const string EventLoop = "event-loop";
 
+    /// <summary>That thread, if business and slim nodes are to keep up with the committed stream.</summary>
+    public const string StreamLoop = "observer-loop";
+
     /// <summary>The one thread on which a validator writes its log and the bodies.</summary>
     public const string LogWriter = "log-writer";
 
@@ -114,6 +117,6 @@ public static class Resources
         Memory, VerificationCpu, AdmissionCpu, SerialSection, ValidatorCpu, BusinessCpu, SlimCpu, Quota, HostCpu, EventLoop, Apply,
         LeaderEgress, LeaderIngress, OriginEgress, ValidatorIngress, StreamEgress, StreamIngress, HostEgress, HostIngress,
         LocalLane, RegionLink, DiskBandwidth, StreamDisk, StoreReads, StoreMerging, InFlightCap, Mempool, BodyWindow, Window,
-        AppendWindow, Uncommitted, TcpLoss, Checkpoints, LogWriter, ArchiveWriter,
+        AppendWindow, Uncommitted, TcpLoss, Checkpoints, LogWriter, ArchiveWriter, StreamLoop,
     ];
 }

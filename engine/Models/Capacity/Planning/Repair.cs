@@ -119,7 +119,8 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
         _ when OfCores.Contains(resource) => [_sizing.WithCores(design)],
         _ when Margin.IsNic(resource) => Nics(design),
         Resources.DiskBandwidth or Resources.StreamDisk => [.. Caches(design), .. Buffers(design), .. Disks(design)],
-        Resources.Checkpoints or Resources.StoreMerging or Resources.EventLoop => [.. Buffers(design), .. Disks(design)],
+        Resources.Checkpoints or Resources.StoreMerging or Resources.EventLoop or Resources.StreamLoop =>
+            [.. Buffers(design), .. Disks(design)],
         Resources.LogWriter or Resources.ArchiveWriter => Disks(design),
         Resources.Apply or Resources.StoreReads => Caches(design),
         Resources.InFlightCap =>

@@ -42,6 +42,7 @@ internal static class LimitCandidates
         Resources.LeaderEgress or Resources.LeaderIngress or Resources.OriginEgress or Resources.ValidatorIngress or Resources.StreamEgress
             or Resources.StreamIngress
             or Resources.HostEgress or Resources.HostIngress => "nic",
+        Resources.StreamLoop => Resources.EventLoop,
         Resources.Window or Resources.AppendWindow => "window",
         _ => ceiling.Resource,
     };
