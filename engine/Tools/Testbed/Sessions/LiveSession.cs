@@ -86,7 +86,7 @@ public static class LiveSession
     {
         (LoadedScenario scenario, _, LiveArguments live, IProgressDisplay display) = request;
         (ExperimentDefinition experiment, string folder) = (request.Experiment, request.NodeFolder);
-        if (live is { InProcess: false, Cluster: null })
+        if (live.Cluster is null)
             MachineCode.Ensure(display.Say, cancellation);
         Directory.CreateDirectory(folder);
         ScenarioReading reading = live.Cluster is not null ? scenario.Reading
