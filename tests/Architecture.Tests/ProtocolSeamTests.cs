@@ -36,7 +36,7 @@ public sealed class ProtocolSeamTests
     public void Every_protocol_has_a_rule() =>
         Assert.Equal(
             RepositoryFolder.Files("engine/Protocol/Consensus", "*Protocol.cs").Where(f => f != "engine/Protocol/Consensus/OrderingProtocol.cs")
-                .Select(f => f.Split('/')[2]),
+                .Select(f => f.Split('/')[3]),
             Protocols.Select(p => p.Protocol));
 
     private static IEnumerable<string> Sources() =>

@@ -33,7 +33,8 @@ public sealed record ClusterCalibration(IReadOnlyList<CalibratedHost> Hosts, Mea
             CalibratedHost[] machines = await Task.WhenAll(sites.All.DistinctBy(s => s.Machine.Hardware).Select(async site =>
                 new CalibratedHost(site.Machine,
                     await site.Worker.RunAsync(new ComparisonJob(), cancellation).ConfigureAwait(false),
-                    isQuick ? null : await site.Worker.RunAsync(new CalibrationJob(null), cancellation).ConfigureAwait(false)))).ConfigureAwait(false);
+                    isQuick ? null : await site.Worker.RunAsync(new CalibrationJob(null), cancellation).ConfigureAwait(false))))
+                .ConfigureAwait(false);
             return new ClusterCalibration(
                 [.. sites.All.Select(s => machines.First(m => m.Machine.Hardware == s.Machine.Hardware) with { Machine = s.Machine })],
                 links);
