@@ -57,7 +57,7 @@ internal static class ProjectRules
         [Calibration] = new(false, [Testbed], ["MathNet.Numerics"]),
         [Studies] = new(false, [Calibration], []),
         [Fuzzing] = new(false, [Conformance, Runs], []),
-        [Rollout] = new(false, [Testbed], []),
+        [Rollout] = new(false, [Testbed], ["YamlDotNet"]),
         [History] = new(false, [Runs], ["Microsoft.AspNetCore.OpenApi", "Microsoft.Data.Sqlite", "Npgsql"]),
         ["engine/Testing"] = new(false, [Simulation, "reports", Format],
             ["Akka", "CsvHelper", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit", "YamlDotNet"]),

@@ -30,7 +30,7 @@ public static class RolloutFiles
         IReadOnlyList<HostPlan> hosts = HostPlan.Of(experiment, addresses, servers);
         List<RolloutFile> files =
         [
-            new(ComposeFile.Path, ComposeFile.Text(experiment, addresses, servers)),
+            new(ComposeFile.Path, ComposeFile.Combined(experiment, addresses, servers)),
             new(ImageFile.Path, ImageFile.Text),
             new(ImageFile.IgnorePath, ImageFile.Ignore),
             new(HealthProbe.Path, HealthProbe.Script()),

@@ -1,4 +1,5 @@
 using Aurigraph.Rollout.Services;
+using Aurigraph.Rollout.Text;
 
 namespace Aurigraph.Rollout;
 
@@ -34,13 +35,13 @@ public static class SecretFiles
             IsSecret: true),
     ];
 
-    /// <summary>The section <c>secrets</c> of a Compose file.</summary>
-    internal static string Section(IEnumerable<PasswordFile> passwords) => $"\nsecrets:\n  {Name}:\n    environment: {Variable}\n" +
-        string.Concat(passwords.Select(p => $"  {p.Service}:\n    environment: {p.Variable}\n"));
+    /// <summary>The section <c>secrets</c> of a Compose file: the variable that each comes from.</summary>
+    internal static OrderedDictionary<string, Pairs> Sources(IEnumerable<PasswordFile> passwords) => new(passwords
+        .Select(p => (Name: p.Service, p.Variable)).Prepend((Name, Variable))
+        .Select(secret => KeyValuePair.Create(secret.Name, new Pairs { ["environment"] = secret.Variable })));
 
-    /// <summary>The list of secrets of a container with nodes, in Compose syntax.</summary>
-    internal static string Names(IEnumerable<PasswordFile> passwords) =>
-        $"[{string.Join(", ", passwords.Select(p => p.Service).Prepend(Name))}]";
+    /// <summary>The secrets of a container with nodes.</summary>
+    internal static Words Names(IEnumerable<PasswordFile> passwords) => [Name, .. passwords.Select(p => p.Service)];
 
     /// <summary>The options that tell the nodes of a container where their secrets are.</summary>
     internal static IEnumerable<string> Options(IEnumerable<PasswordFile> passwords) =>

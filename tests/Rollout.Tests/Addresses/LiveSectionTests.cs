@@ -44,6 +44,6 @@ public sealed class LiveSectionTests
             "mine", [], LiveServices.None);
 
         Assert.Equal(
-            "name: x\nseed: 1\nlive:\n  cluster: \"mine\"\n  listen: 0.0.0.0\n  basePort: 7600\n  secret: cluster.secret\n  addresses:\n", text);
+            "name: x\nseed: 1\nlive:\n  cluster: mine\n  listen: \"0.0.0.0\"\n  basePort: 7600\n  secret: cluster.secret\n", text);
     }
 }

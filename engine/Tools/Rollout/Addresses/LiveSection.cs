@@ -17,43 +17,27 @@ internal static class LiveSection
     public static string Put(
         string resolvedYaml, string cluster, IReadOnlyList<PlannedAddress> addresses, LiveServices services, string listen = Everywhere)
     {
-        StringBuilder text = new(Without(resolvedYaml));
-        text.Append(Head).Append('\n')
-            .Append("  cluster: ").Append(QuotedText.Yaml(cluster)).Append('\n')
-            .Append("  listen: ").Append(listen).Append('\n')
-            .Append(FormattableString.Invariant($"  basePort: {AddressPlan.BasePort}\n"))
-            .Append("  secret: ").Append(SecretFiles.Path).Append('\n')
-            .Append(string.Concat(Lines(services).Select(line => $"  {line}\n")))
-            // Nodes that are not held at their version move on, and an upgrade could not be taken back.
-            .Append(string.Concat(resolvedYaml.ReplaceLineEndings("\n").Split('\n')
-                .Where(line => line.StartsWith(HeldVersion, StringComparison.Ordinal)).Select(line => line + "\n")))
-            .Append("  addresses:\n");
-        foreach (PlannedAddress address in addresses)
-            text.Append("    - { node: ").Append(address.Node).Append(", at: ").Append(QuotedText.Yaml(address.Text)).Append(" }\n");
-        return text.ToString();
+        Section live = new(cluster, listen, AddressPlan.BasePort, SecretFiles.Path,
+            Postgres: services.Postgres is { } postgres ? Database(postgres) : null,
+            Redis: services.Redis is { } redis ? new Server(At(redis.Address), redis.PasswordFile) : null,
+            Jaeger: services.Jaeger is { } jaeger ? new Server(At(jaeger), Password: null) : null,
+            services.GrpcPort,
+            [.. addresses.Select(address => new Pairs { ["node"] = address.Node.ToString(), ["at"] = address.Text })]);
+        // Nodes that are not held at their version move on, and an upgrade could not be taken back.
+        IEnumerable<string> held = resolvedYaml.ReplaceLineEndings("\n").Split('\n')
+            .Where(line => line.StartsWith(HeldVersion, StringComparison.Ordinal)).Select(line => line + "\n");
+        return Without(resolvedYaml) + YamlText.ForScenario(new Scenario(live)) + string.Concat(held);
     }
 
-    private static IEnumerable<string> Lines(LiveServices services)
+    private static Server Database(PostgresSettings postgres) => new(At(postgres.Address), postgres.PasswordFile)
     {
-        if (services.Postgres is { } postgres)
-            yield return $"postgres: {{ {At(postgres.Address)}, database: {QuotedText.Yaml(postgres.Database)}, " +
-                $"user: {QuotedText.Yaml(postgres.User)}{Password(postgres.PasswordFile)}" +
-                (postgres.Node.IsNone ? " }" : $", node: {postgres.Node} }}");
-        if (services.Redis is { } redis)
-            yield return $"redis: {{ {At(redis.Address)}{Password(redis.PasswordFile)} }}";
-        if (services.Jaeger is { } jaeger)
-            yield return $"jaeger: {{ {At(jaeger)} }}";
-        if (services.GrpcPort is { } port)
-            yield return FormattableString.Invariant($"grpcPort: {port}");
-    }
+        Database = postgres.Database,
+        User = postgres.User,
+        Node = postgres.Node.IsNone ? null : postgres.Node.ToString(),
+    };
 
-    private static string At(NodeAddress server)
-    {
-        string host = server.Host.Contains(':', StringComparison.Ordinal) ? $"[{server.Host}]" : server.Host;
-        return "at: " + QuotedText.Yaml(FormattableString.Invariant($"{host}:{server.Port}"));
-    }
-
-    private static string Password(string? file) => file is null ? "" : $", password: {QuotedText.Yaml(file)}";
+    private static string At(NodeAddress server) =>
+        server.Host.Contains(':', StringComparison.Ordinal) ? $"[{server.Host}]:{server.Port}" : $"{server.Host}:{server.Port}";
 
     /// <summary>Removes the section, which ends at the next line that is not indented.</summary>
     private static string Without(string resolvedYaml)
@@ -68,5 +52,19 @@ internal static class LiveSection
                 kept.Append(line).Append('\n');
         }
         return kept.ToString();
+    }
+
+    private sealed record Scenario(Section Live);
+
+    private sealed record Section(string Cluster, string Listen, int BasePort, string Secret, Server? Postgres, Server? Redis,
+        Server? Jaeger, int? GrpcPort, IReadOnlyList<Pairs> Addresses);
+
+    private sealed record Server(string At, string? Password) : IOneLine
+    {
+        public string? Database { get; init; }
+
+        public string? User { get; init; }
+
+        public string? Node { get; init; }
     }
 }

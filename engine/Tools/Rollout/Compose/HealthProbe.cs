@@ -13,15 +13,18 @@ internal static class HealthProbe
     /// <summary>Path in the container.</summary>
     public const string InContainer = "/etc/aurigraph/probe.sh";
 
-    /// <summary>Seconds between two checks, by role.</summary>
-    public static int IntervalSeconds(NodeRole role) => role switch { NodeRole.Validator => 10, NodeRole.Business => 15, _ => 20 };
-
-    /// <summary>Seconds after the start in which failed checks are ignored, by role.</summary>
-    public static int GraceSeconds(NodeRole role) => role switch { NodeRole.Validator => 15, NodeRole.Business => 20, _ => 30 };
-
-    /// <summary>The command, as a list in Compose syntax.</summary>
-    public static string Command(IEnumerable<PlannedAddress> nodes) =>
-        $"[\"CMD\", \"bash\", \"{InContainer}\", {string.Join(", ", nodes.Select(n => FormattableString.Invariant($"\"{n.HttpPort}\"")))}]";
+    /// <summary>The check of a container with these nodes. The role decides how often it runs, and how long after the start its failures
+    /// are ignored.</summary>
+    public static ServiceDefinition.HealthCheck Check(NodeRole role, IEnumerable<PlannedAddress> nodes)
+    {
+        (string interval, string grace) = role switch
+        {
+            NodeRole.Validator => ("10s", "15s"),
+            NodeRole.Business => ("15s", "20s"),
+            _ => ("20s", "30s"),
+        };
+        return new(["CMD", "bash", InContainer, .. nodes.Select(n => $"{n.HttpPort}")], interval, Timeout: "5s", Retries: 3, grace);
+    }
 
     /// <summary>The script.</summary>
     /// <param name="address">Where the nodes listen.</param>

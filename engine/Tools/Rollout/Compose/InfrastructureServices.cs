@@ -1,6 +1,6 @@
-using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Gateway;
+using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Monitoring;
 using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
@@ -20,9 +20,11 @@ internal static class InfrastructureServices
     /// <summary>The image of HAProxy.</summary>
     public const string GatewayImage = "haproxy:3.2";
 
-    /// <summary>The variables of Grafana, as entries of a YAML mapping on one line.</summary>
-    public const string GrafanaVariables = "GF_AUTH_ANONYMOUS_ENABLED: \"true\", GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer, " +
-        "GF_AUTH_DISABLE_LOGIN_FORM: \"true\", GF_AUTH_BASIC_ENABLED: \"false\", GF_ANALYTICS_REPORTING_ENABLED: \"false\"";
+    private static readonly (string Name, string Value)[] GrafanaVariables =
+    [
+        ("GF_AUTH_ANONYMOUS_ENABLED", "true"), ("GF_AUTH_ANONYMOUS_ORG_ROLE", "Viewer"), ("GF_AUTH_DISABLE_LOGIN_FORM", "true"),
+        ("GF_AUTH_BASIC_ENABLED", "false"), ("GF_ANALYTICS_REPORTING_ENABLED", "false"),
+    ];
 
     private static readonly (string Name, double Cores, ByteCount Memory)[] Known =
     [
@@ -39,64 +41,23 @@ internal static class InfrastructureServices
     public static (double Cores, ByteCount Memory) Needs(Deployment deployment) =>
         (Known.Sum(s => Limits(deployment, s.Name).Cores), new ByteCount(Known.Sum(s => Limits(deployment, s.Name).Memory.Bytes)));
 
-    /// <summary>Adds the services to the file.</summary>
-    public static void Append(StringBuilder text, Deployment deployment, bool hasGrpc)
+    /// <summary>The services of the combined file, by name.</summary>
+    public static IEnumerable<(string Name, ServiceDefinition Service)> OnBridge(Deployment deployment, bool hasGrpc)
     {
-        Begin(text, deployment, "prometheus", PrometheusImage, GatewayPorts.Prometheus, 9_090);
-        text.Append(
-            "    command: [\"--config.file=/etc/prometheus/prometheus.yml\", \"--storage.tsdb.path=/prometheus\", " +
-            "\"--storage.tsdb.retention.time=15d\", \"--storage.tsdb.retention.size=8GB\"]\n")
-            .Append(Volumes("prometheus"));
-        Begin(text, deployment, "grafana", GrafanaImage, GatewayPorts.Grafana, 3_000);
-        text.Append("    environment: { " + GrafanaVariables + " }\n").Append(Volumes("grafana"));
-        Begin(
-            text, deployment, "haproxy", GatewayImage, GatewayPorts.Http, GatewayPorts.Http,
-            [GatewayPorts.Clients, GatewayPorts.Statistics, .. hasGrpc ? (int[])[GatewayPorts.Grpc] : []]);
-        text.Append(Volumes("haproxy"));
+        string[] retention = ["--storage.tsdb.retention.time=15d", "--storage.tsdb.retention.size=8GB"];
+        int[] grpc = hasGrpc ? [GatewayPorts.Grpc] : [];
+        return Limited(deployment,
+            ("prometheus", Prometheus(retention).OnBridge([(GatewayPorts.Prometheus, 9_090)])),
+            ("grafana", Grafana().OnBridge([(GatewayPorts.Grafana, 3_000)])),
+            ("haproxy", Haproxy().OnBridge([GatewayPorts.Http, GatewayPorts.Clients, GatewayPorts.Statistics, .. grpc])));
     }
 
-    /// <summary>The key <c>volumes</c> of a service.</summary>
-    public static string Volumes(string name)
-    {
-        string[] volumes = name switch
-        {
-            "prometheus" =>
-            [
-                $"./{PrometheusConfiguration.Path}:/etc/prometheus/prometheus.yml:ro",
-                $"./{AlertRules.Path}:/etc/prometheus/{AlertRules.Name}:ro",
-                "prometheus-data:/prometheus",
-            ],
-            "grafana" =>
-            [
-                $"./{GrafanaProvisioning.DataSourcePath}:/etc/grafana/provisioning/datasources/prometheus.yml:ro",
-                $"./{GrafanaProvisioning.DashboardsPath}:/etc/grafana/provisioning/dashboards/aurigraph.yml:ro",
-                $"./{DashboardDocument.Path}:{GrafanaProvisioning.DashboardFolder}/aurigraph.json:ro",
-            ],
-            _ => [$"./{GatewayConfiguration.Path}:/usr/local/etc/haproxy/haproxy.cfg:ro"],
-        };
-        return "    volumes:\n" + string.Concat(volumes.Select(v => $"      - {v}\n"));
-    }
-
-    private static void Begin(
-        StringBuilder text, Deployment deployment, string name, string image, int published, int inside, params int[] alike)
-    {
-        (double cores, ByteCount memory) = Limits(deployment, name);
-        text.Append(FormattableString.Invariant($"""
-              {name}:
-                image: {image}
-                restart: unless-stopped
-                networks: [ledger]
-                security_opt: ["no-new-privileges:true"]
-                logging: {"{ driver: json-file, options: { max-size: \"10m\", max-file: \"3\" } }"}
-                ports:
-                  - "127.0.0.1:{published}:{inside}"
-
-            """).ReplaceLineEndings("\n"));
-        foreach (int port in alike)
-            text.Append(FormattableString.Invariant($"      - \"127.0.0.1:{port}:{port}\"\n"));
-        text.Append("    deploy:\n      resources:\n")
-            .Append(FormattableString.Invariant($"        limits: {{ cpus: \"{cores}\", memory: {memory.Bytes}b }}\n"));
-    }
+    /// <summary>The services in the file of a host, by name. They listen on loopback.</summary>
+    public static IEnumerable<(string Name, ServiceDefinition Service)> OnHost(Deployment deployment) => Limited(deployment,
+        ("prometheus", Prometheus(SystemdUnits.PrometheusOptions).OnHostNetwork()),
+        ("grafana", Grafana(("GF_SERVER_HTTP_ADDR", HostFiles.Loopback), ("GF_SERVER_HTTP_PORT", $"{GatewayPorts.Grafana}"))
+            .OnHostNetwork()),
+        ("haproxy", Haproxy().OnHostNetwork()));
 
     /// <summary>The limits of a service: those of its reservation, or else its defaults. The defaults of Grafana are the minimum that its
     /// makers state, so it never gets less.</summary>
@@ -109,4 +70,39 @@ internal static class InfrastructureServices
             ? (Math.Max(cores, reserved.Cores), new ByteCount(Math.Max(memory.Bytes, reserved.Memory.Bytes)))
             : (reserved.Cores, reserved.Memory);
     }
+
+    private static IEnumerable<(string Name, ServiceDefinition Service)> Limited(
+        Deployment deployment, params (string Name, ServiceDefinition Service)[] services)
+    {
+        foreach ((string name, ServiceDefinition service) in services)
+        {
+            (double cores, ByteCount memory) = Limits(deployment, name);
+            yield return (name, service.Limited(cores, memory));
+        }
+    }
+
+    private static ServiceDefinition Prometheus(IEnumerable<string> options) => new(PrometheusImage)
+    {
+        Command = ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus", .. options],
+        Volumes =
+        [
+            $"./{PrometheusConfiguration.Path}:/etc/prometheus/prometheus.yml:ro",
+            $"./{AlertRules.Path}:/etc/prometheus/{AlertRules.Name}:ro",
+            "prometheus-data:/prometheus",
+        ],
+    };
+
+    private static ServiceDefinition Grafana(params (string Name, string Value)[] variables) => new(GrafanaImage)
+    {
+        Environment = GrafanaVariables.Concat(variables).ToDictionary(StringComparer.Ordinal),
+        Volumes =
+        [
+            $"./{GrafanaProvisioning.DataSourcePath}:/etc/grafana/provisioning/datasources/prometheus.yml:ro",
+            $"./{GrafanaProvisioning.DashboardsPath}:/etc/grafana/provisioning/dashboards/aurigraph.yml:ro",
+            $"./{DashboardDocument.Path}:{GrafanaProvisioning.DashboardFolder}/aurigraph.json:ro",
+        ],
+    };
+
+    private static ServiceDefinition Haproxy() =>
+        new(GatewayImage) { Volumes = [$"./{GatewayConfiguration.Path}:/usr/local/etc/haproxy/haproxy.cfg:ro"] };
 }

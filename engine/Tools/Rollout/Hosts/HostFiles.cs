@@ -25,7 +25,7 @@ internal static class HostFiles
         LiveServices services = host.Servers.Settings(s => experiment.Deployment.Hosts.First(h => h.Id == s.Host).Address!);
         List<RolloutFile> files =
         [
-            new(ComposeFile.Path, HostComposeFile.Text(host)),
+            new(ComposeFile.Path, ComposeFile.Of(host)),
             new("scenario.yaml",
                 LiveSection.Put(resolvedYaml, experiment.Live.Cluster, host.AllNodes, services, host.IsNamed ? Loopback : host.Address)),
             .. SystemdUnits.Of(host).Select(u => new RolloutFile($"{SystemdUnits.Folder}/{u.Name}", u.Content)),

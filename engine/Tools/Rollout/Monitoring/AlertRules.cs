@@ -1,4 +1,3 @@
-using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Text;
 using static System.FormattableString;
@@ -30,42 +29,42 @@ internal static class AlertRules
     /// <summary>The content of the file.</summary>
     public static string Text(ExperimentDefinition experiment)
     {
-        StringBuilder text = new("groups:\n  - name: aurigraph\n    rules:\n");
-        Shares(text, experiment.Deployment, CpuShare, $"rate({MetricNames.ProcessCpu}", "[1m])", c => c.Cores);
-        Shares(text, experiment.Deployment, MemoryShare, MetricNames.ContainerMemory, "", c => c.Memory.Bytes);
-        Alert(text, "NoLeader", $"(max({MetricNames.IsLeader}) or vector(0)) < 1", "30s", "critical", "No node is known to lead.");
-        Alert(text, "NodeDown", "up{node!=\"\"} == 0", "1m", "critical", "{{ $labels.node }} does not answer.");
-        Alert(text, "ThroughputBehind", $"{Committed} < 0.9 * {Admitted}", "2m", "critical",
+        List<Rule> rules = [];
+        List<string> comments = [];
+        Shares(rules, experiment.Deployment, CpuShare, $"rate({MetricNames.ProcessCpu}", "[1m])", c => c.Cores);
+        Shares(rules, experiment.Deployment, MemoryShare, MetricNames.ContainerMemory, "", c => c.Memory.Bytes);
+        Alert(rules, "NoLeader", $"(max({MetricNames.IsLeader}) or vector(0)) < 1", "30s", "critical", "No node is known to lead.");
+        Alert(rules, "NodeDown", "up{node!=\"\"} == 0", "1m", "critical", "{{ $labels.node }} does not answer.");
+        Alert(rules, "ThroughputBehind", $"{Committed} < 0.9 * {Admitted}", "2m", "critical",
             "Less than 90 % of the admitted transactions are committed.");
-        Alert(text, "Rejections", $"{Rejected} > 0.01 * ({Rejected} + {Admitted})", "2m", "warning",
+        Alert(rules, "Rejections", $"{Rejected} > 0.01 * ({Rejected} + {Admitted})", "2m", "warning",
             "More than 1 % of the transactions are rejected.");
-        Alert(text, "MemoryHigh", $"{MemoryShare} >= 0.9", "2m", "warning", "{{ $labels.container }} uses 90 % of its memory or more.");
-        HashSet<Figure> stated = Thresholds(text, experiment.Thresholds);
+        Alert(rules, "MemoryHigh", $"{MemoryShare} >= 0.9", "2m", "warning", "{{ $labels.container }} uses 90 % of its memory or more.");
+        HashSet<Figure> stated = Thresholds(rules, comments, experiment.Thresholds);
         if (!stated.Contains(Figure.Finality))
-            Alert(text, "FinalitySlow", $"{Quantile("0.95")} > 0.3", "2m", "warning", $"Finality p95 is above 300 ms. {Clocks}");
+            Alert(rules, "FinalitySlow", $"{Quantile("0.95")} > 0.3", "2m", "warning", $"Finality p95 is above 300 ms. {Clocks}");
         if (!stated.Contains(Figure.Cpu))
-            Alert(text, "CpuHigh", $"{CpuShare} >= 0.85", "5m", "warning", "{{ $labels.container }} uses 85 % of its cores or more.");
+            Alert(rules, "CpuHigh", $"{CpuShare} >= 0.85", "5m", "warning", "{{ $labels.container }} uses 85 % of its cores or more.");
         if (!stated.Contains(Figure.Elections))
-            Alert(text, "FrequentElections", $"{Elections} >= 2", "0s", "warning", "Two or more leaders were elected within an hour.");
-        return text.ToString();
+            Alert(rules, "FrequentElections", $"{Elections} >= 2", "0s", "warning", "Two or more leaders were elected within an hour.");
+        return YamlText.ForPrometheus(new Document([new RuleGroup("aurigraph", rules)]), comments);
     }
 
     /// <summary>Records the share of its limit that each container uses. Nodes do not report limits, so each limit has a rule.</summary>
     private static void Shares(
-        StringBuilder text, Deployment deployment, string name, string before, string after, Func<Container, double> limitOf)
+        List<Rule> rules, Deployment deployment, string name, string before, string after, Func<Container, double> limitOf)
     {
         foreach (IGrouping<double, Container> alike in deployment.Containers.GroupBy(limitOf))
         {
             string selector = $"{{container=~\"{string.Join('|', alike.Select(c => c.Id))}\"}}";
             string query = Invariant($"max by (role, container) ({before}{selector}{after}) / {alike.Key}");
-            text.Append(Invariant($"      - record: {name}\n        expr: {QuotedText.Yaml(query)}\n"))
-                .Append(Invariant($"        labels: {{ limit: \"{alike.Key}\" }}\n"));
+            rules.Add(new Rule(Record: name, Alert: null, query, For: null, new Pairs { ["limit"] = Invariant($"{alike.Key}") }, []));
         }
     }
 
     /// <summary>Adds an alert for each threshold that metrics can decide, and a comment for each other one.</summary>
     /// <returns>The figures that now have an upper limit.</returns>
-    private static HashSet<Figure> Thresholds(StringBuilder text, IEnumerable<Threshold> thresholds)
+    private static HashSet<Figure> Thresholds(List<Rule> rules, List<string> comments, IEnumerable<Threshold> thresholds)
     {
         HashSet<Figure> stated = [];
         foreach (Threshold threshold in thresholds.DistinctBy(t => QuotedText.OneLine(t.Expression)))
@@ -75,7 +74,7 @@ internal static class AlertRules
             string? missed = threshold.Comparison switch { "<" => ">=", "<=" => ">", ">" => "<=", ">=" => "<", _ => null };
             if (missed is null || MetricTable.Find(threshold.Metric) is not { } metric || QueryOf(metric) is not var (figure, query))
             {
-                text.Append("      # The metrics of nodes cannot decide this threshold: ").Append(written).Append('\n');
+                comments.Add($"The metrics of nodes cannot decide this threshold: {written}");
                 continue;
             }
             if (missed[0] == '>')
@@ -83,7 +82,7 @@ internal static class AlertRules
             double limit = figure == Figure.Finality ? threshold.Limit / 1_000 : threshold.Limit;
             // A network without load has not missed its throughput.
             string rule = Invariant($"{query} {missed} {limit}") + (figure == Figure.Throughput ? $" and {Admitted} > 0" : "");
-            Alert(text, $"{figure}Threshold", rule, "2m", "warning",
+            Alert(rules, $"{figure}Threshold", rule, "2m", "warning",
                 $"The threshold {written} does not hold." + (figure == Figure.Finality ? $" {Clocks}" : ""), written);
         }
         return stated;
@@ -118,9 +117,17 @@ internal static class AlertRules
         $"histogram_quantile({quantile}, sum by (le) (rate({MetricNames.Finality}_bucket[1m])))";
 
     private static void Alert(
-        StringBuilder text, string name, string rule, string lasting, string severity, string summary, string? threshold = null) => text
-        .Append(Invariant($"      - alert: {name}\n        expr: {QuotedText.Yaml(rule)}\n        for: {lasting}\n"))
-        .Append("        labels: { severity: ").Append(severity)
-        .Append(threshold is null ? "" : $", threshold: {QuotedText.Yaml(threshold)}")
-        .Append(" }\n        annotations: { summary: ").Append(QuotedText.Yaml(summary)).Append(" }\n");
+        List<Rule> rules, string name, string rule, string lasting, string severity, string summary, string? threshold = null)
+    {
+        Pairs labels = new() { ["severity"] = severity };
+        if (threshold is not null)
+            labels.Add("threshold", threshold);
+        rules.Add(new Rule(Record: null, Alert: name, rule, lasting, labels, new Pairs { ["summary"] = summary }));
+    }
+
+    private sealed record Document(IReadOnlyList<RuleGroup> Groups);
+
+    private sealed record RuleGroup(string Name, IReadOnlyList<Rule> Rules);
+
+    private sealed record Rule(string? Record, string? Alert, string Expr, string? For, Pairs Labels, Pairs Annotations);
 }

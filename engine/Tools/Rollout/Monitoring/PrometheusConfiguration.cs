@@ -1,7 +1,6 @@
-using System.Text;
 using Aurigraph.Rollout.Addresses;
+using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Text;
-using Aurigraph.Units;
 
 namespace Aurigraph.Rollout.Monitoring;
 
@@ -11,44 +10,30 @@ internal static class PrometheusConfiguration
     /// <summary>Path within the rollout.</summary>
     public const string Path = "prometheus/prometheus.yml";
 
-    private const int IntervalSeconds = 15;
+    private const string Interval = "15s";
 
     /// <summary>The content of the file: one job per role, with all its nodes. Nodes set the same labels on their metrics; the labels here
     /// also exist for nodes that do not answer.</summary>
     public static string Text(string scenario, IReadOnlyList<PlannedAddress> addresses, string gateway = "haproxy")
     {
-        StringBuilder text = new(FormattableString.Invariant($"""
-            # Which nodes Prometheus scrapes, and how often.
-            global:
-              scrape_interval: {IntervalSeconds}s
-              scrape_timeout: 10s
-              evaluation_interval: {IntervalSeconds}s
-              external_labels:
-                network: {QuotedText.Yaml(scenario)}
-
-            rule_files: [{AlertRules.Name}]
-
-            scrape_configs:
-
-            """).ReplaceLineEndings("\n"));
-        foreach (IGrouping<NodeRole, PlannedAddress> role in addresses.GroupBy(a => a.Node.Role).OrderBy(g => g.Key))
-        {
-            text.Append("  - job_name: ").Append(RoleName.Of(role.Key)).Append('\n')
-                .Append("    metrics_path: /q/metrics\n    honor_labels: true\n    static_configs:\n");
-            foreach (PlannedAddress address in role)
-            {
-                text.Append(FormattableString.Invariant(
-                    $"      - targets: [{QuotedText.Yaml(FormattableString.Invariant($"{address.Host}:{address.HttpPort}"))}]\n"))
-                    .Append("        labels: { node: ").Append(address.Node).Append(", role: ").Append(RoleName.Of(role.Key))
-                    .Append(", container: ").Append(address.Container.Id).Append(" }\n");
-            }
-        }
-        text.Append(FormattableString.Invariant($"""
-              - job_name: haproxy
-                static_configs:
-                  - targets: ["{gateway}:{Gateway.GatewayPorts.Statistics}"]
-
-            """).ReplaceLineEndings("\n"));
-        return text.ToString();
+        Job[] jobs =
+        [
+            .. addresses.GroupBy(a => a.Node.Role).OrderBy(role => role.Key)
+                .Select(role => new Job(RoleName.Of(role.Key), "/q/metrics", HonorLabels: true, [.. role.Select(TargetOf)])),
+            new("haproxy", MetricsPath: null, HonorLabels: null, [new Target([$"{gateway}:{GatewayPorts.Statistics}"], Labels: null)]),
+        ];
+        Defaults global = new(Interval, ScrapeTimeout: "10s", Interval, new Pairs { ["network"] = scenario });
+        return YamlText.ForPrometheus(new Document(global, [AlertRules.Name], jobs), "Which nodes Prometheus scrapes, and how often.");
     }
+
+    private static Target TargetOf(PlannedAddress address) => new([$"{address.Host}:{address.HttpPort}"],
+        new Pairs { ["node"] = address.Node.ToString(), ["role"] = RoleName.Of(address.Node.Role), ["container"] = address.Container.Id });
+
+    private sealed record Document(Defaults Global, Words RuleFiles, IReadOnlyList<Job> ScrapeConfigs);
+
+    private sealed record Defaults(string ScrapeInterval, string ScrapeTimeout, string EvaluationInterval, Pairs ExternalLabels);
+
+    private sealed record Job(string JobName, string? MetricsPath, bool? HonorLabels, IReadOnlyList<Target> StaticConfigs);
+
+    private sealed record Target(Words Targets, Pairs? Labels);
 }

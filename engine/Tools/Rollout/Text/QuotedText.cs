@@ -5,29 +5,6 @@ namespace Aurigraph.Rollout.Text;
 /// <summary>Escapes text from a scenario for use in generated files.</summary>
 internal static class QuotedText
 {
-    /// <summary>A YAML scalar in double quotes, which is also valid JSON. No character of the text can end it.</summary>
-    public static string Yaml(string text)
-    {
-        StringBuilder quoted = new("\"", text.Length + 2);
-        foreach (char c in text)
-        {
-            _ = c switch
-            {
-                '"' => quoted.Append("\\\""),
-                '\\' => quoted.Append("\\\\"),
-                _ when char.IsControl(c) || IsSeparator(c) => quoted.Append(FormattableString.Invariant($"\\u{(int)c:x4}")),
-                _ => quoted.Append(c),
-            };
-        }
-        return quoted.Append('"').ToString();
-    }
-
-    /// <summary>The same for files that Compose reads, where a dollar sign begins a variable.</summary>
-    public static string Compose(string text) => Yaml(text.Replace("$", "$$", StringComparison.Ordinal));
-
-    /// <summary>Words as a list on one line, for files that Compose reads.</summary>
-    public static string ComposeList(IEnumerable<string> words) => $"[{string.Join(", ", words.Select(Compose))}]";
-
     /// <summary>The text on a single line, for a comment or a sentence.</summary>
     public static string OneLine(string text) => string.Concat(text.Select(c => char.IsControl(c) || IsSeparator(c) ? ' ' : c)).Trim();
 
