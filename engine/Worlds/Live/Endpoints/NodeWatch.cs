@@ -28,7 +28,7 @@ internal sealed class NodeWatch : INodeProbe, IAsyncDisposable
         (_node, _experiment, _contracts) = (node, options.Experiment, state.Contracts);
         if (_experiment.Live.Services.Jaeger is not { } jaeger)
             return;
-        _export = new SpanExport(jaeger, new SpanSource(node, _experiment.Live.Cluster, options.Version), options.Logs.For(node));
+        _export = new SpanExport(jaeger, node, _experiment.Live.Cluster, options.Version, options.Logs.For(node));
         _tracer = new BatchTracer(node, _export.Add);
     }
 

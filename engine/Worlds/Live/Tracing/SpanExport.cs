@@ -1,43 +1,48 @@
-using System.Net.Http;
-using System.Net.Http.Headers;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Logging;
+using Aurigraph.Units;
 using Microsoft.Extensions.Logging;
+using OpenTelemetry;
 
 namespace Aurigraph.Live.Tracing;
 
-/// <summary>Sends the spans of a node to a collector over OTLP/HTTP: one request at a time, and one each second. Spans that find the queue
-/// full, or whose request fails, are dropped, so a slow or dead collector costs the node nothing else. Thread-safe.</summary>
-internal sealed class SpanExport : IAsyncDisposable
+/// <summary>Queues the spans of a node, and sends them each second on a thread of the OpenTelemetry SDK, one request at a time. Spans that
+/// find the queue full, or that the collector does not take, are dropped, so a slow or dead collector costs the node nothing else.
+/// Thread-safe.</summary>
+internal sealed class SpanExport : BaseExporter<BatchSpan>, IAsyncDisposable
 {
     /// <summary>Maximum number of spans that wait, and so the most that are sent in a second.</summary>
     public const int QueueMax = 1_000;
 
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(1);
+    private const int IntervalMs = 1_000;
+    private const int StopTimeoutMs = 1_000;
 
-    private readonly Lock _gate = new();
-    private readonly HttpClient _client = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false }) { Timeout = Timeout };
-    private readonly PeriodicTimer _ticks = new(Interval);
     private readonly CancellationTokenSource _abandon = new();
-    private readonly Uri _address;
-    private readonly SpanSource _source;
+    private readonly SpanCollector _collector;
+    private readonly SpanQueue _queue;
     private readonly ILogger _log;
-    private readonly Task _sending;
-    private List<BatchSpan> _queue = [];
+
+    /// <summary>The SDK does not tell what its queue drops, so <see cref="Add"/> keeps the bound.</summary>
+    private int _waiting;
     private long _dropped;
+
+    // Only the thread of the SDK uses these.
     private bool _isFailing;
+    private bool _hasRejected;
     private bool _hasOverflowed;
 
     /// <summary>Starts the export.</summary>
     /// <param name="collector">The OTLP/HTTP port.</param>
-    /// <param name="source">The node.</param>
-    /// <param name="log">Gets a line when the export begins to fail, when it works again, and when the queue first overflows.</param>
-    public SpanExport(NodeAddress collector, SpanSource source, ILogger log)
+    /// <param name="node">The node, which is the service of its spans.</param>
+    /// <param name="cluster">Name of the cluster.</param>
+    /// <param name="version">Version of the program.</param>
+    /// <param name="log">Gets a line when the export begins to fail, when it works again, when the collector first rejects some spans,
+    /// and when the queue first overflows.</param>
+    public SpanExport(NodeAddress collector, NodeId node, string cluster, string version, ILogger log)
     {
-        (_address, _source, _log) = (new UriBuilder(Uri.UriSchemeHttp, collector.Host, collector.Port, "/v1/traces").Uri, source, log);
-        _sending = RunAsync();
+        _log = log;
+        _collector = new SpanCollector(collector, node, cluster, version, _abandon.Token);
+        _queue = new SpanQueue(this);
     }
 
     /// <summary>Spans that were dropped so far.</summary>
@@ -46,77 +51,65 @@ internal sealed class SpanExport : IAsyncDisposable
     /// <summary>Queues a span, or drops it. Never waits for the collector.</summary>
     public void Add(BatchSpan span)
     {
-        lock (_gate)
+        if (Interlocked.Increment(ref _waiting) <= QueueMax)
         {
-            if (_queue.Count < QueueMax)
-                _queue.Add(span);
-            else
-                Interlocked.Increment(ref _dropped);
+            _queue.OnEnd(span);
+            return;
         }
+        Interlocked.Decrement(ref _waiting);
+        Interlocked.Increment(ref _dropped);
+    }
+
+    /// <inheritdoc/>
+    public override ExportResult Export(in Batch<BatchSpan> batch)
+    {
+        List<BatchSpan> spans = [];
+        foreach (BatchSpan span in batch)
+            spans.Add(span);
+        Interlocked.Add(ref _waiting, -spans.Count);
+        CollectorReply reply = _collector.Send(spans);
+        Interlocked.Add(ref _dropped, reply.Failure is null ? Math.Clamp(reply.Rejected, 0, spans.Count) : spans.Count);
+        Report(reply, spans.Count);
+        return reply.Failure is null ? ExportResult.Success : ExportResult.Failure;
     }
 
     /// <summary>Sends what is left, for at most a second.</summary>
     public async ValueTask DisposeAsync()
     {
-        _abandon.CancelAfter(StopTimeout);
-        _ticks.Dispose();
-        await _sending.ConfigureAwait(false);
-        _client.Dispose();
+        // Once abandoned, every request fails at once, so the queue drains.
+        _abandon.CancelAfter(StopTimeoutMs);
+        await Task.Run(() => _queue.Shutdown(), CancellationToken.None).ConfigureAwait(false);
+        _queue.Dispose();
+        _collector.Dispose();
         _abandon.Dispose();
     }
 
-    private async Task RunAsync()
+    private void Report(CollectorReply reply, int sent)
     {
-        while (await _ticks.WaitForNextTickAsync(CancellationToken.None).ConfigureAwait(false))
-            await SendQueueAsync().ConfigureAwait(false);
-        await SendQueueAsync().ConfigureAwait(false);
-    }
-
-    private async Task SendQueueAsync()
-    {
-        List<BatchSpan> spans;
-        lock (_gate)
-            (spans, _queue) = (_queue, []);
-        if (spans.Count == 0)
+        if (reply.Failure is { } failure)
+        {
+            if (!_isFailing)
+                _log.Warn($"spans are dropped, because Jaeger at {_collector.Address} does not take them: {failure}; {reply.Remedy}.");
+            _isFailing = true;
             return;
-        string? failure = await PostAsync(spans).ConfigureAwait(false);
-        if (failure is not null)
-            Interlocked.Add(ref _dropped, spans.Count);
-        if (failure is not null && !_isFailing)
-        {
-            _log.Warn(
-                $"spans are dropped, because Jaeger at {_address} does not take them: {failure}; start it, or correct `live.jaeger`.");
         }
-        else if (failure is null && _isFailing)
-        {
+        if (_isFailing)
             _log.Inform($"Jaeger takes spans again; {Dropped} were dropped so far.");
+        _isFailing = false;
+        if (reply.Rejected > 0 && !_hasRejected)
+        {
+            _hasRejected = true;
+            string reason = reply.Reason.Length > 0 ? reply.Reason : "it gives no reason";
+            _log.Warn($"Jaeger rejected {reply.Rejected} of {sent} spans, so some traces are incomplete: {reason}");
         }
-        else if (failure is null && spans.Count == QueueMax && !_hasOverflowed)
+        if (sent == QueueMax && !_hasOverflowed)
         {
             _hasOverflowed = true;
             _log.Warn($"spans beyond {QueueMax} a second are dropped, so some traces are incomplete.");
         }
-        _isFailing = failure is not null;
     }
 
-    /// <summary>Returns why the collector did not take the spans; null if it did.</summary>
-    private async Task<string?> PostAsync(List<BatchSpan> spans)
-    {
-        using HttpRequestMessage request = new(HttpMethod.Post, _address) { Content = new ReadOnlyMemoryContent(_source.Encode(spans)) };
-        request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
-        try
-        {
-            using HttpResponseMessage reply =
-                await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, _abandon.Token).ConfigureAwait(false);
-            return reply.IsSuccessStatusCode ? null : $"it answers with status {(int)reply.StatusCode}";
-        }
-        catch (HttpRequestException e)
-        {
-            return e.Message.TrimEnd('.');
-        }
-        catch (OperationCanceledException)
-        {
-            return "it does not answer in time";
-        }
-    }
+    /// <summary>The SDK sends a full batch at once. This one never fills, so the SDK always waits for the interval.</summary>
+    private sealed class SpanQueue(SpanExport export) : BatchExportProcessor<BatchSpan>(
+        export, maxQueueSize: QueueMax + 1, scheduledDelayMilliseconds: IntervalMs, maxExportBatchSize: QueueMax + 1);
 }

@@ -79,8 +79,7 @@ public sealed class TracingTests
         using TcpListener collector = new(IPAddress.Loopback, 0);
         collector.Start();
         SpanExport export = new(
-            new NodeAddress("127.0.0.1", ((IPEndPoint)collector.LocalEndpoint).Port), new SpanSource(Origin, "lab", "0"),
-            NullLogger.Instance);
+            new NodeAddress("127.0.0.1", ((IPEndPoint)collector.LocalEndpoint).Port), Origin, "lab", "0", NullLogger.Instance);
         BatchSpan span = new("apply", Batch(1), default, default);
         export.Add(span);
         using TcpClient hanging = await collector.AcceptTcpClientAsync().WaitAsync(TimeSpan.FromMinutes(1));
