@@ -46,24 +46,24 @@ internal sealed class PastDrawing
         if (_step <= TimeSpan.Zero || _points.SelectMany(p => new[] { p.Measured, p.Projected }).Max() is not { } most)
             return "";
         var canvas = new SvgCanvas(narrow ? "narrow" : "wide", narrow ? 368 : 584, (int)Bottom + 26, finding);
-        (DateTimeOffset start, DateTimeOffset end) = (_learned.Steps[0].End - _step, _learned.Steps[^1].End);
         double right = canvas.Width - 4;
-        double[] ticks = Scale.Linear(most, 4);
-        double X(DateTimeOffset time) => Left + ((right - Left) * Math.Clamp((time - start) / (end - start), 0, 1));
-        double Y(double value) => Bottom - (value / ticks[^1] * (Bottom - Top));
-        Parts(canvas, X(_learned.FittedUntil), right);
-        foreach (double tick in ticks)
-        {
-            canvas.Line(tick == 0 ? "axis" : "hair", Left, Y(tick), right, Y(tick));
-            canvas.Text("small end", Left - 6, Y(tick) + 4, Scale.Label(tick));
-        }
-        Times(canvas, start, end, X);
-        Unsteady(canvas, X);
-        (double, double)? At(DateTimeOffset time, double? value) => value is { } known ? (X(time), Y(known)) : null;
-        Series(canvas, "b", "measured", Left, _points.Select(p => At(p.Middle, p.Measured)));
-        Series(canvas, "a", "projected", Left + 100, _points.Select(p => At(p.Middle, p.Projected)));
+        Axis times = Times(Seconds(_learned.Steps[0].End - _step), Seconds(_learned.Steps[^1].End), right - Left);
+        ChartFrame frame = new(canvas, times, Axis.FromZero(most, 4)) { Left = Left, Top = Top, Right = right, Bottom = Bottom };
+        Parts(canvas, frame.X(Seconds(_learned.FittedUntil)), right);
+        frame.DrawAxes();
+        List<Legend.Entry> entries = [Legend.Line("b", "measured"), Legend.Line("a", "projected")];
+        List<(double From, double To)> unsteady = Unsteady(frame);
+        foreach ((double from, double to) in unsteady)
+            canvas.Rectangle("unsteady", from, Bottom - 5, to - from, 5);
+        if (unsteady.Count > 0)
+            entries.Add(new("left out", 12, (on, x, y) => on.Rectangle("unsteady", x, y - 2.5, 12, 5)));
+        canvas.Group("b", () => canvas.Path("line", _points.Select(p => frame.Point(Seconds(p.Middle), p.Measured))));
+        canvas.Group("a", () => canvas.Path("line", _points.Select(p => frame.Point(Seconds(p.Middle), p.Projected))));
+        new Legend(entries, right - Left).Draw(canvas, Left, 1);
         return canvas.ToString();
     }
+
+    private static double Seconds(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).TotalSeconds;
 
     private static void Parts(SvgCanvas canvas, double split, double right)
     {
@@ -74,44 +74,31 @@ internal sealed class PastDrawing
             canvas.Text("small", split + 6, Top - 6, "held out");
     }
 
-    private static void Series(SvgCanvas canvas, string style, string name, double legend, IEnumerable<(double, double)?> points) =>
-        canvas.Group(style, () =>
-        {
-            canvas.Line("line", legend, 10, legend + 23, 10);
-            canvas.Text("name", legend + 28, 14, name);
-            canvas.Path("line", points);
-        });
-
-    private static void Times(SvgCanvas canvas, DateTimeOffset start, DateTimeOffset end, Func<DateTimeOffset, double> x)
+    /// <summary>An axis in seconds since 1970, with ticks at round times that leave room for their labels.</summary>
+    private static Axis Times(double start, double end, double pixels)
     {
-        double seconds = (end - start).TotalSeconds, least = seconds * 56 / (x(end) - x(start));
+        double least = (end - start) * 56 / pixels;
         long every = TickSeconds.FirstOrDefault(s => s >= least, (int)Math.Ceiling(least / Day) * Day);
-        for (long at = (start.ToUnixTimeSeconds() + every - 1) / every * every; at <= end.ToUnixTimeSeconds(); at += every)
+        string Label(double tick)
         {
-            var time = DateTimeOffset.FromUnixTimeSeconds(at);
-            string label = time.ToString(every < 60 ? "HH:mm:ss" : at % Day == 0 ? "d MMM" : "HH:mm", CultureInfo.InvariantCulture);
-            canvas.Line("axis", x(time), Bottom, x(time), Bottom + 4);
-            canvas.Text("small mid", Math.Min(x(time), canvas.Width - (SvgCanvas.TextWidth(label, 11) / 2)), Bottom + 18, label);
+            string dayOrMinute = tick % Day == 0 ? "d MMM" : "HH:mm";
+            return DateTimeOffset.UnixEpoch.AddSeconds(tick).ToString(every < 60 ? "HH:mm:ss" : dayOrMinute, CultureInfo.InvariantCulture);
         }
+        return new Axis(start, end, [.. Axis.InSteps(start, end, every).Ticks.Where(t => t >= start && t <= end)]) { Label = Label };
     }
 
-    /// <summary>Marks that would touch are drawn as one, so that a long range makes no large file.</summary>
-    private void Unsteady(SvgCanvas canvas, Func<DateTimeOffset, double> x)
+    /// <summary>The marks of unsteady steps. Marks that would touch are one, so that a long range makes no large file.</summary>
+    private List<(double From, double To)> Unsteady(ChartFrame frame)
     {
         List<(double From, double To)> marks = [];
         foreach (CheckedStep step in _learned.Steps.Where(s => !s.IsSteady))
         {
-            double from = x(step.End - _step), to = Math.Max(x(step.End), from + 2);
+            double from = frame.X(Seconds(step.End - _step)), to = Math.Max(frame.X(Seconds(step.End)), from + 2);
             if (marks is [.., var last] && from <= last.To + 0.5)
                 marks[^1] = (last.From, to);
             else
                 marks.Add((from, to));
         }
-        foreach ((double from, double to) in marks)
-            canvas.Rectangle("unsteady", from, Bottom - 5, to - from, 5);
-        if (marks.Count == 0)
-            return;
-        canvas.Rectangle("unsteady", Left + 200, 8, 12, 5);
-        canvas.Text("", Left + 217, 14, "left out");
+        return marks;
     }
 }

@@ -25,76 +25,74 @@ internal static class FinalityCurveDrawing
         if (points.Count == 0)
             return Chart.Empty(narrow, "No finality was measured.");
         int width = narrow ? 368 : 560;
-        double right = width - 18;
         (string Name, double Percentile, double? Milliseconds)[] marks = Marks(result).ToArray();
         string finding = "Finality by percentile: "
             + string.Join(", ", marks.Select(m => $"{m.Name} {NumberFormat.Milliseconds(m.Milliseconds)}")) + ".";
         SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, 300, finding);
-        canvas.Text("small", 0, 14, "finality, ms");
+        Axis percentiles = Percentiles(points[^1].Percentile);
+        bool IsShown(double percentile) => Position(percentile) <= percentiles.High + 1e-9;
         (double Percentile, double Milliseconds)[] limits = FinalityLimits.Of(experiment)
             .Select(l => (Percentile: Distribution.PercentileOf(l.Percentile)!.Value, l.Milliseconds))
-            .Where(l => l.Milliseconds < points[^1].Milliseconds * 8)
+            .Where(l => l.Milliseconds > 0 && l.Milliseconds < points[^1].Milliseconds * 8 && IsShown(l.Percentile))
             .ToArray();
-        double[] ticks = Scale.Logarithmic(points[0].Milliseconds,
-            Math.Max(points[^1].Milliseconds, limits.Length == 0 ? 0 : limits.Max(l => l.Milliseconds)));
-        double low = Math.Log10(ticks[0]), high = Math.Log10(ticks[^1]);
-        double widest = Math.Max(1, Position(points[^1].Percentile));
-        double Y(double ms) => Bottom - (Math.Log10(ms) - low) / (high - low) * (Bottom - Top);
-        double X(double percentile) => Left + Math.Min(1, Position(percentile) / widest) * (right - Left);
-        foreach (double tick in ticks)
-        {
-            canvas.Line(tick == ticks[0] ? "axis" : "grid", Left, Y(tick), right, Y(tick));
-            canvas.Text("small end", Left - 6, Y(tick) + 4, NumberFormat.MillisecondsBare(tick));
-        }
-        double free = 0;
-        foreach (double tick in Ticks.Where(t => Position(t) <= widest + 1e-9))
-        {
-            string label = tick == 0 ? "0" : FormattableString.Invariant($"{tick:0.###} %");
-            double half = SvgCanvas.TextWidth(label, 11) / 2;
-            canvas.Line("axis", X(tick), Bottom, X(tick), Bottom + 4);
-            double middle = Math.Min(X(tick), width - half);
-            if (middle - half < free)
-                continue;
-            free = middle + half + 4;
-            canvas.Text("small mid", middle, Bottom + 18, label);
-        }
-        canvas.Text("small end", right, Bottom + 36, "share of transactions that are final earlier");
-        foreach ((double percentile, double limit) in limits.Where(l => Position(l.Percentile) <= widest))
-        {
-            canvas.Line("slo", X(percentile) - 20, Y(limit), X(percentile) + 20, Y(limit));
-            // The curve rises, so there is room to the left of a limit, unless the axis is too close.
-            if (X(percentile) - 78 > Left)
-                canvas.Text("slo-text halo end", X(percentile) - 24, Y(limit) + 4, $"limit {NumberFormat.MillisecondsBare(limit)}");
-            else
-                canvas.Text("slo-text halo", X(percentile) + 24, Y(limit) + 4, $"limit {NumberFormat.MillisecondsBare(limit)}");
-        }
+        double[] values = [points[0].Milliseconds, points[^1].Milliseconds, .. limits.Select(l => l.Milliseconds)];
+        Axis finalities = Axis.Logarithmic(values.Min(), values.Max())
+            with { Title = "finality, ms", Label = tick => NumberFormat.MillisecondsBare(tick) };
+        ChartFrame frame = new(canvas, percentiles, finalities) { Left = Left, Top = Top, Right = width - 18, Bottom = Bottom };
+        frame.DrawAxes();
+        foreach ((double percentile, double limit) in limits)
+            DrawLimit(frame, percentile, limit);
         canvas.Group("b", () =>
         {
-            canvas.Path("line", points.Select(p => ((double, double)?)(X(p.Percentile), Y(p.Milliseconds))));
-            List<(double End, double Y)> below = [];
-            foreach ((string name, double percentile, double? milliseconds) in marks.Where(m => Position(m.Percentile)
-                <= widest + 1e-9))
-            {
-                double x = X(percentile), y = Y(milliseconds!.Value);
-                string label = $"{name} {NumberFormat.MillisecondsBare(milliseconds)}";
-                canvas.Circle("mark", x, y, 4.5);
-                // The curve rises, so there is room below it to the right and above it to the left.
-                // Where it is flat, each label goes a line below the one that reaches into its place.
-                (double end, double line) = (x + 8 + SvgCanvas.TextWidth(label), y + LineHeight);
-                while (below.Exists(other => other.End > x && Math.Abs(other.Y - line) < LineHeight - 1))
-                    line += LineHeight;
-                if (end < width && line < Bottom - 2)
-                {
-                    canvas.Text("name", x + 8, line, label);
-                    below.Add((end, line));
-                }
-                else
-                {
-                    canvas.Text("name end", x - 8, y - 7, label);
-                }
-            }
+            canvas.Path("line", points.Select(p => frame.Point(Position(p.Percentile), p.Milliseconds)));
+            DrawMarks(frame, marks.Where(m => IsShown(m.Percentile)));
         });
         return canvas;
+    }
+
+    /// <summary>The values of this axis are those of <see cref="Position"/>.</summary>
+    private static Axis Percentiles(double highest)
+    {
+        double end = Math.Max(1, Position(highest));
+        return new Axis(0, end, [.. Ticks.Select(Position).Where(position => position <= end + 1e-9)])
+        {
+            Title = "share of transactions that are final earlier",
+            Label = position => position == 0 ? "0" : $"{Ticks.First(tick => Position(tick) == position):0.###} %",
+        };
+    }
+
+    private static void DrawLimit(ChartFrame frame, double percentile, double limit)
+    {
+        double x = frame.X(Position(percentile)), y = frame.Y(limit);
+        frame.Canvas.Line("slo", x - 20, y, x + 20, y);
+        // The curve rises, so there is room to the left of a limit, unless the axis is too close.
+        (string css, double at) = x - 78 > Left ? ("slo-text halo end", x - 24) : ("slo-text halo", x + 24);
+        frame.Canvas.Text(css, at, y + 4, $"limit {NumberFormat.MillisecondsBare(limit)}");
+    }
+
+    private static void DrawMarks(ChartFrame frame, IEnumerable<(string Name, double Percentile, double? Milliseconds)> marks)
+    {
+        List<(double End, double Y)> below = [];
+        foreach ((string name, double percentile, double? milliseconds) in marks)
+        {
+            double x = frame.X(Position(percentile)), y = frame.Y(milliseconds!.Value);
+            string label = $"{name} {NumberFormat.MillisecondsBare(milliseconds)}";
+            frame.Canvas.Circle("mark", x, y, 4.5);
+            // The curve rises, so there is room below it to the right and above it to the left.
+            // Where it is flat, each label goes a line below the one that reaches into its place.
+            (double end, double line) = (x + 8 + SvgCanvas.TextWidth(label), y + LineHeight);
+            while (below.Exists(other => other.End > x && Math.Abs(other.Y - line) < LineHeight - 1))
+                line += LineHeight;
+            if (end < frame.Canvas.Width && line < Bottom - 2)
+            {
+                frame.Canvas.Text("name", x + 8, line, label);
+                below.Add((end, line));
+            }
+            else
+            {
+                frame.Canvas.Text("name end", x - 8, y - 7, label);
+            }
+        }
     }
 
     /// <summary>Position of a percentile, in decades of the remaining share: 0 for percentile 0, 1 for 90, 2 for 99.</summary>

@@ -20,9 +20,8 @@ internal static class MemoryDrawing
             .Take(6)
             .ToList();
         int width = narrow ? 368 : 560;
-        var rows = containers.Select(c => Layout(c, width)).ToList();
-        int columns = narrow ? 2 : 4;
-        double Height(Row row) => 70 + 18 * ((row.Parts.Count + columns - 1) / columns);
+        var rows = containers.Select(c => Layout(c, width, columns: narrow ? 2 : 4)).ToList();
+        static double Height(Row row) => 70 + row.Legend.Height;
         string finding =
             string.Join("; ", containers.Select(c => $"{c.Id} holds {NumberFormat.BytesOf(c.MemoryPeak, c.MemoryLimit)}")) + ".";
         SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)rows.Sum(Height), finding);
@@ -30,14 +29,14 @@ internal static class MemoryDrawing
         foreach (Row row in rows)
         {
             Bar(canvas, row, y);
-            Key(canvas, row, y, columns);
+            row.Legend.Draw(canvas, 0, y + 50);
             y += Height(row);
         }
         return canvas;
     }
 
     // Each bar is scaled to its own limit, so that all limits are at the same position.
-    private static Row Layout(ContainerFigures container, int width)
+    private static Row Layout(ContainerFigures container, int width, int columns)
     {
         long[] values = MemoryAccounts.Values(container.Memory);
         double scale = (width - 4) / Math.Max(1.0, Math.Max(container.MemoryLimit, Math.Max(container.MemoryPeak, values.Sum())));
@@ -50,8 +49,9 @@ internal static class MemoryDrawing
                 parts.Add((account, from, values[account] * scale));
             from += values[account] * scale;
         }
-        string[] names = parts.Select(p => $"{MemoryAccounts.Names[p.Account]} {NumberFormat.MegabytesBare(values[p.Account])}").ToArray();
-        return new Row(container, scale, parts, names);
+        Legend.Entry Entry(int account) => Legend.Swatch(
+            MemoryAccounts.Fills[account], $"{MemoryAccounts.Names[account]} {NumberFormat.MegabytesBare(values[account])}");
+        return new Row(container, scale, parts, new Legend([.. parts.Select(p => Entry(p.Account))], width, columns));
     }
 
     private static void Bar(SvgCanvas canvas, Row row, double y)
@@ -67,17 +67,6 @@ internal static class MemoryDrawing
         canvas.Line(over ? "limit over" : "limit", limit, y + 18, limit, y + 48);
     }
 
-    private static void Key(SvgCanvas canvas, Row row, double y, int columns)
-    {
-        for (int i = 0; i < row.Parts.Count; i++)
-        {
-            double x = i % columns * canvas.Width / (double)columns;
-            double text = y + 63 + 18 * (i / columns);
-            canvas.Rectangle(MemoryAccounts.Fills[row.Parts[i].Account], x, text - 10, 11, 11);
-            canvas.Text("small", x + 18, text, row.Names[i]);
-        }
-    }
-
     private sealed record Row(ContainerFigures Container, double Scale, List<(int Account, double Start, double Width)> Parts,
-        string[] Names);
+        Legend Legend);
 }

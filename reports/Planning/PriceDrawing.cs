@@ -11,6 +11,9 @@ namespace Aurigraph.Reports.Planning;
 /// rates.</summary>
 internal static class PriceDrawing
 {
+    private const int Top = 34;
+    private const int Bottom = 264;
+
     private static readonly (string Css, SeriesMarker Marker)[] Styles =
         [("b", SeriesMarker.Diamond), ("a", SeriesMarker.Square), ("c", SeriesMarker.Triangle)];
 
@@ -32,38 +35,34 @@ internal static class PriceDrawing
         ];
         double target = answer.First.Target.Tps;
         double[] rates = [target, .. points.SelectMany(p => new[] { p.Low, p.High }), .. line.Select(p => p.Tps)];
-        var axis = RateAxis.Logarithmic(rates.Min(), rates.Max(), narrow ? 4 : 7);
-        double[] ticks = Scale.Linear(Math.Max(1, points.Select(p => p.Price).Concat(line.Select(p => p.Price)).Max()), 4);
+        Axis throughputs = Axis.Logarithmic(rates.Min(), rates.Max(), narrow ? 4 : 7)
+            with { Title = "transactions a second, log scale", Label = NumberFormat.Short };
+        Axis prices = Axis.FromZero(Math.Max(1, points.Select(p => p.Price).Concat(line.Select(p => p.Price)).Max()), 4)
+            with { Title = "EUR a month", Label = NumberFormat.Count };
         int width = narrow ? 368 : 760;
-        double left = 46, right = width - 16, top = 34, bottom = 264;
-        double X(double tps) => left + (axis.At(tps) * (right - left));
-        double Y(double price) => bottom - (price / ticks[^1] * (bottom - top));
-        var canvas = new SvgCanvas(narrow ? "narrow" : "wide", width, (int)bottom + 44 + (18 * points.Count), DesignWords.Headline(answer));
-        canvas.Text("small", 0, 10, "EUR a month");
-        foreach (double tick in ticks)
+        Legend legend = new([.. points.Select(Entry)], width, Columns: 1);
+        var canvas = new SvgCanvas(narrow ? "narrow" : "wide", width, Bottom + 44 + legend.Height, DesignWords.Headline(answer));
+        ChartFrame frame = new(canvas, throughputs, prices) { Left = 46, Top = Top, Right = width - 16, Bottom = Bottom };
+        frame.DrawAxes();
+        canvas.Line("slo", frame.X(target), Top - 6, frame.X(target), Bottom);
+        canvas.Text("slo-text end", Math.Max(frame.X(target), 160), Top - 10, $"target {NumberFormat.Short(target)}");
+        canvas.Group("rest", () => canvas.Path("line beyond", line.Select(p => frame.Point(p.Tps, p.Price))));
+        foreach (Point point in points)
         {
-            canvas.Line(tick == 0 ? "axis" : "grid", left, Y(tick), right, Y(tick));
-            canvas.Text("small end", left - 6, Y(tick) + 4, NumberFormat.Count(tick));
-        }
-        foreach (double tick in axis.Ticks)
-            canvas.Text("small mid", X(tick), bottom + 16, NumberFormat.Short(tick));
-        canvas.Text("small end", right, bottom + 32, "transactions a second, log scale");
-        canvas.Line("slo", X(target), top - 6, X(target), bottom);
-        canvas.Text("slo-text end", Math.Max(X(target), 160), top - 10, $"target {NumberFormat.Short(target)}");
-        canvas.Group("rest", () => canvas.Path("line beyond", line.Select(p => ((double, double)?)(X(p.Tps), Y(p.Price)))));
-        foreach ((int row, Point point) in points.Index())
-        {
+            double y = frame.Y(point.Price);
             canvas.Group(point.Css, () =>
             {
-                canvas.Rectangle("fill range", X(point.Low), Y(point.Price) - 2, X(point.High) - X(point.Low), 4);
-                SeriesMark.Draw(canvas, point.Marker, X(point.Tps), Y(point.Price));
-                SeriesMark.Draw(canvas, point.Marker, 8, bottom + 48 + (18 * row));
-                canvas.Text("", 20, bottom + 52 + (18 * row),
-                    $"{point.Name}: {DesignWords.Rate(point.Tps)}, {NumberFormat.Count(point.Price)} EUR");
+                canvas.Rectangle("fill range", frame.X(point.Low), y - 2, frame.X(point.High) - frame.X(point.Low), 4);
+                SeriesMark.Draw(canvas, point.Marker, frame.X(point.Tps), y);
             });
         }
+        legend.Draw(canvas, 2, Bottom + 40);
         return canvas;
     }
+
+    private static Legend.Entry Entry(Point point) => new(
+        $"{point.Name}: {DesignWords.Rate(point.Tps)}, {NumberFormat.Count(point.Price)} EUR", 12,
+        (canvas, x, y) => canvas.Group(point.Css, () => SeriesMark.Draw(canvas, point.Marker, x + 6, y)));
 
     private static IEnumerable<Point> Points(PlanAnswer answer)
     {

@@ -1,3 +1,4 @@
+using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
 
 namespace Aurigraph.Reports.Sweeps;
@@ -8,7 +9,7 @@ namespace Aurigraph.Reports.Sweeps;
 /// <param name="Dots">The dots; hollow ones are lower bounds.</param>
 /// <param name="Marks">The marks. A label is left out if it is empty or would touch another one.</param>
 /// <param name="IsJoined">Whether a line joins the marks.</param>
-internal sealed record ScatterPlot(PlotAxis X, PlotAxis Y, IReadOnlyList<(double X, double Y, bool IsHollow)> Dots,
+internal sealed record ScatterPlot(Axis X, Axis Y, IReadOnlyList<(double X, double Y, bool IsHollow)> Dots,
     IReadOnlyList<(double X, double Y, string Label)> Marks, bool IsJoined)
 {
     /// <summary>The part of the width that is not for data, in pixels.</summary>
@@ -20,28 +21,12 @@ internal sealed record ScatterPlot(PlotAxis X, PlotAxis Y, IReadOnlyList<(double
     public string Draw(string cssClass, int width, int height, string finding)
     {
         var canvas = new SvgCanvas(cssClass, width, height, finding);
-        double bottom = height - 38, free = 0;
-        double Across(double x) => Left + (X.Share(x) * (width - Margins));
-        double Down(double y) => bottom - (Y.Share(y) * (bottom - Top));
-        canvas.Text("small", 0, 11, Y.Title);
-        canvas.Text("small end", Across(X.High), height - 4, X.Title);
-        foreach ((double at, string text) in Y.Ticks)
-        {
-            canvas.Line(at == 0 ? "axis" : "grid", Left, Down(at), Across(X.High), Down(at));
-            canvas.Text("small end", Left - 8, Down(at) + 4, text);
-        }
-        foreach ((double at, string text) in X.Ticks)
-        {
-            double half = SvgCanvas.TextWidth(text) / 2;
-            if (Across(at) - half < free)
-                continue;
-            canvas.Text("small mid", Across(at), bottom + 18, text);
-            free = Across(at) + half + 4;
-        }
+        ChartFrame frame = new(canvas, X, Y) { Left = Left, Top = Top, Right = Left + width - Margins, Bottom = height - 38 };
+        frame.DrawAxes();
         foreach ((double x, double y, bool isHollow) in
-            Dots.Select(d => (Math.Round(Across(d.X)), Math.Round(Down(d.Y)), d.IsHollow)).Distinct())
+            Dots.Select(d => (Math.Round(frame.X(d.X)), Math.Round(frame.Y(d.Y)), d.IsHollow)).Distinct())
             canvas.Circle(isHollow ? "run bound" : "run", x, y, 3);
-        canvas.Group("b", () => DrawMarks(canvas, [.. Marks.Select(m => (Across(m.X), Down(m.Y), m.Label))]));
+        canvas.Group("b", () => DrawMarks(canvas, [.. Marks.Select(m => (frame.X(m.X), frame.Y(m.Y), m.Label))]));
         return canvas.ToString();
     }
 

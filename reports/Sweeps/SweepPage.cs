@@ -1,5 +1,6 @@
 using System.Text;
 using Aurigraph.Experiment.Sweeps;
+using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Thresholds;
@@ -68,13 +69,13 @@ internal static class SweepPage
         html.Append("</div>\n</section>\n");
     }
 
-    private static void AppendPanel(StringBuilder html, MainEffect effect, PlotAxis y)
+    private static void AppendPanel(StringBuilder html, MainEffect effect, Axis y)
     {
         IReadOnlyList<EffectLevel> levels = effect.Levels;
         bool isNumbered = !effect.IsBinned
             && levels.Any(l => (SvgCanvas.TextWidth(l.Name) + 4) * levels.Count > PanelWidth - ScatterPlot.Margins);
         double Place(int level, EffectPoint point) => effect.IsBinned ? point.Value.Number!.Value : level;
-        PlotAxis x = effect.IsBinned ? PlotAxis.OfNumbers("", effect.Key.Unit, levels[^1].Points[^1].Value.Number!.Value)
+        Axis x = effect.IsBinned ? PlotAxis.OfNumbers("", effect.Key.Unit, levels[^1].Points[^1].Value.Number!.Value)
             : PlotAxis.OfNames([.. levels.Select((l, i) => isNumbered ? $"({i + 1})" : l.Name)]);
         var plot = new ScatterPlot(x, y, [.. levels.SelectMany((l, i) => l.Points.Select(p => (Place(i, p), p.Figure, p.IsAtLeast)))],
             [.. levels.Select((l, i) => (l.Points.Average(p => Place(i, p)), l.Mean, ""))],

@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Capacity.Page;
+using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
 using Aurigraph.Units;
 
@@ -63,27 +64,24 @@ internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<D
         return rows;
     }
 
-    private SvgCanvas Draw()
+    /// <summary>The drawing, which fits every page.</summary>
+    public SvgCanvas Draw()
     {
         double[] values = [.. Rows.SelectMany(r => new[] { r.Value, r.Claim, r.Model?.Low, r.Model?.High, r.Inputs?.High })
             .OfType<double>().Where(v => v > 0 && double.IsFinite(v)).DefaultIfEmpty(1)];
-        var axis = RateAxis.Logarithmic(0.9 * values.Min(), 1.05 * values.Max(), 3);
-        double X(double value) => Left + (Math.Clamp(axis.At(value), 0, 1) * (Right - Left));
+        Axis axis = Axis.Logarithmic(0.9 * values.Min(), 1.05 * values.Max(), 3) with { Label = Text };
         double bottom = (Rows.Count * RowHeight) + 4;
         var canvas = new SvgCanvas("figures", Width, (int)bottom + 20, $"{Title}: " + string.Join("; ", Rows.Select(r =>
             $"{r.Name} {(r.Value is { } v ? Text(v) : "none")}{(r.Claim is { } claim ? $", claimed {Text(claim)}" : "")}")));
-        foreach (double tick in axis.Ticks)
-        {
-            canvas.Line("grid", X(tick), 0, X(tick), bottom);
-            canvas.Text("small mid", X(tick), bottom + 14, Text(tick));
-        }
+        ChartFrame frame = new(canvas, axis) { Left = Left, Top = 0, Right = Right, Bottom = bottom };
+        frame.DrawAxes();
         foreach ((int index, Row row) in Rows.Index())
         {
             double y = (index * RowHeight) + 15;
             string weight = row.Series == Recommended ? "strong" : "";
             canvas.Text(weight, 0, y + 4, row.Name.Length <= 13 ? row.Name : $"{row.Name[..5]}…{row.Name[^6..]}");
             canvas.Text($"{weight} end".Trim(), Width, y + 4, row.Value is { } value ? Text(value) : "none");
-            canvas.Group(row.Series.Css, () => Marks(canvas, row, X, y));
+            canvas.Group(row.Series.Css, () => Marks(canvas, row, frame.X, y));
         }
         return canvas;
     }

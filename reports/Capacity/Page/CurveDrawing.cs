@@ -12,6 +12,8 @@ namespace Aurigraph.Reports.Capacity.Page;
 /// reliable.</summary>
 internal static class CurveDrawing
 {
+    private const double Left = 42;
+
     /// <summary>Names of the curves in the study, in order of appearance.</summary>
     public static IReadOnlyList<string> Names(StudyView view) =>
         [.. view.Scenarios.SelectMany(s => s.Capacity.Curves).Select(c => c.Name).Distinct(StringComparer.Ordinal)];
@@ -27,78 +29,68 @@ internal static class CurveDrawing
     {
         List<(ScenarioView Scenario, CapacityCurve Curve)> curves =
             [.. view.Scenarios.SelectMany(s => s.Capacity.Curves.Where(c => c.Name == name).Select(c => (s, c)))];
-        List<CurvePoint> all = [.. curves.SelectMany(c => c.Curve.Points.Concat(c.Curve.Fit?.Points ?? [])).Where(p => double.IsFinite(p.X)
-            && p.Y is { } y && double.IsFinite(y))];
+        List<CurvePoint> all = [.. curves.SelectMany(c => c.Curve.Points.Concat(c.Curve.Fit?.Points ?? [])).Where(IsDrawable)];
         if (all.Count == 0)
             return Chart.Empty(narrow, "No load was sustained at any point.");
-        int width = narrow ? 368 : 560;
-        double left = 42, right = width - 12;
-        double smallest = all.Min(p => p.X), largest = all.Max(p => p.X);
-        RateAxis axis = smallest > 0 && largest / smallest > 60 ? RateAxis.Logarithmic(smallest, largest, narrow ? 4 : 6)
-            : RateAxis.Linear(largest, narrow ? 4 : 6);
-        double[] ticks = Scale.Linear(Math.Max(all.Max(p => p.Y!.Value), 1e-9), 4);
-        double X(double value) => left + axis.At(value) * (right - left);
-        List<string> names = [.. curves.Select(c => c.Scenario.Short)];
-        double[] ends =
-            [.. curves.Select(c => X(c.Curve.Points.Where(p => p.Y is not null).Select(p => p.X).DefaultIfEmpty(smallest).Max()))];
-        (int Lane, double Middle)[] labels = EndLabels.Place(
-            [.. names.Select((n, i) => new EndLabels.PreferredLabel(ends[i], SvgCanvas.TextWidth(n, 12.4) + 10))], left, width, narrow ? 5
-                : 3);
-        bool alone = curves.Count == 1;
-        double top = alone ? 30 : 24 + 15 * (1 + labels.Max(l => l.Lane)), bottom = top + 190;
-        double Y(double value) => bottom - value / ticks[^1] * (bottom - top);
+        (int width, int steps, int lanes) = narrow ? (368, 4, 5) : (560, 6, 3);
+        double right = width - 12, smallest = all.Min(p => p.X), largest = all.Max(p => p.X);
+        bool isWide = smallest > 0 && largest / smallest > 60;
+        Axis inputs = (isWide ? Axis.Logarithmic(smallest, largest, steps) : Axis.UpTo(largest, steps))
+            with { Title = curves[0].Curve.InputLabel, Label = NumberFormat.Short };
+        Axis outputs = Axis.FromZero(all.Max(p => p.Y!.Value), 4) with { Title = curves[0].Curve.OutputLabel, Label = NumberFormat.Short };
+        double End(CapacityCurve curve) => inputs.Place(curve.Points.Where(IsDrawable).Max(p => (double?)p.X) ?? smallest, Left, right);
+        (int Lane, double Middle)[] labels =
+            EndLabels.Place([.. curves.Select(c => EndLabels.Of(c.Scenario.Short, End(c.Curve)))], Left, width, lanes);
+        double top = curves.Count == 1 ? 30 : 39 + (15 * labels.Max(l => l.Lane)), bottom = top + 190;
         SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 38, CapacityFindings.Curve(view, name) + ".");
-        canvas.Text("small", 0, 10, curves[0].Curve.OutputLabel);
-        foreach (double tick in ticks)
+        ChartFrame frame = new(canvas, inputs, outputs) { Left = Left, Top = top, Right = right, Bottom = bottom };
+        frame.DrawAxes();
+        foreach (((ScenarioView scenario, CapacityCurve curve), (int lane, double middle)) in curves.Zip(labels))
         {
-            canvas.Line(tick == 0 ? "axis" : "grid", left, Y(tick), right, Y(tick));
-            canvas.Text("small end", left - 6, Y(tick) + 4, NumberFormat.Short(tick));
-        }
-        foreach (double tick in axis.Ticks)
-            canvas.Text("small mid", Math.Min(X(tick), width - 12), bottom + 16, NumberFormat.Short(tick));
-        canvas.Text("small end", right, bottom + 34, curves[0].Curve.InputLabel);
-        for (int i = 0; i < curves.Count; i++)
-        {
-            int of = i;
-            canvas.Group(curves[i].Scenario.Series.Css, () =>
+            canvas.Group(scenario.Series.Css, () =>
             {
-                Series(canvas, curves[of].Curve, curves[of].Scenario.Series.Marker, X, Y, bottom, top);
-                if (alone && curves[of].Curve.Points.LastOrDefault(p => p.Y is not null) is { Y: { } last } at)
-                {
-                    // If there is no room after the last point, the name goes before it, above or below the line.
-                    bool fits = X(at.X) + SvgCanvas.TextWidth(names[of]) + 8 < width,
-                        falls = curves[of].Curve.Points.First(p => p.Y is not null).Y > last;
-                    canvas.Text(fits ? "name halo" : "name halo end", X(at.X) + (fits ? 6 : -10),
-                        fits ? Y(last) - 9 : falls ? Y(last) + 4 : Y(last) + 18, names[of]);
-                }
+                Series(frame, curve, scenario.Series.Marker);
+                if (curves.Count == 1 && curve.Points.Any(IsDrawable))
+                    NameAtEnd(frame, curve, scenario.Short);
                 else
-                    canvas.Text("name mid", labels[of].Middle, top - 8 - 15 * labels[of].Lane, names[of]);
+                    canvas.Text("name mid", middle, top - 8 - (15 * lane), scenario.Short);
             });
         }
         return canvas;
     }
 
-    private static void Series(SvgCanvas canvas, CapacityCurve curve, SeriesMarker marker, Func<double, double> x, Func<double, double> y,
-        double bottom, double top)
+    private static bool IsDrawable(CurvePoint point) => double.IsFinite(point.X) && point.Y is { } y && double.IsFinite(y);
+
+    /// <summary>If there is no room after the last point, the name goes before it, where the line is not.</summary>
+    private static void NameAtEnd(ChartFrame frame, CapacityCurve curve, string name)
     {
-        double Inside(double value) => Math.Clamp(y(value), top, bottom);
+        CurvePoint first = curve.Points.First(IsDrawable), last = curve.Points.Last(IsDrawable);
+        double x = frame.X(last.X), y = frame.Y(last.Y!.Value);
+        if (x + SvgCanvas.TextWidth(name) + 8 < frame.Canvas.Width)
+            frame.Canvas.Text("name halo", x + 6, y - 9, name);
+        else
+            frame.Canvas.Text("name halo end", x - 10, first.Y > last.Y ? y + 4 : y + 18, name);
+    }
+
+    private static void Series(ChartFrame frame, CapacityCurve curve, SeriesMarker marker)
+    {
         if (curve.Fit is { } fit)
         {
-            List<CurvePoint> law = [.. fit.Points.Where(p => p.Y is { } value && double.IsFinite(value))];
+            List<CurvePoint> law = [.. fit.Points.Where(IsDrawable)];
+            IEnumerable<(double, double)> Edge(double factor) => law.Select(p => (frame.X(p.X), frame.Y(p.Y!.Value * factor)));
             if (fit.Band is { } band && law.Count > 1)
-                canvas.Polygon("kneeband", [.. law.Select(p => (x(p.X), Inside(p.Y!.Value * (1 + band)))),
-                    .. law.AsEnumerable().Reverse().Select(p => (x(p.X), Inside(p.Y!.Value * (1 - band))))]);
-            canvas.Path("line solid", law.Where(p => p.X <= fit.ReliableUpTo).Select(p => ((double, double)?)(x(p.X), Inside(p.Y!.Value))));
+                frame.Canvas.Polygon("kneeband", [.. Edge(1 + band), .. Edge(1 - band).Reverse()]);
+            frame.Canvas.Path("line solid", law.Where(p => p.X <= fit.ReliableUpTo).Select(p => frame.Point(p.X, p.Y)));
             List<CurvePoint> beyond = [.. law.SkipWhile(p => p.X < fit.ReliableUpTo)];
             if (beyond.Count > 1)
-                canvas.Path("line beyond", beyond.Select(p => ((double, double)?)(x(p.X), Inside(p.Y!.Value))));
+                frame.Canvas.Path("line beyond", beyond.Select(p => frame.Point(p.X, p.Y)));
         }
         else
         {
-            canvas.Path("line", curve.Points.Select(p => p.Y is { } value ? ((double, double)?)(x(p.X), y(value)) : null));
+            frame.Canvas.Path("line", curve.Points.Select(p => frame.Point(p.X, p.Y)));
         }
-        foreach (CurvePoint point in curve.Points.Where(p => p.Y is not null))
-            SeriesMark.Draw(canvas, marker, x(point.X), y(point.Y!.Value), 4);
+        foreach (CurvePoint point in curve.Points.Where(IsDrawable))
+            SeriesMark.Draw(frame.Canvas, marker, frame.X(point.X), frame.Y(point.Y!.Value), 4);
     }
 
     /// <summary>The fitted laws, shown below the drawing.</summary>

@@ -1,3 +1,5 @@
+using Aurigraph.Reports.Page;
+
 namespace Aurigraph.Reports.Capacity.Page;
 
 /// <summary>Places labels above the ends of lines, as close to them as possible without overlap, in as few rows (lanes) as
@@ -8,6 +10,9 @@ internal static class EndLabels
     /// <param name="Middle">Preferred horizontal middle.</param>
     /// <param name="Width">Width including some space.</param>
     public readonly record struct PreferredLabel(double Middle, double Width);
+
+    /// <summary>The label for the name of a series whose line ends at a horizontal coordinate.</summary>
+    public static PreferredLabel Of(string name, double end) => new(end, SvgCanvas.TextWidth(name, 12.4) + 10);
 
     /// <summary>Returns lane (0 is closest to the plot) and middle of each label, in the order of the wishes.</summary>
     public static (int Lane, double Middle)[] Place(IReadOnlyList<PreferredLabel> wishes, double left, double right, int lanesMax)

@@ -14,7 +14,6 @@ internal static class LadderDrawing
     private const int RowsMax = 9;
 
     private const double Top = 46;
-    private const double LabelsApart = 6;
 
     /// <summary>Returns the chart for the subject of the study.</summary>
     public static Chart Of(StudyView view)
@@ -43,34 +42,22 @@ internal static class LadderDrawing
         List<double> values = [.. ceilings.Select(c => c.Tps).Where(t => t > 0), .. claims.Select(c => c.Rate)];
         if (scenario.Capacity.Knee is { } k)
             values.AddRange(new[] { k.Low, k.High }.Where(v => v > 0));
-        var axis =
-            RateAxis.Logarithmic(values.Count > 0 ? values.Min() * 0.8 : 1, values.Count > 0 ? values.Max() : 10, narrow ? 5 : 7);
-        double X(double tps) => left + Math.Clamp(axis.At(tps), 0, 1) * (right - left);
+        (double low, double high) = values.Count > 0 ? (values.Min() * 0.8, values.Max()) : (1, 10);
+        Axis rates = Axis.Logarithmic(low, high, narrow ? 5 : 7) with { Label = NumberFormat.Short };
         SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 22, Finding(scenario, ceilings));
+        ChartFrame frame = new(canvas, rates) { Left = left, Top = Top - 10, Right = right, Bottom = bottom };
         if (scenario.Capacity.Knee is { } knee)
         {
-            canvas.Rectangle($"{scenario.Series.Css} kneeband", X(knee.Low), Top - 10, Math.Max(1, X(knee.High) - X(knee.Low)),
-                bottom - Top + 10);
-            string text = $"knee {NumberFormat.Interval(knee.Low, knee.High)}";
-            double half = SvgCanvas.TextWidth(text, 11) / 2;
-            canvas.Text("small mid", Math.Clamp((X(knee.Low) + X(knee.High)) / 2, half, width - half), Top - 16, text);
+            double from = frame.X(knee.Low), to = frame.X(knee.High);
+            canvas.Rectangle($"{scenario.Series.Css} kneeband", from, frame.Top, Math.Max(1, to - from), bottom - frame.Top);
+            frame.Centred("small", (from + to) / 2, Top - 16, $"knee {NumberFormat.Interval(knee.Low, knee.High)}");
         }
-        double free = double.NegativeInfinity;
-        foreach (double tick in axis.Ticks)
-        {
-            canvas.Line("grid", X(tick), Top - 10, X(tick), bottom);
-            string label = NumberFormat.Short(tick);
-            double half = SvgCanvas.TextWidth(label, 11) / 2;
-            if (X(tick) - half < free)
-                continue;
-            canvas.Text("small mid", X(tick), bottom + 16, label);
-            free = X(tick) + half + LabelsApart;
-        }
+        frame.DrawAxes();
         canvas.Line("axis", left, bottom, right, bottom);
-        Claims(canvas, scenario, claims, X, width, bottom);
+        Claims(frame, scenario, claims);
         for (int i = 0; i < ceilings.Count; i++)
         {
-            Row(canvas, scenario, ceilings[i], Top + step * i, X(ceilings[i].Tps), left, narrow,
+            Row(canvas, scenario, ceilings[i], Top + step * i, frame.X(ceilings[i].Tps), left, narrow,
                 isFirst: ceilings[i] == scenario.LowestCeiling);
         }
         return canvas;
@@ -94,25 +81,28 @@ internal static class LadderDrawing
         canvas.Text($"{strong}halo", x + 9, line + 4, NumberFormat.Short(ceiling.Tps));
     }
 
-    private static void Claims(SvgCanvas canvas, ScenarioView scenario, List<(ScenarioView Scenario, double Rate)> claims,
-        Func<double, double> x, int width, double bottom)
+    private static void Claims(ChartFrame frame, ScenarioView scenario, List<(ScenarioView Scenario, double Rate)> claims)
     {
-        foreach ((ScenarioView of, double rate) in claims.Where(c => c.Scenario != scenario))
-            Diamond(canvas, x(rate), Top - 10, 3.5);
+        SvgCanvas canvas = frame.Canvas;
+        foreach ((_, double rate) in claims.Where(c => c.Scenario != scenario))
+            Diamond(canvas, frame.X(rate), frame.Top, 3.5);
         if (scenario.ThroughputClaim is not { Rate: { } claimed })
         {
             if (claims.Count > 0)
-                canvas.Text("small end", width, 12, "claims for others");
+                canvas.Text("small end", canvas.Width, 12, "claims for others");
             return;
         }
-        canvas.Line("claim-line", x(claimed), Top - 10, x(claimed), bottom);
-        Diamond(canvas, x(claimed), Top - 10, 4.5);
+        double x = frame.X(claimed);
+        canvas.Line("claim-line", x, frame.Top, x, frame.Bottom);
+        Diamond(canvas, x, frame.Top, 4.5);
         string text = $"claimed {NumberFormat.Short(claimed)}";
-        double half = SvgCanvas.TextWidth(text, 12.5) / 2;
-        canvas.Text("strong mid", Math.Clamp(x(claimed), half, width - half), 12, text);
+        frame.Centred("strong", x, 12, text, 12.5);
         int others = claims.Count(c => c.Scenario != scenario && c.Rate != claimed);
         if (others > 0)
-            canvas.Text("small end", x(claimed) - half - 10, 12, others == 1 ? "small mark: other claim" : "small marks: other claims");
+        {
+            canvas.Text("small end", x - (SvgCanvas.TextWidth(text, 12.5) / 2) - 10, 12,
+                others == 1 ? "small mark: other claim" : "small marks: other claims");
+        }
     }
 
     private static void Diamond(SvgCanvas canvas, double x, double y, double size) =>

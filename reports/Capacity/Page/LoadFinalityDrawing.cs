@@ -8,6 +8,8 @@ namespace Aurigraph.Reports.Capacity.Page;
 /// <summary>Draws finality against offered load for every scenario, with its knee and the service level.</summary>
 internal static class LoadFinalityDrawing
 {
+    private const double Left = 38;
+
     /// <summary>Returns the chart.</summary>
     public static Chart Of(StudyView view) => new(CapacityFindings.LoadFinality(view),
         "Markers: the highest sustained load. Lines: the probes of the search.", narrow => Draw(view, narrow));
@@ -17,64 +19,66 @@ internal static class LoadFinalityDrawing
         IReadOnlyList<LoadCurve> curves = LoadCurve.Of(view);
         if (curves.Count == 0)
             return Chart.Empty(narrow, "No probe measured finality.");
-        int width = narrow ? 368 : 648;
-        double left = 38, right = width - 8;
-        double most = LoadCurve.Ceiling(view, curves);
-        var axis = RateAxis.For([.. curves.Select(c => Math.Max(c.Knee?.Rate ?? 0, c.Points[^1].Rate))],
-            curves.Min(c => c.Points[0].Rate), narrow ? 4 : 6);
-        double[] ticks = Scale.Logarithmic(Math.Min(curves.SelectMany(c => c.Points).Min(p => p.Milliseconds), most / 4), most);
-        double low = Math.Log10(ticks[0]), high = Math.Log10(most);
-        List<string> names = [.. curves.Select(c => c.Scenario.Capacity.Knee is { } k ? $"{c.Scenario.Short} {NumberFormat.Short(k.Mid)}"
-            : c.Scenario.Short)];
-        List<(double X, double Y)?[]> lines = [];
-        double X(double rate) => left + axis.At(rate) * (right - left);
-        double bottom = 0, top = 0;
-        double Y(double ms) => bottom - (Math.Log10(ms) - low) / (high - low) * (bottom - top);
+        (int width, int height, int steps, int lanes) = narrow ? (368, 208, 4, 5) : (648, 196, 6, 3);
+        double right = width - 8, most = LoadCurve.Ceiling(view, curves);
+        Axis loads = Loads(curves, steps);
         // The end of a line does not depend on the height of the labels, so the lanes can be determined first.
-        double[] ends = [.. curves.Select(c => X(Clipped(c, most)[^1].Rate))];
         (int Lane, double Middle)[] labels = EndLabels.Place(
-            [.. names.Select((n, i) => new EndLabels.PreferredLabel(ends[i], SvgCanvas.TextWidth(n, 12.4) + 10))], left, width, narrow ? 5
-                : 3);
-        int lanes = 1 + labels.Max(l => l.Lane);
-        top = 24 + 15 * lanes;
-        bottom = top + (narrow ? 208 : 196);
+            [.. curves.Select(c => EndLabels.Of(Name(c), loads.Place(Clipped(c, most)[^1].Rate, Left, right)))], Left, width, lanes);
+        double top = 39 + (15 * labels.Max(l => l.Lane)), bottom = top + height;
         SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 50, Finding(view, curves));
-        canvas.Text("small", 0, 10, $"{view.Level.Percentile} finality, ms");
+        ChartFrame frame = new(canvas, loads, Finalities(view, curves, height)) { Left = Left, Top = top, Right = right, Bottom = bottom };
         if (view.Level.LimitMs is { } level)
-            canvas.Rectangle("band", left, top, right - left, Math.Max(0, Y(level) - top));
-        foreach (double tick in ticks.Where(t => t <= most * 1.001))
-        {
-            canvas.Line(tick == ticks[0] ? "axis" : "grid", left, Y(tick), right, Y(tick));
-            if (view.Level.LimitMs is not { } l || Math.Abs(Y(tick) - Y(l)) > 11)
-                canvas.Text("small end", left - 6, Y(tick) + 4, NumberFormat.MillisecondsBare(tick));
-        }
+            canvas.Rectangle("band", Left, top, right - Left, frame.Y(level) - top);
+        frame.DrawAxes(titleDrop: 46);
+        Planned(frame, view);
+        foreach ((LoadCurve curve, (int lane, double middle)) in curves.Zip(labels))
+            canvas.Group(curve.Scenario.Series.Css, () => Series(frame, curve, lane, middle));
         if (view.Level.LimitMs is { } limit)
         {
-            canvas.Line("slo", left, Y(limit), right, Y(limit));
-            canvas.Text("slo-text end", left - 6, Y(limit) + 4, NumberFormat.MillisecondsBare(limit));
+            canvas.Line("slo", Left, frame.Y(limit), right, frame.Y(limit));
+            canvas.Text("slo-text end", Left - 6, frame.Y(limit) + 4, NumberFormat.MillisecondsBare(limit));
+            canvas.Text("slo-text halo", Left + 6, frame.Y(limit) - 6, $"service level {NumberFormat.Milliseconds(limit)}");
         }
-        foreach (double tick in axis.Ticks)
-            canvas.Text("small mid", Math.Min(X(tick), width - 14), bottom + 16, NumberFormat.Short(tick));
-        canvas.Text("small end", right, bottom + 46, axis.IsLogarithmic ? "offered load, TPS, logarithmic" : "offered load, TPS");
-        Planned(canvas, view, X, left, right, bottom);
-        for (int i = 0; i < curves.Count; i++)
-        {
-            int of = i;
-            LoadCurve curve = curves[i];
-            canvas.Group(curve.Scenario.Series.Css, () =>
-            {
-                canvas.Path("line", Clipped(curve, most).Select(p => ((double, double)?)(X(p.Rate), Y(p.Milliseconds))));
-                if (curve.Knee is { } knee)
-                    SeriesMark.Draw(canvas, curve.Scenario.Series.Marker, X(knee.Rate), Y(Math.Clamp(knee.Milliseconds, ticks[0], most)));
-                double label = top - 6 - 15 * labels[of].Lane;
-                if (labels[of].Lane > 0)
-                    canvas.Line("leader", ends[of], Y(Clipped(curve, most)[^1].Milliseconds) - 2, labels[of].Middle, label + 3);
-                canvas.Text("name mid", labels[of].Middle, label, names[of]);
-            });
-        }
-        if (view.Level.LimitMs is { } named)
-            canvas.Text("slo-text halo", left + 6, Y(named) - 6, $"service level {NumberFormat.Milliseconds(named)}");
         return canvas;
+    }
+
+    private static Axis Loads(IReadOnlyList<LoadCurve> curves, int steps)
+    {
+        var axis = Axis.ForSeries(
+            [.. curves.Select(c => Math.Max(c.Knee?.Rate ?? 0, c.Points[^1].Rate))], curves.Min(c => c.Points[0].Rate), steps);
+        string title = axis.IsLogarithmic ? "offered load, TPS, logarithmic" : "offered load, TPS";
+        return axis with { Title = title, Label = NumberFormat.Short };
+    }
+
+    /// <summary>Ends where the lines are cut. The label of the limit takes the place of those that it would touch.</summary>
+    private static Axis Finalities(StudyView view, IReadOnlyList<LoadCurve> curves, int height)
+    {
+        double most = LoadCurve.Ceiling(view, curves);
+        double least = Math.Min(curves.SelectMany(c => c.Points).Min(p => p.Milliseconds), view.Level.LimitMs ?? most / 4);
+        Axis axis = Axis.Logarithmic(least, most) with { High = most, Title = $"{view.Level.Percentile} finality, ms" };
+        bool IsNearLimit(double tick) =>
+            view.Level.LimitMs is { } limit && Math.Abs(axis.Place(tick, 0, height) - axis.Place(limit, 0, height)) <= 11;
+        return axis with
+        {
+            Ticks = [.. axis.Ticks.Where(tick => tick <= most * 1.001)],
+            Label = tick => IsNearLimit(tick) ? "" : NumberFormat.MillisecondsBare(tick),
+        };
+    }
+
+    private static string Name(LoadCurve curve) =>
+        curve.Scenario.Capacity.Knee is { } knee ? $"{curve.Scenario.Short} {NumberFormat.Short(knee.Mid)}" : curve.Scenario.Short;
+
+    private static void Series(ChartFrame frame, LoadCurve curve, int lane, double middle)
+    {
+        List<(double Rate, double Milliseconds)> points = Clipped(curve, frame.Up!.High);
+        frame.Canvas.Path("line", points.Select(p => frame.Point(p.Rate, p.Milliseconds)));
+        if (curve.Knee is { } knee)
+            SeriesMark.Draw(frame.Canvas, curve.Scenario.Series.Marker, frame.X(knee.Rate), frame.Y(knee.Milliseconds));
+        double label = frame.Top - 6 - (15 * lane);
+        if (lane > 0)
+            frame.Canvas.Line("leader", frame.X(points[^1].Rate), frame.Y(points[^1].Milliseconds) - 2, middle, label + 3);
+        frame.Canvas.Text("name mid", middle, label, Name(curve));
     }
 
     // Cuts a line where it leaves the plot.
@@ -100,18 +104,14 @@ internal static class LoadFinalityDrawing
     }
 
     // Marks the planned rate if it is the same for all scenarios. Otherwise only the cards show it.
-    private static void Planned(SvgCanvas canvas, StudyView view, Func<double, double> x, double left, double right, double bottom)
+    private static void Planned(ChartFrame frame, StudyView view)
     {
         double[] needs = [.. view.Scenarios.Select(s => s.Need).Where(n => n > 0).Distinct()];
-        if (needs.Length != 1)
+        if (needs is not [var need] || !frame.Across.Contains(need))
             return;
-        double at = x(needs[0]);
-        if (at < left || at > right)
-            return;
-        canvas.Line("axis", at, bottom, at, bottom - 12);
-        string text = $"planned {NumberFormat.Short(needs[0])}";
-        double half = SvgCanvas.TextWidth(text, 11) / 2;
-        canvas.Text("small mid", Math.Clamp(at, half, right - half), bottom + 31, text); // Below the axis, where no curve crosses it.
+        frame.Canvas.Line("axis", frame.X(need), frame.Bottom, frame.X(need), frame.Bottom - 12);
+        // Below the axis, where no curve crosses it.
+        frame.Centred("small", frame.X(need), frame.Bottom + 31, $"planned {NumberFormat.Short(need)}");
     }
 
     private static string Finding(StudyView view, IReadOnlyList<LoadCurve> curves)

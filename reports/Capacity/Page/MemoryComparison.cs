@@ -20,36 +20,32 @@ internal static class MemoryComparison
         IReadOnlyList<MemoryBars> bars = MemoryBars.Of(view);
         if (bars.Count == 0)
             return Chart.Empty(narrow, "No memory was measured.");
-        int width = narrow ? 368 : 560;
-        double left = narrow ? 88 : 104, right = width - (narrow ? 66 : 76);
-        double scaleEnd = Math.Max(bars.Max(b => b.Limit), bars.Where(b => !b.IsOver).Select(b => b.Total).DefaultIfEmpty(0).Max()) * 1.15;
-        scaleEnd = Scale.Linear(scaleEnd / 1e6, narrow ? 3 : 4)[^1] * 1e6;
-        double X(double bytes) => left + Math.Min(1, bytes / scaleEnd) * (right - left);
-        List<int> used = [.. Enumerable.Range(0, MemoryAccounts.Names.Length).Where(a => bars.Any(b => b.Parts[a] > 0))];
-        double key = Key(width, used, narrow, null), y = key + 12;
+        (int width, double left, double right, int steps) = narrow ? (368, 88, 302, 3) : (560, 104, 484, 4);
         List<MemoryBars> fitting = [.. bars.Where(b => !b.IsOver)], over = [.. bars.Where(b => b.IsOver)];
-        double height = y + 31 * bars.Count + (over.Count > 0 ? 24 : 0) + 26;
-        SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)height,
+        var bytes = Axis.FromZero(bars.Select(b => b.Limit).Concat(fitting.Select(b => b.Total)).Max() * 1.15, steps);
+        string Label(double tick) => NumberFormat.Count(tick / 1e6) + (tick == bytes.High ? " MB" : "");
+        Legend legend = LegendOf(bars, width);
+        double y = legend.Height + 12, bottom = y + (31 * bars.Count) + (over.Count > 0 ? 24 : 0) - 5;
+        SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 24,
             string.Join("; ", bars.Select(b => $"{b.Scenario.Label}, {b.Container}: {NumberFormat.BytesOf(b.Total, b.Limit)}")) + ".");
-        Key(width, used, narrow, canvas);
+        ChartFrame frame = new(canvas, bytes with { Label = Label }) { Left = left, Top = y - 4, Right = right, Bottom = bottom };
+        legend.Draw(canvas, 0, 0);
+        frame.DrawAxes();
         foreach (MemoryBars bar in fitting)
         {
-            Bar(canvas, bar, y, X, scaleEnd);
+            Bar(canvas, bar, y, frame.X, bytes.High);
             y += 31;
         }
         if (over.Count > 0)
         {
-            canvas.Text("strong", 0, y + 12, "Over the limit");
+            canvas.Text("strong halo", 0, y + 12, "Over the limit");
             y += 24;
             foreach (MemoryBars bar in over)
             {
-                Bar(canvas, bar, y, X, scaleEnd);
+                Bar(canvas, bar, y, frame.X, bytes.High);
                 y += 31;
             }
         }
-        foreach (double tick in Scale.Linear(scaleEnd / 1e6, narrow ? 3 : 4))
-            canvas.Text("small mid", X(tick * 1e6), y + 12,
-                tick * 1e6 >= scaleEnd * 0.999 ? $"{NumberFormat.Count(tick)} MB" : NumberFormat.Count(tick));
         return canvas;
     }
 
@@ -80,23 +76,10 @@ internal static class MemoryComparison
             bar.IsOver ? NumberFormat.Bytes(bar.Total) : $"{NumberFormat.Percent(free)} free");
     }
 
-    // Draws the legend in rows above the bars and returns the height where it ends. Without a canvas it only measures.
-    private static double Key(int width, List<int> used, bool narrow, SvgCanvas? canvas)
-    {
-        double x = 0, y = 10;
-        foreach (int account in used.Append(-1))
-        {
-            string name = account < 0 ? "limit" : MemoryAccounts.Names[account];
-            double wide = 16 + SvgCanvas.TextWidth(name, 11) + (narrow ? 10 : 9);
-            if (x + wide > width + 12)
-                (x, y) = (0, y + 18);
-            if (account < 0)
-                canvas?.Line("limit", x + 5, y - 9, x + 5, y + 2);
-            else
-                canvas?.Rectangle(MemoryAccounts.Fills[account], x, y - 9, 11, 11);
-            canvas?.Text("small", x + 16, y + 1, name);
-            x += wide;
-        }
-        return y + 8;
-    }
+    private static Legend LegendOf(IReadOnlyList<MemoryBars> bars, int width) => new(
+    [
+        .. Enumerable.Range(0, MemoryAccounts.Names.Length).Where(account => bars.Any(b => b.Parts[account] > 0))
+            .Select(account => Legend.Swatch(MemoryAccounts.Fills[account], MemoryAccounts.Names[account])),
+        new("limit", 4, (canvas, x, y) => canvas.Line("limit", x + 2, y - 5.5, x + 2, y + 5.5)),
+    ], width);
 }

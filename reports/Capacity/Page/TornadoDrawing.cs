@@ -26,24 +26,16 @@ internal static class TornadoDrawing
         double bottom = top + step * inputs.Count;
         double low = Math.Min(knee.Mid, inputs.Min(i => Math.Min(i.KneeWhenDear, i.KneeWhenCheap))),
             high = Math.Max(knee.Mid, inputs.Max(i => Math.Max(i.KneeWhenDear, i.KneeWhenCheap)));
-        double span = Math.Max(high - low, knee.Mid * 0.01);
-        double step10 = Scale.Step(span, narrow ? 3 : 5), first = Math.Floor(low / step10 + 1e-9) * step10,
-            last = Math.Ceiling(high / step10 - 1e-9) * step10;
-        if (last <= first)
-            last = first + step10;
-        double X(double tps) => left + (tps - first) / (last - first) * (right - left);
+        var rates = Axis.InSteps(low, high, Scale.Step(Math.Max(high - low, knee.Mid * 0.01), narrow ? 3 : 5));
         SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 24,
             $"Inputs that move the knee of {scenario.Label} most: " + string.Join("; ", inputs.Select(i =>
                 $"{Name(i)} {NumberFormat.Range(i.KneeWhenDear, i.KneeWhenCheap)}")) + ".");
-        for (double tick = first; tick <= last + step10 / 2; tick += step10)
-        {
-            canvas.Line("grid", X(tick), top, X(tick), bottom);
-            canvas.Text("small mid", X(tick), bottom + 16, Scale.Label(tick));
-        }
-        canvas.Line("axis", X(knee.Mid), top, X(knee.Mid), bottom);
-        canvas.Text("strong mid", X(knee.Mid), 14, $"knee {NumberFormat.Short(knee.Mid)}");
+        ChartFrame frame = new(canvas, rates) { Left = left, Top = top, Right = right, Bottom = bottom };
+        frame.DrawAxes();
+        canvas.Line("axis", frame.X(knee.Mid), top, frame.X(knee.Mid), bottom);
+        frame.Centred("strong", frame.X(knee.Mid), 14, $"knee {NumberFormat.Short(knee.Mid)}", 12.5);
         for (int i = 0; i < inputs.Count; i++)
-            Row(canvas, inputs[i], top + step * i, X, knee.Mid, narrow, i == 0);
+            Row(canvas, inputs[i], top + step * i, frame.X, knee.Mid, narrow, i == 0);
         return canvas;
     }
 

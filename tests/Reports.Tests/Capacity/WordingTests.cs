@@ -1,6 +1,7 @@
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Charts;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Tests.Capacity;
@@ -68,7 +69,7 @@ public class WordingTests
     [Fact]
     public void An_axis_is_logarithmic_only_if_a_linear_one_would_hide_a_series()
     {
-        Assert.False(RateAxis.For([100_000, 49_000], 1_000, 6).IsLogarithmic);
-        Assert.True(RateAxis.For([8_000_000_000, 7], 0.7, 6).IsLogarithmic);
+        Assert.False(Axis.ForSeries([100_000, 49_000], 1_000, 6).IsLogarithmic);
+        Assert.True(Axis.ForSeries([8_000_000_000, 7], 0.7, 6).IsLogarithmic);
     }
 }
