@@ -13,7 +13,7 @@ public sealed partial class ChangeRule
         "METRIC drops|rises|changes VALUE was expected, for example \"throughput.committedTps drops 5%\" or \"finality.p95 rises 20ms\".";
 
     private static readonly Dictionary<string, double> Milliseconds =
-        new(StringComparer.Ordinal) { ["us"] = 1e-3, ["ms"] = 1, ["s"] = 1e3, ["m"] = 60e3, ["h"] = 3.6e6 };
+        DurationText.Symbols.ToDictionary(unit => unit.Name, unit => unit.Nanoseconds / 1e6, StringComparer.Ordinal);
     private static readonly Dictionary<string, double> Bytes =
         new(StringComparer.Ordinal) { ["B"] = 1, ["KB"] = 1e3, ["MB"] = 1e6, ["GB"] = 1e9 };
     private static readonly Dictionary<string, double> Counts =
@@ -132,6 +132,8 @@ public sealed partial class ChangeRule
             MetricUnit.Ratio => new(StringComparer.Ordinal) { [""] = 1 },
             _ => Counts,
         };
+        if (units == Milliseconds && DurationText.UnitOf(Unit) is { } nanoseconds)
+            return nanoseconds / 1e6;
         return units.TryGetValue(Unit, out double factor)
             ? factor
             : throw new FormatException(
@@ -140,7 +142,7 @@ public sealed partial class ChangeRule
     }
 
     [GeneratedRegex(
-        @"^\s*(?<metric>\S+)\s+(?<verb>drops|rises|changes)\s+(?:by\s+)?(?<value>[0-9]+(?:\.[0-9]+)?)\s*(?<unit>%|[A-Za-z/]{1,6})?\s*$",
+        @"^\s*(?<metric>\S+)\s+(?<verb>drops|rises|changes)\s+(?:by\s+)?(?<value>[0-9]+(?:\.[0-9]+)?)\s*(?<unit>%|[\p{L}/]{1,12})?\s*$",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]
     private static partial Regex Shape();
 }

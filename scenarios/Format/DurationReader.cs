@@ -3,7 +3,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios;
 
-/// <summary>Reads durations in the notation of scenario files, for use on the command line.</summary>
+/// <summary>Reads a <see cref="DurationText"/> outside scenario files, with the same errors as in them.</summary>
 public static class DurationReader
 {
     /// <summary>Reads a duration.</summary>
@@ -17,8 +17,4 @@ public static class DurationReader
         duration = error is null ? new Duration((long)nanoseconds) : Duration.Zero;
         return error;
     }
-
-    /// <summary>Reads a duration in a table, which may have any usual spelling of a unit.</summary>
-    /// <returns>Null on success, otherwise the error.</returns>
-    public static string? ReadCell(string text, out Duration duration) => Read(Unit.Time.Respelled(text), out duration);
 }

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Arguments;
@@ -7,12 +6,8 @@ namespace Aurigraph.CommandLine.Arguments;
 /// <summary>The option <c>--horizon</c>: how long a load must hold.</summary>
 internal sealed class HorizonOption
 {
-    private const double Day = 86_400;
-    private const double SecondsMax = 3_650 * Day;
-
-    // A unit that ends another one comes after it.
-    private static readonly (string Name, double Seconds)[] TimeUnits =
-        [("days", Day), ("day", Day), ("min", 60), ("d", Day), ("h", 3_600), ("m", 60), ("s", 1)];
+    private const long Second = 1_000_000_000;
+    private const long Longest = 3_650 * 86_400 * Second;
 
     private readonly Option<string> _option = new("--horizon")
     {
@@ -29,17 +24,15 @@ internal sealed class HorizonOption
 
     private Duration? Read(ArgumentReading reading)
     {
-        if (reading.Text(_option)?.Trim() is not { } text)
+        if (reading.Text(_option) is not { } text)
             return null;
-        (string? unit, double factor) = TimeUnits.FirstOrDefault(u => text.EndsWith(u.Name, StringComparison.Ordinal));
-        if (unit is null || !double.TryParse(text[..^unit.Length], NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
-            || !double.IsFinite(number))
+        if (DurationText.Nanoseconds(text) is not { } nanoseconds)
         {
-            reading.Add(_option, "a time with one of the units s, min, h and d was expected, for example --horizon 48h");
+            reading.Add(_option, "this is not a duration; write a number and its unit, for example --horizon 48h");
             return null;
         }
-        if (number * factor is >= 1 and <= SecondsMax)
-            return Duration.FromSeconds(number * factor);
+        if (nanoseconds is >= Second and <= Longest)
+            return new Duration((long)Math.Round(nanoseconds));
         reading.Add(_option, "the horizon must be from 1s to 3650d; write for example --horizon 48h, or leave it out to only be warned");
         return null;
     }

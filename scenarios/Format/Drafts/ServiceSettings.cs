@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Aurigraph.Scenarios.Compose;
+using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Drafts;
 
@@ -45,10 +46,8 @@ internal sealed partial class ServiceSettings
         ["ki"] = 1 << 10, ["mi"] = 1 << 20, ["gi"] = 1 << 30, ["kib"] = 1 << 10, ["mib"] = 1 << 20, ["gib"] = 1 << 30,
     };
 
-    private static readonly Dictionary<string, double> Times = new()
-    {
-        ["us"] = 1e-3, ["ms"] = 1, ["millis"] = 1, ["s"] = 1e3, ["sec"] = 1e3, ["secs"] = 1e3, ["seconds"] = 1e3, ["m"] = 60e3,
-    };
+    private static readonly Dictionary<string, double> Times =
+        DurationText.Names.ToDictionary(unit => unit.Name, unit => unit.Nanoseconds / 1e6, StringComparer.Ordinal);
 
     private readonly Dictionary<NodeSetting, SettingValue> _values = [];
     private readonly List<string> _unread = [];

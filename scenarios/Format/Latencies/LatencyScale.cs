@@ -17,11 +17,11 @@ internal sealed class LatencyScale
     /// <summary>No network is slower; this tells decimals from thousands.</summary>
     private const double PlausibleMilliseconds = 5_000;
 
-    private static readonly Dictionary<string, string> Units = new[]
-    {
-        "ns nsec nanos nanosecond nanoseconds", "us \u00b5s usec usecs \u00b5sec micros microsecond microseconds",
-        "ms msec msecs millis millisecond milliseconds", "s sec secs second seconds",
-    }.SelectMany(names => names.Split(' ').Select(name => (name, names.Split(' ')[0]))).ToDictionary(StringComparer.OrdinalIgnoreCase);
+    /// <summary>The symbol for each name of a unit up to the second. In a table of latencies, <c>min</c> is the minimum.</summary>
+    private static readonly Dictionary<string, string> Units = DurationText.Names.Where(unit => unit.Nanoseconds <= 1_000_000_000)
+        .DistinctBy(unit => unit.Name, StringComparer.OrdinalIgnoreCase)
+        .ToDictionary(unit => unit.Name, unit => DurationText.Symbols.First(symbol => symbol.Nanoseconds == unit.Nanoseconds).Name,
+            StringComparer.OrdinalIgnoreCase);
 
     private static readonly string[] BesideUnits =
     [

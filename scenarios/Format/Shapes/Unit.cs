@@ -4,11 +4,13 @@ using Aurigraph.Units;
 namespace Aurigraph.Scenarios.Shapes;
 
 /// <summary>The units of one kind of quantity, and the syntax of its values: digits, an optional decimal point with digits, and a
-/// unit.</summary>
+/// unit. Durations have the wider syntax of <see cref="DurationText"/>.</summary>
 internal sealed class Unit
 {
     /// <summary>Most digits after the decimal point.</summary>
     public const int MaxFraction = 20;
+
+    private const decimal ValueMax = 1e18m;
 
     private readonly (string Suffix, decimal Factor)[] _units;
 
@@ -18,12 +20,10 @@ internal sealed class Unit
     }
 
     /// <summary>A duration in whole nanoseconds.</summary>
-    public static Unit Time { get; } = new("a duration", "40ms", true, "a nanosecond",
-        ("ns", 1), ("us", 1_000), ("ms", 1_000_000), ("s", 1_000_000_000), ("m", 60_000_000_000), ("h", 3_600_000_000_000));
+    public static Unit Time { get; } = OfDurations("40ms", whole: true, largestWritten: "h");
 
     /// <summary>A duration in nanoseconds, with fractions.</summary>
-    public static Unit Cost { get; } = new("a duration", "5us", false, "",
-        ("ns", 1), ("us", 1_000), ("ms", 1_000_000), ("s", 1_000_000_000));
+    public static Unit Cost { get; } = OfDurations("5us", whole: false, largestWritten: "s");
 
     /// <summary>A size in bytes.</summary>
     public static Unit Size { get; } = new("a size", "384MB", true, "a byte",
@@ -77,21 +77,37 @@ internal sealed class Unit
 
     private string Finest { get; }
 
+    private bool IsDuration { get; init; }
+
+    /// <summary>The factor of the largest unit that <see cref="Format"/> uses.</summary>
+    private decimal FactorWrittenMax { get; init; } = decimal.MaxValue;
+
     /// <summary>Description for messages, such as "a duration such as `40ms`".</summary>
     public string Expected => $"{Noun} such as `{Example}`";
 
     /// <summary>Whether numbers without a unit are valid.</summary>
     public bool TakesBareNumbers => _units[0].Suffix.Length == 0;
 
-    /// <summary>A regular expression for values, for the JSON Schema.</summary>
-    public string Pattern =>
-        "^[0-9]+(\\.[0-9]+)?" + (_units is [{ Suffix: "" }] ? "" : "(" + string.Join("|", _units.Select(u => u.Suffix)) + ")") + "$";
+    /// <summary>A regular expression for values, for the JSON Schema. Of durations, it has only the short spellings.</summary>
+    public string Pattern
+    {
+        get
+        {
+            const string number = @"[0-9]+(\.[0-9]+)?";
+            string units = string.Join("|", _units.Select(u => u.Suffix));
+            if (IsDuration)
+                return $"^({number}({units}|min))+$";
+            return units.Length == 0 ? $"^{number}$" : $"^{number}({units})$";
+        }
+    }
 
     /// <summary>Reads a value and converts it to the base unit.</summary>
     /// <returns>Null on success, otherwise the error.</returns>
     public string? Parse(string text, out decimal value)
     {
         value = 0;
+        if (IsDuration && DurationText.Nanoseconds(text) is { } nanoseconds)
+            return Checked(text, nanoseconds, out value);
         if (text.Length > 1 && text[0] == '-' && (char.IsAsciiDigit(text[1]) || text[1] == '.'))
             return $"`{ScalarNode(text)}` is negative; {Expected} was expected";
         if (text.Trim().TrimStart('+', '-').ToLowerInvariant() is ".inf" or "inf" or "infinity" or ".nan" or "nan")
@@ -107,19 +123,16 @@ internal sealed class Unit
         if (point >= 0 && number.Length - point - 1 > MaxFraction)
             return $"`{ScalarNode(text)}` has more than {MaxFraction} digits after the decimal point";
         if (!decimal.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal parsed)
-            || parsed > 1e18m / factor)
+            || parsed > ValueMax / factor)
             return $"`{ScalarNode(text)}` is too large";
-        value = parsed * factor;
-        if (IsWhole && value != decimal.Truncate(value))
-            return Finest == "one" ? $"`{ScalarNode(text)}` is not a whole number" : $"`{ScalarNode(text)}` is finer than {Finest}";
-        return null;
+        return Checked(text, parsed * factor, out value);
     }
 
     /// <summary>The shortest text that represents exactly this value.</summary>
     public string Format(decimal value)
     {
         string best = Text(value) + _units[0].Suffix;
-        foreach ((string suffix, decimal factor) in _units.Where(u => u.Factor >= 1))
+        foreach ((string suffix, decimal factor) in _units.Where(u => u.Factor >= 1 && u.Factor <= FactorWrittenMax))
         {
             decimal number = value / factor;
             string text = Text(number) + suffix;
@@ -136,6 +149,14 @@ internal sealed class Unit
 
     /// <summary>The floating-point number nearest to a decimal.</summary>
     public static double Nearest(decimal value) => double.Parse(Text(value), CultureInfo.InvariantCulture);
+
+    /// <summary>Days and weeks are read but not written, because nodes of 0.2.0 must read resolved scenarios.</summary>
+    private static Unit OfDurations(string example, bool whole, string largestWritten) =>
+        new("a duration", example, whole, "a nanosecond", [.. DurationText.Symbols.Select(u => (u.Name, (decimal)u.Nanoseconds))])
+        {
+            IsDuration = true,
+            FactorWrittenMax = DurationText.UnitOf(largestWritten)!.Value,
+        };
 
     private static string Text(decimal value) => value.ToString("0.############################", CultureInfo.InvariantCulture);
 
@@ -158,8 +179,21 @@ internal sealed class Unit
         return i;
     }
 
+    private string? Checked(string text, decimal read, out decimal value)
+    {
+        value = 0;
+        if (read > ValueMax)
+            return $"`{ScalarNode(text)}` is too large";
+        if (IsWhole && read != decimal.Truncate(read))
+            return Finest == "one" ? $"`{ScalarNode(text)}` is not a whole number" : $"`{ScalarNode(text)}` is finer than {Finest}";
+        value = read;
+        return null;
+    }
+
     private decimal? Factor(string suffix)
     {
+        if (IsDuration)
+            return DurationText.UnitOf(suffix);
         foreach ((string name, decimal factor) in _units)
         {
             if (name == suffix)

@@ -3,7 +3,8 @@ using Aurigraph.Scenarios.Tables;
 
 namespace Aurigraph.Scenarios.Shapes;
 
-/// <summary>Knows how people and programs spell units, such as <c>Mbits/sec</c> of iperf3. A small <c>b</c> is a bit.</summary>
+/// <summary>Knows how people and programs spell units, such as <c>Mbits/sec</c> of iperf3. A small <c>b</c> is a bit. The
+/// units of durations are in <see cref="Units.DurationText"/>.</summary>
 internal static partial class UnitSpelling
 {
     /// <summary>The unit of scenario files that a spelling means; null if it is unknown.</summary>
@@ -18,17 +19,7 @@ internal static partial class UnitSpelling
         }
         if (Rate().Match(text) is { Success: true } rate)
             return rate.Groups["prefix"].Value.ToUpperInvariant() + "/s";
-        return text.ToLowerInvariant() switch
-        {
-            "nsec" or "nanoseconds" => "ns",
-            "us" or "usec" or "usecs" or "\u00b5s" or "\u03bcs" or "microseconds" => "us",
-            "ms" or "msec" or "msecs" or "millis" or "milliseconds" => "ms",
-            "s" or "sec" or "secs" or "second" or "seconds" => "s",
-            "min" or "mins" or "minute" or "minutes" => "m",
-            "hr" or "hrs" or "hour" or "hours" => "h",
-            "percent" => "%",
-            _ => null,
-        };
+        return text.Equals("percent", StringComparison.OrdinalIgnoreCase) ? "%" : null;
     }
 
     [GeneratedRegex("^(?:(?<prefix>[kKmMgGtT])(?<binary>i)?)?(?:(?<bits>(?i:bits?)|b(?=ps|/))|B|(?i:bytes?))(?<per>ps|/s|/sec|/second)?$",

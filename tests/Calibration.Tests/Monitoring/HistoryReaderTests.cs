@@ -210,7 +210,9 @@ public sealed class HistoryReaderTests
     [InlineData("2099-01-01T00:00:00Z", "2099-01-02T00:00:00Z", "is empty")]
     [InlineData("3d", "2d12h", "has no series from")]
     [InlineData("3d", "2d12h", "--mapping takes aurigraph, etcd or a file")]
-    [InlineData("48", null, "--from: `48` is no time")]
+    [InlineData("now-10min", "-20 minutes", "is empty")]
+    [InlineData("48", null, "--from: `48` is not a time")]
+    [InlineData("+48h", null, "--from: `+48h` is not a time")]
     [InlineData(null, "2026-03-01 08:00", "with its zone")]
     public void Bad_ranges_are_refused(string? from, string? to, string finding)
     {

@@ -115,11 +115,13 @@ public sealed class ElectionsCommandTests : IDisposable
         "--one-way", "normal:3ms")]
     [InlineData("--one-way 1ms..2ms: a duration such as 1.6ms or a range such as uniform:30ms..40ms was expected.",
         "--one-way", "1ms..2ms")]
-    [InlineData("--one-way 3: `3` has no unit; a duration such as `40ms` was expected (units: `ns`, `us`, `ms`, `s`, `m`, `h`).",
+    [InlineData(
+        "--one-way 3: `3` has no unit; a duration such as `40ms` was expected (units: `ns`, `us`, `ms`, `s`, `m`, `h`, `d`, `w`).",
         "--one-way", "3")]
     [InlineData(
-        "--vote-disk 5sec: `sec` in `5sec` is not a unit of a duration; the units are `ns`, `us`, `ms`, `s`, `m`, `h`; did you mean `5s`?",
-        "--vote-disk", "5sec")]
+        "--vote-disk 5M: `M` in `5M` is not a unit of a duration; the units are `ns`, `us`, `ms`, `s`, `m`, `h`, `d`, `w`; "
+            + "did you mean `5m`?",
+        "--vote-disk", "5M")]
     [InlineData("--vote-disk -1ms: `-1ms` is negative; a duration such as `40ms` was expected.", "--vote-disk", "-1ms")]
     [InlineData("--pre-vote maybe: `on` or `off` was expected.", "--pre-vote", "maybe")]
     [InlineData("--seed: it was given 2 times; only one is allowed.", "--seed", "1", "--seed", "2")]

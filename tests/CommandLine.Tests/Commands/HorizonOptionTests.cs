@@ -43,10 +43,10 @@ public sealed class HorizonOptionTests : IDisposable
     [Theory]
     [InlineData("0h", "the horizon must be from 1s to 3650d")]
     [InlineData("1e30d", "the horizon must be from 1s to 3650d")]
-    [InlineData("48", "a time with one of the units")]
-    [InlineData("NaNh", "a time with one of the units")]
-    [InlineData("soon", "a time with one of the units")]
-    public async Task A_horizon_that_is_no_time_is_refused_with_a_remedy(string text, string cause)
+    [InlineData("48", "this is not a duration")]
+    [InlineData("NaNh", "this is not a duration")]
+    [InlineData("soon", "this is not a duration")]
+    public async Task A_horizon_that_is_not_a_duration_is_refused_with_a_remedy(string text, string cause)
     {
         CommandOutcome outcome = await _folder.RunAsync("capacity", "archive.yaml", "--out", "study", "--horizon", text);
 

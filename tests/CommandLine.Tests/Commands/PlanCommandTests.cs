@@ -66,6 +66,10 @@ public sealed class PlanCommandTests : IDisposable
             "--set", "warmup=6s", "--no-history")).Exits(0);
     }
 
+    [Fact]
+    public async Task All_options_take_the_same_spellings_of_a_duration() => (await _folder.RunAsync("plan", "guessed.yaml",
+        "--target", "100/s", "--horizon", "90min", "--time-limit", "5min", "--set", "batching.maxDelay=50 msec")).Exits(0);
+
     [Theory]
     [InlineData("--fix", "storage.stat", "did you mean `storage.state`?")]
     [InlineData("--fix", "deployment.containers[2].cores", "the list has 2 items")]

@@ -13,6 +13,8 @@ public sealed class UnitTests
     [InlineData("3h", 10_800_000_000_000)]
     [InlineData("0.25ms", 250_000)]
     [InlineData("7ns", 7)]
+    [InlineData("5min", 300_000_000_000)]
+    [InlineData("2d12h", 216_000_000_000_000)]
     [InlineData("0s", 0)]
     public void Durations_are_read_to_the_nanosecond(string text, long nanoseconds) => Reads(Unit.Time, text, nanoseconds);
 
@@ -50,16 +52,13 @@ public sealed class UnitTests
 
     [Theory]
     [InlineData("40")]
-    [InlineData("40 ms")]
-    [InlineData("40MS")]
     [InlineData("-40ms")]
-    [InlineData("+40ms")]
-    [InlineData("4e1ms")]
-    [InlineData(".5ms")]
-    [InlineData("5.ms")]
+    [InlineData("40M")]
+    [InlineData("1h30")]
+    [InlineData("1e-40s")]
+    [InlineData("1e30days")]
     [InlineData("1_000ms")]
     [InlineData("1,5ms")]
-    [InlineData("40ms ")]
     [InlineData("")]
     [InlineData("ms")]
     [InlineData("nan")]
@@ -110,14 +109,14 @@ public sealed class UnitTests
     [InlineData(40_000_000, "40ms")]
     [InlineData(1_500_000_000, "1.5s")]
     [InlineData(60_000_000_000, "1m")]
+    [InlineData(172_800_000_000_000, "48h")]
     [InlineData(0, "0ns")]
     public void The_shortest_text_is_written(long nanoseconds, string text) => Assert.Equal(text, Unit.Time.Format(nanoseconds));
 
     [Fact]
     public void A_similar_unit_is_suggested()
     {
-        Unit.Time.Parse("40sec", out _);
-        Assert.Contains("did you mean `40s`?", Unit.Time.Parse("40sec", out _), StringComparison.Ordinal);
+        Assert.Contains("did you mean `40m`?", Unit.Time.Parse("40M", out _), StringComparison.Ordinal);
         Assert.Contains("did you mean `900K/s`?", Unit.Rate.Parse("900K", out _), StringComparison.Ordinal);
         Assert.Contains("`500MB/s` is `4Gbps`", Unit.NetworkBandwidth.Parse("500MB/s", out _), StringComparison.Ordinal);
     }

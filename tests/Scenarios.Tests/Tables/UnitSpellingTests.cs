@@ -10,7 +10,6 @@ public class UnitSpellingTests
     [InlineData("network.nic=112 MBytes/sec", "is `896Mbps`")]
     [InlineData("costs.diskBandwidth=480 MiB/sec", "did you mean `480MiB/s`?")]
     [InlineData("workload.stages[0].rate=5 kTPS", "did you mean `5K/s`?")]
-    [InlineData("batching.maxDelay=250 \u00b5s", "did you mean `250us`?")]
     public void A_unit_as_another_program_prints_it_gets_its_spelling(string setting, string hint) =>
         Assert.Contains(hint, Assert.Single(ScenarioReader.Read("option-b", [setting]).Errors).Message);
 }

@@ -25,12 +25,12 @@ internal static partial class MomentText
             time = now;
         else if (double.TryParse(plain, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double number))
             time = number > Latest ? number / 1e3 : number;
-        else if (Before().Match(plain) is { Success: true } before)
-            time = now - before.Groups["part"].Captures.Sum(part => Seconds(part.Value));
+        else if (SecondsAgo(plain) is { } seconds)
+            time = now - seconds;
         else if (Zoned().IsMatch(plain) && DateTimeOffset.TryParse(plain, CultureInfo.InvariantCulture, out DateTimeOffset stated))
             time = stated.ToUnixTimeMilliseconds() / 1e3;
         return time is >= Earliest and <= Latest ? time : throw new MonitoringException(
-            $"{option}: `{PrintableText.Short(PrintableText.Of(text), 60)}` is no time. Write one with its zone, such as "
+            $"{option}: `{PrintableText.Short(PrintableText.Of(text), 60)}` is not a time. Write one with its zone, such as "
             + "`2026-03-01T08:00:00Z`, or Unix time, or a duration before now, such as `48h`.");
     }
 
@@ -40,11 +40,12 @@ internal static partial class MomentText
     /// <summary>The time, to the millisecond.</summary>
     public static DateTimeOffset Moment(double time) => DateTimeOffset.FromUnixTimeMilliseconds((long)Math.Round(time * 1e3));
 
-    private static double Seconds(string part) => double.Parse(part[..^1], CultureInfo.InvariantCulture)
-        * part[^1] switch { 's' => 1, 'm' => 60, 'h' => 3_600, 'd' => 86_400, _ => 7 * 86_400 };
-
-    [GeneratedRegex(@"^(?:now-|-)?(?<part>[0-9]{1,9}(?:\.[0-9]{1,9})?[smhdw]){1,5}$", RegexOptions.None, 10_000)]
-    private static partial Regex Before();
+    /// <summary>Reads <c>48h</c>, <c>-48h</c> or <c>now-48h</c>. With a plus sign, the user cannot have meant the past.</summary>
+    private static double? SecondsAgo(string text)
+    {
+        string duration = text.Split('-', 2) is ["" or "now", var rest] ? rest : text;
+        return duration.StartsWith('+') ? null : (double?)DurationText.Nanoseconds(duration) / 1e9;
+    }
 
     [GeneratedRegex(@"^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$", RegexOptions.IgnoreCase, 10_000)]
     private static partial Regex Zoned();

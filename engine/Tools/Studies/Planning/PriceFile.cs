@@ -75,7 +75,7 @@ public sealed class PriceFile
             "memory" => size.ToUpperInvariant() is "" or "1GB" ? null : "size: give the price of 1GB",
             "nic" => Named("size", BandwidthReader.ReadNetwork(size, out speed)),
             "disk" => Named("size", BandwidthReader.ReadDisk(size, out speed))
-                ?? (cell("sync").IsMissing ? null : Named("sync", DurationReader.ReadCell(numbers.Plain(cell("sync")), out sync))),
+                ?? (cell("sync").IsMissing ? null : Named("sync", DurationReader.Read(numbers.Plain(cell("sync")), out sync))),
             _ => $"item: {cell("item").Shown} is unknown; write `core`, `memory`, `nic` or `disk`",
         };
         // Prices have cents, so three decimals are more likely thousands.
