@@ -111,21 +111,42 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
         view.Scenarios.Where(s => s != except).Take(6).Select(s => $"{s.Label} {NumberFormat.Count(PriceOf(s))}").ToList() is [_, ..] prices
             ? $" For comparison: {string.Join(", ", prices)}." : "";
 
+    /// <summary>How far to trust the design of a search or, without one, the scenario.</summary>
     private static string Trusted(ScenarioCapacity scenario, Plan? design)
     {
-        string? outside = design is not null ? design.OutsideValidated
-            : scenario.Knee is { } knee ? scenario.Ledger?.Outside(scenario.Experiment, knee.Mid) : null;
+        string scope = StandIn.Scope(StandIn.Of(scenario.Experiment),
+            "It is a projection for this project’s own node; the original software was never measured.");
+        return scope + (design is null ? DoubtsAbout(scenario) : DoubtsAbout(design));
+    }
+
+    private static string DoubtsAbout(ScenarioCapacity scenario)
+    {
+        string outside = scenario.Knee is { } knee ? Outside(scenario.Ledger?.Outside(scenario.Experiment, knee.Mid)) : "";
         double need = scenario.Experiment.Workload.PeakRate;
-        (int Reached, int Draws)? draws = design is not null ? design.Chances is { } chances ? (chances.Reached, chances.Draws) : null
-            : scenario.Drawn is { Count: > 0 } drawn ? (drawn.Reaching(need), drawn.Count) : null;
-        string guesses = design?.RestsOn is [_, ..] most
+        return scenario.Drawn is { Count: > 0 } drawn && scenario.Sustains(need)
+            ? outside + Draws(drawn.Reaching(need), drawn.Count) : outside;
+    }
+
+    private static string DoubtsAbout(Plan design)
+    {
+        string outside = Outside(design.OutsideValidated);
+        if (design.Chances is not { } chances)
+            return outside;
+        string guesses = design.RestsOn is [_, ..] most
             ? $" Confirm these first: {string.Join(", ", most.Take(3).Select(g => $"{g.Input.Path} ({g.Input.Nominal})"))}." : "";
-        return StandIn.Scope(StandIn.Of(scenario.Experiment),
-                "It is a projection for this project’s own node; the original software was never measured.")
-            + (outside is null ? "" : $" It is {LedgerWords.Outside(outside)}.")
-            + (draws is var (reached, all) && (design is not null || scenario.Sustains(need))
-                ? $" It carries the load with the inputs as stated, "
-                + $"{(reached == 0 ? "but in" : 2 * reached < all ? "but in only" : "and in")} "
-                + $"{reached} of {all} draws of the uncertain ones.{guesses}" : "");
+        return outside + Draws(chances.Reached, chances.Draws) + guesses;
+    }
+
+    private static string Outside(string? outside) => outside is null ? "" : $" It is {LedgerWords.Outside(outside)}.";
+
+    private static string Draws(int reached, int all)
+    {
+        string link = reached switch
+        {
+            0 => "but in",
+            _ when 2 * reached < all => "but in only",
+            _ => "and in",
+        };
+        return $" It carries the load with the inputs as stated, {link} {reached} of {all} draws of the uncertain ones.";
     }
 }
