@@ -20,9 +20,6 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
     /// <summary>Gives 160 samples of finality in the window.</summary>
     private const long TpsMin = 20;
 
-    /// <summary>A run that commits this share of what it is offered shows no limit.</summary>
-    private const double CarriedShare = 0.95;
-
     /// <summary>A design gets an overload only if the driver can offer this multiple of its projected highest rate.</summary>
     private const double OverloadMin = 1.25;
 
@@ -74,7 +71,8 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         }
     }
 
-    private static bool IsCarried(RunResult result) => result.Throughput.CommittedTps >= CarriedShare * result.Throughput.OfferedTps;
+    /// <summary>A run that carries what it is offered shows no limit.</summary>
+    private static bool IsCarried(RunResult result) => result.Throughput.CommittedTps >= LoadShares.Carried * result.Throughput.OfferedTps;
 
     private static bool IsDisturbed(RunResult result) => result.Warnings.Any(w => w.Code == ForeignLoad.WarningCode);
 
