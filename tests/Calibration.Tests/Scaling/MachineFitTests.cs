@@ -25,9 +25,30 @@ public sealed class MachineFitTests
         var slow = new MachineSample(fast.MessageNs * 2, fast.SyncCpuNs * 2, fast.SyncsPerSecond / 2);
         (LiveDemand full, LiveDemand model) = (new(OptionB), new(ScaleModel.Of(OptionB, 10)));
 
-        Assert.Equal(full.Cores(fast) / 5, model.Cores(slow), 1e-6);
+        Assert.Equal(2 * model.Cores(fast), model.Cores(slow), 1e-6);
+        // Idle processes cost the same at any speed, and rarer work finds colder caches.
+        Assert.InRange(model.Cores(fast) / full.Cores(fast), 0.1, 0.3);
         Assert.Equal(full.DiskShare(fast) / 5, model.DiskShare(slow), 1e-6);
     }
+
+    [Fact]
+    public void The_costs_and_the_machine_of_a_scenario_do_not_change_its_demand_on_this_one()
+    {
+        ExperimentDefinition elsewhere = ScenarioReader.Read("option-b", ["costs=free", "machine.coreSpeed=3"]).Experiment!;
+
+        Assert.Equal(new LiveDemand(OptionB).Cores(LiveDemand.Reference), new LiveDemand(elsewhere).Cores(LiveDemand.Reference), 1e-6);
+    }
+
+    [Fact]
+    public void Every_signature_scheme_has_a_demand_even_without_load() => Assert.All(Enum.GetValues<SignatureScheme>(), scheme =>
+    {
+        ExperimentDefinition idle = OptionB with
+        {
+            Crypto = OptionB.Crypto with { Scheme = scheme },
+            Workload = OptionB.Workload with { Stages = [] },
+        };
+        Assert.InRange(new LiveDemand(idle).Cores(LiveDemand.Reference), 0.01, 10);
+    });
 
     [Fact]
     public void A_sample_of_the_machine_leaves_nothing_behind()

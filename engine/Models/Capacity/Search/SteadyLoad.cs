@@ -3,15 +3,33 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Search;
 
-/// <summary>Replaces the load of a scenario by a steady rate. A run starts without load until there is a leader: earlier transactions would
-/// be refused or form a backlog, which takes longer than any warm-up to clear near the knee. Then the rate rises during the first half of
-/// the warm-up.</summary>
-public static class SteadyLoad
+/// <summary>A steady rate that takes the place of the load and the faults of a scenario.</summary>
+/// <param name="Tps">Offered transactions per second; not negative.</param>
+/// <param name="Warmup">Time under load before the window; not evaluated.</param>
+/// <param name="Window">Length of the evaluated window.</param>
+public sealed record SteadyLoad(double Tps, Duration Warmup, Duration Window)
 {
     /// <summary>Minimum time for transactions in flight to become final after the load ends.</summary>
     private static readonly Duration DrainMin = Duration.FromSeconds(5);
 
-    /// <summary>Returns the scenario with a steady rate and without its faults.</summary>
+    /// <summary>Time without load before the warm-up; not evaluated.</summary>
+    public Duration Quiet { get; init; }
+
+    /// <summary>The first part of the warm-up, in which the rate rises from 0; at most the warm-up.</summary>
+    public Duration Rise { get; init; }
+
+    /// <summary>The last part of the window, which has no load; shorter than the window.</summary>
+    public Duration Rest { get; init; }
+
+    /// <summary>How long the run may go on after the window.</summary>
+    public Duration Drain { get; init; }
+
+    /// <summary>What remains of the clients of the scenario.</summary>
+    public SteadyClients Clients { get; init; }
+
+    /// <summary>Returns the run with which a search tries a rate. It starts without load until there is a leader: earlier transactions
+    /// would be refused or form a backlog, which takes longer than any warm-up to clear near the knee. Then the rate rises during the first
+    /// half of the warm-up.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="rate">Offered transactions per second.</param>
     /// <param name="seed">Seed of the run.</param>
@@ -19,25 +37,9 @@ public static class SteadyLoad
     /// <param name="warmup">Time under load before the window; not evaluated.</param>
     /// <param name="window">Length of the evaluated window.</param>
     public static ExperimentDefinition At(
-        ExperimentDefinition scenario, double rate, ulong seed, Duration quiet, Duration warmup, Duration window) => scenario with
-    {
-        Seed = seed,
-        Warmup = quiet + warmup,
-        Duration = window,
-        Drain = Duration.Max(scenario.Drain, DrainMin),
-        Faults = [],
-        Workload = scenario.Workload with { Stages = [.. Stages(new Rate(rate), quiet, warmup, window)] },
-    };
-
-    private static IEnumerable<LoadStage> Stages(Rate rate, Duration quiet, Duration warmup, Duration window)
-    {
-        Duration risen = quiet + (warmup / 2);
-        if (quiet > Duration.Zero)
-            yield return new LoadStage(Duration.Zero, quiet, new Rate(0), new Rate(0));
-        if (risen > quiet)
-            yield return new LoadStage(quiet, risen, new Rate(0), rate);
-        yield return new LoadStage(risen, quiet + warmup + window, rate, rate);
-    }
+        ExperimentDefinition scenario, double rate, ulong seed, Duration quiet, Duration warmup, Duration window) =>
+        new SteadyLoad(rate, warmup, window) { Quiet = quiet, Rise = warmup / 2, Drain = Duration.Max(scenario.Drain, DrainMin) }
+            .On(scenario with { Seed = seed });
 
     /// <summary>Rounds a rate to four significant digits, so that it can be written down and repeated.</summary>
     public static double Rounded(double rate)
@@ -47,4 +49,47 @@ public static class SteadyLoad
         double unit = Math.Pow(10, Math.Floor(Math.Log10(rate)) - 3);
         return Math.Round(rate / unit) * unit;
     }
+
+    /// <summary>Returns a scenario with this load and without its faults.</summary>
+    public ExperimentDefinition On(ExperimentDefinition scenario) => scenario with
+    {
+        Warmup = Quiet + Warmup,
+        Duration = Window,
+        Drain = Drain,
+        Faults = [],
+        Workload = WithClients(scenario.Workload) with { Stages = [.. Stages()] },
+    };
+
+    private Workload WithClients(Workload stated) => Clients switch
+    {
+        SteadyClients.Even => stated with { Burst = null, Trace = null },
+        SteadyClients.Plain => stated with { Burst = null, Trace = null, Closed = null, Retry = null, Operations = null },
+        _ => stated,
+    };
+
+    private IEnumerable<LoadStage> Stages()
+    {
+        (Rate none, Rate rate) = (new(0), new(Tps));
+        Duration risen = Quiet + Rise, end = Quiet + Warmup + Window;
+        if (Quiet > Duration.Zero)
+            yield return new LoadStage(Duration.Zero, Quiet, none, none);
+        if (Rise > Duration.Zero)
+            yield return new LoadStage(Quiet, risen, none, rate);
+        yield return new LoadStage(risen, end - Rest, rate, rate);
+        if (Rest > Duration.Zero)
+            yield return new LoadStage(end - Rest, end, none, none);
+    }
+}
+
+/// <summary>What a <see cref="SteadyLoad"/> keeps of the clients of a scenario.</summary>
+public enum SteadyClients
+{
+    /// <summary>All that they do. The rate is then the mean of their bursts or trace.</summary>
+    AsStated,
+
+    /// <summary>All but bursts and traces.</summary>
+    Even,
+
+    /// <summary>They submit evenly, and neither wait for answers, retry, nor use the key-value store.</summary>
+    Plain,
 }

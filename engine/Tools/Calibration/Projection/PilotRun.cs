@@ -53,6 +53,6 @@ internal static class PilotRun
         // The timers of a scale model can be seconds long.
         var round = Duration.Max(experiment.Consensus.Heartbeat, experiment.Batching.MaxDelay + experiment.Consensus.AppendDelay);
         var part = Duration.Max(PartMin, round * 2L);
-        return SteadyLoad.Of(experiment, LoadShare, idle, part, part);
+        return PilotLoad.Of(experiment, LoadShare, idle, part, part);
     }
 }

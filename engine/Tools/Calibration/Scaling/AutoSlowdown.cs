@@ -80,7 +80,7 @@ public sealed class AutoSlowdown
         {
             display.Say(FormattableString.Invariant($"A pilot at --slowdown {factor} measures what the nodes need on this machine."));
             LoadedScenario scenario = At(factor);
-            ExperimentDefinition pilot = SteadyLoad.Of(scenario.Experiment, 1, Duration.Zero, Warmup, Window);
+            ExperimentDefinition pilot = PilotLoad.Of(scenario.Experiment, 1, Duration.Zero, Warmup, Window);
             LiveOutcome seen = LiveSession.Measure(
                 new LiveRequest(scenario, _output, live.ForPilot, display) { Experiment = pilot, Idle = IdleTime }, cancellation);
             cancellation.ThrowIfCancellationRequested();

@@ -41,10 +41,8 @@ public sealed class RehearsalLoads(RehearsalPace pace)
         Duration settling = pace.Settling(scenario);
         double peak = scenario.Workload.PeakRate;
         var over = Duration.FromSeconds(Math.Clamp(SmokeTransactions / Math.Max(peak, 1), SmokeTimeMin.Seconds, SmokeTimeMax.Seconds));
-        var rate = new Rate(SmokeTransactions * SmokeMargin / over.Seconds);
-        return Plain(scenario, settling, over + Second,
-            [new(Duration.Zero, settling, new Rate(0), new Rate(0)), new(settling, settling + over, rate, rate),
-                new(settling + over, settling + over + Second, new Rate(0), new Rate(0))]);
+        double rate = SmokeTransactions * SmokeMargin / over.Seconds;
+        return Checked(scenario, new SteadyLoad(rate, Warmup: Duration.Zero, over + Second) { Quiet = settling, Rest = Second });
     }
 
     /// <summary>The peak load of the scenario without its faults, checked against its thresholds.</summary>
@@ -88,28 +86,18 @@ public sealed class RehearsalLoads(RehearsalPace pace)
     private ExperimentDefinition Steady(ExperimentDefinition scenario, double rate, Duration window)
     {
         Duration settling = pace.Settling(scenario);
-        return Plain(scenario, settling, window,
-            [new(Duration.Zero, settling, new Rate(0), new Rate(rate)), new(settling, settling + window, new Rate(rate), new Rate(rate))]);
+        return Checked(scenario, new SteadyLoad(rate, settling, window) { Rise = settling });
     }
 
-    private static ExperimentDefinition Plain(ExperimentDefinition scenario, Duration warmup, Duration window,
-        IReadOnlyList<LoadStage> stages) => scenario with
+    /// <summary>A run that is checked for safety and not against thresholds. Equal gaps make its number of transactions certain.</summary>
+    private static ExperimentDefinition Checked(ExperimentDefinition scenario, SteadyLoad load)
     {
-        Warmup = warmup,
-        Duration = window,
-        Drain = Duration.Max(scenario.Drain, DrainMin),
-        Faults = [],
-        Thresholds = [],
-        SafetyChecks = true,
-        Workload = scenario.Workload with
+        SteadyLoad plain = load with { Drain = Duration.Max(scenario.Drain, DrainMin), Clients = SteadyClients.Plain };
+        return plain.On(scenario with
         {
-            Arrival = ArrivalProcess.Constant,
-            Burst = null,
-            Trace = null,
-            Closed = null,
-            Retry = null,
-            Operations = null,
-            Stages = stages,
-        },
-    };
+            Thresholds = [],
+            SafetyChecks = true,
+            Workload = scenario.Workload with { Arrival = ArrivalProcess.Constant },
+        });
+    }
 }
