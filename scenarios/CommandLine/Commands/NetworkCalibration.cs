@@ -1,5 +1,5 @@
 using Aurigraph.Calibration.CostTables;
-using Aurigraph.Calibration.Learning;
+using Aurigraph.Calibration.Fitting.Prometheus;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;

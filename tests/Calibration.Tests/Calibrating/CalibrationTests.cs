@@ -1,4 +1,5 @@
 using Aurigraph.Calibration.Calibrating;
+using Aurigraph.Calibration.Fitting.ReferenceRuns;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;

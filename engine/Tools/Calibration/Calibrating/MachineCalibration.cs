@@ -1,4 +1,5 @@
 using Aurigraph.Calibration.CostTables;
+using Aurigraph.Calibration.Fitting.ReferenceRuns;
 using Aurigraph.Calibration.Machines;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;

@@ -1,4 +1,4 @@
-using Aurigraph.Calibration.Fitting;
+using Aurigraph.Calibration.Fitting.Solvers;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement.Learning;
@@ -9,7 +9,7 @@ using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Costs;
 using Aurigraph.Units;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>Fits the costs with which simulations of a scenario use what its running network used.
 /// <para>Simulations count the work at a few loads, and the metrics say what it took. The counts depend on the costs, so simulating and

@@ -1,7 +1,6 @@
-using Aurigraph.Calibration.Fitting;
 using Aurigraph.Calibration.Monitoring;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>The CPU time and finality of any step of a history, from the simulations of a grid.</summary>
 /// <param name="Grid">The loads.</param>

@@ -3,7 +3,7 @@ using Aurigraph.Testbed;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
-namespace Aurigraph.Calibration.Calibrating;
+namespace Aurigraph.Calibration.Fitting.ReferenceRuns;
 
 /// <summary>What a live run of a reference network used.</summary>
 /// <param name="Experiment">The network.</param>

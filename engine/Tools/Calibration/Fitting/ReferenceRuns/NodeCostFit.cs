@@ -1,8 +1,8 @@
-using Aurigraph.Calibration.Fitting;
+using Aurigraph.Calibration.Fitting.Solvers;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
-namespace Aurigraph.Calibration.Calibrating;
+namespace Aurigraph.Calibration.Fitting.ReferenceRuns;
 
 /// <summary>The costs with which simulations of the reference networks use what their live runs used.
 /// <para>CPU time is a sum of counts times costs. The counts depend a little on the costs, since a slower node wakes less often, so

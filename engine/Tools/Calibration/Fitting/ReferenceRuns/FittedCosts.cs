@@ -1,7 +1,7 @@
-using Aurigraph.Calibration.Fitting;
+using Aurigraph.Calibration.Fitting.Solvers;
 using Aurigraph.Experiment;
 
-namespace Aurigraph.Calibration.Calibrating;
+namespace Aurigraph.Calibration.Fitting.ReferenceRuns;
 
 /// <summary>The costs that reference networks determine, and what is known of each without them.</summary>
 internal static class FittedCosts

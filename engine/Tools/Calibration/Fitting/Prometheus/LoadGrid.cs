@@ -3,7 +3,7 @@ using Aurigraph.Calibration.Monitoring;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>A few loads and sizes that span those of a history. Only they are simulated, however long the history is, and each step lies
 /// between them.</summary>

@@ -1,4 +1,4 @@
-namespace Aurigraph.Calibration.Fitting;
+namespace Aurigraph.Calibration.Fitting.Solvers;
 
 /// <summary>The costs that explain measurements best.</summary>
 /// <param name="Costs">The costs, in the order of the unknowns.</param>

@@ -1,10 +1,10 @@
 using System.Globalization;
-using Aurigraph.Calibration.Fitting;
+using Aurigraph.Calibration.Fitting.Solvers;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.Measurement.Learning;
 using Aurigraph.Units;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>Writes learned costs as a cost table. Each has a range, because an interval may span more than an uncertainty can.</summary>
 /// <param name="Name">Name of the table.</param>

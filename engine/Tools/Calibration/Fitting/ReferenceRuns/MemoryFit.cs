@@ -1,9 +1,9 @@
-using Aurigraph.Calibration.Fitting;
+using Aurigraph.Calibration.Fitting.Solvers;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 
-namespace Aurigraph.Calibration.Calibrating;
+namespace Aurigraph.Calibration.Fitting.ReferenceRuns;
 
 /// <summary>Finds the memory costs of a cost table from live runs: the prices of the parts of <see cref="ProcessFootprint"/> that explain
 /// the peak memory of their containers best.</summary>

@@ -1,4 +1,4 @@
-namespace Aurigraph.Calibration.Fitting;
+namespace Aurigraph.Calibration.Fitting.Solvers;
 
 /// <summary>A cost that is known only by its order of magnitude.</summary>
 /// <param name="Key">Its name.</param>

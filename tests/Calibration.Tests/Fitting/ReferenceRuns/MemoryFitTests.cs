@@ -1,11 +1,11 @@
-using Aurigraph.Calibration.Calibrating;
+using Aurigraph.Calibration.Fitting.ReferenceRuns;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Scenarios;
 using Aurigraph.Simulation;
 using Aurigraph.Worlds;
 
-namespace Aurigraph.Calibration.Tests.Calibrating;
+namespace Aurigraph.Calibration.Tests.Fitting.ReferenceRuns;
 
 public sealed class MemoryFitTests
 {

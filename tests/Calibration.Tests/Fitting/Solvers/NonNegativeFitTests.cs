@@ -1,6 +1,7 @@
 using Aurigraph.Calibration.Fitting;
+using Aurigraph.Calibration.Fitting.Solvers;
 
-namespace Aurigraph.Calibration.Tests.Fitting;
+namespace Aurigraph.Calibration.Tests.Fitting.Solvers;
 
 public class NonNegativeFitTests
 {

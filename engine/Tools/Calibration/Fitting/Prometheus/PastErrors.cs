@@ -1,6 +1,6 @@
 using Aurigraph.Measurement.Learning;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>Compares projections with the steps that were held out.</summary>
 internal static class PastErrors

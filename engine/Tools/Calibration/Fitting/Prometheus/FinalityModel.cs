@@ -1,9 +1,9 @@
-using Aurigraph.Calibration.Fitting;
+using Aurigraph.Calibration.Fitting.Solvers;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>Compares the finality of simulations with that of a history. The delay of a wake-up is the only cost that is fitted to
 /// it.</summary>

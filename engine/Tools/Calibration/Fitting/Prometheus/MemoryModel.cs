@@ -1,9 +1,8 @@
-using Aurigraph.Calibration.Fitting;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>The memory of each container in each step of a history. The load of the history passes through a
 /// <see cref="ProcessFootprint"/>, as that of a simulation does.</summary>

@@ -1,7 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>Groups containers that do the same work. A network and its simulation have different leaders, so they are compared by kind,
 /// and not by name.</summary>

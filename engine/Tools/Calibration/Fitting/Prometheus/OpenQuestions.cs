@@ -6,7 +6,7 @@ using Aurigraph.Scenarios;
 using Aurigraph.Units;
 using static System.FormattableString;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>Says what a history leaves open, and where its scenario differs from it.</summary>
 internal static class OpenQuestions

@@ -1,6 +1,6 @@
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Aurigraph.Calibration.Fitting;
+namespace Aurigraph.Calibration.Fitting.Solvers;
 
 /// <summary>Finds the costs that explain measurements as sums of counts times costs: weighted least squares in which no cost is below its
 /// least value (Lawson and Hanson, 1974). A weak expectation for each cost decides only what the measurements leave open.</summary>

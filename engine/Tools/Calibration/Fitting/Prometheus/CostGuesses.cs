@@ -1,8 +1,8 @@
-using Aurigraph.Calibration.Fitting;
+using Aurigraph.Calibration.Fitting.Solvers;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Costs;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>The costs that metrics can say something about, and what is expected of each without them.</summary>
 /// <param name="Base">The table of the catalog that has all other costs.</param>

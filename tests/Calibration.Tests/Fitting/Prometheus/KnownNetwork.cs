@@ -4,7 +4,7 @@ using Aurigraph.Runs;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
 
-namespace Aurigraph.Calibration.Tests.Learning;
+namespace Aurigraph.Calibration.Tests.Fitting.Prometheus;
 
 /// <summary>A simulated network with known costs, as its monitoring would show it. Its history comes from plain runs with another seed,
 /// which share no code with the fit.</summary>

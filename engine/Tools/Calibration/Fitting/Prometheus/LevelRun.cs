@@ -6,7 +6,7 @@ using Aurigraph.Simulation.Threads;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>A short simulation of a network at one steady load. It counts the work, so that what the counts get wrong ends up in the costs
 /// and not in projections.</summary>

@@ -1,4 +1,3 @@
-using Aurigraph.Calibration.Fitting;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
@@ -7,7 +6,7 @@ using Aurigraph.Simulation.Threads;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
 
-namespace Aurigraph.Calibration.Calibrating;
+namespace Aurigraph.Calibration.Fitting.ReferenceRuns;
 
 /// <summary>A live run beside its simulation. The simulation counts the work, and the live run says what it took. A projection counts in
 /// the same way, so what the counts get wrong ends up in the costs and not in the projection.

@@ -1,4 +1,4 @@
-namespace Aurigraph.Calibration.Fitting;
+namespace Aurigraph.Calibration.Fitting.Solvers;
 
 /// <summary>A cost to solve for. All values have the unit of the cost.</summary>
 /// <param name="Key">Its name.</param>

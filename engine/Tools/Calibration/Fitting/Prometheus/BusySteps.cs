@@ -2,7 +2,7 @@ using Aurigraph.Calibration.Monitoring;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
-namespace Aurigraph.Calibration.Learning;
+namespace Aurigraph.Calibration.Fitting.Prometheus;
 
 /// <summary>Finds the steps in which something else kept the hosts busy, by their slow syncs. A server that works in rounds then makes
 /// fewer and dearer ones. If that happens to meet a high load, a fit would take it for a cost of transactions.</summary>

@@ -1,9 +1,9 @@
-using Aurigraph.Calibration.Learning;
+using Aurigraph.Calibration.Fitting.Prometheus;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.Measurement;
 using Aurigraph.Measurement.Learning;
 
-namespace Aurigraph.Calibration.Tests.Learning;
+namespace Aurigraph.Calibration.Tests.Fitting.Prometheus;
 
 [Trait("Category", "slow")]
 public sealed class NetworkFitTests : IDisposable
