@@ -24,7 +24,7 @@ internal static class NetworkCalibration
         if (ScenarioLoading.Load(request.Scenario, [.. request.Set, .. request.Slowdown]) is not { } scenario)
             return ExitCode.Usage;
         NetworkHistory history = HistoryReader.Read(request.History, scenario.Experiment, interrupt);
-        (LearnedNetwork learned, string table) = NetworkFit.Run(scenario, history, target.TableName, new ProgressDisplay(), interrupt);
+        (LearnedNetwork learned, string table) = NetworkCosts.Of(scenario, history, target.TableName, new ProgressDisplay(), interrupt);
         interrupt.ThrowIfCancellationRequested();
         ObservedLoad? trace = request.Trace is { } path ? new ObservedLoad(path, learned, scenario.Experiment.Live.Slowdown) : null;
         var files = new LearnedFiles(target.Path, request.Page, trace, NextCommand(request, scenario, target));

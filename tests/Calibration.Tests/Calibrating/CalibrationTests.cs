@@ -47,13 +47,28 @@ public class CalibrationTests
                 .With(NodeCost.IdlePerProcess, 30e6).With(NodeCost.DriverPerSubmission, 20e3).With(NodeCost.ColdWakeUp, 100e3),
         };
         string[] seen = ["idle", "heartbeats", "batches", "alone", "tiny", "large"];
-        var fit = new NodeCostFit([.. seen.Select(name => Measured(Read(name), truth))], timed, CancellationToken.None);
+        var fit = ReferenceCosts.Of([.. seen.Select(name => Measured(Read(name), truth))], timed, CancellationToken.None);
         Assert.InRange(Cores(fit.Table) / Cores(truth), 0.9, 1.1);
         Assert.InRange(fit.Table.Node.Of(NodeCost.SyncCpu), 170e3, 230e3);
         Assert.DoesNotContain(fit.Costs, c => c.Key is "verifySignature" or "emulationPerMessage");
 
         static double Cores(CostTable costs) =>
             SimulationRun.Execute(Read("observers") with { Costs = costs }, Identity).Result.Containers.Sum(c => c.CpuUtilisation);
+    }
+
+    [Fact]
+    public void The_delay_of_a_wake_up_is_found_from_finality_although_one_run_was_disturbed()
+    {
+        CostTable timed = Read("alone").Costs;
+        CostTable truth = timed with { Node = timed.Node.With(NodeCost.WakeUpLatency, 100e3) };
+        ReferenceRun disturbed = Measured(AfterElection("batches"), truth);
+        ReferenceRun[] runs = [Measured(AfterElection("alone"), truth), disturbed with { FinalityMs = 3 * disturbed.FinalityMs }];
+
+        Assert.InRange(ReferenceCosts.Of(runs, timed, CancellationToken.None).Table.Node.Of(NodeCost.WakeUpLatency), 80e3, 120e3);
+
+        static ExperimentDefinition AfterElection(string name) => ScenarioReader.ReadText(
+            ReferenceNetwork.All.Single(n => n.Name == name).Yaml(2), "network.yaml",
+            ["warmup=6s", "duration=1s", "runtime.start=warm"]).Experiment!;
     }
 
     [Fact]

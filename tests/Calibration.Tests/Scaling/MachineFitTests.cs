@@ -34,7 +34,8 @@ public sealed class MachineFitTests
     [Fact]
     public void The_costs_and_the_machine_of_a_scenario_do_not_change_its_demand_on_this_one()
     {
-        ExperimentDefinition elsewhere = ScenarioReader.Read("option-b", ["costs=free", "machine.coreSpeed=3"]).Experiment!;
+        ExperimentDefinition elsewhere =
+            ScenarioReader.Read("option-b", ["costs={ base: reference, messageConstant: 1ms }", "machine.coreSpeed=3"]).Experiment!;
 
         Assert.Equal(new LiveDemand(OptionB).Cores(LiveDemand.Reference), new LiveDemand(elsewhere).Cores(LiveDemand.Reference), 1e-6);
     }

@@ -1,4 +1,5 @@
 using Aurigraph.Calibration.CostTables;
+using Aurigraph.Calibration.Fitting;
 using Aurigraph.Calibration.Fitting.ReferenceRuns;
 using Aurigraph.Calibration.Machines;
 using Aurigraph.Experiment;
@@ -19,8 +20,8 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
     /// <summary>Guess: above this mean error of the fit, the machine changed its speed between the runs.</summary>
     private const double NoisyError = 0.2;
 
-    private const string Signatures = "verifySignature";
-    private const string Ed25519 = Signatures + ".ed25519";
+    private static readonly string Signatures = CostKey.VerifySignature.Name;
+    private static readonly string Ed25519 = $"{Signatures}.{CostTableFile.KeyOf(SignatureScheme.Ed25519)}";
 
     /// <summary>Runs a calibration.</summary>
     /// <param name="networks">The reference networks to run, at least one.</param>
@@ -42,8 +43,8 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         using var runner = new ReferenceRunner(TableOf(timed), folder, display, cancellation);
         IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> runs = runner.Run(networks);
         display.Say("Fitting the costs.");
-        var fit = new NodeCostFit([.. runs.Select(r => ReferenceRun.Of(r.Experiment, r.Seen))], runner.Costs, cancellation);
-        return Of(timed, fit, MemoryFit.Of(runs.Select(r => (r.Experiment, r.Seen.Result))), yield, runner.Disturbed);
+        var fit = ReferenceCosts.Of([.. runs.Select(r => ReferenceRun.Of(r.Experiment, r.Seen))], runner.Costs, cancellation);
+        return Of(timed, fit, yield, runner.Disturbed);
     }
 
     /// <summary>Runs a full calibration, or a short one with those reference networks that have the costs of an experiment.</summary>
@@ -79,22 +80,21 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         };
     }
 
-    private static MachineCalibration Of(
-        CalibrationResult timed, NodeCostFit fit, IReadOnlyList<MeasuredCost> memory, double yield, IReadOnlyList<string> disturbed)
+    private static MachineCalibration Of(CalibrationResult timed, ReferenceCosts fit, double yield, IReadOnlyList<string> disturbed)
     {
-        double error = fit.Errors.Average(e => Math.Abs(e.Error));
-        (string Name, double Error) worst = fit.Errors.MaxBy(e => Math.Abs(e.Error));
+        double error = fit.Residuals.Average(residual => Math.Abs(residual.Share));
+        (string Name, double Share) worst = fit.Residuals.MaxBy(residual => Math.Abs(residual.Share));
         List<string> notes =
         [
-            $"The costs explain {fit.Errors.Count} CPU times of the reference networks within {Percent(error)} on average; "
-                + $"worst: {worst.Name}, {Percent(Math.Abs(worst.Error))}.",
+            $"The costs explain {fit.Residuals.Count} CPU times of the reference networks within {Percent(error)} on average; "
+                + $"worst: {worst.Name}, {Percent(Math.Abs(worst.Share))}.",
             $"With all cores busy, each has {Percent(yield)} of its speed alone: " + (yield < SiblingThreads.SharedBelow
                 ? "they are threads that share cores. The fitted costs include that, so leave `smtYield` at 1 for this machine."
                 : "they are separate cores."),
         ];
         if (fit.Unsettled.Count > 0)
             notes.Add("The networks cannot separate these costs from others, so only the sums are reliable: "
-                + $"{string.Join(", ", fit.Unsettled.Select(c => c.Key))}.");
+                + $"{string.Join(", ", fit.Unsettled)}.");
         const string Again = "The costs are inaccurate; measure again when the machine is idle.";
         List<string> warnings = [];
         if (timed.Rounds < CalibrationResult.RoundsTarget)
@@ -105,7 +105,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
                 + $"{string.Join(", ", disturbed)}. {Again}");
         if (error > NoisyError)
             warnings.Add($"The machine was too noisy: the reference networks disagree by {Percent(error)} on average. {Again}");
-        return new MachineCalibration(Combined(timed, [.. fit.Costs, .. memory]), notes, warnings);
+        return new MachineCalibration(Combined(timed, fit.Costs), notes, warnings);
     }
 
     private static string TableOf(CalibrationResult timed) => CalibratedTable.Text(

@@ -5,7 +5,7 @@ namespace Aurigraph.Calibration.Tests.Fitting.Solvers;
 
 public class NonNegativeFitTests
 {
-    private static readonly UnknownCost[] Both = [new("a", 1, 100), new("b", 1, 100)];
+    private static readonly NormalPrior[] Both = [new(CostKey.HashConstant, 1, 100), new(CostKey.HashPerByte, 1, 100)];
 
     [Fact]
     public void Exact_measurements_give_the_costs_and_no_residual()
@@ -30,7 +30,7 @@ public class NonNegativeFitTests
     {
         FitResult fit = NonNegativeFit.Solve(Both, [Seen(1, 1, 10), Seen(3, 3, 30)]);
         Assert.Equal(10, fit.Costs.Sum(c => c.Value), 0.001);
-        Assert.Equal(["b"], fit.Costs[0].MixedWith);
+        Assert.Equal([Both[1].Cost], fit.Costs[0].MixedWith);
         Assert.True(fit.Costs[0].HalfWidth > fit.Costs[0].Value);
     }
 
@@ -42,9 +42,13 @@ public class NonNegativeFitTests
     }
 
     [Fact]
+    public void The_known_part_of_a_measurement_is_not_put_down_to_a_cost() =>
+        Assert.Equal(3, NonNegativeFit.Solve([Both[0]], [Seen(2, 0, 10) with { Known = 4 }]).Costs[0].Value, 0.001);
+
+    [Fact]
     public void An_error_of_zero_is_refused() =>
         Assert.Throws<ArgumentException>(() => NonNegativeFit.Solve(Both, [Seen(1, 1, 1) with { Error = 0 }]));
 
     private static Observation Seen(double a, double b, double sum) =>
-        new("run", new Dictionary<string, double> { ["a"] = a, ["b"] = b }, sum, 0.01);
+        new("run", new CostCounts([(Both[0].Cost, a), (Both[1].Cost, b)]), sum, 0.01);
 }

@@ -1,5 +1,5 @@
-using System.Collections.Concurrent;
 using Aurigraph.Calibration.Monitoring;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -9,6 +9,10 @@ namespace Aurigraph.Calibration.Fitting.Prometheus;
 /// between them.</summary>
 internal sealed class LoadGrid
 {
+    // A window holds about this many messages or transactions, so that large networks take no longer than small ones.
+    private const double MessagesPerWindow = 120_000;
+    private const double TransactionsPerWindow = 500_000;
+
     /// <summary>Loads as shares of the highest.</summary>
     private static readonly double[] Shares = [0, 0.04, 0.12, 0.3, 0.6, 1];
 
@@ -33,26 +37,14 @@ internal sealed class LoadGrid
     /// <summary>One or two sizes of transactions in bytes, rising.</summary>
     public IReadOnlyList<double> Sizes { get; }
 
-    /// <summary>Simulates all points, by size and then by rate.</summary>
-    public LevelRun[] Simulate(ExperimentDefinition network, ContainerKinds kinds, CancellationToken cancellation)
-    {
-        var runs = new LevelRun[Sizes.Count * Rates.Count];
-        // The highest loads take longest, so they start first.
-        Parallel.ForEach(Partitioner.Create(Enumerable.Range(0, runs.Length).Reverse(), EnumerablePartitionerOptions.NoBuffering),
-            new ParallelOptions { CancellationToken = cancellation, MaxDegreeOfParallelism = Math.Min(4, Environment.ProcessorCount) },
-            i => runs[i] = Simulate(i, network, kinds, cancellation));
-        return runs;
-    }
-
-    /// <summary>Simulates one point.</summary>
-    public LevelRun Simulate(int point, ExperimentDefinition network, ContainerKinds kinds, CancellationToken cancellation) =>
-        LevelRun.Of(network, kinds, Rates[point % Rates.Count], new ByteCount((long)Math.Ceiling(Sizes[point / Rates.Count])),
-            cancellation);
+    /// <summary>An experiment for each point, by size and then by rate.</summary>
+    public IReadOnlyList<ExperimentDefinition> Experiments(ExperimentDefinition network) =>
+        [.. Sizes.SelectMany(size => Rates.Select(rate => InService(network, rate, new ByteCount((long)Math.Ceiling(size)))))];
 
     /// <summary>The points around a step, with weights that add up to 1.</summary>
     /// <param name="step">A step with a load.</param>
     /// <param name="runs">If given, the rates are those that the runs carried, and the weights extrapolate beyond them.</param>
-    public IEnumerable<(int Point, double Weight)> Around(HistoryStep step, LevelRun[]? runs = null)
+    public IEnumerable<(int Point, double Weight)> Around(HistoryStep step, IReadOnlyList<CountedRun>? runs = null)
     {
         double large = Sizes.Count == 1 ? 0 : Math.Clamp(((SizeOf(step) ?? Sizes[0]) - Sizes[0]) / (Sizes[1] - Sizes[0]), 0, 1);
         for (int size = 0; size < Sizes.Count; size++)
@@ -60,14 +52,48 @@ internal sealed class LoadGrid
             int first = size * Rates.Count;
             int below = first + Math.Clamp(Rates.Count(rate => rate <= step.Tps) - 1, 0, Rates.Count - 2);
             (double low, double high) = (Rates[below - first], Rates[below - first + 1]);
-            if (runs is not null && runs[below + 1].Tps - runs[below].Tps > (high - low) / 4)
-                (low, high) = (runs[below].Tps, runs[below + 1].Tps);
+            if (runs is not null && runs[below + 1].CommittedTps - runs[below].CommittedTps > (high - low) / 4)
+                (low, high) = (runs[below].CommittedTps, runs[below + 1].CommittedTps);
             double up = Math.Clamp((step.Tps!.Value - low) / (high - low), runs is null ? 0 : -0.5, runs is null ? 1 : 2);
             double share = size == 0 ? 1 - large : large;
             yield return (below, share * (1 - up));
             yield return (below + 1, share * up);
         }
     }
+
+    /// <summary>The network in service: warm, without faults, and with a load that begins after the first election.</summary>
+    private static ExperimentDefinition InService(ExperimentDefinition network, double rate, ByteCount size)
+    {
+        double slowdown = network.Live.Slowdown;
+        double shortest = Math.Max(0.4 * slowdown, 10 * network.Batching.MaxDelay.Seconds), longest = 30 * slowdown;
+        double enough = Math.Min(MessagesPerWindow / MessagesPerSecond(network, rate), TransactionsPerWindow / Math.Max(1, rate));
+        var load = new SteadyLoad(rate, Warmup: Slices(shortest / 2), Window: Slices(Math.Max(shortest, Math.Min(enough, longest))))
+        {
+            Quiet = Slices(3 * network.Consensus.ElectionTimeoutMax.Seconds),
+            Drain = Slices(shortest),
+            Clients = SteadyClients.Plain,
+        };
+        return load.On(network with
+        {
+            Thresholds = [],
+            MustRecover = false,
+            StartsCold = false,
+            Workload = network.Workload with { TransactionSize = size, ClientLatency = Duration.Zero },
+        });
+    }
+
+    /// <summary>Roughly: each batch reaches every node, each heartbeat every validator, and both are answered.</summary>
+    private static double MessagesPerSecond(ExperimentDefinition network, double rate)
+    {
+        Deployment deployment = network.Deployment;
+        double batchesMax = network.Batching.Policy == BatchingPolicy.Waiting ? 5_000
+            : deployment.Nodes(network.Workload.SubmitTo).Count() / network.Batching.MaxDelay.Seconds;
+        double heartbeats = deployment.Nodes(NodeRole.Validator).Count() / network.Consensus.Heartbeat.Seconds;
+        return 2 * ((Math.Min(rate, batchesMax) * deployment.AllNodes.Count()) + heartbeats);
+    }
+
+    /// <summary>Work is read every tenth of a second.</summary>
+    private static Duration Slices(double seconds) => new((long)Math.Ceiling(seconds * 10) * 100_000_000);
 
     /// <summary>Rounds to steps of 9 %, so that a little more or less data leaves the grid as it is.</summary>
     private static double Coarse(double value, Func<double, double> round) => Math.Pow(2, round(8 * Math.Log2(value)) / 8);

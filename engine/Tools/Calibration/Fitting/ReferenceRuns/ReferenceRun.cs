@@ -14,6 +14,9 @@ namespace Aurigraph.Calibration.Fitting.ReferenceRuns;
 public sealed record ReferenceRun(
     ExperimentDefinition Experiment, double CommittedTps, double FinalityMs, IReadOnlyDictionary<NodeId, NodeUse> Nodes, double DriverCores)
 {
+    /// <summary>The peak memory of each container for which it was measured, in bytes.</summary>
+    public IReadOnlyList<Observation> Memory { get; init; } = [];
+
     /// <summary>Takes the figures of a live run in which something became final.</summary>
     public static ReferenceRun Of(ExperimentDefinition experiment, LiveOutcome seen) => new(
         experiment,
@@ -23,7 +26,10 @@ public sealed record ReferenceRun(
             seen.Usage.ToStart(n),
             seen.Usage.Of(n, Duration.Zero, experiment.Warmup),
             seen.Usage.Of(n, experiment.Warmup, experiment.LoadTime))),
-        seen.Usage.Driver(experiment.Warmup, experiment.LoadTime));
+        seen.Usage.Driver(experiment.Warmup, experiment.LoadTime))
+    {
+        Memory = [.. MemoryPeaks.Of(experiment, seen.Result)],
+    };
 }
 
 /// <summary>What a live node used.</summary>

@@ -1,68 +1,76 @@
 namespace Aurigraph.Calibration.Fitting.Solvers;
 
-/// <summary>A cost that is known only by its order of magnitude.</summary>
-/// <param name="Key">Its name.</param>
-/// <param name="Value">The guess; above 0.</param>
-/// <param name="Factor">With 90 %, the cost is within this factor of the guess; above 1.</param>
-public sealed record GuessedCost(string Key, double Value, double Factor);
-
-/// <summary>A cost with its 90 % interval, which is above 0.</summary>
-/// <param name="Key">Its name.</param>
-/// <param name="Value">The most likely value.</param>
-/// <param name="Low">The low end.</param>
-/// <param name="High">The high end.</param>
-/// <param name="MixedWith">The costs that the measurements cannot tell from it.</param>
-public sealed record BoundedCost(string Key, double Value, double Low, double High, IReadOnlyList<string> MixedWith);
-
 /// <summary>Fits costs to measurements that may say little about most of them. It solves <see cref="NonNegativeFit"/> for the logarithms,
 /// by the method of Gauss and Newton. So no cost drops to 0, and a small change of the data moves each cost little.</summary>
 public static class FactorFit
 {
     private const int Steps = 40;
-    private const double Ninety = 1.645;
 
-    /// <summary>Guesses are mostly closer than their factor, and sometimes not. So values allow them this share of their logarithmic
+    /// <summary>Priors are mostly closer than their factor, and sometimes not. So values allow them this share of their logarithmic
     /// width, which keeps noise from moving a cost far, and intervals allow them all of it.</summary>
     private const double Leaning = 0.5;
 
-    /// <summary>Solves for the costs that some observation pays.</summary>
-    /// <param name="guesses">The guesses.</param>
+    /// <summary>Solves for the costs.</summary>
+    /// <param name="priors">The priors, at least one. Some observation must pay each cost.</param>
     /// <param name="observations">The measurements.</param>
-    /// <param name="sharesSpeed">Whether one unknown factor, such as the speed of a machine, applies to all guesses.</param>
+    /// <param name="sharesSpeed">Whether one unknown factor, such as the speed of a machine, applies to all priors.</param>
     /// <exception cref="ArgumentException">An error of a measurement is not above 0.</exception>
-    public static IReadOnlyList<BoundedCost> Solve(IEnumerable<GuessedCost> guesses, IReadOnlyList<Observation> observations,
-        bool sharesSpeed)
+    public static IReadOnlyList<CostEstimate> Solve(
+        IReadOnlyList<LogNormalPrior> priors, IReadOnlyList<Observation> observations, bool sharesSpeed)
     {
-        GuessedCost[] paid = [.. guesses.Where(g => observations.Any(o => o.Counts.GetValueOrDefault(g.Key) > 0))];
-        if (paid.Length == 0)
-            return [];
-        double speed = sharesSpeed ? Math.Exp(observations.Where(o => o.Measured > 0)
-            .Select(o => Math.Log(o.Measured / paid.Sum(g => g.Value * o.Counts.GetValueOrDefault(g.Key))))
-            .Where(double.IsFinite).DefaultIfEmpty(0).Average()) : 1;
-        double[] values = [.. paid.Select(g => g.Value * speed)];
-        FitResult fit = Step(Leaning);
+        double common = sharesSpeed ? CommonFactor(priors, observations) : 1;
+        LogNormalPrior[] shifted = [.. priors.Select(prior => prior with { Expected = prior.Expected * common })];
+        double[] values = MostLikely(shifted, observations);
+        double scatter = Scatter(observations, SolveNear(values, shifted, observations, Leaning).Residuals);
+        FitResult wide = SolveNear(values, shifted, observations, width: 1);
+        return [.. shifted.Select((prior, i) =>
+        {
+            double relativeWidth = wide.Costs[i].HalfWidth / wide.Scatter * scatter / values[i];
+            double factor = Math.Min(prior.Factor, Math.Exp(relativeWidth));
+            double high = Math.Min(values[i] * factor, Largest(prior.Cost, observations, scatter));
+            return new CostEstimate(prior.Cost, values[i], values[i] / factor, Math.Max(values[i], high), wide.Costs[i].MixedWith);
+        })];
+    }
+
+    /// <summary>The geometric mean of what was measured over what the priors expect.</summary>
+    private static double CommonFactor(IReadOnlyList<LogNormalPrior> priors, IReadOnlyList<Observation> observations)
+    {
+        IEnumerable<double> logarithms = observations.Where(o => o.ToExplain > 0)
+            .Select(o => Math.Log(o.ToExplain / priors.Sum(prior => prior.Expected * o.Counts[prior.Cost])));
+        return Math.Exp(logarithms.Where(double.IsFinite).DefaultIfEmpty(0).Average());
+    }
+
+    /// <summary>Takes half steps, because the linear form holds only near the values that it was taken at.</summary>
+    private static double[] MostLikely(LogNormalPrior[] priors, IReadOnlyList<Observation> observations)
+    {
+        double[] values = [.. priors.Select(prior => prior.Expected)];
         for (int step = 0; step < Steps; step++)
         {
-            // Half steps, because the linear form holds only near the values that it was taken at.
-            values = [.. values.Zip(fit.Costs, (now, next) => now * Math.Exp(Math.Clamp((next.Value / now) - 1, -1, 1) / 2))];
-            fit = Step(Leaning);
+            IReadOnlyList<CostEstimate> linear = SolveNear(values, priors, observations, Leaning).Costs;
+            values = [.. values.Zip(linear, (now, next) => now * Math.Exp(Math.Clamp((next.Value / now) - 1, -1, 1) / 2))];
         }
-        double[] residuals = [.. fit.Residuals];
-        fit = Step(1);
-        // Guesses carry much of the fit, so about half of the observations are left to show its errors.
-        double scatter = Math.Max(1, Math.Sqrt(2 * observations.Zip(residuals, (o, r) => Math.Pow(r / o.Error, 2)).Average()));
-        return [.. paid.Select((guess, i) =>
-        {
-            double factor = Math.Min(guess.Factor, Math.Exp(fit.Costs[i].HalfWidth / fit.Scatter * scatter / values[i]));
-            // No cost is larger than a whole measurement that pays it.
-            double most =
-                observations.Min(o => (Math.Max(0, o.Measured) + (Ninety * scatter * o.Error)) / o.Counts.GetValueOrDefault(guess.Key));
-            return new BoundedCost(guess.Key, values[i], values[i] / factor, Math.Max(values[i], Math.Min(most, values[i] * factor)),
-                fit.Costs[i].MixedWith);
-        })];
-
-        FitResult Step(double width) => NonNegativeFit.Solve([.. paid.Select((guess, i) => new UnknownCost(
-            guess.Key, values[i] * (1 + Math.Log(guess.Value * speed / values[i])), width * values[i] * Math.Log(guess.Factor) / Ninety))],
-                observations);
+        return values;
     }
+
+    /// <summary>Solves with the normal priors that resemble the lognormal ones near some values.</summary>
+    private static FitResult SolveNear(double[] values, LogNormalPrior[] priors, IReadOnlyList<Observation> observations, double width)
+    {
+        NormalPrior[] linear = [.. priors.Zip(values, (prior, value) => new NormalPrior(
+            prior.Cost,
+            Expected: value * (1 + Math.Log(prior.Expected / value)),
+            Spread: width * value * Math.Log(prior.Factor) / NonNegativeFit.Ninety))];
+        return NonNegativeFit.Solve(linear, observations);
+    }
+
+    /// <summary>How many times larger the residuals are than the stated errors; at least 1. Priors carry much of the fit, so about half of
+    /// the observations are left to show its errors.</summary>
+    private static double Scatter(IReadOnlyList<Observation> observations, IReadOnlyList<double> residuals)
+    {
+        double meanSquare = observations.Zip(residuals, (o, residual) => Math.Pow(residual / o.Error, 2)).Average();
+        return Math.Max(1, Math.Sqrt(2 * meanSquare));
+    }
+
+    /// <summary>No cost is larger than a whole measurement that pays it.</summary>
+    private static double Largest(CostKey cost, IReadOnlyList<Observation> observations, double scatter) =>
+        observations.Min(o => (Math.Max(0, o.ToExplain) + (NonNegativeFit.Ninety * scatter * o.Error)) / o.Counts[cost]);
 }

@@ -6,7 +6,7 @@ using Aurigraph.Measurement.Learning;
 namespace Aurigraph.Calibration.Tests.Fitting.Prometheus;
 
 [Trait("Category", "slow")]
-public sealed class NetworkFitTests : IDisposable
+public sealed class NetworkCostsTests : IDisposable
 {
     private static readonly int[] Loads = [300, 0, 1200, 80, 600, 900];
 
@@ -143,6 +143,6 @@ public sealed class NetworkFitTests : IDisposable
 
     private string? FailedCheck(string table) => _network.Scenario($"costs={_network.Save(table)}").Experiment.Costs.FailedCheck;
 
-    private (LearnedNetwork Learned, string TableText) Fit(NetworkHistory history) =>
-        NetworkFit.Run(_network.Scenario(), history, "learned", null, CancellationToken.None);
+    private NetworkCosts Fit(NetworkHistory history) =>
+        NetworkCosts.Of(_network.Scenario(), history, "learned", null, CancellationToken.None);
 }

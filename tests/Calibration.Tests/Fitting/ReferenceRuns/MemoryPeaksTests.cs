@@ -1,3 +1,4 @@
+using Aurigraph.Calibration.Fitting;
 using Aurigraph.Calibration.Fitting.ReferenceRuns;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -7,23 +8,33 @@ using Aurigraph.Worlds;
 
 namespace Aurigraph.Calibration.Tests.Fitting.ReferenceRuns;
 
-public sealed class MemoryFitTests
+public sealed class MemoryPeaksTests
 {
     [Fact]
     public void The_costs_of_a_machine_are_found_from_the_peaks_of_its_runs()
     {
-        IReadOnlyList<MeasuredCost> costs = MemoryFit.Of(
-            [Run(1, 5, 10), Run(7, 5, 10), Run(3, 100_000, 50), Run(1, 100_000, 50), Run(3, 2_000, 2), Run(1, 15_000, 5)]);
+        (ExperimentDefinition Experiment, RunResult Live)[] runs =
+            [Run(1, 5, 10), Run(7, 5, 10), Run(3, 100_000, 50), Run(1, 100_000, 50), Run(3, 2_000, 2), Run(1, 15_000, 5)];
+        Observation[] peaks = [.. runs.SelectMany(run => MemoryPeaks.Of(run.Experiment, run.Live))];
 
-        double Cost(string key) => costs.Single(c => c.Key == key).Value;
-        Assert.InRange(Cost("memoryPerProcess"), 27e6, 33e6);
-        Assert.InRange(Cost("memoryPerNode"), 3e6, 5e6);
-        Assert.InRange(Cost("memoryBodyGarbage"), 17e6, 23e6);
-        Assert.All(costs, c => Assert.True(c is { Value: >= 0, Uncertainty: > 0 and < 1, Samples: 18 }, c.ToString()));
+        IReadOnlyList<CostEstimate> costs = new CostGroup.Normal(ReferencePriors.Memory, peaks).Solve();
+
+        double Cost(CostKey cost) => costs.Single(c => c.Cost == cost).Value;
+        Assert.Equal(18, peaks.Length);
+        Assert.InRange(Cost(NodeCost.MemoryPerProcess), 27e6, 33e6);
+        Assert.InRange(Cost(NodeCost.MemoryPerNode), 3e6, 5e6);
+        Assert.InRange(Cost(NodeCost.MemoryBodyGarbage), 17e6, 23e6);
+        Assert.All(costs, c => Assert.True(c is { Value: >= 0, HalfWidth: > 0 }, c.ToString()));
     }
 
     [Fact]
-    public void No_runs_give_no_costs() => Assert.Throws<ArgumentException>(() => MemoryFit.Of([]));
+    public void A_run_that_measured_no_memory_gives_no_costs()
+    {
+        (ExperimentDefinition experiment, RunResult live) = Run(1, 5, 10);
+        RunResult unmeasured = live with { Containers = [.. live.Containers.Select(c => c with { MemoryPeak = 0 })] };
+
+        Assert.Empty(new CostGroup.Normal(ReferencePriors.Memory, [.. MemoryPeaks.Of(experiment, unmeasured)]).Solve());
+    }
 
     /// <summary>A simulation of a machine whose costs are far from what the fit expects, reported as a live run would be: that does not
     /// tell caches and buffers from the runtime.</summary>

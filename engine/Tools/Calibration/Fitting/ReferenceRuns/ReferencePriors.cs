@@ -1,0 +1,54 @@
+using Aurigraph.Calibration.Fitting.Solvers;
+using Aurigraph.Experiment;
+
+namespace Aurigraph.Calibration.Fitting.ReferenceRuns;
+
+/// <summary>The costs that reference runs determine, and what is believed of each without them. The values are guesses of the order of
+/// magnitude. They start the fit, and decide only what it cannot separate.</summary>
+internal static class ReferencePriors
+{
+    private static readonly NormalPrior[] OfNodes = Rough(
+        (NodeCost.WakeUp, 30e3), (NodeCost.ColdWakeUp, 300e3), (NodeCost.Submission, 20e3), (NodeCost.BatchConstant, 30e3),
+        (NodeCost.EntryConstant, 30e3), (NodeCost.HandOver, 30e3), (NodeCost.SyncCpu, 100e3), (NodeCost.WritePerByte, 2),
+        (NodeCost.CheckpointConstant, 1e6), (NodeCost.CheckpointPerByte, 5), (NodeCost.StoreWritePerAccount, 5e3),
+        (NodeCost.IdlePerProcess, 10e6), (NodeCost.IdlePerNode, 1e6), (NodeCost.WarmUpCpu, 1e9), (NodeCost.CompileCpu, 1e9),
+        (NodeCost.EmulationPerMessage, 50e3), (NodeCost.ColdHandOver, 300e3), (NodeCost.ColdSync, 100e3),
+        (NodeCost.UncompiledPerMessage, 50e3), (NodeCost.LookUpPerAccount, 1e3), (NodeCost.CheckpointCopyPerByte, 1),
+        (NodeCost.FlushPerByte, 5));
+
+    /// <summary>Costs that are also timed in a loop, which no node can beat, with a guess of how many times more a node may pay.</summary>
+    private static readonly (CostKey Cost, double Times)[] InLoops =
+    [
+        (CostKey.MessageConstant, 10), (CostKey.MessagePerByte, 20), (CostKey.VerifySignature, 1), (CostKey.BatchPerTransaction, 20),
+        (CostKey.ApplyPerTransaction, 20), (CostKey.StoreReadCpu, 3), (CostKey.StoreMissCpu, 1),
+    ];
+
+    /// <summary>CPU times of the load driver, in nanoseconds.</summary>
+    public static IReadOnlyList<NormalPrior> Driver { get; } = Rough(
+        (NodeCost.DriverIdle, 20e6), (NodeCost.DriverPerSubmission, 50e3), (NodeCost.DriverPerBatch, 100e3),
+        (NodeCost.DriverPerTransaction, 1e3));
+
+    /// <summary>Sizes of allocations, in bytes.</summary>
+    public static IReadOnlyList<NormalPrior> Allocation { get; } = Rough(
+        (NodeCost.AllocationPerMessage, 1e3), (NodeCost.AllocationPerByte, 1), (NodeCost.AllocationPerTransaction, 100));
+
+    /// <summary>Sizes of what a process holds, in bytes.</summary>
+    public static IReadOnlyList<NormalPrior> Memory { get; } = Rough(
+        (NodeCost.MemoryPerProcess, 50e6), (NodeCost.MemoryPerNode, 2e6), (NodeCost.MemoryPerConnection, 50e3),
+        (NodeCost.MemoryPerLogEntry, 450), (NodeCost.MemoryPerQueuedTransaction, 500), (NodeCost.MemoryBodyGarbage, 10e6),
+        (NodeCost.MemoryLedgerGarbage, 10e6));
+
+    /// <summary>CPU times of nodes, in nanoseconds.</summary>
+    /// <param name="timed">The costs as they were timed in loops, with that of Ed25519 signatures.</param>
+    public static IReadOnlyList<NormalPrior> Nodes(CostTable timed) =>
+    [
+        .. OfNodes,
+        .. from loop in InLoops
+           let time = loop.Cost.In(timed)
+           where time > 0
+           select new NormalPrior(loop.Cost, Expected: time, Spread: time * loop.Times, Least: time),
+    ];
+
+    private static NormalPrior[] Rough(params (NodeCost Cost, double Expected)[] guesses) =>
+        [.. guesses.Select(guess => new NormalPrior(guess.Cost, guess.Expected, Spread: guess.Expected))];
+}
