@@ -4,11 +4,11 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Tests.Elections;
 
-/// <summary>Compares measured elections with the results that Ongaro published, as docs/guide/elections.md reports them.</summary>
+/// <summary>Compares measured elections with the results that Ongaro published, as the README.md beside this file reports them.</summary>
 public sealed class PublishedElectionsTests
 {
     private static readonly string[] Table =
-        [.. File.ReadAllLines(Path.Combine(RepositoryFolder.Root, "docs", "guide", "elections.md"))
+        [.. File.ReadAllLines(Path.Combine(RepositoryFolder.Root, "tests", "Simulation.Tests", "Elections", "README.md"))
             .Where(line => line.StartsWith("| `", StringComparison.Ordinal) && line.Contains("ms..", StringComparison.Ordinal))];
 
     [Theory]
