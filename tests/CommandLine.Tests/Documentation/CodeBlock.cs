@@ -6,6 +6,12 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 /// <param name="Lines">Its lines.</param>
 internal sealed record CodeBlock(int Start, string[] Marks, string[] Lines)
 {
+    /// <summary>Whether the next block shows what this one prints.</summary>
+    public bool HasShownOutput { get; private init; }
+
+    /// <summary>Whether it is a whole scenario, not only some keys of one.</summary>
+    public bool IsScenario => Is("yaml") && Lines.Contains("schema: aurigraph.sim/1");
+
     /// <summary>The file that the reader saves the block as; null if none.</summary>
     public string? FileName => Marks.FirstOrDefault(m => m.StartsWith("file=", StringComparison.Ordinal))?["file=".Length..];
 
@@ -17,10 +23,14 @@ internal sealed record CodeBlock(int Start, string[] Marks, string[] Lines)
 
     public bool Is(string mark) => Marks.Contains(mark);
 
-    public static IEnumerable<CodeBlock> In(string document)
+    public static IEnumerable<CodeBlock> In(string document) => Of(File.ReadAllLines(RepositoryFolder.PathOf(document)));
+
+    public static IEnumerable<CodeBlock> Of(string[] lines)
     {
-        string[] lines = File.ReadAllLines(RepositoryFolder.PathOf(document));
-        return Enumerable.Range(0, lines.Length).Where(i => lines[i].TrimStart().StartsWith("```", StringComparison.Ordinal)).Chunk(2)
-            .Select(fence => new CodeBlock(fence[0] + 1, lines[fence[0]].Trim(' ', '`').Split(' '), lines[(fence[0] + 1)..fence[1]]));
+        IEnumerable<int> fences =
+            Enumerable.Range(0, lines.Length).Where(i => lines[i].TrimStart().StartsWith("```", StringComparison.Ordinal));
+        CodeBlock[] blocks = [.. fences.Chunk(2).Select(pair =>
+            new CodeBlock(pair[0] + 1, lines[pair[0]].Trim(' ', '`').Split(' '), lines[(pair[0] + 1)..pair[1]]))];
+        return blocks.Select((block, i) => block with { HasShownOutput = i + 1 < blocks.Length && blocks[i + 1].Is("output") });
     }
 }

@@ -10,8 +10,10 @@ internal static class DocumentSession
     private static readonly TimeSpan Deadline = TimeSpan.FromHours(1);
     private static readonly string[] Copied = ["samples", "scenarios/catalog", "scenarios/validation", "tests/Conformance.Tests/Cases"];
 
-    public static bool Runs(CodeBlock block, bool withLong) =>
-        block.Is("long") ? withLong : !block.Is("manual") && !block.Is("syntax") && block.Commands.Any(c => !c.NeedsOthers);
+    /// <summary>Whether a session runs the block. A long one always runs if its output is shown, so that no page shows an old one.</summary>
+    public static bool Runs(CodeBlock block, bool withLong) => block.Is("long")
+        ? withLong || block.HasShownOutput
+        : !block.Is("manual") && !block.Is("syntax") && block.Commands.Any(c => !c.NeedsOthers);
 
     public static async Task FollowAsync(string document, bool withLong)
     {
@@ -25,13 +27,23 @@ internal static class DocumentSession
         foreach (CodeBlock block in CodeBlock.In(document))
         {
             if (block.FileName is { } name)
-                await File.WriteAllLinesAsync(folder[name], block.Lines);
+                await SaveAsync(block, name, folder, $"{document}:{block.Start}");
             else if (!block.Is("output"))
                 output = Runs(block, withLong) ? await RunAsync(block, folder, $"{document}:{block.Start}") : null;
             else if (output is not null)
                 Compare(document, block, output);
         }
         WrittenFigures.AreExplained(folder.Path);
+    }
+
+    private static async Task SaveAsync(CodeBlock block, string name, ScenarioFolder folder, string place)
+    {
+        await File.WriteAllLinesAsync(folder[name], block.Lines);
+        if (!block.IsScenario)
+            return;
+        bool admitsOverload = block.Lines.Any(line => line.Contains(ShownScenario.Overloaded, StringComparison.Ordinal));
+        Assert.True(ShownScenario.CarriesItsLoad(folder[name]) != admitsOverload,
+            $"{place}: {name} must have a comment with \"{ShownScenario.Overloaded}\" if, and only if, that is true.");
     }
 
     private static async Task<string> RunAsync(CodeBlock block, ScenarioFolder folder, string place)
@@ -41,7 +53,7 @@ internal static class DocumentSession
         List<string> outputs = [];
         foreach (ShownCommand command in block.Commands.Where(c => !c.NeedsOthers))
         {
-            CommandOutcome outcome = block.Is("long") || command.NeedsShell
+            CommandOutcome outcome = command.NeedsShell || (block.Is("long") && !block.HasShownOutput)
                 ? await InShellAsync("aurigraph-sim " + command.Arguments, folder.Path) : await folder.RunAsync(command.Words);
             outputs.Add(outcome.Output + outcome.Error);
             Assert.True(outcome.ExitCode == command.ExitCode,

@@ -1,3 +1,5 @@
+using Aurigraph.Runs.Tests;
+
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
 [Collection(nameof(ReferencePage))]
@@ -6,10 +8,11 @@ public sealed class ShownCommandTests
     private static readonly bool WithLong = Environment.GetEnvironmentVariable("AURIGRAPH_LONG_EXAMPLES") == "1";
     private static readonly IReadOnlyList<string> Documents = RepositoryFolder.Files("", "*.md");
 
-    public static TheoryData<string> WithCommands => [.. Documents.Where(d => CodeBlock.In(d).Any(b => DocumentSession.Runs(b, WithLong)))];
+    public static TheoryData<string> WithExamples =>
+        [.. Documents.Where(d => CodeBlock.In(d).Any(b => b.IsScenario || DocumentSession.Runs(b, WithLong)))];
 
     [Theory]
-    [MemberData(nameof(WithCommands))]
+    [MemberData(nameof(WithExamples))]
     [Trait("Category", "slow")]
     public Task Commands_end_and_print_as_shown(string document) => DocumentSession.FollowAsync(document, WithLong);
 
@@ -30,11 +33,38 @@ public sealed class ShownCommandTests
         project => !Path.Exists(RepositoryFolder.PathOf(project))));
 
     [Fact]
-    public void Every_output_follows_commands_that_run() => Assert.All(Documents, document =>
+    public void Every_shown_output_is_checked() =>
+        Assert.Empty(Documents.SelectMany(d => ShownOutput.Unchecked(CodeBlock.In(d)).Select(block => $"{d}:{block.Start}")));
+
+    [Theory]
+    [InlineData("sh", "run a.yaml", "text output", true)]
+    [InlineData("sh long", "capacity a.yaml", "text output", true)]
+    [InlineData("sh manual", "run a.yaml --live", "text live", true)]
+    [InlineData("sh manual", "run a.yaml", "text output", false)]
+    [InlineData("sh long", "sweep a.yaml --cluster", "text output", false)]
+    [InlineData("sh", "run a.yaml", "text", false)]
+    [InlineData("sh", "run a.yaml", "text manual", false)]
+    [InlineData("sh", "run a.yaml", "", false)]
+    public void An_output_that_nothing_checks_is_noticed(string commandMarks, string arguments, string outputMarks, bool isAccepted)
     {
-        CodeBlock[] blocks = [.. CodeBlock.In(document)];
-        Assert.DoesNotContain(blocks.Index(), b => b.Item.Is("output") && !DocumentSession.Runs(blocks[b.Index - 1], withLong: true));
-    });
+        string[] page = ["```" + commandMarks, "aurigraph-sim " + arguments, "```", "```" + outputMarks, "a carried 5K TPS", "```"];
+        Assert.Equal(isAccepted, !ShownOutput.Unchecked(CodeBlock.Of(page)).Any());
+    }
+
+    [Fact]
+    public void Every_whole_scenario_has_a_file_name_and_so_is_simulated() =>
+        Assert.Empty(Documents.SelectMany(d =>
+            CodeBlock.In(d).Where(b => b.IsScenario && b.FileName is null).Select(b => $"{d}:{b.Start}")));
+
+    [Theory]
+    [InlineData("100us", true)]
+    [InlineData("5ms", false)]
+    [Trait("Category", "slow")]
+    public void A_scenario_that_does_not_carry_its_load_is_noticed(string timeToApply, bool carries)
+    {
+        using var folder = ScenarioFolder.WithSmall($"costs: {{ base: free, applyPerTransaction: {timeToApply} }}");
+        Assert.Equal(carries, ShownScenario.CarriesItsLoad(folder["small.yaml"]));
+    }
 
     [Theory]
     [InlineData("aurigraph-sim rum a.yaml")]
