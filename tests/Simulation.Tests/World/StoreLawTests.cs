@@ -5,7 +5,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Tests.World;
 
-/// <summary>Limits set by the state store when everything else is free, see docs/trust/laws.md. <see cref="StoreModel"/> has the closed
+/// <summary>Limits set by the state store when everything else is free, see tests/Laws/README.md. <see cref="StoreModel"/> has the closed
 /// form.</summary>
 public sealed class StoreLawTests
 {
