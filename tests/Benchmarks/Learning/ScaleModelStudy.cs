@@ -16,7 +16,7 @@ internal static class ScaleModelStudy
     private static readonly (string Name, string Metric, string Unit, Func<JsonNode, double> Measured)[] Metrics =
     [
         ("cpu", "container.cpuUtilisation.sum", "ratio", s => s["containers"]!.AsArray().Sum(c => (double)c!["cpuUtilisation"]!)),
-        ("memory", "node.memoryPeak.mean", "B", s => s["nodes"]!.AsArray().Average(n => (double)n!["memoryPeak"]!)),
+        ("memory", "node.memoryPeak.mean", "B", s => Math.Round(s["nodes"]!.AsArray().Average(n => (double)n!["memoryPeak"]!))),
         ("p50", "finality.p50", "ms", s => (double)s["finality"]!["p50"]!),
     ];
 
