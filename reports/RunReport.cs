@@ -2,10 +2,13 @@ using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Charts;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Tables;
+using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports;
 
@@ -15,6 +18,34 @@ namespace Aurigraph.Reports;
 public static class RunReport
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
+
+    /// <summary>The report of a run.</summary>
+    /// <param name="result">The measurements, with evaluated thresholds.</param>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="resolvedYaml">The scenario with all defaults filled in. The page shows it unchanged.</param>
+    /// <param name="options">Information that the result does not contain; optional.</param>
+    public static Report Of(RunResult result, ExperimentDefinition experiment, string resolvedYaml, RunReportOptions? options = null)
+    {
+        ArgumentNullException.ThrowIfNull(result);
+        options ??= RunReportOptions.Default;
+        var verdict = Verdict.Of(result, experiment);
+        var caveats = Caveats.Of(result);
+        var page = new RunPage(result, experiment, options);
+        string? next = options.Arguments is { } arguments ? PlannedLoad.NextCommand(result, experiment, arguments) : null;
+        int otherLines = 1 + caveats.All.Count + (next is null ? 0 : 1);
+        return new Report("run report", verdict.Sentence, caveats)
+        {
+            Title = $"Run {result.Scenario}, seed {result.Seed}",
+            Subjects = page.Subjects,
+            Date = options.Date,
+            Opening = page.Opening(),
+            Lead = page.Lead(verdict),
+            Body = page.Body(resolvedYaml),
+            Summary = ConsoleSummary.Of(result, experiment, options, ConsoleSummary.LinesMax - otherLines),
+            Next = next is null ? null : new NextCommand(next),
+            Assets = page.Assets,
+        };
+    }
 
     /// <summary>Checks before a run that its report can be written. Creates the parent of the folder and leaves no other traces.</summary>
     /// <exception cref="ReportFolderException">The report cannot be written. The message names the folder and the remedy.</exception>
@@ -35,29 +66,29 @@ public static class RunReport
         ArgumentNullException.ThrowIfNull(experiment);
         ArgumentNullException.ThrowIfNull(resolvedYaml);
         string summary = SummaryDocument.Text(result);
-        string page = RunPage.Html(result, experiment, resolvedYaml, options ?? RunReportOptions.Default);
+        string page = HtmlWriter.Page(Of(result, experiment, resolvedYaml, options));
         ReportFolder.Replace(folder, into =>
         {
-            Text(into, "scenario.yaml", resolvedYaml.Length == 0 ? "\n" : resolvedYaml);
-            Text(into, "timeline.csv", CsvTables.Timeline(result));
-            Text(into, "resources.csv", CsvTables.Resources(result));
-            Text(into, "nodes.csv", CsvTables.Nodes(result));
-            Text(into, "finality.csv", CsvTables.Finality(result));
-            Text(into, "elections.csv", CsvTables.Elections(result));
+            Save(into, "scenario.yaml", resolvedYaml.Length == 0 ? "\n" : resolvedYaml);
+            Save(into, "timeline.csv", CsvTables.Timeline(result));
+            Save(into, "resources.csv", CsvTables.Resources(result));
+            Save(into, "nodes.csv", CsvTables.Nodes(result));
+            Save(into, "finality.csv", CsvTables.Finality(result));
+            Save(into, "elections.csv", CsvTables.Elections(result));
             if (result.LastEvents.Count > 0)
             {
-                Text(into, EventPage.FileName, EventPage.Html(result));
-                Text(into, EventPage.TextFileName, EventPage.Text(result));
+                Save(into, EventPage.FileName, HtmlWriter.Page(EventPage.Of(result)));
+                Save(into, EventPage.TextFileName, EventPage.Text(result));
             }
             if (result.Operations is { } operations)
-                Text(into, "history.txt", operations.History);
+                Save(into, "history.txt", operations.History);
             if (result.ProjectionBasis is { } basis)
-                Text(into, "projected.yaml", basis.Scenario);
+                Save(into, "projected.yaml", basis.Scenario);
             ChartFiles.Write(Path.Combine(into, "charts"), result, experiment);
-            Text(into, "report.html", page);
-            Text(into, "summary.json", summary);
+            Save(into, "report.html", page);
+            Save(into, "summary.json", summary);
         });
     }
 
-    private static void Text(string folder, string name, string content) => File.WriteAllText(Path.Combine(folder, name), content, Utf8);
+    private static void Save(string folder, string name, string content) => File.WriteAllText(Path.Combine(folder, name), content, Utf8);
 }

@@ -16,4 +16,13 @@ public sealed record RunReportOptions
 
     /// <summary>The date of the run, for the header. Null omits it, so that equal runs give equal pages.</summary>
     public DateOnly? Date { get; init; }
+
+    /// <summary>Path of the page, as the terminal tells it to the reader.</summary>
+    public string PagePath { get; init; } = "report.html";
+
+    /// <summary>Peak memory of the process that ran it, in bytes; null omits it.</summary>
+    public long? PeakMemory { get; init; }
+
+    /// <summary>The scenario and its overrides, quoted for a shell; null omits the next command.</summary>
+    public string? Arguments { get; init; }
 }

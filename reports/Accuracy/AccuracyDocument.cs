@@ -27,7 +27,7 @@ public static class AccuracyDocument
             ["failures"] = new JsonArray([.. result.Failures.Select(f => JsonValue.Create(f))]),
             ["rows"] = new JsonArray([.. result.Rows.Select(Of)]),
         };
-        return JsonText.Of(document);
+        return JsonText.Of(result.Caveats.AddTo(document));
     }
 
     private static JsonObject Of(AccuracyResult result, ErrorSummary error) => new()

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Measurement.Accuracy;
+using Aurigraph.Reports.Model;
 
 namespace Aurigraph.Reports.Accuracy;
 
@@ -12,6 +13,9 @@ public sealed record AccuracyResult(string Folder, string Version, IReadOnlyList
 {
     /// <summary>Errors by table, with separate entries for fitted and held-out rows.</summary>
     public IReadOnlyList<ErrorSummary> Errors { get; } = ErrorSummary.Of(Rows);
+
+    /// <summary>The caveats of the scenarios that gave the predictions.</summary>
+    public required Caveats Caveats { get; init; }
 
     /// <summary>The ledger whose intervals the rows of drawn designs are checked against.</summary>
     public ErrorLedger Shipped { get; init; } = ErrorLedger.Shipped;

@@ -3,7 +3,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Reports.Judgement;
-using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Units;
 
@@ -40,25 +40,19 @@ public static class RunIntervals
         };
     }
 
-    /// <summary>The lines for the terminal: at most one with the intervals, and one about the range.</summary>
-    internal static IEnumerable<string> Lines(RunResult result)
+    /// <summary>For the terminal: at most one fact with the intervals, and one about the range.</summary>
+    internal static IEnumerable<Fact> Summary(RunResult result)
     {
         if (result.ModelIntervals.Count > 0)
-            yield return "  90 % range  " + string.Join(", ", result.ModelIntervals.Select(i => $"{Short(i)} {Range(i)}"));
+            yield return new Fact("90 % range", string.Join(", ", result.ModelIntervals.Select(i => $"{Short(i)} {Range(i)}")));
         if (result.OutsideValidated is { } outside)
-            yield return $"  untested    {LedgerWords.Outside(outside)}";
+            yield return new Fact("untested", LedgerWords.Outside(outside));
     }
 
-    /// <summary>The line about the range, for the top of the page; empty if the design is not far outside.</summary>
-    internal static string OutsideHtml(RunResult result) => result.OutsideValidated is { } outside
-        ? $"<p class=\"beneath\">This design is {Html.Escape(LedgerWords.Outside(outside))}.</p>\n" : "";
-
-    /// <summary>The section of the page; empty without intervals.</summary>
-    internal static string SectionHtml(RunResult result) => result.ModelIntervals.Count == 0 ? ""
-        : "<section>\n" + TableHtml.Render(new ReportTable("model-intervals", "Where a measurement is expected",
-            "90 % intervals from the errors of projections without a pilot, on small designs without faults and a calibrated machine",
-            [new("Figure", ColumnKind.Head), new("Projected", ColumnKind.Number), new("90 % interval", ColumnKind.Strong)],
-            [.. result.ModelIntervals.Select(i => new[] { Name(i), Figure(i, i.Projected), Range(i) })])) + "</section>\n";
+    internal static ReportTable Table(RunResult result) => new("model-intervals", "Where a measurement is expected",
+        "90 % intervals from the errors of projections without a pilot, on small designs without faults and a calibrated machine",
+        [new("Figure", ColumnKind.Head), new("Projected", ColumnKind.Number), new("90 % interval", ColumnKind.Strong)],
+        [.. result.ModelIntervals.Select(i => new[] { Name(i), Figure(i, i.Projected), Range(i) })]);
 
     private static string Short(ModelInterval interval) => interval.Figure == LedgerMetric.Cpu.Key ? "CPU" : interval.Figure;
 

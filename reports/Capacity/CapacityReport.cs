@@ -4,7 +4,10 @@ using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Document;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
+using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Capacity;
 
@@ -13,7 +16,32 @@ namespace Aurigraph.Reports.Capacity;
 public static class CapacityReport
 {
     private const string Marker = "capacity.json";
+    private const int LabelsMax = 4;
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
+
+    /// <summary>The report of a study.</summary>
+    /// <param name="study">The study.</param>
+    /// <param name="options">Information that the study does not contain; optional.</param>
+    public static Report Of(CapacityStudy study, CapacityReportOptions? options = null)
+    {
+        ArgumentNullException.ThrowIfNull(study);
+        var view = StudyView.Of(study, options ?? CapacityReportOptions.Default);
+        var verdict = CapacityVerdict.Of(view);
+        var recommendation = Recommendation.Of(view);
+        string labels = string.Join(", ", view.Scenarios.Take(LabelsMax).Select(s => s.Label));
+        return new Report("capacity report", verdict.Sentence, view.Caveats)
+        {
+            Title = $"Capacity: {labels}{(view.Scenarios.Count > LabelsMax ? " and more" : "")}",
+            Subjects = CapacityPage.Subjects(view),
+            Date = view.Options.Date,
+            Advice = recommendation is null ? null
+                : new Advice(recommendation.Take, recommendation.Why, CapacityPage.Grounds(view, recommendation)),
+            Lead = CapacityPage.Lead(view, verdict),
+            Body = CapacityPage.Body(view),
+            Summary = CapacitySummary.Of(view, verdict, recommendation),
+            Assets = new PageAssets("capacity.css"),
+        };
+    }
 
     /// <summary>Checks before a study that its report can be written. Creates the parent of the folder and leaves no other
     /// traces.</summary>
@@ -31,8 +59,8 @@ public static class CapacityReport
         options ??= CapacityReportOptions.Default;
         var view = StudyView.Of(study, options);
         string document = CapacityDocument.Text(study, options.Live);
-        string page = CapacityPage.Render(view);
-        string twin = CapacityMarkdown.Render(view);
+        Report report = Of(study, options);
+        string page = HtmlWriter.Page(report), twin = MarkdownWriter.Text(report);
         ReportFolder.Replace(folder, into =>
         {
             foreach ((string name, string content) in CapacityCsv.Files(study))

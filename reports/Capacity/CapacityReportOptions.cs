@@ -27,4 +27,7 @@ public sealed record CapacityReportOptions
 
     /// <summary>The date of the study, for the header. Null omits it, so that equal studies give equal pages.</summary>
     public DateOnly? Date { get; init; }
+
+    /// <summary>Path of the page, as the terminal tells it to the reader.</summary>
+    public string PagePath { get; init; } = "report.html";
 }

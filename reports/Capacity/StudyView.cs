@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Model;
 
 namespace Aurigraph.Reports.Capacity;
 
@@ -39,8 +40,8 @@ internal sealed class StudyView
     /// <summary>The view of <see cref="CapacityStudy.Subject"/>.</summary>
     public ScenarioView? Subject => Scenarios.FirstOrDefault(s => ReferenceEquals(s.Capacity, Study.Subject));
 
-    /// <summary>The notice about the costs of the scenarios; null if none needs one.</summary>
-    public StandIn? StandIn => StandIn.Of(Study.Scenarios.Select(s => s.Experiment));
+    /// <summary>The caveats of all scenarios.</summary>
+    public Caveats Caveats => Caveats.Of(Study.Scenarios.Select(s => s.Experiment));
 
     public IReadOnlyList<ScenarioView> WithKnee => [.. Scenarios.Where(s => s.Capacity.Knee is not null)];
 

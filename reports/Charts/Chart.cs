@@ -19,9 +19,4 @@ internal sealed record Chart(string Finding, string Drawn, Func<bool, SvgCanvas>
         canvas.Text("", 0, 14, why);
         return canvas;
     }
-
-    /// <summary>The chart for a page, with a drawing for each width.</summary>
-    /// <param name="after">HTML that ends the figure.</param>
-    public string Figure(string after = "") => $"<figure>\n{Html.Heading(Finding, Drawn)}{Draw(false)}{Draw(true)}"
-        + string.Concat(Notes.Select(n => $"<p class=\"note\">{Html.Escape(n)}</p>\n")) + after + "</figure>\n";
 }

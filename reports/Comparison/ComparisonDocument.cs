@@ -17,7 +17,7 @@ public static class ComparisonDocument
             ["a"] = comparison.A.Path,
             ["b"] = comparison.B.Path,
             ["verdict"] = outcomes.Count == 0 ? null : outcomes.Any(o => o.Applies) ? "FAIL" : "ok",
-            ["notes"] = new JsonArray([.. comparison.Notes.Select(n => JsonValue.Create(n))]),
+            ["notes"] = new JsonArray([.. comparison.Notes.Concat(comparison.Caveats.Sentences).Select(n => JsonValue.Create(n))]),
             ["figures"] = new JsonArray([.. comparison.Figures.Select(f => new JsonObject
             {
                 ["scenario"] = f.Scenario.Length > 0 ? f.Scenario : null,

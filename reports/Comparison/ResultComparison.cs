@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
 
@@ -40,6 +41,9 @@ public sealed class ResultComparison
 
     /// <summary>Notes for the reader, for example about a different scenario, seed or version.</summary>
     public IReadOnlyList<string> Notes { get; }
+
+    /// <summary>The caveats of both results.</summary>
+    public Caveats Caveats => Caveats.Between(A.Caveats, B.Caveats);
 
     /// <summary>The most important figures, then those that may differ by at least <see cref="Tolerance"/>.</summary>
     public IReadOnlyList<ComparedFigure> Figures { get; }
@@ -170,8 +174,6 @@ public sealed class ResultComparison
             if ((of.Document["safety"] as JsonObject)?["violations"] is JsonArray { Count: > 0 })
                 notes.Add($"{label} violated safety.");
         }
-        (StandIn? ofA, StandIn? ofB) = (StandIn.In(a.Document), StandIn.In(b.Document));
-        notes.AddRange(ofA == ofB ? StandIn.Lines(ofA, "") : [.. StandIn.Lines(ofA, "A: "), .. StandIn.Lines(ofB, "B: ")]);
         return notes;
 
         void Differs(string field, string what)

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Reports.Capacity.Document;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
@@ -39,6 +40,9 @@ public sealed class ResultFile
     public IReadOnlyList<ResultFile> Repeats { get; private init; } = [];
 
     internal JsonObject Document { get; }
+
+    /// <summary>The caveats that were stored with the result.</summary>
+    public Caveats Caveats => Caveats.In(Document);
 
     /// <summary>Returns this result with <see cref="Repeats"/>.</summary>
     public ResultFile WithRepeats(IReadOnlyList<ResultFile> repeats) => new(Path, Name, Kind, Document) { Repeats = repeats };

@@ -19,7 +19,7 @@ public static class LearnedDocument
     {
         ArgumentNullException.ThrowIfNull(learned);
         ArgumentNullException.ThrowIfNull(files);
-        return JsonText.Of(StandIn.AddTo(new JsonObject
+        return JsonText.Of(LearnedWords.CaveatsOf(learned).AddTo(new JsonObject
         {
             ["schema"] = Schema,
             ["version"] = ProgramRelease.Version,
@@ -38,7 +38,7 @@ public static class LearnedDocument
             {
                 ["end"] = Time(step.End), ["steady"] = step.IsSteady, ["measured"] = Of(step.Measured), ["projected"] = Of(step.Projected),
             }),
-        }, LearnedWords.StandInOf(learned)));
+        }));
     }
 
     private static JsonObject Of(PastError error) => new()

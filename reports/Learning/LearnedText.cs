@@ -1,38 +1,12 @@
 using Aurigraph.Measurement.Learning;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Tables;
-using Aurigraph.Reports.Text;
-using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Learning;
 
-/// <summary>What was learned from a running network, for the terminal.</summary>
+/// <summary>What was learned from a running network, for the terminal and the cost table.</summary>
 public static class LearnedText
 {
-    /// <summary>Returns the lines, without line feeds and control characters. The first is the verdict of the page.</summary>
-    /// <param name="learned">What was learned.</param>
-    /// <param name="files">Where it was written.</param>
-    public static IReadOnlyList<string> Lines(LearnedNetwork learned, LearnedFiles files)
-    {
-        ArgumentNullException.ThrowIfNull(learned);
-        ArgumentNullException.ThrowIfNull(files);
-        IEnumerable<string> lines =
-        [
-            LearnedWords.Verdict(learned),
-            .. StandIn.Lines(LearnedWords.StandInOf(learned)),
-            $"  range       {LearnedWords.Basis(learned)}",
-            .. Table("lrrrl", LearnedWords.Errors(learned)),
-            .. Table("lrrl", LearnedWords.Costs(learned)),
-            "",
-            .. learned.Open.Select(sentence => $"  open        {sentence}"),
-            .. learned.Notes.Select(sentence => $"  note        {sentence}"),
-            $"  costs       {files.Costs}",
-            $"  report      {files.Page}",
-            .. files.Trace is { } trace ? [$"  trace       {trace.Path}; {trace.Summary}"] : Array.Empty<string>(),
-            $"  next        {files.NextCommand}",
-        ];
-        return [.. lines.Select(PrintableText.Of)];
-    }
-
     /// <summary>The value of the key <c>failedCheck</c> of the cost table; null if no error is large.</summary>
     /// <param name="learned">What was learned.</param>
     public static string? FailedCheck(LearnedNetwork learned)
@@ -41,6 +15,23 @@ public static class LearnedText
         return LearnedWords.LargeErrors(learned);
     }
 
-    private static IEnumerable<string> Table(string columns, ReportTable table) => table.Rows.Count == 0 ? []
-        : TextTable.Lines(columns, table.Rows.Prepend([.. table.Columns.Select(c => c.Name.ToLowerInvariant())]), indent: 2).Prepend("");
+    internal static IEnumerable<Block> Summary(LearnedNetwork learned, LearnedFiles files)
+    {
+        yield return Facts.OfSummary(new Fact("range", LearnedWords.Basis(learned)));
+        foreach (ReportTable table in new[] { LearnedWords.Errors(learned), LearnedWords.Costs(learned) }.Where(t => t.Rows.Count > 0))
+        {
+            TableColumn[] columns = [.. table.Columns.Select(column => column with { Name = column.Name.ToLowerInvariant() })];
+            yield return new Section(ReportTable.Of(columns, table.Rows));
+        }
+        List<Fact> facts =
+        [
+            .. learned.Open.Select(sentence => new Fact("open", sentence)),
+            .. learned.Notes.Select(sentence => new Fact("note", sentence)),
+            new("costs", files.Costs),
+            new("report", files.Page),
+        ];
+        if (files.Trace is { } trace)
+            facts.Add(new Fact("trace", $"{trace.Path}; {trace.Summary}"));
+        yield return new Section(Facts.OfSummary(facts));
+    }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Aurigraph.Measurement.Learning;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Units;
 
@@ -29,7 +30,8 @@ internal static class LearnedWords
     public static TimeSpan StepOf(LearnedNetwork learned) =>
         learned.Steps is [var first, var second, ..] ? second.End - first.End : default;
 
-    public static StandIn? StandInOf(LearnedNetwork learned) => StandIn.Of(learned.Software, failedCheck: null);
+    /// <summary>A failed check is the verdict here, so it is not repeated as a caveat.</summary>
+    public static Caveats CaveatsOf(LearnedNetwork learned) => Caveats.OfCosts(learned.Software, failedCheck: null);
 
     /// <summary>The large errors, the worst first; null if there is none.</summary>
     public static string? LargeErrors(LearnedNetwork learned) => learned.IsWellDescribed ? null

@@ -8,9 +8,8 @@ namespace Aurigraph.Reports.Page;
 /// <summary>The hosts of a live run on a cluster, and their clocks.</summary>
 internal static class ClusterTable
 {
-    /// <summary>The section; empty for other runs.</summary>
-    public static string Html(RunResult result) => result.Cluster.Count == 0 ? ""
-        : $"<section>\n{TableHtml.Render(Hosts(result))}</section>\n<section>\n{TableHtml.Render(Clocks(result))}</section>\n";
+    /// <summary>The tables; none for other runs.</summary>
+    public static IReadOnlyList<ReportTable> Of(RunResult result) => result.Cluster.Count == 0 ? [] : [Hosts(result), Clocks(result)];
 
     private static ReportTable Hosts(RunResult result) => new("hosts",
         ClusterText.Losses(result) is { Length: > 0 } losses ? losses.TrimEnd(' ', '.')

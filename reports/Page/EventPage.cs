@@ -1,11 +1,11 @@
-using System.Text;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Page;
 
-/// <summary>Renders events.html: the events that explain why a run went wrong, oldest first. Readers can select nodes and hide
+/// <summary>The contents of events.html: the events that explain why a run went wrong, oldest first. Readers can select nodes and hide
 /// details.</summary>
 internal static class EventPage
 {
@@ -26,37 +26,38 @@ internal static class EventPage
     /// <summary>Returns the events as lines of a log.</summary>
     public static string Text(RunResult result) => string.Concat(result.LastEvents.Select(e => e.Line + "\n"));
 
-    /// <summary>Returns the page as text. Equal input gives equal text.</summary>
-    public static string Html(RunResult result)
+    /// <summary>The report of the events.</summary>
+    public static Report Of(RunResult result) => new("events", Introduction(result), Caveats.Of(result))
     {
-        StringBuilder html = new();
-        PageFrame.Open(html, $"Events of {result.Scenario}, seed {result.Seed}", ["page.css"], Script);
-        html.Append("<header><span><b>Aurigraph.Sim</b> events</span><span>").Append(Page.Html.Escape($"{result.Scenario}, {result.Mode}"))
-            .Append("</span><span>").Append(Page.Html.Escape($"seed {result.Seed}"))
-            .Append("</span><a href=\"report.html\">run report</a><a href=\"#end\">last event</a></header>\n<main>\n<h1 class=\"verdict\">")
-            .Append(Page.Html.Escape(Introduction(result))).Append("</h1>\n");
-        if (result.Safety.Violations is [var first, ..])
-            html.Append("<p class=\"beneath fail\">").Append(Page.Html.Escape(first)).Append("</p>\n");
-        Choices(html, result.LastEvents);
-        html.Append("<div class=\"scroll\"><table class=\"events\">\n")
-            .Append("<thead><tr><th class=\"num\">Time, s</th><th>Node</th><th>Event</th></tr></thead>\n<tbody>\n");
-        foreach (RunEvent what in result.LastEvents)
-        {
-            html.Append(what.IsDetail ? "<tr class=\"muted\"><td class=\"num\">" : "<tr><td class=\"num\">").Append(what.Seconds)
-                .Append("</td><td>").Append(what.Node).Append("</td><td>").Append(Page.Html.Escape(what.Text)).Append("</td></tr>\n");
-        }
-        html.Append("</tbody>\n</table></div>\n<p id=\"end\"></p>\n</main>\n<script>").Append(Script).Append("</script>\n");
-        PageFrame.Close(html);
-        return html.ToString();
+        Title = $"Events of {result.Scenario}, seed {result.Seed}",
+        Subjects =
+        [
+            new($"{result.Scenario}, {result.Mode}"), new($"seed {result.Seed}"), new("run report") { Target = "report.html" },
+            new("last event") { Target = "#end" },
+        ],
+        Lead = result.Safety.Violations.Take(1).Select(first => new Prose(first) { Css = "beneath fail" }),
+        Body =
+        [
+            new Widget(() => Choices(result.LastEvents) + Table(result.LastEvents), new Listing(result.LastEvents.Select(e => e.Line))),
+        ],
+        Assets = new PageAssets { Script = Script },
+    };
+
+    /// <summary>A checkbox for each node that has events, and one for the details.</summary>
+    private static string Choices(IReadOnlyList<RunEvent> events)
+    {
+        IEnumerable<string> nodes = events.Select(e => e.Node).Distinct().Order()
+            .Select(node => $"<label><input type=\"checkbox\" checked value=\"{node}\"> {node}</label>\n");
+        return $"<fieldset class=\"choices\"><legend>Show</legend>\n{string.Concat(nodes)}"
+            + "<label><input type=\"checkbox\" checked value=\"details\"> details: batches, entries, messages</label>\n</fieldset>\n";
     }
 
-    /// <summary>Writes a checkbox for each node that has events, and one for the details.</summary>
-    private static void Choices(StringBuilder html, IReadOnlyList<RunEvent> events)
+    private static string Table(IReadOnlyList<RunEvent> events)
     {
-        html.Append("<fieldset class=\"choices\"><legend>Show</legend>\n");
-        foreach (string node in events.Select(e => e.Node).Distinct().Order().Select(n => n.ToString()))
-            html.Append("<label><input type=\"checkbox\" checked value=\"").Append(node).Append("\"> ").Append(node).Append("</label>\n");
-        html.Append("<label><input type=\"checkbox\" checked value=\"details\"> details: batches, entries, messages</label>\n")
-            .Append("</fieldset>\n");
+        IEnumerable<string> rows = events.Select(e => (e.IsDetail ? "<tr class=\"muted\">" : "<tr>")
+            + $"<td class=\"num\">{e.Seconds}</td><td>{e.Node}</td><td>{Html.Escape(e.Text)}</td></tr>\n");
+        return "<div class=\"scroll\"><table class=\"events\">\n"
+            + "<thead><tr><th class=\"num\">Time, s</th><th>Node</th><th>Event</th></tr></thead>\n"
+            + $"<tbody>\n{string.Concat(rows)}</tbody>\n</table></div>\n<p id=\"end\"></p>\n";
     }
 }

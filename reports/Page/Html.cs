@@ -46,12 +46,6 @@ internal static partial class Html
     private static bool BelongTogether(string before, string word) =>
         before == "±" || (before.Length > 0 && char.IsAsciiDigit(before[^1]) && Units.Contains(word.TrimEnd('.', ',', ';', ':', ')')));
 
-    /// <summary>A heading with a finding, followed by a description of what is drawn.</summary>
-    public static string Heading(string finding, string drawn) => $"<h2>{Prose(finding)} <small>{Prose(drawn)}</small></h2>\n";
-
-    /// <summary>The same as a table caption.</summary>
-    public static string Caption(string finding, string drawn) => $"<caption>{Prose(finding)} <small>{Prose(drawn)}</small></caption>\n";
-
     [GeneratedRegex("\\b(validator|business|slim)-(container-)?[0-9]+\\b", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
         1_000)]
     private static partial Regex NodeName();

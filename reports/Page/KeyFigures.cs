@@ -1,8 +1,8 @@
-using System.Text;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Judgement;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
@@ -10,50 +10,44 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Page;
 
-/// <summary>Renders the key figures of a run, each with its threshold if the scenario has one.</summary>
+/// <summary>The key figures of a run, each with its threshold if the scenario has one.</summary>
 internal static class KeyFigures
 {
-    private sealed record Tile(string Name, string Figure, string Unit, string Beneath, params string[] Paths);
+    /// <summary>A tile with the paths of the metrics whose thresholds it shows.</summary>
+    private sealed record KeyFigure(string Name, string Value, string Unit, string Beneath, params string[] Paths);
 
     /// <summary>Throughput, finality and memory, with which the page starts.</summary>
-    public static string First(RunResult result, ExperimentDefinition experiment) =>
-        Html(result, experiment, "key first", MainTiles(result));
+    public static Tiles First(RunResult result, ExperimentDefinition experiment) =>
+        new(WithThresholds(result, experiment, MainTiles(result)), IsFirst: true);
 
     /// <summary>The figures below the verdict.</summary>
-    public static string Others(RunResult result, ExperimentDefinition experiment) =>
-        Html(result, experiment, "key", OtherTiles(result, experiment));
+    public static Tiles Others(RunResult result, ExperimentDefinition experiment) =>
+        new(WithThresholds(result, experiment, OtherTiles(result, experiment)), IsFirst: false);
 
-    private static string Html(RunResult result, ExperimentDefinition experiment, string style, IEnumerable<Tile> tiles)
+    private static IEnumerable<Tile> WithThresholds(RunResult result, ExperimentDefinition experiment, IEnumerable<KeyFigure> figures)
     {
         JsonObject summary = SummaryDocument.Build(result);
-        StringBuilder html = new($"<dl class=\"{style}\">\n");
-        foreach (Tile tile in tiles)
+        foreach (KeyFigure figure in figures)
         {
-            html.Append(
-                Invariant($"<div><dt>{tile.Name}</dt><dd><b>{Page.Html.Escape(tile.Figure)}</b> {Page.Html.Prose(tile.Unit)}</dd>"));
-            string beneath = tile.Beneath;
-            for (int i = 0; i < Math.Min(result.Thresholds.Count, experiment.Thresholds.Count); i++)
+            string beneath = figure.Beneath;
+            List<TileLimit> limits = [];
+            foreach ((Threshold threshold, ThresholdOutcome outcome) in experiment.Thresholds.Zip(result.Thresholds))
             {
-                Threshold threshold = experiment.Thresholds[i];
-                ThresholdOutcome outcome = result.Thresholds[i];
                 string path = MetricLookup.Find(summary, threshold.Metric).Path;
-                if (outcome.Expression != threshold.Expression || !tile.Paths.Contains(path))
+                if (outcome.Expression != threshold.Expression || !figure.Paths.Contains(path))
                     continue;
                 string limit = $"{Sign(threshold.Comparison)} {MetricText.Format(path, threshold.Limit)}";
                 // A threshold that holds although the load was not carried is not shown as a success.
-                string word = VerdictIcon.Word(outcome);
-                string css = outcome.Passed && !RunJudgement.IsCarried(result) ? "muted" : VerdictIcon.Css(word);
-                html.Append(Invariant($"<dd class=\"{css}\">{VerdictIcon.Of(word)} {word}: {Page.Html.Escape(limit)}</dd>"));
+                limits.Add(new TileLimit(VerdictIcon.Word(outcome), limit, IsMuted: outcome.Passed && !RunJudgement.IsCarried(result)));
                 if (!outcome.Passed && !outcome.Undecided && outcome.Actual is { } actual)
                     beneath = outcome.IsAtLeast && actual < threshold.Limit ? "only a lower bound, so not proved"
                         : $"misses by {MetricText.Format(path, Math.Abs(actual - threshold.Limit))}";
             }
-            html.Append(Invariant($"<dd class=\"muted\">{Page.Html.Prose(beneath)}</dd></div>\n"));
+            yield return new Tile(figure.Name, figure.Value, figure.Unit, beneath) { Limits = limits };
         }
-        return html.Append("</dl>\n").ToString();
     }
 
-    private static IEnumerable<Tile> MainTiles(RunResult result)
+    private static IEnumerable<KeyFigure> MainTiles(RunResult result)
     {
         Throughput t = result.Throughput;
         Distribution finality = result.Finality;
@@ -67,7 +61,7 @@ internal static class KeyFigures
             : $"peak of {largest.Id}; mean {NumberFormat.Bytes(result.Nodes.Average(n => (double)n.MemoryPeak))}", "node.memoryPeak.max");
     }
 
-    private static IEnumerable<Tile> OtherTiles(RunResult result, ExperimentDefinition experiment)
+    private static IEnumerable<KeyFigure> OtherTiles(RunResult result, ExperimentDefinition experiment)
     {
         (Throughput t, Distribution finality) = (result.Throughput, result.Finality);
         yield return Quantile("Finality p99", finality.P99, finality.IsAtLeast(99),
@@ -89,10 +83,10 @@ internal static class KeyFigures
             "container.memoryPeak.max");
     }
 
-    private static Tile Quantile(string name, double? value, bool isAtLeast, string beneath, string path)
+    private static KeyFigure Quantile(string name, double? value, bool isAtLeast, string beneath, string path)
     {
         string[] parts = NumberFormat.Milliseconds(value).Split(' ');
-        return new Tile(name, (isAtLeast && value is not null ? "≥ " : "") + parts[0], parts.Length > 1 ? parts[1] : "", beneath, path);
+        return new(name, (isAtLeast && value is not null ? "≥ " : "") + parts[0], parts.Length > 1 ? parts[1] : "", beneath, path);
     }
 
     private static string Standstill(ConsensusFigures consensus)
@@ -103,6 +97,4 @@ internal static class KeyFigures
     }
 
     private static string Sign(string comparison) => comparison switch { "<=" => "≤", ">=" => "≥", "==" => "=", _ => comparison };
-
-    private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Charts;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
@@ -8,7 +9,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Page;
 
-/// <summary>Renders the tables of the page. Their length is limited; a note counts the missing rows and names the file that has
+/// <summary>The tables on the page of a run. Their length is limited; a note counts the missing rows and names the file that has
 /// all.</summary>
 internal static class PageTables
 {
@@ -17,11 +18,11 @@ internal static class PageTables
     private const double High = LoadShares.Saturated;
 
     /// <summary>Intervals without a leader, each with the fault that explains it.</summary>
-    public static string Elections(RunResult result)
+    public static Block Elections(RunResult result)
     {
         if (result.Elections.Count == 0)
-            return Html.Heading(Findings.Elections(result), "Intervals without a leader that a quorum follows");
-        return TableHtml.Render(new ReportTable("elections", Findings.Elections(result),
+            return new Heading(Findings.Elections(result), "Intervals without a leader that a quorum follows");
+        return new ReportTable("elections", Findings.Elections(result),
             "Whole run including its start, milliseconds; an interval begins at the last sign of a quorum",
             [new("Start", ColumnKind.Number), new("End", ColumnKind.Number), new("Duration", ColumnKind.Strong),
                 new("Term", ColumnKind.Number), new("New leader"), new("At the time")],
@@ -30,32 +31,26 @@ internal static class PageTables
         {
             Note = result.Elections.Count <= ElectionsMax ? ""
                 : $"The first {ElectionsMax} of {NumberFormat.Count(result.Elections.Count)}; the others are in elections.csv.",
-        });
+        };
     }
 
     /// <summary>All thresholds with the measured values.</summary>
-    public static string Thresholds(RunResult result)
+    public static Block Thresholds(RunResult result)
     {
         if (result.Thresholds.Count == 0)
-            return Html.Heading("No thresholds", "A scenario can set limits for its results under the key thresholds");
-        int held = result.Thresholds.Count(t => t.Passed);
-        string finding = held == result.Thresholds.Count
-            ? Verdict.AllPassed(held, "The one threshold")
-            : held == 0 ? result.Thresholds.All(t => t.Undecided) ? "No threshold is decided" : "No threshold holds"
-            : $"{NumberFormat.Word(held)} of {NumberFormat.WordInside(result.Thresholds.Count)} thresholds "
-                + (held == 1 ? "holds" : "hold");
-        return TableHtml.Render(new ReportTable("thresholds", finding, "As written in the scenario; undecided thresholds count as failed",
+            return new Heading("No thresholds", "A scenario can set limits for its results under the key thresholds");
+        return new ReportTable("thresholds", Held(result.Thresholds), "As written in the scenario; undecided thresholds count as failed",
             [new("Threshold", ColumnKind.Code), new("Measured", ColumnKind.Strong), new("Verdict", ColumnKind.Verdict)],
             [.. result.Thresholds.Select(t => new[] { ScaleModelText.Threshold(t),
                 (t.IsAtLeast ? "≥ " : "") + MetricText.Format(Verdict.MetricOf(t.Expression), t.Actual), VerdictIcon.Word(t) })])
         {
             Note = string.Join(' ',
                 result.Thresholds.Where(t => t.Remark is not null).Select(t => $"{t.Expression}: {t.Remark!.TrimEnd('.')}.")),
-        });
+        };
     }
 
     /// <summary>Utilisation of each container's resources, as bars.</summary>
-    public static string Containers(RunResult result, ExperimentDefinition experiment)
+    public static ReportTable Containers(RunResult result, ExperimentDefinition experiment)
     {
         string nic = experiment.Network.Nic.IsUnlimited ? "unlimited" : NumberFormat.BitRate(experiment.Network.Nic.BitsPerSecond);
         string disk = experiment.Costs.DiskBandwidth.IsUnlimited ? "unlimited"
@@ -64,7 +59,7 @@ internal static class PageTables
             UtilisationChart.Nearest(result.Containers, ContainersMax, c => Math.Max(Findings.Share(c), Findings.Busy(c)));
         TableColumn Bars(string name, Func<ContainerFigures, double> share) =>
             new(name) { Bars = [.. shown.Select(c => (share(c), share(c) > High))] };
-        return TableHtml.Render(new ReportTable("containers", Findings.Containers(result),
+        return new ReportTable("containers", Findings.Containers(result),
             "Mean utilisation in the window; for memory, the peak and the limit",
             [new("Container", ColumnKind.Head), new("Nodes", ColumnKind.Number), Bars("CPU, cores", c => c.CpuUtilisation),
                 Bars($"NIC egress, {nic}", c => c.EgressUtilisation), Bars("NIC ingress", c => c.IngressUtilisation),
@@ -78,7 +73,17 @@ internal static class PageTables
             Note = shown.Count == result.Containers.Count ? ""
                 : $"The {shown.Count} fullest and busiest of {NumberFormat.Count(result.Containers.Count)} containers; all are in "
                     + "summary.json.",
-        });
+        };
+    }
+
+    private static string Held(IReadOnlyList<ThresholdOutcome> thresholds)
+    {
+        int held = thresholds.Count(t => t.Passed);
+        if (held == thresholds.Count)
+            return Verdict.AllPassed(held, "The one threshold");
+        if (held == 0)
+            return thresholds.All(t => t.Undecided) ? "No threshold is decided" : "No threshold holds";
+        return $"{NumberFormat.Word(held)} of {NumberFormat.WordInside(thresholds.Count)} thresholds {(held == 1 ? "holds" : "hold")}";
     }
 
     private static string Whole(double milliseconds) => NumberFormat.Count(Math.Round(milliseconds));

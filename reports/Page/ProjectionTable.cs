@@ -1,6 +1,6 @@
 using System.Globalization;
-using System.Text;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
@@ -11,37 +11,38 @@ namespace Aurigraph.Reports.Page;
 /// <summary>Compares the projection for this machine with the measurements of a live run.</summary>
 internal static class ProjectionTable
 {
-    public static string Html(RunResult result)
+    public static Section Of(RunResult result)
     {
-        StringBuilder html = new(TableHtml.Render(new ReportTable("projection", Finding(result.Projection),
-            $"Projected by a simulation of {(result.Cluster.Count > 0 ? "the cluster" : "this machine")} before the run; "
-                + "low and high with costs within their uncertainty",
+        string simulated = result.Cluster.Count > 0 ? "the cluster" : "this machine";
+        var figures = new ReportTable("projection", Finding(result.Projection),
+            $"Projected by a simulation of {simulated} before the run; low and high with costs within their uncertainty",
             Columns("Figure"), [.. result.Projection.Select(f => Row(f, value => ValueText(f.Metric, value)))])
         {
             Note = result.ProjectedBottleneck is { } bottleneck
                 ? $"Projected bottleneck: {Place(bottleneck)}; measured: {Place(result.Bottleneck)}." : "",
-        }));
+        };
+        List<Block> blocks = [figures];
         if (ProjectionBrief.LargestDifference(result) is { } difference)
-            html.Append(TableHtml.Render(Stages(result, difference)));
+            blocks.Add(Stages(result, difference));
         if (result.ProjectionGuesses.Count > 0)
         {
-            html.Append("<h3>Assumptions of the projection besides its cost table</h3>\n<ul class=\"lines guesses\">\n");
-            foreach (string guess in result.ProjectionGuesses)
-                html.Append("<li>").Append(Page.Html.Escape(guess)).Append("</li>\n");
-            html.Append("</ul>\n");
+            blocks.Add(new Heading("Assumptions of the projection besides its cost table") { IsMinor = true });
+            blocks.Add(new Bullets(result.ProjectionGuesses) { Css = "lines guesses" });
         }
-        return html.ToString();
+        return new Section(blocks);
     }
 
-    /// <summary>The main figures alone, for the top of the page; empty without a projection.</summary>
-    public static string Brief(RunResult result)
+    /// <summary>The main figures alone, for the top of the page; null without a projection.</summary>
+    public static ReportTable? Brief(RunResult result)
     {
         if (ProjectionBrief.Rows(result) is not [var names, ..] rows)
-            return "";
-        ReportTable table = new("compared", "Projection and measurement",
+            return null;
+        return new ReportTable("compared", "Projection and measurement",
             $"The error is the projection's, relative to the measurement{ProjectionBrief.Pilot(result)}",
-            [new("", ColumnKind.Head), .. names.Skip(1).Select(n => new TableColumn(n, ColumnKind.Strong))], [.. rows.Skip(1)]);
-        return TableHtml.Render(table with { Css = "compared" });
+            [new("", ColumnKind.Head), .. names.Skip(1).Select(n => new TableColumn(n, ColumnKind.Strong))], [.. rows.Skip(1)])
+        {
+            Css = "compared",
+        };
     }
 
     /// <summary>The error in percent with its sign.</summary>

@@ -1,97 +1,99 @@
-using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Accuracy;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.TimeCharts;
-using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Page;
 
-/// <summary>Renders report.html: a single file without network requests, which a policy in its head forbids. Order: throughput, finality
-/// and memory, verdict, other figures, charts, tables, environment.</summary>
-internal static class RunPage
+/// <summary>The page of a run. Order: throughput, finality and memory, verdict, other figures, charts, tables, environment.</summary>
+internal sealed class RunPage(RunResult result, ExperimentDefinition experiment, RunReportOptions options)
 {
-    /// <summary>The page as text. Equal input gives equal text.</summary>
-    public static string Html(RunResult result, ExperimentDefinition experiment, string resolvedYaml, RunReportOptions options)
-    {
-        var verdict = Verdict.Of(result, experiment);
-        StringBuilder html = new();
-        PageFrame.Open(html, $"Run {result.Scenario}, seed {result.Seed}", ["page.css", "uPlot.min.css", "time-charts.css"], Script);
-        Header(html, result, options);
-        html.Append("<main>\n").Append(KeyFigures.First(result, experiment));
-        html.Append("<h1 class=\"verdict\">").Append(Page.Html.Headline(verdict.Sentence)).Append("</h1>\n<p class=\"beneath\">")
-            .Append(Page.Html.Prose($"{verdict.Beneath} {FirstFull.Sentence(result, experiment)}".Trim())).Append("</p>\n");
-        html.Append(RunIntervals.OutsideHtml(result)).Append(StandIn.Paragraph(StandIn.Of(result)));
-        if (result.Slowdown != 1)
-            html.Append("<p class=\"scale\"><b>This is a scale model.</b> ").Append(Page.Html.Prose(ScaleModelText.Meaning(result)))
-                .Append("</p>\n");
-        html.Append(KeyFigures.Others(result, experiment)).Append(ProjectionTable.Brief(result))
-            .Append(PageLists.Violations(result)).Append(PageLists.Events(result));
-        Dictionary<string, TimeChart> charts = new(StringComparer.Ordinal)
-        {
-            [Transactions] = TransactionPanels.Of(result, experiment),
-            [Resources] = ResourcePanels.Of(result, experiment),
-        };
-        OverTime(html, result, experiment, charts);
-        html.Append("<section class=\"columns\">\n").Append(FinalityCurveDrawing.Of(result, experiment).Figure())
-            .Append("<div class=\"stack\">\n<figure>\n")
-            .Append(Page.Html.Heading(Findings.Phases(result), "Mean time of a transaction by phase, ms"))
-            .Append(PhasesDrawing.Draw(result, narrow: false)).Append(PhasesDrawing.Draw(result, narrow: true))
-            .Append("</figure>\n").Append(PageTables.Elections(result)).Append("</div>\n</section>\n");
-        if (result.Projection.Count > 0)
-            html.Append("<section>\n").Append(ProjectionTable.Html(result)).Append("</section>\n");
-        html.Append(RunIntervals.SectionHtml(result));
-        html.Append("<section>\n").Append(PageTables.Containers(result, experiment)).Append("</section>\n")
-            .Append(ClusterTable.Html(result));
-        html.Append("<section class=\"columns\">\n").Append(MemoryDrawing.Of(result).Figure())
-            .Append("<div>\n").Append(PageTables.Thresholds(result)).Append("</div>\n</section>\n");
-        html.Append("<section class=\"columns\">\n<div>\n<h2>Scenario, as resolved</h2>\n").Append(ScenarioText.Html(resolvedYaml))
-            .Append("</div>\n<div class=\"stack\">\n")
-            .Append(PageLists.Warnings(result)).Append(PageLists.Environment(result, experiment, options))
-            .Append(PageLists.Omissions(result, options))
-            .Append("</div>\n</section>\n</main>\n");
-        html.Append("<script type=\"application/json\" id=\"time-data\">").Append(TimeChartJson.Text(charts)).Append("</script>\n<script>")
-            .Append(Script)            .Append("</script>\n");
-        PageFrame.Close(html);
-        return html.ToString();
-    }
-
     private const string Transactions = "transactions";
     private const string Resources = "resources";
 
     private static readonly string Script = $"/*\n{PageFrame.Resource("LICENSE-uPlot.txt")}\n*/\n"
         + PageFrame.Resource("uPlot.iife.min.js") + PageFrame.Resource("time-charts.js");
 
-    private static void Header(StringBuilder html, RunResult result, RunReportOptions options)
+    public IReadOnlyList<Subject> Subjects =>
+    [
+        new($"{result.Scenario}, {result.Mode}{(result.Partial ? ", partial" : "")}"),
+        new(result.TraceHash.Length > 0 ? $"seed {result.Seed}, trace" : $"seed {result.Seed}") { Code = result.TraceHash },
+    ];
+
+    public PageAssets Assets => new("uPlot.min.css", "time-charts.css")
     {
-        html.Append("<header><span><b>Aurigraph.Sim</b> run report</span><span>")
-            .Append(Page.Html.Escape($"{result.Scenario}, {result.Mode}{(result.Partial ? ", partial" : "")}"))
-            .Append("</span><span>").Append(Page.Html.Escape($"seed {result.Seed}"));
-        if (result.TraceHash.Length > 0)
-            html.Append(", trace <code>").Append(Page.Html.Escape(result.TraceHash)).Append("</code>");
-        html.Append("</span>");
-        if (options.Date is { } date)
-            html.Append(FormattableString.Invariant($"<time datetime=\"{date:yyyy-MM-dd}\">{date:d MMM yyyy}</time>"));
-        html.Append("</header>\n");
+        Script = Script,
+        Data = ("time-data", () => TimeChartJson.Text(ChartsOverTime)),
+    };
+
+    private Dictionary<string, TimeChart> ChartsOverTime => field ??= new Dictionary<string, TimeChart>(StringComparer.Ordinal)
+    {
+        [Transactions] = TransactionPanels.Of(result, experiment),
+        [Resources] = ResourcePanels.Of(result, experiment),
+    };
+
+    public IEnumerable<Block> Opening()
+    {
+        yield return KeyFigures.First(result, experiment);
     }
 
-    /// <summary>Writes what happened to transactions, with the list of marks, and then the use of resources.</summary>
-    private static void OverTime(
-        StringBuilder html, RunResult result, ExperimentDefinition experiment, IReadOnlyDictionary<string, TimeChart> charts)
+    public IEnumerable<Block> Lead(Verdict verdict)
+    {
+        yield return Prose.Beneath($"{verdict.Beneath} {FirstFull.Sentence(result, experiment)}".Trim());
+        if (result.OutsideValidated is { } outside)
+            yield return Prose.Beneath($"This design is {LedgerWords.Outside(outside)}.");
+    }
+
+    public IEnumerable<Block> Body(string resolvedYaml)
+    {
+        yield return KeyFigures.Others(result, experiment);
+        if (ProjectionTable.Brief(result) is { } brief)
+            yield return brief;
+        if (result.Safety.Violations.Count > 0)
+            yield return PageLists.Violations(result);
+        if (result.LastEvents.Count > 0)
+            yield return Prose.Note(EventPage.Introduction(result)) with { Target = EventPage.FileName };
+        yield return TransactionsOverTime();
+        if (ChartsOverTime[Resources].Panels.Count > 0)
+            yield return ResourcesOverTime();
+        var phases = Figure.Of(new Heading(Findings.Phases(result), "Mean time of a transaction by phase, ms"),
+            narrow => PhasesDrawing.Draw(result, narrow));
+        yield return Columns(Figure.Of(FinalityCurveDrawing.Of(result, experiment)), Stack(phases, PageTables.Elections(result)));
+        if (result.Projection.Count > 0)
+            yield return ProjectionTable.Of(result);
+        if (result.ModelIntervals.Count > 0)
+            yield return new Section(RunIntervals.Table(result));
+        yield return new Section(PageTables.Containers(result, experiment));
+        foreach (Block table in ClusterTable.Of(result))
+            yield return new Section(table);
+        yield return Columns(Figure.Of(MemoryDrawing.Of(result)), new Box(PageTables.Thresholds(result)));
+        Box environment = PageLists.Environment(result, experiment, options);
+        yield return Columns(
+            ScenarioText.Of(resolvedYaml), Stack([PageLists.Warnings(result), environment, .. PageLists.Omissions(result, options)]));
+    }
+
+    private static Section Columns(params Block[] blocks) => new(blocks) { Css = "columns" };
+
+    private static Box Stack(params Block[] blocks) => new(blocks) { Css = "stack" };
+
+    private Section TransactionsOverTime()
     {
         int seconds = TimelineSeries.Of(result.Timeline).SecondsPerRow;
         string per = seconds == 1 ? "Per second of the run" : $"Per {seconds} s of the run, finality of the worst second";
-        TimeChart transactions = charts[Transactions];
-        html.Append("<section>\n").Append(TimeChartHtml.Figure(Transactions, transactions, Page.Html.Heading(Findings.Throughput(result),
-            per + (result.Finality.Unfinished > 0 ? "; finality is a lower bound where transactions never became final" : ""))))
-            .Append(TimeChartHtml.Marks(transactions)).Append("</section>\n");
-        if (charts[Resources].Panels.Count == 0)
-            return;
+        string bound = result.Finality.Unfinished > 0 ? "; finality is a lower bound where transactions never became final" : "";
+        TimeChart chart = ChartsOverTime[Transactions];
+        return new Section(TimeChartHtml.Of(Transactions, chart, new Heading(Findings.Throughput(result), per + bound)),
+            new Widget(() => TimeChartHtml.Marks(chart)));
+    }
+
+    private Section ResourcesOverTime()
+    {
         IReadOnlyList<string> idle = ResourcePanels.Idle(result);
         string unused = idle.Count == 0 ? "" : $"; never above 5 %: {string.Join(", ", idle)}";
-        html.Append("<section>\n").Append(TimeChartHtml.Figure(Resources, charts[Resources], Page.Html.Heading(
-            FirstFull.Sentence(result, experiment).TrimEnd('.'), $"Fullest container of each role in each interval{unused}")))
-            .Append("</section>\n");
+        var heading = new Heading(
+            FirstFull.Sentence(result, experiment).TrimEnd('.'), $"Fullest container of each role in each interval{unused}");
+        return new Section(TimeChartHtml.Of(Resources, ChartsOverTime[Resources], heading));
     }
 }

@@ -1,4 +1,4 @@
-using System.Text;
+using Aurigraph.Reports.Model;
 
 namespace Aurigraph.Reports.Page;
 
@@ -8,21 +8,22 @@ internal static class ScenarioText
     /// <summary>Longer scenarios are cut; the file next to the page is complete.</summary>
     public const int CharactersMax = 60_000;
 
-    public static string Html(string yaml)
+    public static Box Of(string yaml)
     {
-        bool cut = yaml.Length > CharactersMax;
-        StringBuilder html = new("<pre tabindex=\"0\" aria-label=\"Scenario file\">");
-        string shown = (cut ? yaml[..CharactersMax] : yaml).ReplaceLineEndings("\n").TrimEnd('\n');
-        foreach (string line in shown.Split('\n'))
-        {
-            int colon = line.IndexOf(':', StringComparison.Ordinal);
-            bool topLevel = colon > 0 && char.IsAsciiLetter(line[0]) && line.AsSpan(0, colon).IndexOfAnyExcept(Word) < 0;
-            html.Append(topLevel ? $"<b>{line[..colon]}</b>{Page.Html.Escape(line[colon..])}" : Page.Html.Escape(line)).Append('\n');
-        }
-        html.Append("</pre>\n");
-        if (cut)
-            html.Append("<p class=\"note\">Only the beginning is shown; scenario.yaml is complete.</p>\n");
-        return html.ToString();
+        bool isCut = yaml.Length > CharactersMax;
+        string[] lines = (isCut ? yaml[..CharactersMax] : yaml).ReplaceLineEndings("\n").TrimEnd('\n').Split('\n');
+        string Markup() => $"<pre tabindex=\"0\" aria-label=\"Scenario file\">{string.Concat(lines.Select(Highlighted))}</pre>\n";
+        List<Block> blocks = [new Heading("Scenario, as resolved"), new Widget(Markup, new Listing(lines))];
+        if (isCut)
+            blocks.Add(Prose.Note("Only the beginning is shown; scenario.yaml is complete."));
+        return new Box(blocks);
+    }
+
+    private static string Highlighted(string line)
+    {
+        int colon = line.IndexOf(':', StringComparison.Ordinal);
+        bool isTopLevel = colon > 0 && char.IsAsciiLetter(line[0]) && line.AsSpan(0, colon).IndexOfAnyExcept(Word) < 0;
+        return isTopLevel ? $"<b>{line[..colon]}</b>{Html.Escape(line[colon..])}\n" : $"{Html.Escape(line)}\n";
     }
 
     private static readonly System.Buffers.SearchValues<char> Word =

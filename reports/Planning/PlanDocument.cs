@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Reports.Horizons;
+using Aurigraph.Reports.Model;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Planning;
@@ -63,7 +64,7 @@ public static class PlanDocument
                     ["condition"] = o.Condition } : null,
             ["simulation"] = answer.IsSimulated ? new JsonArray([.. tried.Select(p => Run(p, p.Trial!))]) : null,
         };
-        return JsonText.Of(StandIn.AddTo(document, StandIn.Of(answer.Scenario)));
+        return JsonText.Of(Caveats.Of(answer.Scenario).AddTo(document));
     }
 
     private static JsonObject Design(Plan plan) => new()

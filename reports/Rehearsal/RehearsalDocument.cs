@@ -32,7 +32,7 @@ public static class RehearsalDocument
             ["growth"] = result.Growth is { } growth ? Of(growth) : null,
             ["runs"] = new JsonArray([.. result.Runs.Select(Of)]),
         };
-        return JsonText.Of(document);
+        return JsonText.Of(result.Caveats.AddTo(document));
     }
 
     private static JsonArray Steps(RehearsalResult rehearsal, StepKind kind) => new([.. rehearsal.Steps.Where(s => s.Kind == kind)

@@ -1,8 +1,7 @@
-using System.Text;
-using Aurigraph.Reports.Capacity.Tables;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
-using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Tables;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Rehearsal;
 
@@ -13,39 +12,61 @@ public static class RehearsalReport
     /// <summary>The file that identifies the folder of a rehearsal.</summary>
     public const string Marker = "rehearsal.json";
 
+    private const string Page = "rehearsal.html";
+    private const int TextMax = 135;
+    private const int ViolationsMax = 2;
+
     /// <summary>Checks before a rehearsal that its report can be written.</summary>
     /// <exception cref="ReportFolderException">The report cannot be written.</exception>
     public static void EnsureWritable(string folder) => ResultFolder.EnsureWritable(folder, Marker);
 
     /// <summary>Writes all files to a temporary folder, which then replaces the target.</summary>
     /// <exception cref="ReportFolderException">The folder cannot be written, or contains something other than a rehearsal.</exception>
-    public static void Write(string folder, RehearsalResult rehearsal) => ResultFolder.Write(folder, Marker,
-        [("rehearsal.html", Page(rehearsal)), ("rehearsal.md", Markdown(rehearsal)), (Marker, RehearsalDocument.Text(rehearsal))]);
-
-    internal static string Page(RehearsalResult rehearsal)
+    public static void Write(string folder, RehearsalResult rehearsal)
     {
-        StringBuilder html = new();
-        PageFrame.Open(html, $"Rehearsal of {rehearsal.Scenario}", ["page.css", "capacity.css"]);
-        html.Append("<header><span><b>Aurigraph.Sim</b> rehearsal</span><span>").Append(Html.Escape(rehearsal.Scenario))
-            .Append("</span><span>").Append(Html.Escape(rehearsal.Mode)).Append("</span><span>seed ")
-            .Append(rehearsal.Seed).Append("</span></header>\n<main>\n<h1 class=\"verdict\">").Append(Html.Escape(rehearsal.Sentence))
-            .Append("</h1>\n<p class=\"beneath\">")
-            .Append(Html.Escape(Beneath(rehearsal))).Append("</p>\n");
-        foreach (ReportTable table in RehearsalTables.Of(rehearsal))
-            html.Append("<section>\n").Append(TableHtml.Render(table)).Append("</section>\n");
-        html.Append("</main>\n");
-        PageFrame.Close(html);
-        return html.ToString();
+        Report report = Of(rehearsal, folder);
+        ResultFolder.Write(folder, Marker,
+            [(Page, HtmlWriter.Page(report)), ("rehearsal.md", MarkdownWriter.Text(report)), (Marker, RehearsalDocument.Text(rehearsal))]);
     }
 
-    internal static string Markdown(RehearsalResult rehearsal)
+    /// <summary>The report of a rehearsal. A terminal has one line per step; what failed is never cut off.</summary>
+    /// <param name="rehearsal">The result.</param>
+    /// <param name="folder">The folder of its files.</param>
+    public static Report Of(RehearsalResult rehearsal, string folder)
     {
-        StringBuilder text = new();
-        text.Append("# ").Append(CapacityMarkdown.Escape(rehearsal.Sentence)).Append("\n\n")
-            .Append(CapacityMarkdown.Escape(Beneath(rehearsal))).Append("\n\n");
-        foreach (ReportTable table in RehearsalTables.Of(rehearsal))
-            CapacityMarkdown.Table(text, table);
-        return text.ToString();
+        ArgumentNullException.ThrowIfNull(rehearsal);
+        return new Report("rehearsal", rehearsal.Sentence, rehearsal.Caveats)
+        {
+            Title = $"Rehearsal of {rehearsal.Scenario}",
+            Subjects = [new(rehearsal.Scenario), new(rehearsal.Mode), new($"seed {rehearsal.Seed}")],
+            Lead = [Prose.Beneath(Beneath(rehearsal))],
+            Body = RehearsalTables.Of(rehearsal).Select(table => new Section(table)),
+            Summary = Summary(rehearsal, folder),
+            Assets = new PageAssets("capacity.css"),
+        };
+    }
+
+    private static IEnumerable<Block> Summary(RehearsalResult rehearsal, string folder)
+    {
+        yield return ReportTable.Of([new(""), new(""), new(""), new("")], rehearsal.Steps.Select(Row));
+        if (rehearsal.Growth is { } growth)
+        {
+            string process = rehearsal.Mode == "live" ? ", with all nodes in one process" : "";
+            yield return Prose.Note($"growth One run per size{process}; the new voter joins under load.");
+            yield return Prose.Note($"growth {growth.From} to {growth.To}: {growth.Sentence}");
+        }
+        foreach (string violation in rehearsal.Violations.Take(ViolationsMax))
+            yield return Prose.Note($"SAFETY VIOLATION: {violation}");
+        yield return new Prose($"Report: {Path.Combine(folder, Page)}");
+    }
+
+    private static string[] Row(RehearsalStep step)
+    {
+        string kind = step.Kind == StepKind.Phase ? "phase" : "test";
+        if (step.Verdict == StepVerdict.Failed)
+            return [kind, step.Name, "FAILED", step.Text];
+        string text = step.Text.Length <= TextMax ? step.Text : $"{step.Text[..(TextMax - 1)]}…";
+        return [kind, step.Name, RehearsalTables.Word(step.Verdict), text];
     }
 
     private static string Beneath(RehearsalResult rehearsal)

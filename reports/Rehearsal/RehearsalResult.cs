@@ -1,4 +1,5 @@
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Model;
 
 namespace Aurigraph.Reports.Rehearsal;
 
@@ -19,6 +20,9 @@ public sealed record RehearsalResult
 
     /// <summary>The machine that it ran on.</summary>
     public required MachineEnvironment Environment { get; init; }
+
+    /// <summary>The caveats of the scenario, and of the one to which it grew.</summary>
+    public required Caveats Caveats { get; init; }
 
     /// <summary>Whether it was cancelled before all steps were complete.</summary>
     public required bool Partial { get; init; }
@@ -47,8 +51,13 @@ public sealed record RehearsalResult
         get
         {
             string counts = $"{Count(StepVerdict.Passed)} passed, {Count(StepVerdict.Failed)} failed, {Count(StepVerdict.Skipped)} skipped";
-            string verdict = Violations.Count > 0 ? "violated safety" : Partial ? "was cut short" : Holds ? "passes its rehearsal"
-                : "fails its rehearsal";
+            string verdict = this switch
+            {
+                { Violations.Count: > 0 } => "violated safety",
+                { Partial: true } => "was cut short",
+                { Holds: true } => "passes its rehearsal",
+                _ => "fails its rehearsal",
+            };
             return $"{Scenario} {verdict} {(Mode == "live" ? "live" : $"in {Mode}")}: {counts}.";
         }
     }

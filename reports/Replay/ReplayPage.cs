@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Text;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Page;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Replay;
 
-/// <summary>Renders the page that shows part of a run: one lane for each node, with its role and term, and messages as arrows between the
+/// <summary>The page that shows part of a run: one lane for each node, with its role and term, and messages as arrows between the
 /// lanes. A list holds the same events as text.</summary>
 public static class ReplayPage
 {
@@ -21,18 +22,28 @@ public static class ReplayPage
 
     private static readonly string Script = PageFrame.Resource("replay-chart.js") + PageFrame.Resource("replay.js");
 
-    /// <summary>Returns the page as text. Equal input gives equal text.</summary>
-    public static string Html(ReplayWindow window)
+    /// <summary>The report of a window.</summary>
+    /// <param name="window">The part of the run.</param>
+    /// <param name="caveats">Those of the scenario.</param>
+    public static Report Of(ReplayWindow window, Caveats caveats)
     {
         ArgumentNullException.ThrowIfNull(window);
+        return new Report("replay", Verdict(window), caveats)
+        {
+            Title = $"Replay of {window.Scenario}, seed {window.Seed}",
+            Subjects = [new(window.Scenario), new($"seed {window.Seed}")],
+            IsAlarming = window.Violations.Count > 0,
+            Lead = [Prose.Beneath(Extent(window))],
+            Body = [new Widget(() => Viewer(window))],
+            Assets = new PageAssets("replay.css") { Script = Script, Data = ("window", () => ReplayData.Json(window)) },
+        };
+    }
+
+    private static string Viewer(ReplayWindow window)
+    {
         StringBuilder html = new();
-        PageFrame.Open(html, $"Replay of {window.Scenario}, seed {window.Seed}", ["page.css", "replay.css"], Script);
-        html.Append("<header><span><b>Aurigraph.Sim</b> replay</span><span>").Append(Page.Html.Escape(window.Scenario))
-            .Append("</span><span>").Append(Page.Html.Escape($"seed {window.Seed}")).Append("</span></header>\n<main>\n<h1 class=\"verdict")
-            .Append(window.Violations.Count > 0 ? " fail" : "").Append("\">").Append(Page.Html.Escape(Verdict(window)))
-            .Append("</h1>\n<p class=\"beneath\">").Append(Page.Html.Prose(Extent(window))).Append("</p>\n");
         Controls(html, window);
-        html.Append("""
+        return html.Append("""
             <figure class="replay" id="chart">
             <div id="lanes"><small>last / committed entry</small></div>
             <canvas id="plot" tabindex="0" role="img"
@@ -42,13 +53,9 @@ public static class ReplayPage
             <output id="selected" aria-live="polite"></output>
             <div id="list" role="listbox" tabindex="0" aria-label="Events, oldest first"><div id="rows"></div></div>
             </section>
-            </main>
             <noscript>This page needs scripts. The command prints the same events as text without --html.</noscript>
 
-            """).Append("<script type=\"application/json\" id=\"window\">").Append(ReplayData.Json(window)).Append("</script>\n<script>")
-            .Append(Script).Append("</script>\n");
-        PageFrame.Close(html);
-        return html.ToString();
+            """).ToString();
     }
 
     private static string Verdict(ReplayWindow window) => window.Violations is [var first, ..]

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Model;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Summary;
@@ -104,7 +105,7 @@ public static class SummaryDocument
             },
             ["thresholds"] = List(result.Thresholds, Of),
         };
-        StandIn.AddTo(document, StandIn.Of(result));
+        Caveats.Of(result).AddTo(document);
         if (result.Slowdown != 1)
             document.Insert(document.IndexOf("version"), "slowdown", result.Slowdown);
         if (result.FinalityCorrected is { } corrected)

@@ -15,7 +15,7 @@ public static class SweepDocument
     {
         ArgumentNullException.ThrowIfNull(result);
         SweepPlan plan = result.Plan;
-        return JsonText.Of(StandIn.AddTo(new JsonObject
+        return JsonText.Of(result.Caveats.AddTo(new JsonObject
         {
             ["schema"] = Schema,
             ["name"] = plan.Name,
@@ -37,7 +37,7 @@ public static class SweepDocument
             ["unchanged"] = List(result.Unchanged, r => Of(r, plan)),
             ["rows"] = List(RowEffect.Of(result), r => Of(r, plan)),
             ["warnings"] = List(SweepText.Warnings(result), w => JsonValue.Create(w)),
-        }, result.StandIn));
+        }));
     }
 
     private static JsonObject Of(MainEffect effect) => new()

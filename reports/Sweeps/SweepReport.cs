@@ -1,5 +1,7 @@
 using System.Text;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Sweeps;
 
@@ -12,6 +14,19 @@ public static class SweepReport
     private const string Marker = "sweep.json";
 
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
+
+    /// <summary>The report of a sweep.</summary>
+    /// <param name="result">The sweep.</param>
+    /// <param name="folder">The folder of its files.</param>
+    public static Report Of(SweepResult result, string folder) => new("sweep", SweepText.Verdict(result), result.Caveats)
+    {
+        Title = $"Sweep {result.Plan.Name}",
+        Subjects = [new(result.Plan.Name), new(result.Build)],
+        Lead = result.Plan.Description.Length > 0 ? [Prose.Beneath(result.Plan.Description)] : [],
+        Body = SweepPage.Body(result),
+        Summary = SweepText.Summary(result, Path.Combine(folder, Page)),
+        Assets = new PageAssets("capacity.css", "sweep.css"),
+    };
 
     /// <summary>Checks in advance that the files can be written.</summary>
     /// <exception cref="ReportFolderException">The files cannot be written.</exception>
@@ -26,7 +41,7 @@ public static class SweepReport
         {
             File.WriteAllText(Path.Combine(into, Marker), SweepDocument.Text(result), Utf8);
             File.WriteAllText(Path.Combine(into, "sweep.csv"), SweepCsv.Text(result), Utf8);
-            File.WriteAllText(Path.Combine(into, Page), SweepPage.Render(result), Utf8);
+            File.WriteAllText(Path.Combine(into, Page), HtmlWriter.Page(Of(result, folder)), Utf8);
             using FileStream table = File.Create(Path.Combine(into, "sweep.parquet"));
             SweepParquet.WriteAsync(result, table).GetAwaiter().GetResult();
         }, Marker);

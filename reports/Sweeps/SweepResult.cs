@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment.Sweeps;
 using Aurigraph.Reports.Judgement;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Thresholds;
 
 namespace Aurigraph.Reports.Sweeps;
@@ -17,8 +18,8 @@ public sealed record SweepResult(SweepPlan Plan, string Build, IReadOnlyList<Swe
     /// <summary>Whether runs are missing, because the sweep was cancelled.</summary>
     public bool IsPartial => Runs.Count < Plan.Runs.Count || Unchanged.Count < Plan.Unchanged.Count;
 
-    /// <summary>The notice about the costs of the runs; null if none needs one.</summary>
-    internal StandIn? StandIn => StandIn.Joined(Runs.Concat(Unchanged).Select(r => StandIn.In(r.Summary)));
+    /// <summary>The caveats of all runs.</summary>
+    internal Caveats Caveats => Caveats.Joined(Runs.Concat(Unchanged).Select(r => Caveats.In(r.Summary)));
 
     /// <summary>Runs in which a threshold of the scenario failed.</summary>
     public int Failed => Runs.Count(r => r.FailedThresholds > 0);

@@ -1,4 +1,6 @@
 using Aurigraph.Reports.Judgement;
+using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
@@ -6,28 +8,28 @@ using Aurigraph.Units;
 namespace Aurigraph.Reports.Sweeps;
 
 /// <summary>The findings of a sweep in words, for the terminal and the page.</summary>
-public static class SweepText
+internal static class SweepText
 {
     /// <summary>An effect below this share of the figure makes no headline.</summary>
     private const double Negligible = 0.01;
 
     private const int RowsMax = 12;
 
-    /// <summary>The summary for the terminal.</summary>
-    /// <param name="result">The sweep.</param>
-    /// <param name="folder">The folder of its files.</param>
-    public static IReadOnlyList<string> Lines(SweepResult result, string folder) =>
-    [
-        Verdict(result),
-        .. StandIn.Lines(result.StandIn, "  stand-in  "),
-        .. Warnings(result).Select(w => $"  warning  {w}"),
-        .. Rows(result),
-        .. result.Plan.Figures.Select(f => $"  effect  {Finding(f, MainEffect.Of(result, f))}"),
-        $"  pareto  {Finding(ParetoFront.Of(result))}",
-        $"  report  {Path.Combine(folder, SweepReport.Page)}",
-    ];
+    /// <summary>What a terminal shows.</summary>
+    public static IEnumerable<Block> Summary(SweepResult result, string page)
+    {
+        yield return new Facts(Warnings(result).Select(warning => new Fact("warning", warning)));
+        if (RowEffect.Table(result).ToArray() is [_, ..] rows)
+            yield return FirstRows(result, rows);
+        yield return new Facts(
+        [
+            .. result.Plan.Figures.Select(figure => new Fact("effect", Finding(figure, MainEffect.Of(result, figure)))),
+            new("pareto", Finding(ParetoFront.Of(result))),
+            new("report", page),
+        ]);
+    }
 
-    internal static string Verdict(SweepResult result)
+    public static string Verdict(SweepResult result)
     {
         string runs = $"{Counted.Of(result.Plan.Runs.Count, "run")} of {result.Plan.Scenario}";
         string outcome = result.Unsafe.Count > 0 ? $"{result.Unsafe.Count} violated safety"
@@ -36,7 +38,7 @@ public static class SweepText
     }
 
     /// <summary>What weakens the effects: keys that others replace, and a warm-up that ends before the first election.</summary>
-    internal static IEnumerable<string> Warnings(SweepResult result)
+    public static IEnumerable<string> Warnings(SweepResult result)
     {
         int[] early = [.. result.Runs.Where(r => r.Shortfall?.Word == Shortfall.WarmupTooShort).Select(r => r.Number)];
         return early.Length == 0 ? result.Plan.Warnings : result.Plan.Warnings.Append(
@@ -45,14 +47,12 @@ public static class SweepText
             + "wait for a leader. Raise `warmup`.");
     }
 
-    private static IEnumerable<string> Rows(SweepResult result)
+    /// <summary>The unchanged scenario and the first rows.</summary>
+    private static ReportTable FirstRows(SweepResult result, string[][] rows)
     {
-        string[][] rows = [.. RowEffect.Table(result)];
-        if (rows.Length == 0)
-            return [];
-        IReadOnlyList<string> lines = TextTable.Lines($"l{new string('r', result.Plan.Figures.Count)}l",
-            [["row", .. result.Plan.Figures, ""], .. rows.Take(RowsMax + 1)], indent: 2);
-        return rows.Length > RowsMax + 1 ? lines.Append($"  {rows.Length - RowsMax - 1} more in the report") : lines;
+        int hidden = rows.Length - (RowsMax + 1);
+        TableColumn[] columns = [new("row"), .. result.Plan.Figures.Select(f => new TableColumn(f, ColumnKind.Number)), new("")];
+        return ReportTable.Of(columns, rows.Take(RowsMax + 1)) with { Note = hidden > 0 ? $"{hidden} more in the report" : "" };
     }
 
     private static string Shortfalls(SweepResult result) => string.Concat(
@@ -67,7 +67,7 @@ public static class SweepText
                 + $"{NumberFormat.Percent(most ?? 0)} of the load.";
         }));
 
-    internal static string Finding(string figure, IReadOnlyList<MainEffect> effects)
+    public static string Finding(string figure, IReadOnlyList<MainEffect> effects)
     {
         if (effects is not [var largest, ..])
             return $"No run measured {figure}";
@@ -79,10 +79,10 @@ public static class SweepText
                 + $"from {low} at {largest.Lowest.Name} to {high} at {largest.Highest.Name}";
     }
 
-    internal static string Finding(ParetoFront front) => front.All.Count == 0
+    public static string Finding(ParetoFront front) => front.All.Count == 0
         ? "No combination can be compared, so there is no Pareto front"
         : $"{front.Best.Count} of {Counted.Of(front.All.Count + front.LeftOut, "combination")} "
             + $"{(front.Best.Count == 1 ? "is" : "are")} on the Pareto front";
 
-    internal static string Mean(string figure, EffectLevel level) => (level.IsAtLeast ? "≥ " : "") + MetricText.Format(figure, level.Mean);
+    public static string Mean(string figure, EffectLevel level) => (level.IsAtLeast ? "≥ " : "") + MetricText.Format(figure, level.Mean);
 }

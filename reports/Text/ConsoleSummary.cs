@@ -2,13 +2,15 @@ using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Judgement;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Text;
 
-/// <summary>The result of a run for the terminal: plain text, at most <see cref="LinesMax"/> lines.</summary>
-public static class ConsoleSummary
+/// <summary>What a terminal shows of a run. With verdict, caveats and next command, it has at most <see cref="LinesMax"/> lines.</summary>
+internal static class ConsoleSummary
 {
     /// <summary>Leaves the command visible on a terminal of 24 lines.</summary>
     public const int LinesMax = 15;
@@ -17,69 +19,55 @@ public static class ConsoleSummary
     private const int WarningsMax = 3;
     private const double NearLimit = 0.5;
 
-    /// <summary>Returns the lines, without line feeds.</summary>
-    /// <param name="result">The result, with evaluated thresholds.</param>
-    /// <param name="experiment">The experiment.</param>
-    /// <param name="reportPath">Path of the page for the reader.</param>
-    /// <param name="peakMemory">Peak memory of the process that ran it, in bytes; null omits it.</param>
-    /// <param name="scenario">The scenario and its overrides, quoted for a shell; null omits the next command.</param>
-    public static IReadOnlyList<string> Lines(
-        RunResult result, ExperimentDefinition experiment, string reportPath, long? peakMemory = null, string? scenario = null)
+    /// <summary>The summary. Thresholds and warnings share the lines that the other facts leave, and get one each at least.</summary>
+    public static IEnumerable<Block> Of(RunResult result, ExperimentDefinition experiment, RunReportOptions options, int linesMax)
     {
-        ArgumentNullException.ThrowIfNull(result);
-        var verdict = Verdict.Of(result, experiment);
-        Throughput t = result.Throughput;
-        List<string> lines =
-        [
-            Plain(verdict.Sentence),
-            .. StandIn.Lines(StandIn.Of(result)).Select(Plain),
-            .. result.Slowdown == 1 ? [] : (string[])[$"  scale       {ScaleModelText.Meaning(result)}"],
-            $"  committed   {NumberFormat.Short(t.CommittedTps)} TPS of {NumberFormat.Short(t.OfferedTps)} offered; rejected "
-                + NumberFormat.Count(t.Rejected)
-                + (t.Rejected > 0 ? $" ({NumberFormat.Percent((double)t.Rejected / Math.Max(1, t.Submitted))})" : "")
-                + $", abandoned {NumberFormat.Count(t.Abandoned)}, lost {NumberFormat.Count(t.Lost)}",
-            Finality(result),
-            result.Bottleneck.Resource is "none" or ""
-                ? "  bottleneck  none"
-                : result.Bottleneck.Utilisation < NearLimit
-                ? Plain(
-                    $"  bottleneck  none; busiest is {result.Bottleneck.Resource} of {result.Bottleneck.Where}, "
-                        + $"{NumberFormat.Percent(result.Bottleneck.Utilisation)}")
-                : Plain(
-                    $"  bottleneck  {result.Bottleneck.Resource}"
-                        + $"{(result.Bottleneck.Where.Length > 0 ? " of " + result.Bottleneck.Where : "")}, "
-                        + $"{NumberFormat.Percent(result.Bottleneck.Utilisation)}"),
-            result.Safety.Violations.Count == 0
-                ? "  safety      " + (result.Safety.Checked.Count == 0 ? "not checked"
-                    : $"{NumberFormat.Plural(result.Safety.Checked.Count, "property", "properties")} checked, no violation")
-                : Plain($"  SAFETY      {result.Safety.Violations[0]}"),
-        ];
-        if (result.Cluster.Count > 0)
-            lines.Add($"  cluster     {ClusterText.Line(result)}");
-        lines.AddRange(RunIntervals.Lines(result));
-        if (result.Operations is not null)
-            lines.Add($"  operations  {Findings.Operations(result)}");
-        lines.AddRange(Compared(result));
-        if (ProjectionBrief.LargestDifference(result) is { } difference)
-            lines.Add($"  stages      {difference}{ProjectionBrief.Pilot(result)}");
-        string projected = result.ProjectionBasis is null ? "" : "; projected.yaml beside it is the scenario that was simulated";
-        List<string> last = [Speed(result, peakMemory), $"  report      {reportPath}{projected}"];
-        if (result.LastEvents.Count > 0)
-            last.Add($"  events      {Path.Combine(Path.GetDirectoryName(reportPath) ?? "", EventPage.FileName)}");
-        if (scenario is not null && PlannedLoad.NextCommand(result, experiment, scenario) is { } next)
-            last.Add(Plain($"  next        {next}"));
-        int room = LinesMax - last.Count;
-        lines.AddRange(Thresholds(result, PlannedLoad.MissingThreshold(result, experiment),
-            Math.Clamp(room - lines.Count - Math.Min(1, result.Warnings.Count), 1, ThresholdsMax)));
-        lines.AddRange(Warnings(result, Math.Clamp(room - lines.Count, 1, WarningsMax)));
-        return [.. lines, .. last];
+        List<Fact> figures = [.. Figures(result)], closing = [.. Closing(result, options)];
+        int room = linesMax - figures.Count - closing.Count;
+        int forThresholds = Math.Clamp(room - Math.Min(1, result.Warnings.Count), 1, ThresholdsMax);
+        if (Thresholds(result, PlannedLoad.MissingThreshold(result, experiment), forThresholds) is { } thresholds)
+        {
+            figures.Add(thresholds);
+            room -= 1 + thresholds.Details.Count;
+        }
+        yield return Facts.OfSummary([.. figures, .. Warnings(result, Math.Clamp(room, 1, WarningsMax)), .. closing]);
     }
 
-    private static IEnumerable<string> Compared(RunResult result)
+    private static IEnumerable<Fact> Figures(RunResult result)
     {
-        IReadOnlyList<string[]> rows = ProjectionBrief.Rows(result);
-        return rows.Select(row => $"  {row[0],-12}"
-            + string.Join("  ", row.Index().Skip(1).Select(cell => cell.Item.PadRight(rows.Max(r => r[cell.Index].Length)))).TrimEnd());
+        yield return new Fact("committed", Committed(result.Throughput));
+        yield return new Fact("finality", Finality(result));
+        yield return new Fact("bottleneck", Busiest(result));
+        yield return Safety(result.Safety);
+        if (result.Cluster.Count > 0)
+            yield return new Fact("cluster", ClusterText.Line(result));
+        foreach (Fact interval in RunIntervals.Summary(result))
+            yield return interval;
+        if (result.Operations is not null)
+            yield return new Fact("operations", Findings.Operations(result));
+        IReadOnlyList<string[]> compared = ProjectionBrief.Rows(result);
+        IReadOnlyList<string> columns = TextTable.Lines(new string('l', compared.Count > 0 ? compared[0].Length - 1 : 0),
+            compared.Select(row => row[1..]));
+        foreach ((string[] row, string cells) in compared.Zip(columns))
+            yield return new Fact(row[0], cells);
+        if (ProjectionBrief.LargestDifference(result) is { } difference)
+            yield return new Fact("stages", difference + ProjectionBrief.Pilot(result));
+    }
+
+    private static IEnumerable<Fact> Closing(RunResult result, RunReportOptions options)
+    {
+        yield return new Fact("run", Speed(result, options.PeakMemory));
+        string projected = result.ProjectionBasis is null ? "" : "; projected.yaml beside it is the scenario that was simulated";
+        yield return new Fact("report", options.PagePath + projected);
+        if (result.LastEvents.Count > 0)
+            yield return new Fact("events", Path.Combine(Path.GetDirectoryName(options.PagePath) ?? "", EventPage.FileName));
+    }
+
+    private static string Committed(Throughput t)
+    {
+        string share = t.Rejected > 0 ? $" ({NumberFormat.Percent((double)t.Rejected / Math.Max(1, t.Submitted))})" : "";
+        return $"{NumberFormat.Short(t.CommittedTps)} TPS of {NumberFormat.Short(t.OfferedTps)} offered; rejected "
+            + $"{NumberFormat.Count(t.Rejected)}{share}, abandoned {NumberFormat.Count(t.Abandoned)}, lost {NumberFormat.Count(t.Lost)}";
     }
 
     private static string Finality(RunResult result)
@@ -88,59 +76,77 @@ public static class ConsoleSummary
         if (finality.Count > 0)
         {
             string rest = finality.Unfinished > 0 ? $"; {Bound.NotFinal(finality)}" : "";
-            return $"  finality    p50 {Bound.Of(finality, "p50")}, p95 {Bound.Of(finality, "p95")}, p99 {Bound.Of(finality, "p99")}, max "
+            return $"p50 {Bound.Of(finality, "p50")}, p95 {Bound.Of(finality, "p95")}, p99 {Bound.Of(finality, "p99")}, max "
                 + $"{Bound.Of(finality, "max")}{rest}";
         }
         string before = result.Throughput.CommittedTps > 0 ? "; the transactions committed in it were due earlier" : "";
         return finality.Unfinished > 0
-            ? $"  finality    none of {NumberFormat.Plural(finality.Unfinished, "transaction")} due in the window became final, after up "
+            ? $"none of {NumberFormat.Plural(finality.Unfinished, "transaction")} due in the window became final, after up "
                 + $"to {NumberFormat.Milliseconds(finality.WaitedMs)}{before}"
-            : $"  finality    no transaction due in the window became final{before}";
+            : $"no transaction due in the window became final{before}";
     }
 
-    private static IEnumerable<string> Thresholds(RunResult result, string? missing, int linesMax)
+    private static string Busiest(RunResult result)
     {
-        var failed = result.Thresholds.Where(o => !o.Passed).ToList();
-        int held = result.Thresholds.Count - failed.Count;
-        string gap = (!RunJudgement.IsCarried(result) ? ", but the load was not carried" : missing is null ? "" : ", but nodes lag")
-            + (missing is null ? "" : $"; to fail such a run, add `{missing}`");
-        if (result.Thresholds.Count == 0)
-        {
-            if (missing is not null)
-                yield return $"  thresholds  none is set{gap}";
-            yield break;
-        }
-        if (result.Partial && result.Thresholds.All(t => t.Undecided))
-        {
-            yield return $"  thresholds  {NumberFormat.Plural(result.Thresholds.Count, "threshold")} "
-                + $"undecided{(result.Thresholds[0].Remark is { } why ? $": {char.ToLowerInvariant(why[0])}{why[1..]}" : "")}";
-            yield break;
-        }
-        yield return failed.Count == 0
-            ? $"  thresholds  {char.ToLowerInvariant(Verdict.AllPassed(held, "The one threshold")[0])}"
-                + $"{Verdict.AllPassed(held, "The one threshold")[1..]}"
-                + gap
-            : $"  thresholds  {NumberFormat.Count(held)} of {NumberFormat.Plural(result.Thresholds.Count, "threshold")} "
-                + $"{(held == 1 ? "holds" : "hold")}"
-                + (failed.Count < linesMax ? "" : linesMax == 1 ? "; see the report" : $"; {failed.Count} do not, the first are");
-        foreach (ThresholdOutcome outcome in failed.Take(linesMax - 1))
-        {
-            string state = outcome.Undecided ? "undecided" : "fails";
-            string remark = outcome.Remark is null ? "" : ". " + outcome.Remark;
-            yield return Plain(
-                $"    {state}: {ScaleModelText.Threshold(outcome)}, measured "
-                    + $"{(outcome.IsAtLeast ? "at least " : "")}"
-                    + $"{Reports.Thresholds.MetricText.Format(Verdict.MetricOf(outcome.Expression), outcome.Actual)}{remark}");
-        }
+        (string resource, string where) = (result.Bottleneck.Resource, result.Bottleneck.Where);
+        if (resource is "none" or "")
+            return "none";
+        string busiest = $"{resource}{(where.Length > 0 ? " of " + where : "")}, {NumberFormat.Percent(result.Bottleneck.Utilisation)}";
+        return result.Bottleneck.Utilisation < NearLimit ? $"none; busiest is {busiest}" : busiest;
     }
 
-    private static IEnumerable<string> Warnings(RunResult result, int linesMax)
+    private static Fact Safety(SafetyFigures safety) => safety switch
+    {
+        { Violations: [var first, ..] } => new Fact("SAFETY", first),
+        { Checked.Count: 0 } => new Fact("safety", "not checked"),
+        _ => new Fact("safety", $"{NumberFormat.Plural(safety.Checked.Count, "property", "properties")} checked, no violation"),
+    };
+
+    /// <summary>How many thresholds hold, with those that fail; null if none is set and none is missing.</summary>
+    private static Fact? Thresholds(RunResult result, string? missing, int linesMax)
+    {
+        const string Name = "thresholds";
+        IReadOnlyList<ThresholdOutcome> all = result.Thresholds;
+        if (all.Count == 0)
+            return missing is null ? null : new Fact(Name, $"none is set{Gap(result, missing)}");
+        string count = NumberFormat.Plural(all.Count, "threshold");
+        if (result.Partial && all.All(t => t.Undecided))
+            return new Fact(Name, $"{count} undecided{(all[0].Remark is { } why ? $": {InsideSentence(why)}" : "")}");
+        List<ThresholdOutcome> failed = [.. all.Where(outcome => !outcome.Passed)];
+        int held = all.Count - failed.Count;
+        if (failed.Count == 0)
+            return new Fact(Name, InsideSentence(Verdict.AllPassed(held, "The one threshold")) + Gap(result, missing));
+        string[] shown = [.. failed.Take(linesMax - 1).Select(Failure)];
+        string rest = shown.Length == 0 ? "; see the report" : $"; {failed.Count} do not, the first are";
+        string holding = $"{NumberFormat.Count(held)} of {count} {(held == 1 ? "holds" : "hold")}";
+        return new Fact(Name, shown.Length < failed.Count ? holding + rest : holding) { Details = shown };
+    }
+
+    /// <summary>What is wrong although no threshold failed, and the threshold that would have caught it.</summary>
+    private static string Gap(RunResult result, string? missing)
+    {
+        string remedy = missing is null ? "" : $"; to fail such a run, add `{missing}`";
+        if (!RunJudgement.IsCarried(result))
+            return $", but the load was not carried{remedy}";
+        return missing is null ? "" : $", but nodes lag{remedy}";
+    }
+
+    private static string Failure(ThresholdOutcome outcome)
+    {
+        string value = (outcome.IsAtLeast ? "at least " : "") + MetricText.Format(Verdict.MetricOf(outcome.Expression), outcome.Actual);
+        string remark = outcome.Remark is null ? "" : ". " + outcome.Remark;
+        return $"{VerdictIcon.Word(outcome)}: {ScaleModelText.Threshold(outcome)}, measured {value}{remark}";
+    }
+
+    private static string InsideSentence(string sentence) => char.ToLowerInvariant(sentence[0]) + sentence[1..];
+
+    private static IEnumerable<Fact> Warnings(RunResult result, int linesMax)
     {
         int shown = result.Warnings.Count > linesMax ? linesMax - 1 : result.Warnings.Count;
         foreach (Warning warning in result.Warnings.Take(shown))
-            yield return Plain($"  warning     {warning.Code}: {warning.Text}");
+            yield return new Fact("warning", $"{warning.Code}: {warning.Text}");
         if (shown < result.Warnings.Count)
-            yield return $"  warning     {result.Warnings.Count - shown}{(shown > 0 ? " more" : "")} in the report";
+            yield return new Fact("warning", $"{result.Warnings.Count - shown}{(shown > 0 ? " more" : "")} in the report");
     }
 
     private static string Speed(RunResult result, long? peakMemory)
@@ -148,16 +154,13 @@ public static class ConsoleSummary
         WallClock wall = result.Wall;
         string memory = peakMemory is { } bytes ? $"; peak memory {NumberFormat.Count(bytes / 1_000_000)} MB" : "";
         if (wall is not { Seconds: { } real, VirtualSeconds: { } simulated })
-            return $"  run         {result.Mode}, seed {result.Seed}{memory}";
-        string ratio = real <= 0 ? ""
-            : $", {(simulated < real ? $"{simulated / real:0.0##}" : NumberFormat.Short(simulated / real))} virtual seconds per second";
+            return $"{result.Mode}, seed {result.Seed}{memory}";
+        string pace = real > 0 ? $", {Pace(simulated / real)} virtual seconds per second" : "";
         string events = wall.EventsPerSecond is { } perSecond ? $"; {NumberFormat.Short(perSecond)} events/s" : "";
         if (wall is { Events: { } all, CommittedBatches: > 0 and long batches })
             events += $", {NumberFormat.Count(all / batches)} events per committed batch";
-        return $"  run         {NumberFormat.Seconds(simulated)} in {NumberFormat.Seconds(real)}{ratio}{events}{memory}; trace "
-            + $"{result.TraceHash}";
+        return $"{NumberFormat.Seconds(simulated)} in {NumberFormat.Seconds(real)}{pace}{events}{memory}; trace {result.TraceHash}";
     }
 
-    // Removes control characters, so that text from a scenario file cannot control the terminal.
-    private static string Plain(string text) => PrintableText.Of(text);
+    private static string Pace(double ratio) => ratio < 1 ? $"{ratio:0.0##}" : NumberFormat.Short(ratio);
 }

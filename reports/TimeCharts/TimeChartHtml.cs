@@ -1,6 +1,8 @@
 using System.Text;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Tables;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.TimeCharts;
@@ -18,18 +20,15 @@ internal static class TimeChartHtml
     /// <summary>Returns the figure.</summary>
     /// <param name="id">ID of the element, and of its data.</param>
     /// <param name="chart">What to draw.</param>
-    /// <param name="heading">The heading as HTML.</param>
-    public static string Figure(string id, TimeChart chart, string heading)
+    /// <param name="heading">The finding, and what is drawn.</param>
+    public static Widget Of(string id, TimeChart chart, Heading heading)
     {
-        StringBuilder html = new();
-        html.Append("<figure class=\"over-time\" id=\"").Append(id).Append("\">\n").Append(heading);
-        if (chart.Panels.Count > 0)
-        {
-            Tools(html);
-            html.Append("<div class=\"panels\"></div>\n");
-            Table(html, id, chart);
-        }
-        return html.Append("</figure>\n").ToString();
+        string Framed(string content) => $"<figure class=\"over-time\" id=\"{id}\">\n{HtmlWriter.Of(heading)}{content}</figure>\n";
+        if (chart.Panels.Count == 0)
+            return new Widget(() => Framed(""), heading);
+        ReportTable values = Table(id, chart);
+        return new Widget(() => Framed($"{Tools()}<div class=\"panels\"></div>\n<details open><summary>As a table: the highest values "
+            + $"of each interval</summary>\n{HtmlWriter.Of(values)}</details>\n"), heading, values);
     }
 
     /// <summary>Lists faults and elections with the numbers that they have in the panels.</summary>
@@ -63,8 +62,9 @@ internal static class TimeChartHtml
     };
 
     /// <summary>Writes what the script needs to read out and to zoom; hidden without it.</summary>
-    private static void Tools(StringBuilder html)
+    private static string Tools()
     {
+        StringBuilder html = new();
         const string idle = "Point to read a value; drag to zoom";
         html.Append("<div class=\"tools\" hidden>\n<output data-idle=\"").Append(idle).Append("\">").Append(idle).Append("</output>\n");
         foreach ((string key, string sign, string name) in Buttons)
@@ -72,24 +72,22 @@ internal static class TimeChartHtml
             html.Append("<button type=\"button\" value=\"").Append(key).Append("\" title=\"").Append(name).Append(" (").Append(key)
                 .Append(")\" aria-label=\"").Append(name).Append("\">").Append(sign).Append("</button>\n");
         }
-        html.Append("</div>\n");
+        return html.Append("</div>\n").ToString();
     }
 
     // One column per panel with its first series, in at most twelve intervals; the highest value of each interval.
-    private static void Table(StringBuilder html, string id, TimeChart chart)
+    private static ReportTable Table(string id, TimeChart chart)
     {
         IReadOnlyList<double> times = chart.Panels[0].Times;
         int group = Math.Max(1, (times.Count + RowsMax - 1) / RowsMax);
         string[] Row(int first) => [NumberFormat.Seconds(first == 0 ? 0 : (times[first - 1] + times[first]) / 2),
             .. chart.Panels.Select(p => Value(p.Unit, p.Series[0].Values.Skip(first).Take(group).Max()))];
-        ReportTable table = new($"{id}-table", "", "",
+        return new ReportTable($"{id}-table", "", "",
             [new("From", ColumnKind.Head),
                 .. chart.Panels.Select(p => new TableColumn($"{p.Title} ({p.Series[0].Name})", ColumnKind.Number))],
             [.. Enumerable.Range(0, times.Count).Where(i => i % group == 0).Select(Row)])
         {
             Note = string.Join(' ', chart.Panels.Select(p => p.Note).Where(n => n.Length > 0)),
         };
-        html.Append("<details open><summary>As a table: the highest values of each interval</summary>\n").Append(TableHtml.Render(table))
-            .Append("</details>\n");
     }
 }

@@ -1,3 +1,4 @@
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
@@ -12,11 +13,12 @@ public sealed class Trend
     /// <param name="scenario">Name of the scenario.</param>
     /// <param name="metric">Path of the figure.</param>
     /// <param name="points">The results, the oldest first; at least one.</param>
-    public Trend(string scenario, string metric, IReadOnlyList<TrendPoint> points)
+    /// <param name="caveats">The caveats of those results.</param>
+    public Trend(string scenario, string metric, IReadOnlyList<TrendPoint> points, Caveats caveats)
     {
         ArgumentNullException.ThrowIfNull(points);
         ArgumentOutOfRangeException.ThrowIfZero(points.Count);
-        (Scenario, Metric, Points) = (scenario, metric, points);
+        (Scenario, Metric, Points, Caveats) = (scenario, metric, points, caveats);
         double[] values = [.. points.Select(p => p.Value)];
         int[] edits = [.. Enumerable.Range(1, points.Count - 1).Where(i => Origin(points[i]) != Origin(points[i - 1]))];
         int[] starts = [0, .. ChangePoints.Find(values, edits), values.Length];
@@ -33,6 +35,9 @@ public sealed class Trend
 
     /// <summary>The results, the oldest first.</summary>
     public IReadOnlyList<TrendPoint> Points { get; }
+
+    /// <summary>The caveats of the results.</summary>
+    public Caveats Caveats { get; }
 
     /// <summary>The parts between which the figure changed; a single one if it did not.</summary>
     public IReadOnlyList<TrendLevel> Levels { get; }

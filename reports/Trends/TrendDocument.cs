@@ -11,7 +11,7 @@ public static class TrendDocument
     public static string Text(Trend trend)
     {
         ArgumentNullException.ThrowIfNull(trend);
-        return JsonText.Of(new JsonObject
+        return JsonText.Of(trend.Caveats.AddTo(new JsonObject
         {
             ["schema"] = "aurigraph.sim/trend/1",
             ["scenario"] = trend.Scenario,
@@ -31,6 +31,6 @@ public static class TrendDocument
                 ["firstId"] = trend.Points[l.First].Id, ["results"] = l.Count, ["median"] = l.Median, ["isAtLeast"] = l.IsAtLeast,
             })]),
             ["changes"] = new JsonArray([.. trend.Changes.Select(c => JsonValue.Create(c))]),
-        });
+        }));
     }
 }

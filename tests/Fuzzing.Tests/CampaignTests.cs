@@ -1,3 +1,5 @@
+using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Scenarios;
 
 namespace Aurigraph.Fuzzing.Tests;
@@ -66,6 +68,7 @@ public sealed class CampaignTests
 
         Assert.Equal((3, 2), (result.Seeds, result.Skipped));
         Assert.Equal(invalid.Errors[0].ToString(), result.SkipReason);
-        Assert.Contains(CampaignText.Lines(result, []), l => l.Contains("skipped   2 seeds", StringComparison.Ordinal));
+        Assert.Contains(TerminalWriter.Lines(CampaignReport.Of(result, [], Caveats.None)), l =>
+            l.Contains("skipped   2 seeds", StringComparison.Ordinal));
     }
 }

@@ -4,6 +4,7 @@ using Aurigraph.Reports;
 using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Scenarios;
 
 namespace Aurigraph.Runs.Tests;
@@ -130,6 +131,7 @@ public sealed class RunVerdictTests
     {
         LoadedScenario scenario = Read(overrides);
         RunResult result = Simulator.Run(scenario, null, null, CancellationToken.None).Result;
-        return (result, ConsoleSummary.Lines(result, scenario.Experiment, "report.html", scenario: "small.yaml"));
+        return (result,
+            TerminalWriter.Lines(RunReport.Of(result, scenario.Experiment, "", new RunReportOptions { Arguments = "small.yaml" })));
     }
 }

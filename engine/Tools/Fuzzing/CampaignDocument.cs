@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Aurigraph.Reports.Model;
 using Aurigraph.Units;
 
 namespace Aurigraph.Fuzzing;
@@ -9,7 +10,8 @@ public static class CampaignDocument
     /// <summary>Returns the document as text, with a final newline.</summary>
     /// <param name="result">The result.</param>
     /// <param name="capsules">The file of each failure; empty if none were written.</param>
-    public static string Text(CampaignResult result, IReadOnlyList<string> capsules)
+    /// <param name="caveats">Those of the scenario that was disturbed; none for random scenarios.</param>
+    public static string Text(CampaignResult result, IReadOnlyList<string> capsules, Caveats caveats)
     {
         var document = new JsonObject
         {
@@ -20,7 +22,7 @@ public static class CampaignDocument
             ["failures"] = new JsonArray([.. result.Failures.Select((f, i) => Of(f, capsules.ElementAtOrDefault(i)))]),
             ["coverage"] = new JsonObject(result.Coverage.Counts.Select(c => KeyValuePair.Create(c.Key, (JsonNode?)c.Value))),
         };
-        return JsonText.Of(document);
+        return JsonText.Of(caveats.AddTo(document));
     }
 
     private static JsonObject Of(Failure failure, string? capsule) => new()

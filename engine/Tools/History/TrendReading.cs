@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Reports.Comparison;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Trends;
 
 namespace Aurigraph.History;
@@ -28,6 +29,7 @@ public static class TrendReading
         HashSet<(ulong Seed, double Value)> seen = [];
         ResultFacts? later = null;
         List<TrendPoint> points = [];
+        List<Caveats> caveats = [];
         string? mode = null;
         foreach (RecordedResult result in results.Where(r => r.Facts.IsStudy != isOfRuns && !r.Facts.IsPartial))
         {
@@ -45,10 +47,11 @@ public static class TrendReading
             {
                 points.Add(new TrendPoint(result.Id, result.At, result.Facts.Version, result.Facts.Build, result.Facts.ScenarioHash,
                     result.Facts.Seed, value, document.IsAtLeast(metric)));
+                caveats.Add(document.Caveats);
             }
         }
         points.Reverse();
-        return points.Count > 0 ? new Trend(scenario!, metric, points)
+        return points.Count > 0 ? new Trend(scenario!, metric, points, Caveats.Joined(caveats))
             : throw new HistoryException($"No result{(scenario is null ? "" : $" of {scenario}")} has the figure {metric}.");
     }
 }

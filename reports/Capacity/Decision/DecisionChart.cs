@@ -3,6 +3,7 @@ using Aurigraph.Capacity.Planning;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Charts;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Page;
 using Aurigraph.Units;
 
@@ -37,8 +38,8 @@ internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<D
             s => MemoryOf(s.Capacity.AtSeventyPercent?.Result), MemoryOf(design?.Trial?.Result)), NumberFormat.Bytes);
     }
 
-    /// <summary>The chart for the page.</summary>
-    public string Figure() => $"<figure>\n{Html.Heading(Title, Drawn)}{Draw()}</figure>\n";
+    /// <summary>The chart for a report.</summary>
+    public Figure AsFigure() => new(new Heading(Title, Drawn), () => $"{Draw()}");
 
     private static double? MemoryOf(RunResult? run) =>
         run?.Nodes.Where(n => n.Id.Role == NodeRole.Validator).Average(n => (double?)n.MemoryPeak);

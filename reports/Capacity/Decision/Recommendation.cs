@@ -3,6 +3,7 @@ using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Units;
 
@@ -114,7 +115,7 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
     /// <summary>How far to trust the design of a search or, without one, the scenario.</summary>
     private static string Trusted(ScenarioCapacity scenario, Plan? design)
     {
-        string scope = StandIn.Scope(StandIn.Of(scenario.Experiment),
+        string scope = Caveats.Of(scenario.Experiment).Scope(
             "It is a projection for this project’s own node; the original software was never measured.");
         return scope + (design is null ? DoubtsAbout(scenario) : DoubtsAbout(design));
     }

@@ -35,7 +35,7 @@ public static class CapacityDocument
     {
         ArgumentNullException.ThrowIfNull(study);
         var view = StudyView.Of(study, CapacityReportOptions.Default);
-        return StandIn.AddTo(new JsonObject
+        return view.Caveats.AddTo(new JsonObject
         {
             ["schema"] = Schema,
             ["version"] = study.Version,
@@ -68,7 +68,7 @@ public static class CapacityDocument
             ["otherClaims"] = List(study.Claims.Where(c => study.Scenarios.All(s => s.Name != c.Scenario)), Of),
             ["contradictions"] = List(study.Contradictions.Select(ContradictionRow.Of), c => new JsonObject { ["number"] = c.Number,
                 ["first"] = c.First, ["second"] = c.Second, ["where"] = c.Where, ["treatment"] = c.Treatment }),
-        }, view.StandIn);
+        });
     }
 
     /// <summary>The name of an outcome in the document.</summary>

@@ -1,97 +1,73 @@
-using System.Text;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
-using Aurigraph.Reports.Page;
-using Aurigraph.Reports.Tables;
+using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Capacity.Page;
 
-/// <summary>Renders report.html of a capacity study: a single file without scripts or network requests. Order: decision, verdict, cards,
-/// charts, evidence, claims, inputs and memory, method, ceilings, curves, contradictions, omissions.</summary>
+/// <summary>The contents of report.html and report.md of a capacity study. Order: decision, verdict, cards, charts, evidence, claims,
+/// inputs and memory, method, ceilings, curves, contradictions, omissions.</summary>
 internal static class CapacityPage
 {
-    /// <summary>The page as text. Equal studies give equal text.</summary>
-    public static string Render(StudyView view)
-    {
-        var verdict = CapacityVerdict.Of(view);
-        StringBuilder html = new();
-        PageFrame.Open(html,
-            $"Capacity: {string.Join(", ", view.Scenarios.Take(4).Select(s => s.Label))}{(view.Scenarios.Count > 4 ? " and more" : "")}",
-            ["page.css", "capacity.css"]);
-        Header(html, view);
-        html.Append("<main>\n").Append(Recommendation.Of(view) is { } recommendation
-            ? $"{DecisionSection.Render(view, recommendation)}<h2 class=\"verdict finding\">{Html.Prose(verdict.Sentence)}</h2>\n"
-            : $"<h1 class=\"verdict\">{Html.Prose(verdict.Sentence)}</h1>\n");
-        if (verdict.Measurement.Length > 0)
-            html.Append("<p class=\"measure\">").Append(Html.Prose(verdict.Measurement)).Append("</p>\n");
-        html.Append("<p class=\"beneath\">").Append(Html.Prose(verdict.Beneath)).Append("</p>\n");
-        if (view.Study.ServiceLevelReason.Length > 0)
-            html.Append("<p class=\"beneath\">Service level: ").Append(Html.Escape(ServiceLevel.Explained(view.Study))).Append("</p>\n");
-        html.Append(ScenarioCards.Render(view));
-        FirstCharts(html, view);
-        Trust(html, view);
-        Live(html, view);
-        if (view.Claims.Count > 0)
-            html.Append("<section class=\"claims\">\n").Append(TableHtml.Render(CapacityTables.Claims(view))).Append("</section>\n");
-        if (view.Study.BestDesigns.Count > 0)
-            html.Append("<section>\n").Append(TableHtml.Render(CapacityTables.BestDesigns(view))).Append("</section>\n");
-        if (view.Subject is { Capacity.Drawn: { } drawn } decided)
-            html.Append("<section>\n").Append(TableHtml.Render(CapacityTables.Sensitivities(decided, drawn))).Append("</section>\n");
-        InputsAndMemory(html, view);
-        Method(html, view);
-        if (view.Subject is { Ceilings.Count: > 0 } subject)
-            html.Append("<section>\n").Append(TableHtml.Render(CapacityTables.Ceilings(subject))).Append("</section>\n");
-        Curves(html, view);
-        ClaimMode(html, view);
-        if (view.Study.Contradictions.Count > 0)
-            html.Append("<section>\n").Append(TableHtml.Render(CapacityTables.Contradictions(view))).Append("</section>\n");
-        html.Append("<section>\n<h2>What this model leaves out</h2>\n<ul class=\"lines omissions\">\n");
-        foreach (string omission in TrustFacts.Omissions(view))
-            html.Append("<li>").Append(Html.Escape(omission)).Append("</li>\n");
-        html.Append("</ul>\n</section>\n</main>\n");
-        PageFrame.Close(html);
-        return html.ToString();
-    }
+    private const string Legend = "Dot: with the inputs as stated. Bar: 90 % interval from the model’s error. Thin line: also over all "
+        + "uncertain inputs. Diamond: claimed, at the claimed load. Logarithmic scales.";
 
-    /// <summary>All tables, in the order of the Markdown report.</summary>
-    public static IEnumerable<ReportTable> Tables(StudyView view)
+    public static IReadOnlyList<Subject> Subjects(StudyView view)
     {
-        yield return CapacityTables.Scenarios(view);
-        if (view.Claims.Count > 0)
-            yield return CapacityTables.Claims(view);
-        if (view.Options.Live is { } live)
-            yield return CapacityTables.Live(view, live);
-        if (view.Study.BestDesigns.Count > 0)
-            yield return CapacityTables.BestDesigns(view);
-        yield return CapacityTables.Order(view);
-        if (view.Subject is { } subject)
-        {
-            if (subject.Ceilings.Count > 0)
-                yield return CapacityTables.Ceilings(subject);
-            if (subject.Capacity.Drawn is { } drawn)
-                yield return CapacityTables.Sensitivities(subject, drawn);
-            if (subject.Capacity.Inputs.Count > 0)
-                yield return CapacityTables.Inputs(subject);
-        }
-        foreach (string curve in CurveDrawing.Names(view))
-            yield return CapacityTables.Curve(view, curve);
-        foreach (ScenarioView scenario in view.Scenarios.Where(s => s.Capacity.ClaimMode.Count > 0))
-            yield return CapacityTables.ClaimMode(scenario);
-        if (view.Study.Contradictions.Count > 0)
-            yield return CapacityTables.Contradictions(view);
-    }
-
-    private static void Header(StringBuilder html, StudyView view)
-    {
-        html.Append("<header><span><b>Aurigraph.Sim</b> capacity report</span><span>").Append(Html.Escape(HostText(view)))
-            .Append("</span><span>service level: ").Append(Html.Escape(view.Study.ServiceLevel)).Append("</span>");
+        List<Subject> subjects = [new(HostText(view)), new($"service level: {view.Study.ServiceLevel}")];
         if (view.Study.Partial)
-            html.Append("<span class=\"fail\">incomplete</span>");
-        if (view.Options.Date is { } date)
-            html.Append($"<time datetime=\"{date:yyyy-MM-dd}\">{date:d MMM yyyy}</time>");
-        html.Append("</header>\n");
+            subjects.Add(new Subject("incomplete") { IsAlarming = true });
+        return subjects;
+    }
+
+    /// <summary>What supports the recommendation: three charts, and four answers.</summary>
+    public static IEnumerable<Block> Grounds(StudyView view, Recommendation recommendation)
+    {
+        // These charts have no files, and their titles alone say nothing.
+        var charts = new Box(DecisionChart.Of(view).Select(chart => chart.AsFigure())) { Css = "three" };
+        yield return new Widget(() => HtmlWriter.Of(charts, Prose.Note(Legend)));
+        yield return new Facts(recommendation.Answers.Select(a => new Fact(a.Question, a.Answer))) { Layout = FactLayout.Answers };
+    }
+
+    public static IEnumerable<Block> Lead(StudyView view, CapacityVerdict verdict)
+    {
+        if (verdict.Measurement.Length > 0)
+            yield return new Prose(verdict.Measurement, ProseStyle.Strong);
+        yield return Prose.Beneath(verdict.Beneath);
+        if (view.Study.ServiceLevelReason.Length > 0)
+            yield return Prose.Beneath($"Service level: {ServiceLevel.Explained(view.Study)}");
+    }
+
+    public static IEnumerable<Block> Body(StudyView view)
+    {
+        yield return new Widget(() => ScenarioCards.Render(view), CapacityTables.Scenarios(view));
+        yield return new Box(FirstCharts(view)) { Css = "charts" };
+        // On the page, a rule sets the evidence off.
+        yield return new Widget(() => "", new Heading("How far to trust this"));
+        yield return new Facts(TrustFacts.Of(view)) { Layout = FactLayout.Grid };
+        yield return view.Options.Live is { } live
+            ? new Section(CapacityTables.Live(view, live)) { Css = "live" }
+            : new Section(new Heading(LiveWords.Title), new Prose(LiveComparison.NoneKnown)) { Css = "live" };
+        if (view.Claims.Count > 0)
+            yield return new Section(CapacityTables.Claims(view)) { Css = "claims" };
+        if (view.Study.BestDesigns.Count > 0)
+            yield return new Section(CapacityTables.BestDesigns(view));
+        if (view.Subject is { Capacity.Drawn: { } drawn } decided)
+            yield return new Section(CapacityTables.Sensitivities(decided, drawn));
+        yield return new Section(InputsAndMemory(view)) { Css = "columns" };
+        yield return new Section(Method(view), new Box(CapacityTables.Order(view))) { Css = "columns" };
+        if (view.Subject is { Ceilings.Count: > 0 } subject)
+            yield return new Section(CapacityTables.Ceilings(subject));
+        if (CurveDrawing.Names(view) is [_, ..] curves)
+            yield return new Section(curves.Select(name => Curve(view, name))) { Css = "columns curves" };
+        if (view.Scenarios.Where(s => s.Capacity.ClaimMode.Count > 0).ToList() is [_, ..] claiming)
+            yield return new Section(claiming.Select(s => new Box(CapacityTables.ClaimMode(s)))) { Css = "columns" };
+        if (view.Study.Contradictions.Count > 0)
+            yield return new Section(CapacityTables.Contradictions(view));
+        yield return new Section(
+            new Heading("What this model leaves out"), new Bullets(TrustFacts.Omissions(view)) { Css = "lines omissions" });
     }
 
     private static string HostText(StudyView view)
@@ -106,88 +82,41 @@ internal static class CapacityPage
             : "hosts differ";
     }
 
-    private static void FirstCharts(StringBuilder html, StudyView view)
+    private static IEnumerable<Block> FirstCharts(StudyView view)
     {
-        html.Append("<div class=\"charts\">\n").Append(LoadFinalityDrawing.Of(view).Figure());
-        if (view.Subject is { } subject)
+        yield return Figure.Of(LoadFinalityDrawing.Of(view)) with { Picture = "charts/load-finality.png" };
+        if (view.Subject is not { } subject)
+            yield break;
+        var ladder = Figure.Of(LadderDrawing.Of(view));
+        var change = new Prose(subject.Capacity.CheapestChange ?? "not searched for; use aurigraph-sim plan.")
         {
-            html.Append(LadderDrawing.Of(view).Figure($"<p class=\"change {subject.Series.Css}\"><b>Cheapest change:</b> "
-                + Html.Prose(subject.Capacity.CheapestChange ?? "not searched for; use aurigraph-sim plan.") + "</p>\n"));
-        }
-        html.Append("</div>\n");
+            Name = "Cheapest change:",
+            Css = $"change {subject.Series.Css}",
+        };
+        yield return ladder with { Picture = "charts/ladder.png", Notes = [.. ladder.Notes, change] };
     }
 
-    private static void Trust(StringBuilder html, StudyView view)
+    private static IEnumerable<Block> InputsAndMemory(StudyView view)
     {
-        html.Append("<dl class=\"trust\" aria-label=\"Evidence for this report\">\n");
-        foreach (TrustFacts fact in TrustFacts.Of(view))
-        {
-            string text = fact.IsCode ? $"<code>{Command(fact.Text)}</code>" : Html.Prose(fact.Text);
-            html.Append(fact.IsWide ? "<div class=\"two\"><dt>" : "<div><dt>").Append(Html.Escape(fact.Name)).Append("</dt><dd>")
-                .Append(text).Append("</dd></div>\n");
-        }
-        html.Append("</dl>\n");
-    }
-
-    // Keeps options in one piece, so that lines do not break after their hyphens.
-    private static string Command(string text) =>
-        string.Join(' ', text.Split(' ').Select(w => w.StartsWith("--", StringComparison.Ordinal)
-            ? $"<span class=\"whole\">{Html.Escape(w)}</span>" : Html.Escape(w)));
-
-    private static void Live(StringBuilder html, StudyView view)
-    {
-        html.Append("<section class=\"live\">\n");
-        if (view.Options.Live is { } live)
-            html.Append(TableHtml.Render(CapacityTables.Live(view, live)));
-        else
-            html.Append("<h2>").Append(Html.Escape(LiveWords.Title)).Append("</h2>\n<p>").Append(Html.Escape(LiveComparison.NoneKnown))
-                .Append("</p>\n");
-        html.Append("</section>\n");
-    }
-
-    private static void InputsAndMemory(StringBuilder html, StudyView view)
-    {
-        html.Append("<section class=\"columns\">\n");
         if (view.Subject is { Capacity.Inputs.Count: > 0 } subject)
-            html.Append(TornadoDrawing.Of(subject).Figure());
-        html.Append(MemoryComparison.Of(view).Figure()).Append("</section>\n");
+            yield return Figure.Of(TornadoDrawing.Of(subject)) with { Values = CapacityTables.Inputs(subject) };
+        yield return Figure.Of(MemoryComparison.Of(view)) with { Picture = "charts/memory.png" };
     }
 
-    private static void Method(StringBuilder html, StudyView view)
-    {
-        html.Append("<section class=\"columns\">\n<div>\n<h2>Method</h2>\n<ul class=\"limits\">\n");
-        foreach ((string name, string text) in MethodNotes.Of(view))
-            html.Append("<li><b>").Append(Html.Escape(name)).Append(":</b> ").Append(Html.Escape(text)).Append("</li>\n");
-        html.Append("</ul>\n<h2 class=\"next\">Limits</h2>\n<ul class=\"limits\">\n<li>").Append(Html.Escape(CapacityVerdict.Scope(view)))
-            .Append("</li>\n")
-            .Append(
-                "<li>Costs measured on another machine are only roughly valid; run <code>aurigraph-sim calibrate"
-                    + "</code> on the target machine to narrow the interval.</li>\n")
-            .Append(
-                "<li>Intervals cover the uncertain inputs, not what the model leaves out; see the list at the end of this page.</li>\n"
-                    + "</ul>\n</div>\n<div>\n")
-            .Append(TableHtml.Render(CapacityTables.Order(view))).Append("</div>\n</section>\n");
-    }
+    private static Figure Curve(StudyView view, string name) =>
+        Figure.Of(CurveDrawing.Of(view, name)) with { Values = CapacityTables.Curve(view, name) };
 
-    private static void Curves(StringBuilder html, StudyView view)
+    private static Box Method(StudyView view)
     {
-        IReadOnlyList<string> names = CurveDrawing.Names(view);
-        if (names.Count == 0)
-            return;
-        html.Append("<section class=\"columns curves\">\n");
-        foreach (string name in names)
-            html.Append(CurveDrawing.Of(view, name).Figure());
-        html.Append("</section>\n");
-    }
-
-    private static void ClaimMode(StringBuilder html, StudyView view)
-    {
-        List<ScenarioView> modes = [.. view.Scenarios.Where(s => s.Capacity.ClaimMode.Count > 0)];
-        if (modes.Count == 0)
-            return;
-        html.Append("<section class=\"columns\">\n");
-        foreach (ScenarioView scenario in modes)
-            html.Append("<div>\n").Append(TableHtml.Render(CapacityTables.ClaimMode(scenario))).Append("</div>\n");
-        html.Append("</section>\n");
+        string[] limits =
+        [
+            view.Caveats.Scope(CapacityVerdict.OwnNode),
+            "Costs measured on another machine are only roughly valid; run `aurigraph-sim calibrate` on the target machine to narrow the "
+                + "interval.",
+            "Intervals cover the uncertain inputs, not what the model leaves out; see the list at the end of this page.",
+        ];
+        return new Box(
+            new Heading("Method"), new Facts(MethodNotes.Of(view).Select(n => new Fact(n.Name, n.Text))) { Layout = FactLayout.Bullets },
+            new Heading("Limits"), new Bullets(limits) { Css = "limits", MarksCode = true });
     }
 }

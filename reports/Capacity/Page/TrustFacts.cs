@@ -1,20 +1,17 @@
 using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Model;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Page;
 
-/// <summary>A fact about the evidence for a capacity report.</summary>
-/// <param name="Name">Name of the fact.</param>
-/// <param name="Text">The fact.</param>
-/// <param name="IsCode">Whether the text is code.</param>
-/// <param name="IsWide">Whether it takes two columns of the page.</param>
-internal sealed record TrustFacts(string Name, string Text, bool IsCode = false, bool IsWide = false)
+/// <summary>The evidence for a capacity report.</summary>
+internal static class TrustFacts
 {
     private const int InputsMax = 3;
 
-    public static IReadOnlyList<TrustFacts> Of(StudyView view)
+    public static IReadOnlyList<Fact> Of(StudyView view)
     {
         CapacityReportOptions options = view.Options;
         List<string> tables = [.. view.Study.Scenarios.Select(s => s.Experiment.Costs.Name).Distinct(StringComparer.Ordinal)];
@@ -25,13 +22,13 @@ internal sealed record TrustFacts(string Name, string Text, bool IsCode = false,
             new("Machine factors", options.MachineFactors ?? "in the cost table"),
             new("Your last live comparison", options.Live is { } live ? LiveWords.Worst(live) : "none found"),
             new("Seeds", CapacityWords.Seeds(view.Study.Seeds)),
-            new("Trace hash", view.Study.TraceHash.Length > 0 ? view.Study.TraceHash : "none", IsCode: true),
+            new("Trace hash", view.Study.TraceHash.Length > 0 ? view.Study.TraceHash : "none") { IsCode = true },
             new("Most uncertain inputs", MostUncertain(view)),
             new("Made with", $"{view.Study.Version} on {NumberFormat.Plural(view.Study.Environment.Cores, "core")}"),
             .. view.Study.Scenarios.Select(s => s.Ledger).FirstOrDefault(l => l is not null) is { } ledger
-                ? [new("Error without a pilot", LedgerWords.Errors(ledger), IsWide: true)] : Array.Empty<TrustFacts>(),
-            new("Replay", view.Study.ReplayCommand, IsCode: true, IsWide: true),
-            new("Not modelled", NotModelled(view), IsWide: true),
+                ? [new("Error without a pilot", LedgerWords.Errors(ledger)) { IsWide = true }] : Array.Empty<Fact>(),
+            new("Replay", view.Study.ReplayCommand) { IsCode = true, IsWide = true },
+            new("Not modelled", NotModelled(view)) { IsWide = true },
         ];
     }
 

@@ -122,7 +122,7 @@ internal static class CapacityTables
     public static ReportTable Sensitivities(ScenarioView scenario, DrawnCapacity drawn) => new($"sensitivities-{scenario.Series.Css}",
         $"{scenario.Label}: " + (drawn.MeasureFirst is { } first
             ? $"knowing {CapacityWords.Input(first.Input)} would narrow the interval by {NumberFormat.Percent(first.Narrowing)}"
-            : "knowing a single input would not narrow the interval"),
+            : "knowing a single input would hardly narrow the interval"),
         "Share of the variance of sustained TPS (its logarithm, by closed forms) that an input explains, alone and together with others; "
             + "width of the interval if it were known",
         [new("Input", ColumnKind.Code), new("As stated", ColumnKind.Number), new("Range"), new("Alone", ColumnKind.Number),

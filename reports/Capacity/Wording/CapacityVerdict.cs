@@ -11,17 +11,17 @@ namespace Aurigraph.Reports.Capacity.Wording;
 /// <param name="Beneath">Scenarios that do not fit, the bottleneck of the subject, and the scope of the report.</param>
 internal sealed record CapacityVerdict(string Sentence, string Measurement, string Beneath)
 {
-    /// <summary>The scope, which every capacity report states on its first page.</summary>
-    public static string Scope(StudyView view) => StandIn.Scope(view.StandIn,
-        "Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.");
+    /// <summary>The scope of a report, unless its costs are those of other software.</summary>
+    public const string OwnNode = "Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.";
 
     /// <summary>The verdict on a study.</summary>
     public static CapacityVerdict Of(StudyView view)
     {
+        string scope = view.Caveats.IsOfOtherSoftware ? "" : OwnNode;
         if (view.Subject is not { } subject)
-            return new CapacityVerdict("No scenario was studied.", "", Scope(view));
+            return new CapacityVerdict("No scenario was studied.", "", scope);
         string[] beneath =
-            [Misfits(view, subject), Limit(subject), DrawnWords.Binding(subject.Capacity.Drawn), Best(view), Outside(view), Scope(view)];
+            [Misfits(view, subject), Limit(subject), DrawnWords.Binding(subject.Capacity.Drawn), Best(view), Outside(view), scope];
         return new CapacityVerdict((view.Study.Partial ? "Incomplete study: " : "") + Subject(view, subject),
             DrawnWords.Measurement(subject.Capacity.Drawn) + DrawnWords.Doubt(subject.Capacity),
             string.Join(' ', beneath.Where(s => s.Length > 0)));

@@ -15,7 +15,7 @@ public static class AttributionDocument
     {
         ArgumentNullException.ThrowIfNull(attribution);
         ArgumentNullException.ThrowIfNull(outcomes);
-        return JsonText.Of(StandIn.AddTo(new JsonObject
+        return JsonText.Of(attribution.Caveats.AddTo(new JsonObject
         {
             ["schema"] = Schema,
             ["headline"] = AttributionText.Headline(attribution),
@@ -27,7 +27,7 @@ public static class AttributionDocument
             ["interaction"] = Effects(attribution.Interaction),
             ["violations"] = List(attribution.Violations, v => v),
             ["rules"] = List(outcomes, o => new JsonObject { ["rule"] = o.Rule.Expression, ["fails"] = o.Applies, ["text"] = o.Text }),
-        }, attribution.StandIn));
+        }));
     }
 
     private static JsonObject Of(TriedChange change) => new()

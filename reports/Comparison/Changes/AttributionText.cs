@@ -5,32 +5,13 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Comparison.Changes;
 
-/// <summary>What each change gave, in words and as a table for the terminal.</summary>
-public static class AttributionText
+/// <summary>What each change gave, in sentences and rows.</summary>
+internal static class AttributionText
 {
-    private const int ValuesMax = 56;
-
     /// <summary>An effect below this share of its figure makes no headline.</summary>
     private const double Negligible = 0.01;
 
-    /// <summary>Returns the lines, without line feeds. Text from files may contain control characters, which the caller must
-    /// remove.</summary>
-    public static IReadOnlyList<string> Lines(ChangeAttribution attribution, IReadOnlyList<ChangeOutcome> outcomes)
-    {
-        ArgumentNullException.ThrowIfNull(attribution);
-        ArgumentNullException.ThrowIfNull(outcomes);
-        IEnumerable<string[]> rows = Rows(attribution).Select(row => (string[])[row[0], .. row[2..], Shortened(row[1])]);
-        return
-        [
-            Headline(attribution),
-            .. StandIn.Lines(attribution.StandIn, "  "),
-            .. TextTable.Lines("lrrrl", [["change", .. AttributedFigure.All.Select(f => f.Name), "values"], .. rows], indent: 2),
-            .. Notes(attribution).Select(note => $"  {note}"),
-            .. outcomes.Select(o => $"  {(o.Applies ? "FAIL" : "ok  ")}  {o.Rule.Expression}: {o.Text}"),
-        ];
-    }
-
-    internal static string Headline(ChangeAttribution of)
+    public static string Headline(ChangeAttribution of)
     {
         string unsafely = of.Violations is [var first, ..] ? $"Safety was violated by {first.TrimEnd('.')}. " : "";
         if (of.Changes.Count == 0)
@@ -45,7 +26,7 @@ public static class AttributionText
     }
 
     /// <summary>The rows of the table: name, values, and a cell for each figure.</summary>
-    internal static IEnumerable<string[]> Rows(ChangeAttribution of)
+    public static IEnumerable<string[]> Rows(ChangeAttribution of)
     {
         static string[] Row(string name, string values, Func<AttributedFigure, string?> cell) =>
             [name, values, .. AttributedFigure.All.Select(f => cell(f) ?? NumberFormat.Nothing)];
@@ -61,7 +42,7 @@ public static class AttributionText
     }
 
     /// <summary>Sentences on how to read the table.</summary>
-    internal static IEnumerable<string> Notes(ChangeAttribution of)
+    public static IEnumerable<string> Notes(ChangeAttribution of)
     {
         if (of.Changes.Count > 1)
             yield return $"Each row is {of.NameA} with one change. Interaction is what the changes give only together.";
@@ -105,6 +86,4 @@ public static class AttributionText
             ? $" Together, the changes give another {joint.Signed(figure.Metric)}." : "";
         return $" The largest effect on {figure.Name} is that of {largest.Name}: {effect.Signed(figure.Metric)}.{together}";
     }
-
-    private static string Shortened(string values) => values.Length <= ValuesMax ? values : values[..(ValuesMax - 1)] + "…";
 }

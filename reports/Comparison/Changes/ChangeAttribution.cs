@@ -1,3 +1,5 @@
+using Aurigraph.Reports.Model;
+
 namespace Aurigraph.Reports.Comparison.Changes;
 
 /// <summary>The difference between two scenarios, attributed to the changes between them. For each seed and figure, the effects of the
@@ -11,8 +13,8 @@ namespace Aurigraph.Reports.Comparison.Changes;
 public sealed record ChangeAttribution(string NameA, string NameB, IReadOnlyList<ulong> Seeds, IReadOnlyList<TriedRun> A,
     IReadOnlyList<TriedRun> B, IReadOnlyList<TriedChange> Changes)
 {
-    /// <summary>The notice about the costs of the scenarios; null if none needs one.</summary>
-    public StandIn? StandIn { get; init; }
+    /// <summary>The caveats of both scenarios.</summary>
+    public required Caveats Caveats { get; init; }
 
     /// <summary>Each scenario with a safety violation: its name, the seed and the violation.</summary>
     public IReadOnlyList<string> Violations => [.. Tried.SelectMany(t => t.Runs.Zip(Seeds).Where(r => r.First.Violation is not null).Take(1)

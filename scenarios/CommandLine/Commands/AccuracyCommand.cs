@@ -5,7 +5,9 @@ using Aurigraph.CommandLine.Output;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Reports.Accuracy;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Costs;
@@ -84,8 +86,12 @@ internal static class AccuracyCommand
             isCancelled = true;
             Console.Error.WriteLine("aurigraph-sim: cancelled; the validation set has the designs that were done.");
         }
-        Report(new AccuracyResult(path, ThisMachine.Version, folder.Rows(), []) { Failures = ledger.Failures }, json, page,
-            $"  ledger  {path}");
+        var result = new AccuracyResult(path, ThisMachine.Version, folder.Rows(), [])
+        {
+            Failures = ledger.Failures,
+            Caveats = Caveats.OfCosts(costs.Software, costs.FailedCheck),
+        };
+        Publish(result, json, page, new Fact("ledger", path));
         return ledger.IsUnsafe ? ExitCode.Violation : isCancelled ? ExitCode.Cancelled
             : ledger.Failures.Count > 0 ? ExitCode.Failed : ExitCode.Done;
     }
@@ -105,7 +111,10 @@ internal static class AccuracyCommand
         try
         {
             result = new AccuracyResult(folder, ThisMachine.Version,
-                place.Run(runner => new MeasurementPredictor(runner, place.Display).Predict(rows, interrupt.Token)), ledger.Recorded);
+                place.Run(runner => new MeasurementPredictor(runner, place.Display).Predict(rows, interrupt.Token)), ledger.Recorded)
+            {
+                Caveats = plan.Caveats,
+            };
         }
         catch (PredictionException problem)
         {
@@ -119,7 +128,7 @@ internal static class AccuracyCommand
         }
         if (record)
             result = result with { Recorded = Recorded(result.Errors) };
-        Report(result, json, page);
+        Publish(result, json, page);
         if (record)
             AtomicFile.Replace(Path.Combine(folder, ErrorRecordFile.Name), LedgerTables.Recorded(result.Errors));
         return result.Holds ? ExitCode.Done : ExitCode.Failed;
@@ -133,13 +142,14 @@ internal static class AccuracyCommand
         return page;
     }
 
-    private static void Report(AccuracyResult result, bool json, string page, params string[] more)
+    private static void Publish(AccuracyResult result, bool json, string page, params Fact[] files)
     {
+        Report report = AccuracyReport.Of(result, [.. files, new Fact("page", page)]);
         if (json)
             Console.Out.Write(AccuracyDocument.Text(result));
         else
-            Terminal.Print([.. AccuracyText.Lines(result), .. more, $"  page  {page}"]);
-        AtomicFile.Replace(page, AccuracyPage.Render(result));
+            Terminal.Print(report);
+        AtomicFile.Replace(page, HtmlWriter.Page(report));
         AtomicFile.Replace(Path.ChangeExtension(page, ".json"), AccuracyDocument.Text(result));
         AtomicFile.Replace(Path.ChangeExtension(page, ".csv"), AccuracyCsv.Text(result));
     }

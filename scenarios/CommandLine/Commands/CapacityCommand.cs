@@ -81,7 +81,7 @@ internal static class CapacityCommand
             if (wanted.Json)
                 Console.Out.Write(CapacityDocument.Text(study, live));
             else
-                Terminal.PrintSummary([.. CapacityText.Lines(study, Path.Combine(folder, "report.html"))], isGood);
+                Terminal.PrintSummary(CapacityReport.Of(study, new() { PagePath = Path.Combine(folder, "report.html") }), isGood);
             CapacityReport.Write(study, folder,
                 CapacityReportOptions.Default with { Date = DateOnly.FromDateTime(DateTime.Now), CostTable = CostTableOf(study),
                 MachineFactors = MachineOf(study), Live = live });

@@ -10,6 +10,8 @@ using Aurigraph.History;
 using Aurigraph.History.Regression;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Checks;
+using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 using Aurigraph.Units;
 
@@ -72,12 +74,12 @@ internal static class CheckCommand
                 return ExitCode.Cancelled;
             runs.Add(run);
             if (!json)
-                Terminal.Print(run.Lines);
+                Terminal.Print(run.Report);
         }
         if (json)
             Console.Out.Write(JsonText.Of(new JsonArray([.. runs.Select(Document)])));
         JUnitFile.Write(junit, "check", [.. runs.Select(r => new CheckedCondition(r.Scenario, "same as recorded", r.Differences.Count == 0,
-            string.Join('\n', r.Lines)))], watch.Elapsed);
+            string.Join('\n', TerminalWriter.Lines(r.Report))))], watch.Elapsed);
         return runs.Max(r => r.ExitCode);
     }
 
@@ -116,23 +118,22 @@ internal static class CheckCommand
         history.Add("check", result, scenario, answer);
         if (differences.Count == 0)
         {
-            return new CheckedRun(scenario.File, now.TraceHash, [], [tolerance is null
-                ? $"{scenario.File}: same trace {now.TraceHash}" : $"{scenario.File}: figures within {tolerance * 100:0.####} %"], answer);
+            string same = tolerance is null ? $"same trace {now.TraceHash}" : $"figures within {tolerance * 100:0.####} %";
+            return new CheckedRun(scenario.File, now.TraceHash, [], CheckReport.Of(scenario.File, scenario.Experiment, same), answer);
         }
         IReadOnlyList<string> divergence = tolerance is null ? DivergenceSearch.Find(recorded, now, cancellation) : [];
-        return new CheckedRun(scenario.File, now.TraceHash, differences,
-            [$"{scenario.File}: differs from {recorded.Path}", .. differences.Concat(divergence).Select(d => $"  {d}")], answer);
+        Report report = CheckReport.Of(scenario.File, scenario.Experiment, $"differs from {recorded.Path}", differences.Concat(divergence));
+        return new CheckedRun(scenario.File, now.TraceHash, differences, report, answer);
     }
 
-    private static JsonObject Document(CheckedRun run) => new()
+    private static JsonObject Document(CheckedRun run) => run.Report.Caveats.AddTo(new JsonObject
     {
         ["file"] = run.Scenario,
         ["same"] = run.Differences.Count == 0,
         ["traceHash"] = run.TraceHash,
         ["differences"] = new JsonArray([.. run.Differences.Select(d => JsonValue.Create(d))]),
-    };
+    });
 
     /// <summary>A run that was compared with its golden file.</summary>
-    private sealed record CheckedRun(
-        string Scenario, string TraceHash, IReadOnlyList<string> Differences, IReadOnlyList<string> Lines, int ExitCode);
+    private sealed record CheckedRun(string Scenario, string TraceHash, IReadOnlyList<string> Differences, Report Report, int ExitCode);
 }

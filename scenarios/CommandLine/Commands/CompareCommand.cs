@@ -7,7 +7,9 @@ using Aurigraph.History;
 using Aurigraph.Reports.Checks;
 using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Comparison.Changes;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Scenarios;
 using Aurigraph.Studies.Changes;
 
@@ -104,12 +106,13 @@ internal static class CompareCommand
             rules.AddRange(ChangeRule.Standard(comparison.A.Kind));
         IReadOnlyList<ChangeOutcome> outcomes = [.. rules.SelectMany(r => r.Judge(comparison))];
         string page = PagePath(request, comparison.A.Name, comparison.B.Name);
+        Report report = ComparisonReport.Of(comparison, outcomes, page);
         if (request.Json)
             Console.Out.Write(ComparisonDocument.Text(comparison, outcomes));
         else
-            Terminal.Print([.. ComparisonText.Lines(comparison, outcomes), $"  page  {page}"]);
+            Terminal.Print(report);
         JUnitFile.EnsureWritable(request.JUnit);
-        return Write(request, comparison.B.Name, outcomes, page, ComparisonPage.Render(comparison, outcomes));
+        return Write(request, comparison.B.Name, outcomes, page, report);
     }
 
     private static int CompareScenarios(Request request, JobPlace place, List<ChangeRule> rules)
@@ -138,21 +141,22 @@ internal static class CompareCommand
             return ExitCode.Cancelled;
         }
         IReadOnlyList<ChangeOutcome> outcomes = [.. rules.SelectMany(r => r.Judge(ends))];
+        Report report = AttributionReport.Of(attribution, outcomes, page);
         if (request.Json)
             Console.Out.Write(AttributionDocument.Text(attribution, outcomes));
         else
-            Terminal.Print([.. AttributionText.Lines(attribution, outcomes), $"  page  {page}"]);
+            Terminal.Print(report);
         Terminal.Warn(attribution.Violations.Select(v => $"SAFETY VIOLATION: {v}"));
-        int code = Write(request, request.B, outcomes, page, AttributionPage.Render(attribution, outcomes));
+        int code = Write(request, request.B, outcomes, page, report);
         return attribution.Violations.Count > 0 ? ExitCode.Violation : code;
     }
 
-    private static int Write(Request request, string name, IReadOnlyList<ChangeOutcome> outcomes, string page, string html)
+    private static int Write(Request request, string name, IReadOnlyList<ChangeOutcome> outcomes, string page, Report report)
     {
         JUnitFile.Write(request.JUnit, "compare",
             [.. outcomes.Select(o => new CheckedCondition(name, $"not: {o.Rule.Expression}", !o.Applies, o.Text))], TimeSpan.Zero);
         Directory.CreateDirectory(Path.GetDirectoryName(page)!);
-        AtomicFile.Replace(page, html);
+        AtomicFile.Replace(page, HtmlWriter.Page(report));
         return outcomes.Any(o => o.Applies) ? ExitCode.Failed : ExitCode.Done;
     }
 

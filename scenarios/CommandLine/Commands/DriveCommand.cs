@@ -101,7 +101,7 @@ internal static class DriveCommand
             if (json)
                 Console.Out.Write(document);
             else
-                Terminal.Print(DriveText.Lines(order, figures, partial, Path.Combine(folder, DriveDocument.Path)));
+                Terminal.Print(DriveReport.Of(order, figures, partial, Path.Combine(folder, DriveDocument.Path)));
             return partial ? ExitCode.Cancelled : figures.Acknowledged > 0 ? ExitCode.Done : ExitCode.Failed;
         }
         catch (ConnectionException problem)

@@ -43,7 +43,7 @@ internal static class ElectionsCommand
             if (json)
                 Console.Out.Write(ElectionDocument.Text(settings, times, advice));
             else
-                Terminal.Print(ElectionText.Lines(settings, times, advice));
+                Terminal.Print(ElectionReport.Of(settings, times, advice));
             return ExitCode.Done;
         }
         catch (NoLeaderException nobody)

@@ -3,6 +3,7 @@ using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Fuzzing;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios;
@@ -40,6 +41,7 @@ internal static class FuzzCommand
     private static int Run(string? file, FuzzRequest request, JobPlace place, string folder, bool json)
     {
         Func<ulong, ScenarioReading> scenarioOf = RandomScenario.Read;
+        Caveats caveats = Caveats.None;
         if (file is not null)
         {
             if (request.IsCore)
@@ -50,6 +52,7 @@ internal static class FuzzCommand
             if (disturbed.Errors is { Count: > 0 } errors)
                 return Terminal.Refuse([.. errors.Select(e => e.ToString()), "No fault can be drawn for this scenario; nothing was run."]);
             scenarioOf = disturbed.Read;
+            caveats = Caveats.Of(scenario.Experiment);
         }
         if (!IsWritable(folder))
             return Terminal.Refuse($"aurigraph-sim: --out {folder}: this folder cannot be written; name another one. Nothing was run.");
@@ -61,7 +64,7 @@ internal static class FuzzCommand
                 .Run(request.First, request.Last, request.Limit, Show, interrupt.Token));
 
             void Show(CampaignResult soFar) =>
-                task.Show(soFar.ShareOf(request.First, request.Last, request.Limit), CampaignText.Progress(soFar));
+                task.Show(soFar.ShareOf(request.First, request.Last, request.Limit), CampaignReport.Progress(soFar));
         }
         IReadOnlyList<string> capsules;
         try
@@ -70,14 +73,14 @@ internal static class FuzzCommand
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
-            Terminal.Print(CampaignText.Lines(result, []));
+            Terminal.Print(CampaignReport.Of(result, [], caveats));
             return Terminal.Refuse($"aurigraph-sim: --out {folder} cannot be written: {problem.Message.TrimEnd('.')}. " +
                 "Name another folder and repeat the first seed of each failure.");
         }
         if (json)
-            Console.Out.Write(CampaignDocument.Text(result, capsules));
+            Console.Out.Write(CampaignDocument.Text(result, capsules, caveats));
         else
-            Terminal.Print(CampaignText.Lines(result, capsules));
+            Terminal.Print(CampaignReport.Of(result, capsules, caveats));
         if (result.Failures.Count > 0)
             return ExitCode.Violation;
         if (result is { Seeds: 0, Skipped: > 0 })

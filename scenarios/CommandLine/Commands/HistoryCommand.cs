@@ -6,6 +6,7 @@ using Aurigraph.History;
 using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Trends;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -70,13 +71,13 @@ internal static class HistoryCommand
             if (parsed.GetValue(page) is { } file)
             {
                 Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(file)) ?? file);
-                AtomicFile.EnsureReplaceable(file, TrendPage.Mark);
-                AtomicFile.Replace(file, TrendPage.Render(trend));
+                AtomicFile.EnsureReplaceable(file, TrendReport.Mark);
+                AtomicFile.Replace(file, HtmlWriter.Page(TrendReport.Of(trend)));
             }
             if (parsed.GetValue(json))
                 Console.Out.Write(TrendDocument.Text(trend));
             else
-                Terminal.Print(TrendText.Lines(trend));
+                Terminal.Print(TrendReport.Of(trend));
         });
     }
 

@@ -75,9 +75,9 @@ internal static class MetastabilityCommand
                     .RunAsync(share => task.Show(share, "of the simulations"), interrupt.Token).GetAwaiter().GetResult();
             }
             if (json)
-                Console.Out.Write(MetastabilityDocument.Text(result));
+                Console.Out.Write(MetastabilityDocument.Text(experiment, result));
             else
-                Terminal.Print(MetastabilityText.Lines(experiment, result));
+                Terminal.Print(MetastabilityReport.Of(experiment, result));
             return result.IsSafe ? ExitCode.Done : ExitCode.Failed;
         }
         catch (OperationCanceledException)

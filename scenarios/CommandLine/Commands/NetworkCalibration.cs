@@ -7,6 +7,7 @@ using Aurigraph.CommandLine.Output;
 using Aurigraph.Measurement.Learning;
 using Aurigraph.Reports.Learning;
 using Aurigraph.Reports.Output;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -28,7 +29,7 @@ internal static class NetworkCalibration
         interrupt.ThrowIfCancellationRequested();
         ObservedLoad? trace = request.Trace is { } path ? new ObservedLoad(path, learned, scenario.Experiment.Live.Slowdown) : null;
         var files = new LearnedFiles(target.Path, request.Page, trace, NextCommand(request, scenario, target));
-        Guard(PageOf(request), () => AtomicFile.Replace(request.Page, LearnedPage.Render(learned, files)));
+        Guard(PageOf(request), () => AtomicFile.Replace(request.Page, HtmlWriter.Page(LearnedReport.Of(learned, files))));
         if (trace is not null)
             Guard($"--trace {trace.Path}", () => AtomicFile.Replace(trace.Path, trace.Text()));
         // The table comes last, so that no failure leaves one behind.
@@ -36,7 +37,7 @@ internal static class NetworkCalibration
         if (json)
             Console.Out.Write(LearnedDocument.Text(learned, files));
         else
-            Terminal.PrintSummary(LearnedText.Lines(learned, files), learned.IsWellDescribed);
+            Terminal.PrintSummary(LearnedReport.Of(learned, files), learned.IsWellDescribed);
         return ExitCode.Done;
     }
 
@@ -58,7 +59,7 @@ internal static class NetworkCalibration
                 throw new CostTableTargetException($"{file} is the file of both {users[path]} and {name}; name another one for either.");
         }
         var target = CostTableTarget.Checked(request.Costs);
-        Guard(PageOf(request), () => AtomicFile.EnsureReplaceable(request.Page, LearnedPage.Mark));
+        Guard(PageOf(request), () => AtomicFile.EnsureReplaceable(request.Page, LearnedReport.Mark));
         if (request.Trace is { } trace)
             Guard($"--trace {trace}", () => AtomicFile.EnsureReplaceable(trace, ObservedLoad.Mark));
         return target;

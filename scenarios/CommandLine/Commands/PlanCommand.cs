@@ -57,7 +57,7 @@ internal static class PlanCommand
             if (request.Json)
                 Console.Out.Write(PlanDocument.Text(answer, request.Text));
             else
-                Terminal.Print(PlanText.Lines(answer, request.Text));
+                Terminal.Print(PlanReport.Of(answer, request.Text));
             if (folder?.Write(answer, request.Text) is { } written && !request.Json)
                 Terminal.Print(["", $"written: {string.Join(", ", written)}"]);
             return answer.IsReached ? ExitCode.Done : ExitCode.Failed;

@@ -78,7 +78,7 @@ internal static class RehearseCommand
             if (json)
                 Console.Out.Write(RehearsalDocument.Text(result));
             else
-                Terminal.Print(RehearsalText.Lines(result, Path.Combine(folder, "rehearsal.html")));
+                Terminal.Print(RehearsalReport.Of(result, folder));
             RehearsalReport.Write(folder, result);
             return Code(result);
         }

@@ -4,8 +4,10 @@ using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Events;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Replay;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Replay;
 using Aurigraph.Units;
@@ -81,7 +83,7 @@ internal static class ReplayEventsCommand
             scenario, page is null ? new PrintedLog(window, json) : recorder, window.To, new ProgressDisplay(), cancellation);
         if (page is not null)
         {
-            AtomicFile.Replace(page, ReplayPage.Html(recorder.Window(result)));
+            AtomicFile.Replace(page, HtmlWriter.Page(ReplayPage.Of(recorder.Window(result), Caveats.Of(scenario.Experiment))));
             Terminal.Print($"Page: {page}");
         }
         Terminal.Warn(result.Safety.Violations.Select(v => $"SAFETY VIOLATION: {v}"));

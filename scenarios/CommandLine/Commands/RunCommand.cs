@@ -8,10 +8,12 @@ using Aurigraph.History;
 using Aurigraph.Measurement;
 using Aurigraph.Reports;
 using Aurigraph.Reports.Checks;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 using Aurigraph.Testbed;
 using Aurigraph.Testbed.Hosts;
@@ -116,11 +118,15 @@ internal static class RunCommand
             Console.Out.Write(SummaryDocument.Text(result));
             return;
         }
-        IReadOnlyList<string> lines = ConsoleSummary.Lines(result, scenario.Experiment, Path.Combine(folder, "report.html"),
-            ThisProcess.PeakMemory, ReplayCommand.Arguments(request.File, request.Overrides));
+        Report report = RunReport.Of(result, scenario.Experiment, scenario.Reading.ResolvedYaml, new RunReportOptions
+        {
+            PagePath = Path.Combine(folder, "report.html"),
+            PeakMemory = ThisProcess.PeakMemory,
+            Arguments = ReplayCommand.Arguments(request.File, request.Overrides),
+        });
         if (request.Stream)
-            Terminal.Warn(lines);
+            Terminal.Warn(TerminalWriter.Lines(report));
         else
-            Terminal.PrintSummary(lines, Verdict.Of(result, scenario.Experiment).Holds);
+            Terminal.PrintSummary(report, Verdict.Of(result, scenario.Experiment).Holds);
     }
 }

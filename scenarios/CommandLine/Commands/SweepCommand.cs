@@ -71,7 +71,7 @@ internal static class SweepCommand
         if (json)
             Console.Out.Write(SweepDocument.Text(result));
         else
-            Terminal.PrintSummary(SweepText.Lines(result, folder), code == ExitCode.Done);
+            Terminal.PrintSummary(SweepReport.Of(result, folder), code == ExitCode.Done);
         Terminal.Warn(result.Unsafe.Select(r =>
             $"Run {r.Number} violated safety ({r.Violations[0]}); replay: {SweepExecution.Replay(plan, r.Run)}"));
         return code;

@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
-using Aurigraph.Reports;
+using Aurigraph.Experiment;
+using Aurigraph.Reports.Checks;
+using Aurigraph.Reports.Model;
 using Aurigraph.Scenarios;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
@@ -43,22 +45,24 @@ internal static class ValidateCommand
                 exit = ExitCode.Usage;
                 continue;
             }
-            Console.Out.WriteLine($"{file}: valid; {scenario.Experiment.Name}, " +
-                $"{Counted.Of(scenario.Experiment.Deployment.AllNodes.Count(), "node")} in " +
-                Counted.Of(scenario.Experiment.Deployment.Containers.Count, "container"));
-            Terminal.Print(StandIn.Lines(StandIn.Of(scenario.Experiment), "  "));
-            Terminal.Print(scenario.Reading.Tables.Select(table => $"  read {table}"));
-            Terminal.Print(Warnings(scenario.Reading).Select(w => $"  warning {w.Code}: {w.Text}"));
+            ExperimentDefinition experiment = scenario.Experiment;
+            string outcome = $"valid; {experiment.Name}, {Counted.Of(experiment.Deployment.AllNodes.Count(), "node")} in "
+                + Counted.Of(experiment.Deployment.Containers.Count, "container");
+            IEnumerable<string> tables = scenario.Reading.Tables.Select(table => $"read {table}");
+            IEnumerable<string> warnings = Warnings(scenario.Reading).Select(w => $"warning {w.Code}: {w.Text}");
+            Terminal.Print(CheckReport.Of(file, experiment, outcome, tables.Concat(warnings)));
         }
         return exit;
     }
 
     private static IEnumerable<ScenarioWarning> Warnings(ScenarioReading reading) => reading.Warnings.Concat(NodeRefusals.Of(reading));
 
+    private static Caveats CaveatsOf(ScenarioReading reading) => reading.Experiment is { } valid ? Caveats.Of(valid) : Caveats.None;
+
     private static int PrintDocument(IReadOnlyList<string> files, IReadOnlyList<string> overrides)
     {
         List<ScenarioReading> readings = [.. files.Select(f => ScenarioReader.Read(f, overrides))];
-        Console.Out.Write(JsonText.Of(new JsonArray([.. files.Zip(readings, (file, reading) => StandIn.AddTo(new JsonObject
+        Console.Out.Write(JsonText.Of(new JsonArray([.. files.Zip(readings, (file, reading) => CaveatsOf(reading).AddTo(new JsonObject
         {
             ["file"] = file,
             ["valid"] = reading.IsValid,
@@ -73,7 +77,7 @@ internal static class ValidateCommand
                 ["unit"] = t.Unit,
             })]),
             ["warnings"] = new JsonArray([.. Warnings(reading).Select(w => new JsonObject { ["code"] = w.Code, ["text"] = w.Text })]),
-        }, reading.Experiment is { } experiment ? StandIn.Of(experiment) : null))])));
+        }))])));
         return readings.TrueForAll(r => r.IsValid) ? ExitCode.Done : ExitCode.Usage;
     }
 }

@@ -1,3 +1,5 @@
+using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Units;
 using Spectre.Console;
 
@@ -19,20 +21,23 @@ internal static class Terminal
             Console.Out.WriteLine(PrintableText.Of(line));
     }
 
-    /// <summary>Prints a summary to standard output: a verdict, then lines that begin with a label. On a terminal, the verdict has a
-    /// colour, and lines are wrapped between words.</summary>
-    /// <param name="lines">The lines.</param>
+    /// <summary>Prints a report to standard output.</summary>
+    public static void Print(Report report) => Print(TerminalWriter.Lines(report));
+
+    /// <summary>Prints a report whose lines begin with a label to standard output. On a terminal, the verdict has a colour, and lines are
+    /// wrapped between words.</summary>
+    /// <param name="report">The report.</param>
     /// <param name="isGood">Whether the verdict is good news.</param>
-    public static void PrintSummary(IReadOnlyList<string> lines, bool isGood)
+    public static void PrintSummary(Report report, bool isGood)
     {
+        IReadOnlyList<string> lines = TerminalWriter.Lines(report);
         if (Console.IsOutputRedirected)
         {
             Print(lines);
             return;
         }
-        foreach ((int index, string line) in lines.Index())
+        foreach ((int index, string text) in lines.Index())
         {
-            string text = PrintableText.Of(line);
             int indent = Indent(text);
             Style style = index > 0 ? Style.Plain : new Style(isGood ? Color.Green : Color.Red);
             IReadOnlyList<string> wrapped =

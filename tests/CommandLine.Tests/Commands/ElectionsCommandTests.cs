@@ -80,7 +80,7 @@ public sealed class ElectionsCommandTests : IDisposable
         CommandOutcome outcome = (await _folder.RunAsync(Thesis)).Exits(0);
 
         Assert.Empty(outcome.Error);
-        Assert.Matches(@"(?m)^ms +min +p10 +p25 +p50 +p75 +p90 +p99 +max +mean$", outcome.Output);
+        Assert.Matches(@"(?m)^  ms +min +p10 +p25 +p50 +p75 +p90 +p99 +max +mean$", outcome.Output);
         Assert.InRange(outcome.OutputLines.Count(l => l.Contains(" |#", StringComparison.Ordinal)), 5, 18);
         Assert.Matches(@"(?m)^split votes: [0-9.]+ % of trials needed more than one term$", outcome.Output);
         Assert.Matches(@"(?m)^recommended: --range [0-9.]+ms\.\.[0-9.]+ms, the shortest range T\.\.2T, T at least 10 one-way latencies,",

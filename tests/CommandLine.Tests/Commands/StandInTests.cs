@@ -73,6 +73,16 @@ public sealed class StandInTests : IDisposable
     }
 
     [Fact]
+    public async Task A_check_and_the_trend_of_its_results_have_the_notice()
+    {
+        (await _folder.RunAsync("record", "small.yaml")).Exits(0);
+
+        foreach (
+            string line in (string[])["check small.yaml", "check small.yaml --json", "history trend lost", "history trend lost --json"])
+            Assert.Contains(Notice, (await _folder.RunAsync(line.Split(' '))).Exits(0).Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_comparison_of_results_says_which_of_them_is_a_stand_in()
     {
         (await _folder.RunAsync("run", "own.yaml", "--out", "a")).Exits(0);

@@ -7,6 +7,7 @@ using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Load;
 using Aurigraph.Reports.Learning;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Rehearsal;
 using Aurigraph.Reports.Tests;
 using Aurigraph.Reports.Tests.Learning;
@@ -89,6 +90,7 @@ internal static class ResultFields
         var rehearsal = new RehearsalResult
         {
             Scenario = "small", Mode = "simulation", Seed = 1, Version = "1", Environment = ThisMachine.Environment, Partial = false,
+            Caveats = Caveats.None,
             Steps = [new(StepKind.Phase, "phase", StepVerdict.Passed, ""), new(StepKind.Test, "test", StepVerdict.Passed, "")],
             Runs = [new("run", "0", 1, 1, 1, 1, [])],
             Growth = new NetworkGrowth("small", "large", 1, [step], "") { Rollback = step },
@@ -112,7 +114,7 @@ internal static class ResultFields
         [
             ("rehearsal.json", RehearsalDocument.Text(rehearsal)),
             ("drive.json", DriveDocument.Text(drive, driven, partial: false)),
-            ("metastability --json", MetastabilityDocument.Text(storm)),
+            ("metastability --json", MetastabilityDocument.Text(reading.Experiment!, storm)),
             ("calibrate --json", CalibrationDocument.Text(calibration, costs, ".")),
             ("calibrate --prometheus --json", LearnedDocument.Text(SampleNetwork.Short, SampleNetwork.Files)),
             ("calibrate --quick --json", CalibrationDocument.Text(new MeasuredMachine(1, 1, 0, calibration.Kernels), costs)),

@@ -9,6 +9,7 @@ using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Tests.Capacity;
 using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Accuracy;
 
@@ -24,8 +25,8 @@ public sealed class ModelErrorTests
     public void A_run_shows_its_intervals_and_that_it_is_far_outside_in_terminal_summary_and_page()
     {
         RunResult result = RunIntervals.AddTo(SampleResult.Result, SampleResult.Experiment, Ledger);
-        IReadOnlyList<string> lines = ConsoleSummary.Lines(result, SampleResult.Experiment, "report.html");
-        string page = RunPage.Html(result, SampleResult.Experiment, SampleResult.Yaml, RunReportOptions.Default);
+        IReadOnlyList<string> lines = TerminalWriter.Lines(RunReport.Of(result, SampleResult.Experiment, ""));
+        string page = HtmlWriter.Page(RunReport.Of(result, SampleResult.Experiment, SampleResult.Yaml, RunReportOptions.Default));
         double p50 = result.Finality.P50!.Value;
 
         Assert.Equal(new ModelInterval("p50", p50, p50 * Factors.Low, p50 * Factors.High), result.ModelIntervals[0]);
@@ -79,6 +80,7 @@ public sealed class ModelErrorTests
 
         Assert.Contains(TrustFacts.Of(StudyView.Of(study, CapacityReportOptions.Default)),
             f => f.Name == "Error without a pilot" && f.Text.Contains("highest throughput 25 %", StringComparison.Ordinal));
-        Assert.Single(CapacityText.Lines(study, "report.html"), l => l.Contains("(validated: 2 nodes to 5 nodes)", StringComparison.Ordinal));
+        Assert.Single(TerminalWriter.Lines(CapacityReport.Of(study)), l =>
+            l.Contains("(validated: 2 nodes to 5 nodes)", StringComparison.Ordinal));
     }
 }

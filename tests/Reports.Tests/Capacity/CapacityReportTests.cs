@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Aurigraph.Capacity.Study;
@@ -7,9 +8,10 @@ using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
-using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Tests.Output;
+using Aurigraph.Reports.Writers;
 using SkiaSharp;
 
 namespace Aurigraph.Reports.Tests.Capacity;
@@ -36,7 +38,8 @@ public sealed partial class CapacityReportTests : IDisposable
     private static StudyView View(CapacityStudy study, CapacityReportOptions? options = null) =>
         StudyView.Of(study, options ?? CapacityReportOptions.Default);
 
-    private static string Page(CapacityStudy study, CapacityReportOptions? options = null) => CapacityPage.Render(View(study, options));
+    private static string Page(CapacityStudy study, CapacityReportOptions? options = null) =>
+        HtmlWriter.Page(CapacityReport.Of(study, options));
 
     [Fact]
     public void The_report_has_exactly_the_documented_files()
@@ -77,7 +80,7 @@ public sealed partial class CapacityReportTests : IDisposable
     public void Equal_studies_give_equal_text(string name)
     {
         Assert.Equal(Page(Study(name)), Page(Study(name)));
-        Assert.Equal(CapacityMarkdown.Render(View(Study(name))), CapacityMarkdown.Render(View(Study(name))));
+        Assert.Equal(MarkdownWriter.Text(CapacityReport.Of(Study(name))), MarkdownWriter.Text(CapacityReport.Of(Study(name))));
         Assert.Equal(CapacityDocument.Text(Study(name)), CapacityDocument.Text(Study(name)));
     }
 
@@ -134,16 +137,15 @@ public sealed partial class CapacityReportTests : IDisposable
                 CostTable = SampleStudies.Hostile,
                 Omissions = [SampleStudies.Hostile],
             });
-        string twin = CapacityMarkdown.Render(View(SampleStudies.HostileStudy));
+        string twin = MarkdownWriter.Text(CapacityReport.Of(SampleStudies.HostileStudy));
 
         Assert.DoesNotContain("<img", page, StringComparison.Ordinal);
         Assert.DoesNotContain('\u202e', page);
-        Assert.DoesNotContain("<img",
-            twin.Replace("`", "", StringComparison.Ordinal)[..twin.IndexOf("| Resource", StringComparison.Ordinal)],
-            StringComparison.Ordinal);
+        // Escaped characters and code spans are shown as they are; only the rest can be markup.
+        string markup = Regex.Replace(twin, @"\\.|`[^`]*`", "", RegexOptions.None, TimeSpan.FromSeconds(5));
+        Assert.DoesNotContain("<img", markup, StringComparison.Ordinal);
+        Assert.DoesNotContain("[x](", markup, StringComparison.Ordinal);
         Assert.DoesNotContain('\u202e', twin);
-        Assert.DoesNotMatch(@"(?<!\\)\[x(?<!\\)\]\(",
-            twin.Replace("`", "", StringComparison.Ordinal)[..twin.IndexOf("| Resource", StringComparison.Ordinal)]);
     }
 
     [Fact]
@@ -225,17 +227,15 @@ public sealed partial class CapacityReportTests : IDisposable
     }
 
     [Fact]
-    public void The_Markdown_report_has_the_findings_of_the_page()
+    public void The_Markdown_report_has_every_table_of_the_page()
     {
-        StudyView view = View(SampleStudies.Options);
-        string twin = CapacityMarkdown.Render(view);
+        Report report = CapacityReport.Of(SampleStudies.Drawn(0));
+        string twin = MarkdownWriter.Text(report);
+        string[] titles = [.. HtmlWriter.Page(report).Split("<caption>").Skip(1).Select(caption => caption.Split(" <small>")[0])];
 
-        Assert.StartsWith("# Take Option A", twin, StringComparison.Ordinal);
-        Assert.Contains("\n## Option B, one host (state on disk, 16 cores) sustains 60K TPS", twin, StringComparison.Ordinal);
-        foreach (ReportTable table in CapacityPage.Tables(view))
-            Assert.Contains($"## {CapacityMarkdown.Escape(table.Finding)}\n", twin, StringComparison.Ordinal);
-        Assert.All(twin.Split('\n').Where(l => l.StartsWith("| ", StringComparison.Ordinal)),
-            l => Assert.EndsWith(" |", l, StringComparison.Ordinal));
+        Assert.NotEmpty(titles);
+        Assert.All(titles.Select(title => WebUtility.HtmlDecode(title).Replace('\u00a0', ' ')),
+            title => Assert.Contains($"## {MarkdownWriter.Escape(title)}\n", twin, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Planning;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Tests.Capacity;
@@ -44,7 +45,7 @@ public sealed class DecisionTests
     [Fact]
     public void Each_chart_has_all_plans_and_the_design_before_any_claim_or_hash()
     {
-        string page = CapacityPage.Render(View(Searched));
+        string page = HtmlWriter.Page(CapacityReport.Of(Searched));
         Assert.All(DecisionChart.Of(View(Searched)), chart => Assert.Equal(Searched.Scenarios.Count + 1, chart.Rows.Count));
         Assert.InRange(page.IndexOf("How far to trust it", StringComparison.Ordinal), 1,
             Math.Min(page.IndexOf("<section class=\"claims\"", StringComparison.Ordinal),
@@ -55,7 +56,7 @@ public sealed class DecisionTests
     public void Names_stay_text_on_both_pages()
     {
         CapacityStudy study = SampleDecisions.Searched(SampleStudies.HostileStudy);
-        Assert.All([CapacityPage.Render(View(study)), PlanPage.Render(study.Search!, SampleStudies.Hostile)],
+        Assert.All([HtmlWriter.Page(CapacityReport.Of(study)), HtmlWriter.Page(PlanReport.Of(study.Search!, SampleStudies.Hostile))],
             page => Assert.DoesNotMatch("<script|<img", page));
     }
 

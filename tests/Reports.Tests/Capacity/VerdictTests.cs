@@ -7,6 +7,7 @@ using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Capacity;
 
@@ -31,6 +32,19 @@ public class VerdictTests
         Assert.Equal(
             "Decided by disk read latency and storage cache of validator containers; measure disk read latency first, which would narrow the interval by 43 %.",
             Of(SampleStudies.Drawn(0)).Measurement);
+
+    [Theory]
+    [InlineData(0.03, false)]
+    [InlineData(0.1, true)]
+    public void Only_a_measurement_that_would_narrow_the_interval_by_a_tenth_is_advised(double narrowing, bool isAdvised)
+    {
+        ScenarioCapacity b = SampleStudies.Drawn(0).Scenarios[0];
+        b = b with { Drawn = b.Drawn! with { Inputs = [b.Drawn.Inputs[0] with { Narrowing = narrowing }] } };
+
+        string advice = Of(SampleStudies.Options with { Scenarios = [b] }).Measurement;
+
+        Assert.Contains(isAdvised ? "measure it first" : "would hardly narrow the interval", advice, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData(59_000, 60_000, " This follows from closed forms; in simulations its range moves the knee only between 59K and 60K.")]
@@ -89,9 +103,10 @@ public class VerdictTests
         var view = StudyView.Of(study, CapacityReportOptions.Default);
         var verdict = CapacityVerdict.Of(view);
 
-        Assert.Equal([verdict.Sentence, verdict.Measurement], CapacityText.Lines(study, "report.html").Take(2));
-        Assert.Contains(Html.Prose(verdict.Measurement), CapacityPage.Render(view), StringComparison.Ordinal);
-        Assert.Contains(verdict.Measurement, CapacityMarkdown.Render(view), StringComparison.Ordinal);
+        Assert.Equal([verdict.Sentence, verdict.Measurement], TerminalWriter.Lines(CapacityReport.Of(study)).Take(2));
+        Assert.Contains(Html.Prose(verdict.Measurement), HtmlWriter.Page(CapacityReport.Of(view.Study, view.Options)),
+            StringComparison.Ordinal);
+        Assert.Contains(verdict.Measurement, MarkdownWriter.Text(CapacityReport.Of(view.Study, view.Options)), StringComparison.Ordinal);
         Assert.Equal((verdict.Sentence, verdict.Measurement),
             ((string?)CapacityDocument.Build(study)["verdict"]!["sentence"],
                 (string?)CapacityDocument.Build(study)["verdict"]!["measurement"]));

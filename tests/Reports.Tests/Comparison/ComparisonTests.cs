@@ -5,6 +5,7 @@ using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Tests.Capacity;
 using Aurigraph.Reports.Tests.Output;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Comparison;
 
@@ -55,7 +56,8 @@ public sealed class ComparisonTests : IDisposable
         Assert.Equal(("183K TPS", "170K TPS", "−7.3 %"), (committed.TextA, committed.TextB, committed.Change));
         Assert.Equal("−10 %", batches.Change);
         Assert.Equal("The seeds differ: 42 and 43.", Assert.Single(comparison.Notes));
-        Assert.Contains("From a to b: committed 183K TPS to 170K TPS (−7.3 %)", ComparisonText.Lines(comparison, [])[0],
+        Assert.Contains("From a to b: committed 183K TPS to 170K TPS (−7.3 %)",
+            TerminalWriter.Lines(ComparisonReport.Of(comparison, [], ""))[0],
             StringComparison.Ordinal);
     }
 
@@ -184,7 +186,7 @@ public sealed class ComparisonTests : IDisposable
                 Version = SampleStudies.Hostile,
                 Bottleneck = new Bottleneck(SampleStudies.Hostile, SampleStudies.Hostile, 1),
             });
-        string page = ComparisonPage.Render(comparison, ChangeRule.Parse("finality.p95 rises 1%").Judge(comparison));
+        string page = HtmlWriter.Page(ComparisonReport.Of(comparison, ChangeRule.Parse("finality.p95 rises 1%").Judge(comparison), ""));
 
         Assert.DoesNotContain("<img", page, StringComparison.Ordinal);
         Assert.DoesNotContain("<script", page, StringComparison.Ordinal);

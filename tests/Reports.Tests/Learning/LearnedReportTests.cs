@@ -1,14 +1,17 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Measurement.Learning;
 using Aurigraph.Reports.Learning;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Learning;
 
 public sealed class LearnedReportTests
 {
-    private static string Page(LearnedNetwork learned) => LearnedPage.Render(learned, SampleNetwork.Files).Replace('\u00a0', ' ');
+    private static string Page(LearnedNetwork learned) =>
+        HtmlWriter.Page(LearnedReport.Of(learned, SampleNetwork.Files)).Replace('\u00a0', ' ');
 
-    private static string Text(LearnedNetwork learned) => string.Join('\n', LearnedText.Lines(learned, SampleNetwork.Files));
+    private static string Text(LearnedNetwork learned) =>
+        string.Join('\n', TerminalWriter.Lines(LearnedReport.Of(learned, SampleNetwork.Files)));
 
     private static JsonNode Document(LearnedNetwork learned) => JsonNode.Parse(LearnedDocument.Text(learned, SampleNetwork.Files))!;
 
@@ -107,10 +110,10 @@ public sealed class LearnedReportTests
         const string Hostile = "<script>\u001b[2J";
         LearnedNetwork learned = SampleNetwork.Short with { Scenario = Hostile, Software = Hostile, Open = [Hostile], Notes = [Hostile] };
         var files = new LearnedFiles(Hostile, Hostile, new ObservedLoad(Hostile, learned, 1), Hostile);
-        string page = LearnedPage.Render(learned, files);
+        string page = HtmlWriter.Page(LearnedReport.Of(learned, files));
 
         Assert.DoesNotContain("<script", page, StringComparison.Ordinal);
-        Assert.DoesNotContain('\u001b', page + string.Concat(LearnedText.Lines(learned, files)));
+        Assert.DoesNotContain('\u001b', page + string.Concat(TerminalWriter.Lines(LearnedReport.Of(learned, files))));
     }
 
     [Fact]

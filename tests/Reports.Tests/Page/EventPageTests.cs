@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Tests.Page;
@@ -20,7 +21,7 @@ public partial class EventPageTests
     [Fact]
     public void The_page_lists_the_events_in_order_and_dims_details()
     {
-        string html = EventPage.Html(Violated);
+        string html = HtmlWriter.Page(EventPage.Of(Violated));
         Assert.Equal(
             [
                 """<tr><td class="num">1.250000</td><td>validator-1</td><td>votes for validator-2 in term 3</td></tr>""",
@@ -34,12 +35,12 @@ public partial class EventPageTests
     [Fact]
     public void Without_a_violation_the_events_explain_a_standstill() =>
         Assert.Contains("2 events around the start of the standstill in which the run ended",
-            EventPage.Html(SampleResult.Result with { LastEvents = Violated.LastEvents }), StringComparison.Ordinal);
+            HtmlWriter.Page(EventPage.Of(SampleResult.Result with { LastEvents = Violated.LastEvents })), StringComparison.Ordinal);
 
     [Fact]
     public void Readers_can_select_each_node_that_has_events()
     {
-        string html = EventPage.Html(Violated);
+        string html = HtmlWriter.Page(EventPage.Of(Violated));
         Assert.Equal(["validator-1", "validator-2", "details"], Choices().Matches(html).Select(m => m.Groups["node"].Value));
     }
 
@@ -47,9 +48,11 @@ public partial class EventPageTests
     public void The_run_report_links_to_the_events()
     {
         Assert.Contains("<a href=\"events.html\">The last 2 events before the first violation</a>",
-            RunPage.Html(Violated, SampleResult.Experiment, SampleResult.Yaml, RunReportOptions.Default), StringComparison.Ordinal);
+            HtmlWriter.Page(RunReport.Of(Violated, SampleResult.Experiment, SampleResult.Yaml, RunReportOptions.Default)),
+                StringComparison.Ordinal);
         Assert.DoesNotContain("events.html",
-            RunPage.Html(SampleResult.Result, SampleResult.Experiment, SampleResult.Yaml, RunReportOptions.Default), StringComparison.Ordinal);
+            HtmlWriter.Page(RunReport.Of(SampleResult.Result, SampleResult.Experiment, SampleResult.Yaml, RunReportOptions.Default)),
+                StringComparison.Ordinal);
     }
 
     [Fact]

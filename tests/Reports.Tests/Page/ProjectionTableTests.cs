@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Summary;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Page;
 
@@ -16,11 +17,12 @@ public sealed class ProjectionTableTests
     [Fact]
     public void Guesses_are_listed_as_text_below_the_table()
     {
-        string html = ProjectionTable.Html(Projected);
+        string html = HtmlWriter.Of(ProjectionTable.Of(Projected));
         Assert.EndsWith(
-            "<ul class=\"lines guesses\">\n<li>The bandwidth of loopback is 16 Gb/s.</li>\n<li>A transaction &lt;writes&gt; 16 bytes.</li>\n</ul>\n",
+            "<ul class=\"lines guesses\">\n<li>The bandwidth of loopback is 16 Gb/s.</li>\n<li>A transaction &lt;writes&gt; 16 bytes.</li>\n</ul>\n</section>\n",
             html, StringComparison.Ordinal);
-        Assert.DoesNotContain("guesses", ProjectionTable.Html(Projected with { ProjectionGuesses = [] }), StringComparison.Ordinal);
+        Assert.DoesNotContain("guesses", HtmlWriter.Of(ProjectionTable.Of(Projected with { ProjectionGuesses = [] })),
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -33,7 +35,8 @@ public sealed class ProjectionTableTests
         };
         JsonObject summary = SummaryDocument.Build(result);
 
-        Assert.Contains("largest difference in disk: projected 20\u00a0ms", ProjectionTable.Html(result), StringComparison.Ordinal);
+        Assert.Contains("largest difference in disk: projected 20\u00a0ms", HtmlWriter.Of(ProjectionTable.Of(result)),
+            StringComparison.Ordinal);
         Assert.Equal("""[{"stage":"disk","projected":20,"low":10,"high":30,"measured":40,"errorPercent":-50}]""",
             summary["projectionStages"]!.ToJsonString());
         Assert.Equal("""{"pilot":true,"cpuFactor":1.25,"traceHash":"ab"}""", summary["projectionBasis"]!.ToJsonString());

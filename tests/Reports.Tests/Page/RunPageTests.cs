@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Tests.Page;
@@ -10,13 +11,14 @@ public partial class RunPageTests
     private static readonly string Page = Html(SampleResult.Result);
 
     private static string Html(RunResult result, string yaml = SampleResult.Yaml, RunReportOptions? options = null) =>
-        RunPage.Html(result, SampleResult.Experiment, yaml, options ?? RunReportOptions.Default);
+        HtmlWriter.Page(RunReport.Of(result, SampleResult.Experiment, yaml, options ?? RunReportOptions.Default));
 
     [Fact]
     public void A_stopped_run_counts_elections_over_the_time_that_it_measured()
     {
         RunResult stopped = SampleResult.Result with { Partial = true };
-        string figures = KeyFigures.Others(stopped, SampleResult.Experiment with { Duration = SampleResult.Experiment.Duration * 1_000L });
+        string figures =
+            HtmlWriter.Of(KeyFigures.Others(stopped, SampleResult.Experiment with { Duration = SampleResult.Experiment.Duration * 1_000L }));
         Assert.Matches(@"Elections</dt><dd><b>\d+</b> in\s[0-9.]+\ss<", figures);
     }
 

@@ -1,18 +1,21 @@
 using System.Text.Json;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Rehearsal;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Rehearsal;
 
 public sealed class RehearsalReportTests
 {
-    private static readonly RehearsalResult Sample = new()
+    internal static readonly RehearsalResult Sample = new()
     {
         Scenario = "sample",
         Mode = "simulation",
         Seed = 7,
         Version = "1",
         Environment = new MachineEnvironment("os", "cpu", 2, "runtime"),
+        Caveats = Caveats.None,
         Partial = false,
         Steps =
         [
@@ -47,7 +50,7 @@ public sealed class RehearsalReportTests
     [Fact]
     public void Text_of_a_step_cannot_become_a_tag_or_a_link()
     {
-        string page = RehearsalReport.Page(Sample), twin = RehearsalReport.Markdown(Sample);
+        string page = HtmlWriter.Page(RehearsalReport.Of(Sample, "")), twin = MarkdownWriter.Text(RehearsalReport.Of(Sample, ""));
 
         Assert.DoesNotContain("<script", page, StringComparison.Ordinal);
         Assert.Contains("&lt;script&gt;", page, StringComparison.Ordinal);
@@ -57,7 +60,8 @@ public sealed class RehearsalReportTests
     [Fact]
     public void Both_reports_say_which_node_joined_and_how_growth_was_reverted()
     {
-        foreach (string text in (string[])[RehearsalReport.Page(Sample), RehearsalReport.Markdown(Sample)])
+        Report report = RehearsalReport.Of(Sample, "");
+        foreach (string text in (string[])[HtmlWriter.Page(report).Replace('\u00a0', ' '), MarkdownWriter.Text(report)])
         {
             Assert.Contains("a run for each size, in which its last voter joins under load", text, StringComparison.Ordinal);
             Assert.Contains("validator-4, 110 ms", text, StringComparison.Ordinal);
@@ -76,14 +80,16 @@ public sealed class RehearsalReportTests
             [kept, kept with { Name = "30 voters", Voters = 30 }, kept with { Voters = 30, Reason = reason }], "");
 
         Assert.EndsWith($"All ten new voters joined, but the settings of c broke the network: {reason}. Rolled back to 30 voters with the "
-            + "settings of b.", RehearsalText.Lines(Sample with { Growth = growth, Runs = [] }, "report").SkipLast(1).Last(),
+            + "settings of b.",
+                TerminalWriter.Lines(RehearsalReport.Of(Sample with { Growth = growth, Runs = [] }, "report")).SkipLast(1).Last(),
             StringComparison.Ordinal);
     }
 
     [Fact]
     public void Live_runs_have_no_virtual_time_column_and_no_promise_of_equal_traces()
     {
-        string page = RehearsalReport.Page(Sample with { Mode = "live", Runs = [Sample.Runs[0] with { Seconds = null }] });
+        string page =
+            HtmlWriter.Page(RehearsalReport.Of(Sample with { Mode = "live", Runs = [Sample.Runs[0] with { Seconds = null }] }, ""));
 
         Assert.DoesNotContain("Seconds", page, StringComparison.Ordinal);
         Assert.DoesNotContain("Trace hashes are the same", page, StringComparison.Ordinal);

@@ -1,5 +1,7 @@
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Replay;
 using Aurigraph.Reports.Tests.Output;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Replay;
 
@@ -16,7 +18,7 @@ public class ReplayPageInBrowserTests
     {
         using var folder = new TemporaryFolder();
         string page = folder["replay.html"];
-        await File.WriteAllTextAsync(page, ReplayPage.Html(SampleWindow.Window));
+        await File.WriteAllTextAsync(page, HtmlWriter.Page(ReplayPage.Of(SampleWindow.Window, Caveats.None)));
         await using Browser browser = await Browser.OpenAsync(page);
 
         Assert.Equal("validator-1,validator-2,validator-3", await browser.EvaluateAsync(VisibleLanes));

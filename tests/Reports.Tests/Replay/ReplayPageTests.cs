@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Replay;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Tests.Replay;
@@ -21,7 +23,7 @@ public class ReplayPageTests
     [Fact]
     public void Text_of_events_cannot_end_the_data()
     {
-        string html = ReplayPage.Html(SampleWindow.Window);
+        string html = HtmlWriter.Page(ReplayPage.Of(SampleWindow.Window, Caveats.None));
 
         Assert.DoesNotContain("<to the dead>", html, StringComparison.Ordinal);
         Assert.Contains("sends \\u003Cto the dead\\u003E", html, StringComparison.Ordinal);
@@ -30,13 +32,14 @@ public class ReplayPageTests
     [Fact]
     public void The_page_says_that_earlier_events_found_no_room() =>
         Assert.Contains("4 events from 5\u00a0s to 5.01\u00a0s. 3 earlier events found no room",
-            ReplayPage.Html(SampleWindow.Window with { Omitted = 3 }), StringComparison.Ordinal);
+            HtmlWriter.Page(ReplayPage.Of(SampleWindow.Window with { Omitted = 3 }, Caveats.None)), StringComparison.Ordinal);
 
     [Fact]
     public void Without_a_violation_the_page_has_no_button_to_go_there()
     {
-        Assert.Contains("id=\"violation\"", ReplayPage.Html(SampleWindow.Window), StringComparison.Ordinal);
-        Assert.DoesNotContain("id=\"violation\"", ReplayPage.Html(SampleWindow.Window with { Violations = [] }), StringComparison.Ordinal);
+        Assert.Contains("id=\"violation\"", HtmlWriter.Page(ReplayPage.Of(SampleWindow.Window, Caveats.None)), StringComparison.Ordinal);
+        Assert.DoesNotContain("id=\"violation\"",
+            HtmlWriter.Page(ReplayPage.Of(SampleWindow.Window with { Violations = [] }, Caveats.None)), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment.Sweeps;
 using Aurigraph.Reports.Sweeps;
+using Aurigraph.Reports.Writers;
 using Parquet;
 
 namespace Aurigraph.Reports.Tests.Sweeps;
@@ -43,7 +44,7 @@ public sealed class SweepReportTests
     [Fact]
     public void The_page_escapes_keys_and_copes_with_zeros_and_missing_figures()
     {
-        string page = SweepPage.Render(Of(Run(1, 0, 0, null))).Split("<main>")[1];
+        string page = HtmlWriter.Page(SweepReport.Of(Of(Run(1, 0, 0, null)), "")).Split("<main>")[1];
 
         Assert.Contains("<h3>&lt;b&gt;</h3>", page, StringComparison.Ordinal);
         Assert.Contains($"No run measured {P95}", page, StringComparison.Ordinal);

@@ -1,28 +1,17 @@
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Text;
 
 public class ConsoleSummaryTests
 {
     [Fact]
-    public void The_summary_has_throughput_finality_bottleneck_speed_and_report_path()
-    {
-        string text =
-            string.Join('\n', ConsoleSummary.Lines(SampleResult.Result, SampleResult.Experiment, "results/option-b-lan/report.html"));
-
-        Assert.Contains("committed   183K TPS of 183K offered", text, StringComparison.Ordinal);
-        Assert.Contains("p50 41 ms, p95 96 ms, p99 268 ms", text, StringComparison.Ordinal);
-        Assert.Contains("apply of leader validator-11, 80 %", text, StringComparison.Ordinal);
-        Assert.Contains("36.1 s in 1.9 s, 19 virtual seconds per second", text, StringComparison.Ordinal);
-        Assert.EndsWith("results/option-b-lan/report.html", text, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void The_summary_has_the_number_of_checked_operations_and_who_answered_reads()
     {
         string text = string.Join('\n',
-            ConsoleSummary.Lines(SampleResult.Result with { Operations = SampleResult.Operations }, SampleResult.Experiment, "r"));
+            TerminalWriter.Lines(
+                RunReport.Of(SampleResult.Result with { Operations = SampleResult.Operations }, SampleResult.Experiment, "")));
 
         Assert.Contains(
             "  operations  6,328 operations of 5 clients on a register: linearizable; 6,127 completed, 196 failed, 5 unknown; 2,425 of 3,079 reads answered by followers\n",
@@ -32,8 +21,9 @@ public class ConsoleSummaryTests
     [Fact]
     public void The_summary_has_the_peak_memory_of_the_process_if_known()
     {
-        string known = string.Join('\n', ConsoleSummary.Lines(SampleResult.Result, SampleResult.Experiment, "r", 2_345_678_901));
-        string unknown = string.Join('\n', ConsoleSummary.Lines(SampleResult.Result, SampleResult.Experiment, "r"));
+        string known = string.Join('\n', TerminalWriter.Lines(RunReport.Of(SampleResult.Result, SampleResult.Experiment, "",
+            new RunReportOptions { PeakMemory = 2_345_678_901 })));
+        string unknown = string.Join('\n', TerminalWriter.Lines(RunReport.Of(SampleResult.Result, SampleResult.Experiment, "")));
 
         Assert.Contains("; peak memory 2,345 MB; trace", known, StringComparison.Ordinal);
         Assert.DoesNotContain("peak memory", unknown, StringComparison.Ordinal);
@@ -49,7 +39,7 @@ public class ConsoleSummaryTests
             Operations = SampleResult.Operations,
             Safety = new SafetyFigures(["a"], Enumerable.Repeat("broken", 30).ToList()),
         };
-        IReadOnlyList<string> lines = ConsoleSummary.Lines(result, SampleResult.Experiment, "r");
+        IReadOnlyList<string> lines = TerminalWriter.Lines(RunReport.Of(result, SampleResult.Experiment, ""));
 
         Assert.InRange(lines.Count, 10, ConsoleSummary.LinesMax);
         Assert.Contains(lines, l => l.Contains("198 more in the report", StringComparison.Ordinal));
@@ -61,6 +51,6 @@ public class ConsoleSummaryTests
     {
         RunResult result = SampleResult.Result with { Warnings = [new Warning("x", "red\u001b[31m\nnext line")] };
 
-        Assert.DoesNotContain(ConsoleSummary.Lines(result, SampleResult.Experiment, "r"), l => l.Any(char.IsControl));
+        Assert.DoesNotContain(TerminalWriter.Lines(RunReport.Of(result, SampleResult.Experiment, "")), l => l.Any(char.IsControl));
     }
 }

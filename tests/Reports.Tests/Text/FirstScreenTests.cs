@@ -1,6 +1,7 @@
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Text;
 
@@ -42,7 +43,7 @@ public sealed class FirstScreenTests
     [Fact]
     public void The_page_has_errors_and_the_meaning_of_a_scale_model_above_its_charts()
     {
-        string page = RunPage.Html(Compared with { Slowdown = 12 }, SampleResult.Experiment, "", RunReportOptions.Default);
+        string page = HtmlWriter.Page(RunReport.Of(Compared with { Slowdown = 12 }, SampleResult.Experiment, "", RunReportOptions.Default));
         string top = page[..page.IndexOf("<section", StringComparison.Ordinal)];
 
         Assert.Contains("<b>\u221285.0 %</b>", top, StringComparison.Ordinal);
@@ -74,5 +75,5 @@ public sealed class FirstScreenTests
         Thresholds = [.. Enumerable.Range(1, 9).Select(i => new ThresholdOutcome($"metric{i} < 1", 2, false, false))],
     }).Count);
 
-    private static IReadOnlyList<string> Lines(RunResult result) => ConsoleSummary.Lines(result, SampleResult.Experiment, "r");
+    private static IReadOnlyList<string> Lines(RunResult result) => TerminalWriter.Lines(RunReport.Of(result, SampleResult.Experiment, ""));
 }

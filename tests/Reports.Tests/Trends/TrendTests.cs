@@ -1,4 +1,6 @@
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Trends;
+using Aurigraph.Reports.Writers;
 using MathNet.Numerics.Distributions;
 
 namespace Aurigraph.Reports.Tests.Trends;
@@ -36,8 +38,10 @@ public sealed class TrendTests
     [Theory]
     [InlineData(0.0)]
     [InlineData(5.0, 5.0)]
-    public void A_flat_series_has_a_chart(params double[] values) => Assert.DoesNotContain("\"NaN", TrendPage.Render(Of(values)));
+    public void A_flat_series_has_a_chart(params double[] values) =>
+        Assert.DoesNotContain("\"NaN", HtmlWriter.Page(TrendReport.Of(Of(values))));
 
     private static Trend Of(IEnumerable<double> values, int newVersionAt = int.MaxValue) => new("small", "finality.p95",
-        [.. values.Select((v, i) => new TrendPoint(i + 1, DateTimeOffset.UnixEpoch, i < newVersionAt ? "1.0" : "1.1", "b", "h", 1, v))]);
+        [.. values.Select((v, i) => new TrendPoint(i + 1, DateTimeOffset.UnixEpoch, i < newVersionAt ? "1.0" : "1.1", "b", "h", 1, v))],
+        Caveats.None);
 }

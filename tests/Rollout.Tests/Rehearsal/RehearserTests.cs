@@ -60,6 +60,19 @@ public sealed class RehearserTests
     }
 
     [Fact]
+    public void A_rehearsal_has_the_caveats_of_its_costs()
+    {
+        LoadedScenario scenario = Scenario();
+        scenario =
+            scenario with { Experiment = scenario.Experiment with { Costs = scenario.Experiment.Costs with { FailedCheck = "off" } } };
+
+        RehearsalResult result = new Rehearser(scenario, new AlteredTarget(o => o), _ => { }, new CancellationToken(true)).Run(null);
+
+        Assert.Equal("doubt", Assert.Single(result.Caveats.All).Name);
+        Assert.Contains("\"failedCheck\": \"off\"", RehearsalDocument.Text(result), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_api_step_passes_when_all_nodes_answer() => Assert.Equal(StepVerdict.Passed,
         Rehearse(o => o with { Answers = [new EndpointAnswer("validator-1", "/q/health", 200)] }).Steps.Single(s =>
             s.Name == "api").Verdict);

@@ -1,4 +1,6 @@
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Trends;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Runs.Tests.Browser;
 
@@ -11,8 +13,9 @@ public sealed class TrendInBrowserTests
     {
         var first = new DateTimeOffset(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
         var trend = new Trend("steady", metric, [.. Enumerable.Range(0, 25).Select(i => new TrendPoint(
-            i + 1, first.AddDays(i), $"0.{i / 8}.0", $"1f0c9a7{i / 4}", "hash", (ulong)i, (i < 16 ? 21_000 : 17_500) + i * 7 % 5 * 120))]);
-        using var folder = ScenarioFolder.With("trend.html", TrendPage.Render(trend));
+            i + 1, first.AddDays(i), $"0.{i / 8}.0", $"1f0c9a7{i / 4}", "hash", (ulong)i, (i < 16 ? 21_000 : 17_500) + i * 7 % 5 * 120))],
+            Caveats.None);
+        using var folder = ScenarioFolder.With("trend.html", HtmlWriter.Page(TrendReport.Of(trend)));
 
         BrowserScript.Run("layout.test.mjs", new Uri(folder["trend.html"]));
     }

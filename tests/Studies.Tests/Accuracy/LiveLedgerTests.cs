@@ -2,7 +2,9 @@ using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Measurement;
 using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Reports.Accuracy;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Tests;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios.Costs;
@@ -130,7 +132,8 @@ public sealed class LiveLedgerTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     private string[] Lines() =>
-        [.. AccuracyText.Lines(new AccuracyResult("ledger", "1", _folder.Rows(), []) { Failures = _ledger.Failures })];
+        [.. TerminalWriter.Lines(AccuracyReport.Of(
+            new AccuracyResult("ledger", "1", _folder.Rows(), []) { Failures = _ledger.Failures, Caveats = Caveats.None }))];
 
     /// <summary>The projected median is 10 ms; the measured one is 20 ms, and 10 ms more with each run.</summary>
     private sealed class StatedWorlds : ILedgerWorlds

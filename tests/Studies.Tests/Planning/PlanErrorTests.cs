@@ -3,6 +3,7 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Tests.Accuracy;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Studies.Planning;
@@ -38,7 +39,8 @@ public sealed class PlanErrorTests
         Assert.Null(exact.HighestTps);
         Assert.True(plan.Chances!.Reached < exact.Chances!.Reached);
         Assert.Contains(
-            PlanText.Lines(new PlanAnswer { Scenario = Scenario.Experiment, Rules = PlanRules.Default, First = plan, Designs = [plan] }, ""),
+            TerminalWriter.Lines(PlanReport.Of(
+                new PlanAnswer { Scenario = Scenario.Experiment, Rules = PlanRules.Default, First = plan, Designs = [plan] }, "")),
             line => line.Contains("the low end misses the target", StringComparison.Ordinal));
     }
 

@@ -4,6 +4,7 @@ using Aurigraph.Capacity.Tests.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Planning;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Studies.Planning;
@@ -36,7 +37,7 @@ public sealed class PlanRunTests
         Assert.Equal(1_000, answer.CalculatedTps);
         Assert.InRange(answer.Nearest!.Target.Tps, 450, 625);
         Assert.InRange(answer.Refuted!.Target.Tps, 625, 800);
-        Assert.Contains(PlanText.Lines(answer, "1K/s"), line =>
+        Assert.Contains(TerminalWriter.Lines(PlanReport.Of(answer, "1K/s")), line =>
             line.StartsWith("the ceilings allow 1.0K/s, but simulations confirm only", StringComparison.Ordinal)
             && line.Contains("the busiest was apply", StringComparison.Ordinal));
     }
@@ -51,7 +52,7 @@ public sealed class PlanRunTests
         var run = new PlanRun(new LoadedScenario("plain.yaml", [], reading.Experiment!, reading), target,
             new PlanRules { Fixed = ["deployment"] }, runner: null);
 
-        string[] remarks = [.. PlanText.Remarks(await run.FindAsync(null)).Where(r => r.Contains("threshold", StringComparison.Ordinal))];
+        string[] remarks = [.. PlanReport.Remarks(await run.FindAsync(null)).Where(r => r.Contains("threshold", StringComparison.Ordinal))];
 
         Assert.Equal(isNamed ? 1 : 0, remarks.Length);
         Assert.All(remarks, remark => Assert.Contains("`finality.p95 < 60ms`", remark, StringComparison.Ordinal));

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment.Sweeps;
 using Aurigraph.Reports.Sweeps;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Tests;
@@ -51,7 +52,7 @@ public sealed class SweepExecutionTests : IDisposable
               - { warmup: 500ms, "deployment.containers[*].node.threads": 4, node.threads: 8 }
             """, new LocalRunner(2));
 
-        IReadOnlyList<string> lines = SweepText.Lines(result, "");
+        IReadOnlyList<string> lines = TerminalWriter.Lines(SweepReport.Of(result, ""));
         Assert.Contains("One was overloaded", lines[0], StringComparison.Ordinal);
         Assert.Contains("Setting `node.threads` changes nothing", lines[1], StringComparison.Ordinal);
         Assert.Matches("In run 2, .*`warmup`", lines[2]);

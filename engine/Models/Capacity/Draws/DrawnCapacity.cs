@@ -52,8 +52,9 @@ public sealed record DrawnCapacity
     /// <summary>The inputs that explain at least a tenth of the variance, at most <paramref name="most"/>.</summary>
     public IReadOnlyList<InputSensitivity> Deciding(int most) => [.. Inputs.Where(i => i.Total >= 0.1).Take(most)];
 
-    /// <summary>The input whose measurement would narrow the interval most; null when none would.</summary>
-    public InputSensitivity? MeasureFirst => Inputs.Where(i => i.Narrowing > 0.02).MaxBy(i => i.Narrowing);
+    /// <summary>The input whose measurement would narrow the interval most; null when none would narrow it by a tenth, which is the least
+    /// that is worth a measurement.</summary>
+    public InputSensitivity? MeasureFirst => Inputs.Where(i => i.Narrowing >= 0.1).MaxBy(i => i.Narrowing);
 }
 
 /// <summary>How often a resource is the bottleneck.</summary>

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
-using Aurigraph.Reports;
+using Aurigraph.Reports.Model;
 using Aurigraph.Units;
+
 using static System.FormattableString;
 
 namespace Aurigraph.Calibration.Projection;
@@ -19,7 +20,7 @@ internal static class ProjectionGuesses
         List<string> guesses =
         [
             pilot?.ToString() ?? $"The costs are those of the table `{costs.Name}`; no pilot ran.",
-            .. StandIn.Lines(StandIn.Of(projected), ""),
+            .. Caveats.Of(projected).Sentences,
             projected.Live.EmulateNetwork ? "Loopback adds nothing to the emulated network."
                 : Invariant($"Loopback takes {ProjectedScenario.LoopbackMicroseconds} us one way, ")
                     + Invariant($"at {ProjectedScenario.LoopbackGbps} Gb/s."),

@@ -1,3 +1,5 @@
+using Aurigraph.Experiment;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Rehearsal;
 using Aurigraph.Runs;
 using Aurigraph.Units;
@@ -33,6 +35,7 @@ public sealed class Rehearser(LoadedScenario scenario, IRehearsalTarget target, 
         Test("consistency", () => TestCategories.Consistency(_runs));
         NetworkGrowth? grown = growth is null ? null : Grow(growth);
         _steps.Insert(summary, Summary(grown));
+        ExperimentDefinition[] rehearsed = growth is null ? [scenario.Experiment] : [scenario.Experiment, growth.Sizes[^1].Experiment];
         return new RehearsalResult
         {
             Scenario = scenario.Experiment.Name,
@@ -40,6 +43,7 @@ public sealed class Rehearser(LoadedScenario scenario, IRehearsalTarget target, 
             Seed = scenario.Experiment.Seed,
             Version = ThisMachine.Version,
             Environment = ThisMachine.Environment,
+            Caveats = Caveats.Joined(rehearsed.Select(e => target.Mode == "live" ? Caveats.OfLive(e) : Caveats.Of(e))),
             Partial = _cancelled,
             Steps = _steps,
             Runs = _runs.Done,

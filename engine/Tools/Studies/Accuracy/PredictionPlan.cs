@@ -1,4 +1,5 @@
 using Aurigraph.Measurement.Accuracy;
+using Aurigraph.Reports.Model;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios;
@@ -22,6 +23,9 @@ public sealed class PredictionPlan(ElectionOptionsReader elections, IProgressDis
 
     /// <summary>The errors in scenarios and overrides so far.</summary>
     public IReadOnlyList<ScenarioError> Errors => _errors;
+
+    /// <summary>The caveats of the scenarios so far.</summary>
+    public Caveats Caveats { get; private set; } = Caveats.None;
 
     /// <summary>Returns the rows with their predictions. Rows with errors are left out.</summary>
     /// <param name="tables">The tables of measurements.</param>
@@ -49,7 +53,10 @@ public sealed class PredictionPlan(ElectionOptionsReader elections, IProgressDis
         }
         ScenarioReading reading = ScenarioReader.Read(file, row.Measurement.Set);
         if (reading.IsValid)
+        {
+            Caveats = Caveats.Joined([Caveats, Caveats.Of(reading.Experiment)]);
             return new ScenarioPrediction(new LoadedScenario(file, row.Measurement.Set, reading.Experiment, reading), display);
+        }
         foreach (ScenarioError error in reading.Errors)
         {
             bool isOfSet = error.File.StartsWith("--set", StringComparison.Ordinal);

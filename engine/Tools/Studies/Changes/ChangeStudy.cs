@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
-using Aurigraph.Reports;
 using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Comparison.Changes;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
@@ -78,8 +78,8 @@ public sealed class ChangeStudy
         ILookup<string, TriedRun> byId = jobs.Zip(runs).ToLookup(r => r.First.Id, r => r.Second);
         TriedChange[] changes = [.. _difference.Changes.Select(c =>
             new TriedChange(c.Keys, c.Needs, c.From, c.To, [.. byId[IdOf(c.Needs)]], [.. byId[IdOf(After(c))]]))];
-        var standIn = StandIn.Of(_a.Experiment, _b.Experiment);
-        return (new ChangeAttribution(_a.File, _b.File, _seeds, [.. byId[first]], [.. byId[last]], changes) { StandIn = standIn },
+        var caveats = Caveats.Of(_a.Experiment, _b.Experiment);
+        return (new ChangeAttribution(_a.File, _b.File, _seeds, [.. byId[first]], [.. byId[last]], changes) { Caveats = caveats },
             ResultComparison.Of(End(_a.File, first), End(_b.File, last)));
 
         ResultFile End(string name, string id)

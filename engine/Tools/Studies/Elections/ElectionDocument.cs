@@ -17,7 +17,7 @@ public static class ElectionDocument
             ["splitVoteRate"] = times.SplitVoteRate,
             ["min"] = times.Min.Milliseconds,
         };
-        foreach (int percent in ElectionText.Percents)
+        foreach (int percent in ElectionReport.Percents)
             document[$"p{percent}"] = times.Percentile(percent).Milliseconds;
         document["max"] = times.Max.Milliseconds;
         document["mean"] = times.MeanMilliseconds;
@@ -31,7 +31,7 @@ public static class ElectionDocument
         ["servers"] = settings.Servers,
         ["alive"] = settings.Alive,
         ["range"] = Range(settings.TimeoutMin, settings.TimeoutMax),
-        ["oneWay"] = ElectionText.OneWay(settings),
+        ["oneWay"] = ElectionReport.OneWay(settings),
         ["voteDisk"] = settings.VoteDisk.ToString(),
         ["unequalLogs"] = settings.UnequalLogs,
         ["freshTimers"] = settings.FreshTimers,

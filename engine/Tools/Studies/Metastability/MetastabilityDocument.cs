@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Search;
+using Aurigraph.Experiment;
+using Aurigraph.Reports.Model;
 using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Metastability;
@@ -9,7 +11,7 @@ namespace Aurigraph.Studies.Metastability;
 public static class MetastabilityDocument
 {
     /// <summary>Returns the document as text, with a final newline.</summary>
-    public static string Text(MetastabilityResult result)
+    public static string Text(ExperimentDefinition scenario, MetastabilityResult result)
     {
         var document = new JsonObject
         {
@@ -29,7 +31,7 @@ public static class MetastabilityDocument
                 ["fatal"] = Time(r.Fatal),
             })]),
         };
-        return JsonText.Of(document);
+        return JsonText.Of(Caveats.Of(scenario).AddTo(document));
     }
 
     private static JsonValue? Time(Duration? time) => time is { } known ? JsonValue.Create(known.Milliseconds) : null;

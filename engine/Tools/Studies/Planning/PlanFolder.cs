@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Planning;
+using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 
 namespace Aurigraph.Studies.Planning;
@@ -28,7 +29,7 @@ public sealed class PlanFolder(string path, LoadedScenario scenario)
         AtomicFile.CreateWritableFolder(path);
         foreach (string name in Names)
             AtomicFile.EnsureReplaceable(FileOf(name), DesignFile.Mark);
-        AtomicFile.EnsureReplaceable(Page, PlanPage.Mark);
+        AtomicFile.EnsureReplaceable(Page, PlanReport.Mark);
         AtomicFile.EnsureReplaceable(Document, PlanDocument.Schema);
     }
 
@@ -48,7 +49,7 @@ public sealed class PlanFolder(string path, LoadedScenario scenario)
             else
                 File.Delete(FileOf(name));
         }
-        AtomicFile.Replace(Page, PlanPage.Render(answer, target));
+        AtomicFile.Replace(Page, HtmlWriter.Page(PlanReport.Of(answer, target)));
         AtomicFile.Replace(Document, PlanDocument.Text(answer, target));
         return [.. Names.Where(designs.ContainsKey).Select(FileOf), Page, Document];
     }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Load;
+using Aurigraph.Reports.Model;
 using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Driving;
@@ -48,7 +49,7 @@ public static class DriveDocument
                 ["max"] = figures.Finality.Max,
             },
         };
-        return JsonText.Of(document);
+        return JsonText.Of(Caveats.OfLive(order.Experiment).AddTo(document));
     }
 
     private static JsonNode Target(KeyValuePair<NodeId, NodeAddress> target) =>

@@ -5,6 +5,7 @@ using Aurigraph.Reports.Capacity.Document;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
+using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Tests.Capacity.Live;
 
@@ -21,9 +22,11 @@ public sealed class LiveReportTests
     public void Without_a_live_run_both_reports_say_so_and_the_document_has_none()
     {
         var view = StudyView.Of(SampleStudies.Options, CapacityReportOptions.Default);
-        Assert.Contains($"<p>{LiveComparison.NoneKnown.Replace("'", "&#39;", StringComparison.Ordinal)}</p>", CapacityPage.Render(view),
+        Assert.Contains($"<p>{LiveComparison.NoneKnown.Replace("'", "&#39;", StringComparison.Ordinal)}</p>",
+            HtmlWriter.Page(CapacityReport.Of(view.Study, view.Options)),
             StringComparison.Ordinal);
-        Assert.Contains($"## Last known error of a projection\n\n{LiveComparison.NoneKnown}\n", CapacityMarkdown.Render(view),
+        Assert.Contains($"## Last known error of a projection\n\n{LiveComparison.NoneKnown}\n",
+            MarkdownWriter.Text(CapacityReport.Of(view.Study, view.Options)),
             StringComparison.Ordinal);
         JsonObject document = CapacityDocument.Build(SampleStudies.Options);
         Assert.True(document.ContainsKey("liveComparison"));
@@ -33,7 +36,8 @@ public sealed class LiveReportTests
     [Fact]
     public void A_known_error_is_shown_with_scenario_date_and_machine()
     {
-        string page = CapacityPage.Render(View), twin = CapacityMarkdown.Render(View);
+        string page = HtmlWriter.Page(CapacityReport.Of(View.Study, View.Options)), twin =
+            MarkdownWriter.Text(CapacityReport.Of(View.Study, View.Options));
         Assert.Contains(
             "Last known error of a projection: throughput was projected 0.8\u00a0% too low; " +
             "the largest error is that of finality.p99, 96.3\u00a0% too low",
@@ -52,7 +56,8 @@ public sealed class LiveReportTests
     {
         var view = StudyView.Of(SampleStudies.Options,
             new CapacityReportOptions { Live = Live with { Machine = SampleStudies.Options.Environment } });
-        Assert.DoesNotContain("not the machine of this study", CapacityPage.Render(view), StringComparison.Ordinal);
+        Assert.DoesNotContain("not the machine of this study", HtmlWriter.Page(CapacityReport.Of(view.Study, view.Options)),
+            StringComparison.Ordinal);
     }
 
     [Fact]

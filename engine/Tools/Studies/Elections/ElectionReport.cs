@@ -1,12 +1,13 @@
 using System.Globalization;
-using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Simulation.Elections;
 using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Elections;
 
-/// <summary>Formats an election study for a terminal.</summary>
-public static class ElectionText
+/// <summary>Reports an election study.</summary>
+public static class ElectionReport
 {
     private const int Bars = 16;
     private const int BarWidth = 50;
@@ -14,25 +15,29 @@ public static class ElectionText
     /// <summary>The percentiles to show.</summary>
     public static IReadOnlyList<int> Percents { get; } = [10, 25, 50, 75, 90, 99];
 
-    /// <summary>Returns all lines.</summary>
-    public static IEnumerable<string> Lines(ElectionSettings settings, ElectionDistribution times, TimeoutAdvice advice) =>
-    [
-        .. Heading(settings),
-        "",
-        .. Percentiles(times),
-        "",
-        .. Histogram(times),
-        "",
-        $"split votes: {Share(times.SplitVoteRate)} of trials needed more than one term",
-        "",
-        .. Advice(advice),
-    ];
+    /// <summary>The report of a study. It has no caveats, because the study uses no cost table.</summary>
+    public static Report Of(ElectionSettings settings, ElectionDistribution times, TimeoutAdvice advice)
+    {
+        string verdict = $"Half of the trials had a leader after {Milliseconds(times.Percentile(50).Milliseconds)} ms, "
+            + $"and 99 % after {Milliseconds(times.Percentile(99).Milliseconds)} ms.";
+        return new Report("election study", verdict, Caveats.None)
+        {
+            Lead = Conditions(settings).Select(Prose.Beneath),
+            Body =
+            [
+                new Section(Percentiles(times)),
+                new Section(new Listing(Histogram(times))),
+                new Section(new Prose($"split votes: {Share(times.SplitVoteRate)} of trials needed more than one term")),
+                new Section(Candidates(advice), new Prose(Recommended(advice))),
+            ],
+        };
+    }
 
     /// <summary>The latency of messages in the notation of the option.</summary>
     public static string OneWay(ElectionSettings settings) =>
         settings.OneWayMin == settings.OneWayMax ? settings.OneWayMin.ToString() : $"uniform:{settings.OneWayMin}..{settings.OneWayMax}";
 
-    private static IEnumerable<string> Heading(ElectionSettings settings)
+    private static IEnumerable<string> Conditions(ElectionSettings settings)
     {
         yield return settings.FreshTimers
             ? "time to a leader, from the start of all timers until a server becomes leader"
@@ -43,7 +48,7 @@ public static class ElectionText
             $"{(settings.UnequalLogs ? "unequal" : "equal")} logs, pre-vote {(settings.PreVote ? "on" : "off")}, seed {settings.Seed}";
     }
 
-    private static IEnumerable<string> Percentiles(ElectionDistribution times)
+    private static ReportTable Percentiles(ElectionDistribution times)
     {
         List<(string Name, double Milliseconds)> columns =
         [
@@ -52,8 +57,8 @@ public static class ElectionText
             ("max", times.Max.Milliseconds),
             ("mean", times.MeanMilliseconds),
         ];
-        return TextTable.Lines("l" + new string('r', columns.Count),
-            [["ms", .. columns.Select(c => c.Name)], ["", .. columns.Select(c => Milliseconds(c.Milliseconds))]]);
+        return ReportTable.Of([new("ms"), .. columns.Select(c => new TableColumn(c.Name, ColumnKind.Number))],
+            [["", .. columns.Select(c => Milliseconds(c.Milliseconds))]]);
     }
 
     /// <summary>Bars from the shortest time to the 99th percentile, and one bar for the tail.</summary>
@@ -83,24 +88,22 @@ public static class ElectionText
         return new Duration(step);
     }
 
-    private static IEnumerable<string> Advice(TimeoutAdvice advice)
+    private static ReportTable Candidates(TimeoutAdvice advice) => ReportTable.Of(
+        [new("timeouts tried"), new("split", ColumnKind.Number), new("p50 ms", ColumnKind.Number), new("p99 ms", ColumnKind.Number)],
+        advice.Candidates.Select(Row));
+
+    private static string[] Row(TimeoutCandidate candidate)
     {
-        List<string[]> rows = [["timeouts tried", "split", "p50 ms", "p99 ms"]];
-        foreach (TimeoutCandidate candidate in advice.Candidates)
-        {
-            rows.Add(candidate.Distribution is { } times
-                ? [$"{candidate.Min}..{candidate.Max}", Share(times.SplitVoteRate), Milliseconds(times.Percentile(50).Milliseconds),
-                    Milliseconds(times.Percentile(99).Milliseconds)]
-                : [$"{candidate.Min}..{candidate.Max}", "none elected", "", ""]);
-        }
-        return
-        [
-            .. TextTable.Lines("lrrr", rows),
-            advice.Recommended is { } range
-                ? $"recommended: --range {range.Min}..{range.Max}, {TimeoutAdvice.Rule}"
-                : "recommended: none; with every range, some trial had no leader even after many elections",
-        ];
+        string range = $"{candidate.Min}..{candidate.Max}";
+        if (candidate.Distribution is not { } times)
+            return [range, "none elected", "", ""];
+        string p50 = Milliseconds(times.Percentile(50).Milliseconds), p99 = Milliseconds(times.Percentile(99).Milliseconds);
+        return [range, Share(times.SplitVoteRate), p50, p99];
     }
+
+    private static string Recommended(TimeoutAdvice advice) => advice.Recommended is { } range
+        ? $"recommended: --range {range.Min}..{range.Max}, {TimeoutAdvice.Rule}"
+        : "recommended: none; with every range, some trial had no leader even after many elections";
 
     private static string Milliseconds(double value) => value.ToString("#,0.0", CultureInfo.InvariantCulture);
 

@@ -1,0 +1,55 @@
+using System.Globalization;
+using Aurigraph.Reports.Model;
+using Aurigraph.Units;
+
+namespace Aurigraph.Fuzzing;
+
+/// <summary>Reports a campaign.</summary>
+public static class CampaignReport
+{
+    private const int SeedsShown = 8;
+    private const int EventsPerLine = 4;
+    private const int NameWidth = 10;
+
+    /// <summary>Returns one line about a campaign in progress.</summary>
+    public static string Progress(CampaignResult soFar) => string.Create(CultureInfo.InvariantCulture,
+        $"{Counted.Of(soFar.Seeds, "seed")}, {soFar.Seeds / soFar.Seconds:0.0} per second, {Counted.Of(soFar.Failures.Count, "failure")}");
+
+    /// <summary>The report of a campaign.</summary>
+    /// <param name="result">The result.</param>
+    /// <param name="capsules">The file of each failure; empty if none were written.</param>
+    /// <param name="caveats">Those of the scenario that was disturbed; none for random scenarios.</param>
+    public static Report Of(CampaignResult result, IReadOnlyList<string> capsules, Caveats caveats)
+    {
+        int failed = result.Failures.Sum(f => f.Seeds.Count);
+        string outcome = failed == 0 ? "none failed" : $"{failed} failed in {Counted.Of(result.Failures.Count, "way")}";
+        return new Report("campaign", $"{Counted.Of(result.Seeds, "seed")}: {outcome}.", caveats)
+        {
+            Body =
+            [
+                new Facts(Effort(result)) { NameWidth = NameWidth },
+                .. result.Failures.Select((failure, i) => Described(failure, capsules.ElementAtOrDefault(i))),
+            ],
+        };
+    }
+
+    /// <summary>The speed, what was skipped, and the rare events that were reached.</summary>
+    private static IEnumerable<Fact> Effort(CampaignResult result)
+    {
+        string simulated = result.VirtualSeconds > 0 ? $", {result.VirtualSeconds:#,0} s of virtual time in {result.Seconds:#,0} s" : "";
+        yield return new("speed", $"{result.Seeds / result.Seconds:0.0} seeds per second{simulated}");
+        if (result.Skipped > 0)
+            yield return new("skipped", $"{Counted.Of(result.Skipped, "seed")} without a valid scenario, such as {result.SkipReason}");
+        foreach ((int line, string[] counts) in result.Coverage.Counts.Select(c => $"{c.Key} {c.Value:#,0}").Chunk(EventsPerLine).Index())
+            yield return new(line == 0 ? "covered" : "", string.Join(", ", counts));
+    }
+
+    private static Section Described(Failure failure, string? capsule)
+    {
+        string more = failure.Seeds.Count > SeedsShown ? ", ..." : "";
+        List<Fact> facts = [new("seeds", string.Join(", ", failure.Seeds.Take(SeedsShown)) + more)];
+        if (capsule is not null)
+            facts.AddRange([new("scenario", capsule), new("next", $"aurigraph-sim shrink {capsule}")]);
+        return new Section(new Heading($"FAILURE     {failure.First.Finding!.Message}"), new Facts(facts) { NameWidth = NameWidth });
+    }
+}

@@ -1,0 +1,113 @@
+using System.Text.Json.Nodes;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Reports.Comparison;
+using Aurigraph.Reports.Text;
+
+namespace Aurigraph.Reports.Model;
+
+/// <summary>What changes how a whole report must be read: costs of other software, costs that failed their check, a slowed scale model.
+/// This is the only place that derives them from a scenario or a result, and every <see cref="Report"/> needs them.</summary>
+public sealed class Caveats
+{
+    // Fields of JSON documents. Each is left out if there is nothing to say.
+    private const string SoftwareField = "standIn";
+    private const string CheckField = "failedCheck";
+
+    private readonly StandIn? _costs;
+    private readonly IReadOnlyList<Caveat> _others;
+
+    private Caveats(StandIn? costs, params IReadOnlyList<Caveat> others) => (_costs, _others) = (costs, others);
+
+    /// <summary>For a report that rests on no cost table of the user.</summary>
+    public static Caveats None { get; } = new(costs: null);
+
+    /// <summary>All of them, in the order in which they are shown.</summary>
+    public IReadOnlyList<Caveat> All => _costs is null ? _others : [_costs.Caveat, .. _others];
+
+    /// <summary>Their texts.</summary>
+    public IEnumerable<string> Sentences => All.Select(caveat => caveat.Text);
+
+    /// <summary>Whether the costs describe other software than this project's node.</summary>
+    internal bool IsOfOtherSoftware => _costs?.Software is not null;
+
+    /// <summary>For projections of these scenarios.</summary>
+    public static Caveats Of(params IEnumerable<ExperimentDefinition> scenarios) =>
+        Joined(scenarios.Select(scenario => OfCosts(scenario.Costs.Software, scenario.Costs.FailedCheck)));
+
+    /// <summary>For a run, simulated or live.</summary>
+    public static Caveats Of(RunResult result)
+    {
+        ArgumentNullException.ThrowIfNull(result);
+        return new Caveats(StandIn.Of(result.Software, result.FailedCheck, isLive: result.Mode == "live"),
+            Scale(result.Slowdown, ScaleModelText.Meaning(result)));
+    }
+
+    /// <summary>For measurements of real nodes that run this scenario.</summary>
+    public static Caveats OfLive(ExperimentDefinition scenario)
+    {
+        ArgumentNullException.ThrowIfNull(scenario);
+        double slowdown = scenario.Live.Slowdown;
+        return new Caveats(StandIn.Of(scenario.Costs.Software, scenario.Costs.FailedCheck, isLive: true),
+            Scale(slowdown, ScaleModelText.Meaning(slowdown)));
+    }
+
+    /// <summary>For projections with a cost table that has these values of <c>software</c> and <c>failedCheck</c>.</summary>
+    public static Caveats OfCosts(string? software, string? failedCheck) => new(StandIn.Of(software, failedCheck, isLive: false));
+
+    /// <summary>Those that a stored result has from <see cref="AddTo"/>.</summary>
+    internal static Caveats In(JsonObject document)
+    {
+        string? software = ResultFile.Text((document[SoftwareField] as JsonObject)?["software"]);
+        bool isLive = ResultFile.Text(document["mode"]) == "live";
+        return new Caveats(StandIn.Of(software, ResultFile.Text(document[CheckField]), isLive));
+    }
+
+    /// <summary>For a report on several results. Nothing is said twice.</summary>
+    public static Caveats Joined(IEnumerable<Caveats> parts)
+    {
+        Caveats[] all = [.. parts];
+        StandIn? costs = StandIn.Joined([.. all.Select(part => part._costs).OfType<StandIn>()]);
+        return new Caveats(costs, [.. all.SelectMany(part => part._others).Distinct()]);
+    }
+
+    /// <summary>These and one more.</summary>
+    public Caveats With(Caveat caveat) => new(_costs, [.. _others, caveat]);
+
+    /// <summary>Returns a document, to which it adds the caveats of the costs.</summary>
+    public JsonObject AddTo(JsonObject document)
+    {
+        ArgumentNullException.ThrowIfNull(document);
+        if (_costs?.Software is not null)
+            document[SoftwareField] = new JsonObject { ["software"] = _costs.Software, ["text"] = _costs.Text };
+        if (_costs?.FailedCheck is not null)
+            document[CheckField] = _costs.FailedCheck;
+        return document;
+    }
+
+    /// <summary>For a comparison. If the two sides differ, each caveat names its side.</summary>
+    internal static Caveats Between(Caveats a, Caveats b)
+    {
+        static IEnumerable<Caveat> Named(string side, Caveats caveats) => caveats.All.Select(c => c with { Text = $"{side}: {c.Text}" });
+        return a.All.SequenceEqual(b.All) ? a : new Caveats(costs: null, [.. Named("A", a), .. Named("B", b)]);
+    }
+
+    /// <summary>What a report is about. A failed check adds to the scope; only other software replaces it.</summary>
+    /// <param name="ofOwnNode">The sentence for a report on this project's node.</param>
+    internal string Scope(string ofOwnNode) => string.Join(' ', IsOfOtherSoftware ? Sentences : Sentences.Prepend(ofOwnNode));
+
+    private static Caveat[] Scale(double slowdown, string meaning) =>
+        slowdown == 1 ? [] : [new Caveat("scale", meaning) { Title = "This is a scale model." }];
+}
+
+/// <summary>Something that changes how a whole report must be read.</summary>
+/// <param name="Name">Its name in a terminal, of at most 10 characters.</param>
+/// <param name="Text">Whole sentences.</param>
+public sealed record Caveat(string Name, string Text)
+{
+    /// <summary>A sentence in bold before the text, on a page and in Markdown; may be empty.</summary>
+    public string Title { get; init; } = "";
+
+    /// <summary>The caveat as a paragraph.</summary>
+    internal Prose AsProse() => new(Text, ProseStyle.Warning) { Name = Title };
+}

@@ -1,0 +1,184 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
+using Aurigraph.Reports.Accuracy;
+using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Tables;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Planning;
+
+/// <summary>Reports what a search found. The page has the answer, price against throughput, and each design; a terminal has what the
+/// answer rests on instead of the chart.</summary>
+public static class PlanReport
+{
+    /// <summary>What its page has near its start.</summary>
+    public const string Mark = "<title>Designs for ";
+
+    private const int Shown = 5;
+    private const int GuessesShown = 3;
+    private const int NameWidth = 13;
+
+    /// <summary>Relative precision of ceilings.</summary>
+    private const double Blur = 1e-3;
+
+    /// <summary>The report of a search.</summary>
+    /// <param name="answer">What the search found.</param>
+    /// <param name="target">Target as the user wrote it.</param>
+    public static Report Of(PlanAnswer answer, string target)
+    {
+        string demands = target + DesignWords.Demands(answer.Rules);
+        return new Report("plan", DesignWords.Headline(answer), Caveats.Of(answer.Scenario))
+        {
+            Title = $"Designs for {answer.Scenario.Name}",
+            Subjects = [new(answer.Scenario.Name), new(demands)],
+            Question = $"{answer.Scenario.Name}: {demands}",
+            Lead = Remarks(answer).Select(remark => Prose.Beneath($"{Capitalised(remark)}.")),
+            Body = Body(answer),
+            Summary = Summary(answer),
+            Assets = new PageAssets("capacity.css"),
+        };
+    }
+
+    /// <summary>What limits the answer, one line each.</summary>
+    internal static IEnumerable<string> Remarks(PlanAnswer answer)
+    {
+        if (answer.IsOutOfTime)
+            yield return "the search ran out of time, so this is the best so far; raise --time-limit";
+        if (answer.Designs is [{ Trial.Horizon: { Holds: false } horizon }, ..])
+        {
+            yield return $"the first design {horizon.Sentence}" + string.Concat(horizon.Disks.Where(d => d.Bytes > d.Size).Take(1)
+                .Select(d => $"; for {NumberFormat.Span(horizon.Horizon.Seconds)}, {d.Owner} needs {NumberFormat.DiskSize(d.Bytes)}"));
+        }
+        if (answer.First.Obstacle is { } obstacle)
+        {
+            yield return $"with everything bought, {DesignWords.Obstacle(answer.First)}";
+            if (obstacle.Condition is { } condition)
+                yield return $"only with {condition}";
+        }
+        if (DesignWords.Shortfall(answer) is { Length: > 0 } shortfall)
+            yield return shortfall;
+        IEnumerable<string?> limited = answer.First.Target.Conditions.Select(c => c.LimitedFinality).Append(null);
+        foreach (Threshold dropped in answer.Scenario.Thresholds.ExceptBy(limited, t => t.LimitedFinality, StringComparer.Ordinal))
+            yield return $"the scenario's threshold `{dropped.Expression}` does not bind the designs; add it to --target if it must";
+        foreach (string hint in answer.Hints)
+            yield return hint;
+        if ((answer.Nearest ?? answer.First).OutsideValidated is { } outside)
+            yield return LedgerWords.Outside(outside);
+    }
+
+    private static IEnumerable<Block> Body(PlanAnswer answer)
+    {
+        yield return new Section(Figure.Of(PriceDrawing.Of(answer)));
+        yield return new Section(Named(answer).Select(named => OnPage(named.Name, named.Design))) { Css = "designs" };
+    }
+
+    private static IEnumerable<Block> Summary(PlanAnswer answer)
+    {
+        foreach (string remark in Remarks(answer))
+            yield return new Prose(remark);
+        if (answer.Designs.Count > 1)
+            yield return new Section(Overview(answer));
+        foreach ((int index, (string name, Plan design)) in Named(answer).Index())
+            yield return InTerminal(name, design, listsChanges: index == 0 || ReferenceEquals(design, answer.Nearest));
+        if (answer.Failed.Count > 0)
+            yield return new Section(answer.Failed.Select(Failed));
+        if (answer.First.RestsOn.Count > 0)
+            yield return RestsOn(answer.First.RestsOn, answer.First.Target.Tps);
+        var ceilings = new Heading("calculated ceilings now (* does not limit commits, but followers fall behind above it)");
+        yield return new Section(ceilings, Ladder(answer.First.Now));
+    }
+
+    /// <summary>The designs, and then the nearest one if the target is out of reach.</summary>
+    private static IEnumerable<(string Name, Plan Design)> Named(PlanAnswer answer)
+    {
+        foreach (Plan design in answer.Designs)
+            yield return (DesignWords.Name(design), design);
+        if (answer.Nearest is { } nearest)
+            yield return ($"nearest, for {DesignWords.Rate(nearest.Target.Tps)}", nearest);
+    }
+
+    private static Box OnPage(string name, Plan design)
+    {
+        List<Block> blocks = [new Heading(Capitalised(name), DesignWords.Price(design.PricePlanned)), FactsOf(design)];
+        if (design.Changes.Count > 0)
+            blocks.Add(new Listing(design.Changes.Select(change => change.ToString())));
+        return new Box(blocks);
+    }
+
+    private static Section InTerminal(string name, Plan design, bool listsChanges)
+    {
+        List<Block> blocks = [new Heading(name, $"{NumberFormat.Count(design.PriceNow)} -> {DesignWords.Price(design.PricePlanned)}")];
+        if (listsChanges)
+            blocks.Add(new Bullets(design.Changes.Select(change => change.ToString())));
+        blocks.Add(FactsOf(design));
+        if (design.Changes.Count > 0)
+            blocks.Add(Prose.Note(string.Join(' ', design.Changes.Select(change => $"--set {change.Setting}"))));
+        return new Section(blocks);
+    }
+
+    /// <summary>The facts of a design; those without a text are left out.</summary>
+    private static Facts FactsOf(Plan design)
+    {
+        Fact[] facts =
+        [
+            new("nodes", DesignWords.Shape(design.Experiment)),
+            new("with", DesignWords.Equipment(design.Experiment)),
+            new("gives up", DesignWords.GivesUp(design)),
+            new("highest", DesignWords.Limit(design)),
+            new("90 % range", DesignWords.Interval(design)),
+            new("draws", DesignWords.Chances(design.Chances)),
+            new("simulation", DesignWords.Simulation(design.Trial)),
+            new("after a loss", DesignWords.Losses(design.Trial)),
+            new("horizon", DesignWords.Horizon(design.Trial?.Horizon)),
+        ];
+        return new Facts(facts.Where(fact => fact.Text.Length > 0)) { NameWidth = NameWidth };
+    }
+
+    private static ReportTable Overview(PlanAnswer answer) => ReportTable.Of(
+        [
+            new("design"), new("EUR a month", ColumnKind.Number), new("nodes", ColumnKind.Number), new("highest", ColumnKind.Number),
+            new("90 % range"), new("bottleneck"),
+        ],
+        answer.Designs.Select(d => new[]
+        {
+            DesignWords.Name(d), NumberFormat.Count(d.PricePlanned), NumberFormat.Count(d.Experiment.Deployment.AllNodes.Count()),
+            d.Limit is { } limit ? DesignWords.Rate(limit.Tps) : NumberFormat.Nothing,
+            d.HighestTps is { } tps ? NumberFormat.Range(DesignWords.Rate(tps.Low), DesignWords.Rate(tps.High)) : NumberFormat.Nothing,
+            d.Limit?.Resource ?? "none",
+        }));
+
+    private static Prose Failed(Plan plan) =>
+        new($"not confirmed: {DesignWords.Name(plan)} for {DesignWords.Price(plan.PricePlanned)}: {DesignWords.Failure(plan.Trial!)}");
+
+    private static ReportTable Ladder(IReadOnlyList<Ceiling> ceilings)
+    {
+        IEnumerable<string[]> rows = ceilings.Take(Shown)
+            .Select(c => new[] { c.Resource + (c.BoundsCommits ? "" : "*"), Rate(c.Tps), $"{c.Formula}, {c.Where}" });
+        return ReportTable.Of([new(""), new("", ColumnKind.Number), new("")], rows) with
+        {
+            Note = ceilings.Count > Shown ? $"and {ceilings.Count - Shown} higher ones" : "",
+        };
+    }
+
+    /// <summary>Guesses that change the gain by 10 % or more, with the gain at both ends of their range.</summary>
+    private static Section RestsOn(IReadOnlyList<PlanGuess> guesses, double target)
+    {
+        string Gain(PlanGain end) =>
+            $"if {end.Value}: {Rate(end.Now)} -> {Rate(end.Planned)}{(end.Planned < target * (1 - Blur) ? ", short of the target" : "")}";
+        IEnumerable<Fact> shown = guesses.Take(GuessesShown).Select(guess =>
+            new Fact(guess.Input.Path, $"{guess.Input.Nominal} ({guess.Input.Source})") { Details = [Gain(guess.One), Gain(guess.Other)] });
+        List<Block> blocks =
+        [
+            new Heading("the gain of the first design depends on uncertain inputs (lowest ceiling now -> as planned)"),
+            new Facts(shown) { NameWidth = 0 },
+        ];
+        if (guesses.Count > GuessesShown)
+            blocks.Add(Prose.Note($"and {guesses.Count - GuessesShown} more that change it by 10 % or more"));
+        return new Section(blocks);
+    }
+
+    private static string Capitalised(string text) => char.ToUpperInvariant(text[0]) + text[1..];
+
+    private static string Rate(double tps) => $"{NumberFormat.Count(tps)}/s";
+}
