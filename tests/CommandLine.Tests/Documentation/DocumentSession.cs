@@ -10,7 +10,7 @@ internal static class DocumentSession
     private static readonly TimeSpan Deadline = TimeSpan.FromHours(1);
     private static readonly string[] Copied = ["samples", "scenarios/catalog", "scenarios/validation", "tests/Conformance.Tests/Cases"];
 
-    /// <summary>Whether a session runs the block. A long one always runs if its output is shown, so that no page shows an old one.</summary>
+    /// <summary>Whether a session runs the block. A long one always runs if its output is shown, to keep that current.</summary>
     public static bool Runs(CodeBlock block, bool withLong) => block.Is("long")
         ? withLong || block.HasShownOutput
         : !block.Is("manual") && !block.Is("syntax") && block.Commands.Any(c => !c.NeedsOthers);
