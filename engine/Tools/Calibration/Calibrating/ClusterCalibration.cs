@@ -1,7 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Testbed.Hosts;
 using Aurigraph.Testbed.Hosts.Links;
-using Aurigraph.Testbed.Hosts.Wire;
 
 namespace Aurigraph.Calibration.Calibrating;
 

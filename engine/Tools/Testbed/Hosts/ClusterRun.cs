@@ -6,7 +6,6 @@ using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Yaml;
 using Aurigraph.Testbed.Hosts.Links;
-using Aurigraph.Testbed.Hosts.Wire;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 

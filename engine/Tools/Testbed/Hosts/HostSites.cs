@@ -1,7 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
 using Aurigraph.Testbed.Hosts.Links;
-using Aurigraph.Testbed.Hosts.Wire;
 
 namespace Aurigraph.Testbed.Hosts;
 

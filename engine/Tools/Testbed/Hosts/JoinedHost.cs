@@ -1,14 +1,14 @@
 using System.Collections.Concurrent;
 using Aurigraph.Live.Time;
 using Aurigraph.Runs.Jobs;
-using Aurigraph.Testbed.Hosts.Wire;
+using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Hosts;
 
 /// <summary>A worker as its coordinator sees it. The coordinator asks for its clock again and again, which also tells both that the
 /// other is there. Thread-safe.</summary>
-internal sealed class JoinedHost : IDisposable
+internal sealed class JoinedHost
 {
     private static readonly TimeSpan PingPause = TimeSpan.FromMilliseconds(100);
 
@@ -16,12 +16,12 @@ internal sealed class JoinedHost : IDisposable
     private static readonly TimeSpan IdlePingPause = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentDictionary<long, TaskCompletionSource<(HostMessage Answer, VirtualTime Arrived)>> _calls = [];
-    private readonly HostLink _link;
+    private readonly MemberLink _link;
     private readonly Action<string> _log;
     private long _lastCall;
 
     /// <summary>Starts to listen to a worker that was admitted.</summary>
-    public JoinedHost(string id, string from, HostLink link, Action<string> log)
+    public JoinedHost(string id, string from, MemberLink link, Action<string> log)
     {
         (Id, From, _link, _log) = (id, from, link, log);
         link.Listen(Take);
@@ -85,9 +85,6 @@ internal sealed class JoinedHost : IDisposable
     public Task<T> RunAsync<T>(IHostJob<T> job, CancellationToken cancellation)
         where T : class => AskAsync<T>(new HostRequest.Measure(job.GetType().Name, JobJson.Write(job)), cancellation);
 
-    /// <inheritdoc/>
-    public void Dispose() => _link.Dispose();
-
     private async Task<(HostMessage Answer, VirtualTime Arrived)?> ExchangeAsync(HostMessage message)
     {
         long call = Interlocked.Increment(ref _lastCall);
@@ -104,11 +101,12 @@ internal sealed class JoinedHost : IDisposable
             await Task.Delay(Heard is null ? IdlePingPause : PingPause).ConfigureAwait(false);
     }
 
-    private void Take(Envelope envelope, VirtualTime arrived, Duration silence)
+    private void Take(ArrivedText arrival)
     {
-        Heard?.Invoke(envelope.Message, silence);
+        Envelope envelope = arrival.Open();
+        Heard?.Invoke(envelope.Message, arrival.Silence);
         if (_calls.TryGetValue(envelope.Call, out TaskCompletionSource<(HostMessage, VirtualTime)>? answer))
-            answer.TrySetResult((envelope.Message, arrived));
+            answer.TrySetResult((envelope.Message, arrival.At));
         else if (envelope.Message is HostMessage.Said said)
             _log($"{Id}: {said.Line}");
         else if (envelope.Message is HostMessage.Reply { Failure: { } failure })

@@ -6,7 +6,6 @@ using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Testbed.Audits;
-using Aurigraph.Testbed.Hosts.Wire;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using Akka.Actor;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Units;
 
@@ -11,29 +10,25 @@ public sealed class Coordinator : IJobRunner, IAsyncDisposable
 {
     private const int ReminderSeconds = 30;
 
-    private static readonly TimeSpan GoodbyeTimeout = TimeSpan.FromSeconds(3);
-
     private readonly JobBoard _board = new();
     private readonly TaskCompletionSource _closing = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly IPEndPoint _listen;
     private readonly ClusterSettings _settings;
-    private readonly MemberSystems _systems;
-    private readonly Task _running;
+    private readonly CoordinatorSystem _system;
+    private readonly Task _watching;
 
     /// <summary>Starts to listen for workers.</summary>
     /// <exception cref="ClusterException">The address or the credentials cannot be used.</exception>
     public Coordinator(IPEndPoint listen, ClusterSettings settings)
     {
-        MemberSystems.RequireFree(listen);
-        (_listen, _settings, _systems) = (listen, settings, new MemberSystems(settings, listen));
-        _running = Task.WhenAll(ServeAsync(), WatchForWorkersAsync());
+        _settings = settings;
+        _system = new CoordinatorSystem(listen, settings, new JobRoster(_board, settings.Log), _board.Close);
+        _watching = WatchForWorkersAsync();
     }
 
     /// <inheritdoc/>
     public int Slots => Math.Max(1, _board.Slots);
 
-    private string Invitation => $"Start workers with `aurigraph-sim worker --join {_listen}`"
-        + (_settings.Certificates is not null ? " and their certificates." : _systems.IsSecure ? " and the same --secret." : ".");
+    private string Invitation => _system.Invitation();
 
     /// <inheritdoc/>
     public async Task<TResult> RunAsync<TResult>(IJob<TResult> job, CancellationToken cancellation)
@@ -45,31 +40,8 @@ public sealed class Coordinator : IJobRunner, IAsyncDisposable
     {
         _board.Close(new ObjectDisposedException(nameof(Coordinator)));
         _closing.TrySetResult();
-        await _running.ConfigureAwait(false);
-        _systems.Dispose();
-    }
-
-    private async Task ServeAsync()
-    {
-        try
-        {
-            // The split-brain resolver may remove even the coordinator if only some members reach each other. It then founds a new cluster.
-            while (!_closing.Task.IsCompleted)
-            {
-                ActorSystem system = _systems.Create(_listen, MemberSystems.Coordinator);
-                IActorRef actor = system.ActorOf(Props.Create<CoordinatorActor>(_board, _settings), MemberSystems.Coordinator);
-                _settings.Log($"Coordinator {_settings.Build} listens {(_systems.IsSecure ? "with" : "without")} TLS. {Invitation}");
-                Task ended = Task.WhenAny(actor.WatchAsync(), system.WhenTerminated);
-                await Task.WhenAny(ended, _closing.Task).ConfigureAwait(false);
-                actor.Tell(new CoordinatorActor.Close());
-                await Task.WhenAny(ended, Task.Delay(GoodbyeTimeout)).ConfigureAwait(false);
-                await system.Terminate().ConfigureAwait(false);
-            }
-        }
-        catch (Exception problem) when (!_closing.Task.IsCompleted)
-        {
-            _board.Close(problem); // Every job throws it.
-        }
+        await _watching.ConfigureAwait(false);
+        await _system.DisposeAsync().ConfigureAwait(false);
     }
 
     private async Task WatchForWorkersAsync()

@@ -1,11 +1,12 @@
 using System.Net;
 using System.Net.Sockets;
+using Akka;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
+using Akka.Remote.Transport.DotNetty;
 using Aurigraph.Live.Membership;
 using Aurigraph.Live.Network;
-using Aurigraph.Live.Time;
 
 namespace Aurigraph.Testbed.Workers;
 
@@ -46,9 +47,6 @@ internal sealed class MemberSystems : IDisposable
         }
     }
 
-    /// <summary>The credentials; null if there are none.</summary>
-    public MembershipSecurity? Security => _security;
-
     public bool IsSecure => _security is not null;
 
     /// <summary>Checks that an address is free. Akka would report a conflict only in its log.</summary>
@@ -71,12 +69,26 @@ internal sealed class MemberSystems : IDisposable
     public Address AddressOf(IPEndPoint member) => new(IsSecure ? "akka.ssl.tcp" : "akka.tcp", Name, $"{member.Address}", member.Port);
 
     /// <summary>Starts a system that is no member yet.</summary>
+    /// <param name="listen">Its address.</param>
+    /// <param name="role">That of the cluster's workers.</param>
+    /// <param name="isCoordinator">Whether it is that of the coordinator.</param>
+    /// <param name="rejected">Receives the IP address of whoever shows other credentials. Called from any thread.</param>
+    /// <param name="handshakeFailed">Called when the first TLS handshake that the system began has failed.</param>
     /// <exception cref="ClusterException">This process cannot listen there.</exception>
-    public ActorSystem Create(IPEndPoint listen, string role)
+    public ActorSystem Create(
+        IPEndPoint listen, MemberRole role, bool isCoordinator, Action<string> rejected, Action? handshakeFailed = null)
     {
         RequireFree(listen);
-        var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(Configuration(listen, role)));
-        return ActorSystem.Create(Name, _security is null ? setup : setup.And(_security.Setup));
+        Config configuration = MemberConfiguration.Of(listen, role, isCoordinator, IsSecure);
+        var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(configuration));
+        var system = ActorSystem.Create(Name, _security is null ? setup : setup.And(MutualTls(_security, rejected)));
+        // Akka.Remote shuts the system down when such a handshake fails, even if a cut was the cause. A failed first phase prevents that.
+        CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "stay", () =>
+        {
+            handshakeFailed?.Invoke();
+            return Task.FromException<Done>(new InvalidOperationException("Only its owner ends the actor system of a member."));
+        });
+        return system;
     }
 
     public void Dispose()
@@ -85,38 +97,16 @@ internal sealed class MemberSystems : IDisposable
         _certificates?.Dispose();
     }
 
-    private Config Configuration(IPEndPoint listen, string role) => ConfigurationFactory.ParseString($$"""
-        akka {
-          loglevel = OFF
-          stdout-loglevel = OFF
-          loggers = []
-          log-dead-letters = off
-          coordinated-shutdown.run-by-clr-shutdown-hook = off
-          # An orderly exit waits for gossip with members that may be dead. Members say goodbye themselves.
-          coordinated-shutdown.run-by-actor-system-terminate = off
-          actor.provider = cluster
-          scheduler.implementation = "{{typeof(PreciseScheduler).AssemblyQualifiedName}}"
-          remote.retry-gate-closed-for = 1s
-          remote.flush-wait-on-shutdown = 500ms
-          remote.dot-netty.tcp {
-            hostname = "{{listen.Address}}"
-            port = {{listen.Port}}
-            enable-ssl = {{(IsSecure ? "on" : "off")}}
-          }
-          cluster {
-            roles = [{{role}}]
-            run-coordinated-shutdown-when-down = off
-            # Workers keep all cores busy, and pause to collect garbage.
-            failure-detector.acceptable-heartbeat-pause = 6s
-            downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
-            split-brain-resolver {
-              # Only the coordinator counts, so its side survives however many workers are cut off.
-              active-strategy = keep-majority
-              keep-majority.role = {{Coordinator}}
-              stable-after = 3s
-              down-all-when-unstable = off
-            }
-          }
-        }
-        """);
+    private static DotNettySslSetup MutualTls(MembershipSecurity security, Action<string> rejected) =>
+        new(security.Own, suppressValidation: false, requireMutualAuthentication: true, (shown, _, peer, _, _) =>
+        {
+            if (shown is not null && security.IsAccepted(shown))
+                return true;
+            rejected(IpAddressOf(peer));
+            return false;
+        });
+
+    /// <summary>Akka names a server as <c>ssl.tcp://SYSTEM@IP:PORT</c>, and a client as <c>[::ffff:IP]:PORT</c>.</summary>
+    private static string IpAddressOf(string peer) =>
+        IPEndPoint.TryParse(peer.Split('@')[^1], out IPEndPoint? place) ? $"{place.Address.MapToIPv4()}" : peer;
 }

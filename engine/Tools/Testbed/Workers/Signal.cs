@@ -11,12 +11,25 @@ namespace Aurigraph.Testbed.Workers;
 /// <param name="Slots">How many jobs a worker takes at a time.</param>
 internal sealed record Signal(SignalKind Kind, string Name, string Build, int Slots = 0)
 {
-    /// <summary>Null if the text is no signal.</summary>
+    /// <summary>In a hello: the host that the worker stands for; null if it offers to run jobs.</summary>
+    public string? Host { get; init; }
+
+    /// <summary>In a refusal: its cause and remedy. A coordinator of 0.2.0 gives none, and refuses only other builds.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>The reason for refusing a worker of another build.</summary>
+    public static string OtherBuild(string? host, string ofWorker, string ofCoordinator) =>
+        $"The worker{(host is null ? "" : $" for host {host}")} is build {ofWorker}, and the coordinator is {ofCoordinator}. "
+        + "Install the same package on all machines.";
+
+    /// <summary>Null if the text is not a signal.</summary>
     public static Signal? Read(string text)
     {
         try
         {
-            return JsonSerializer.Deserialize<Signal>(text);
+            // Its texts are printed.
+            return JsonSerializer.Deserialize<Signal>(text) is { } signal
+                && !$"{signal.Name}{signal.Build}{signal.Host}{signal.Reason}".Any(char.IsControl) ? signal : null;
         }
         catch (JsonException)
         {
@@ -31,16 +44,19 @@ internal sealed record Signal(SignalKind Kind, string Name, string Build, int Sl
 [JsonConverter(typeof(JsonStringEnumConverter<SignalKind>))]
 internal enum SignalKind
 {
-    /// <summary>A worker offers its slots.</summary>
+    /// <summary>A worker offers its slots, or its machine as a host.</summary>
     Hello,
 
-    /// <summary>The coordinator has another build.</summary>
+    /// <summary>The coordinator has another build, or another reason to end the worker.</summary>
     Refused,
+
+    /// <summary>The coordinator takes only workers of the other <see cref="MemberRole"/>.</summary>
+    OtherRole,
 
     /// <summary>The worker may join the cluster.</summary>
     Invited,
 
-    /// <summary>The worker is a member and gets jobs. The sender is the coordinator's end of their link.</summary>
+    /// <summary>The worker is a member and gets work. The sender is the coordinator's end of their link.</summary>
     Enlisted,
 
     /// <summary>The sender ends.</summary>

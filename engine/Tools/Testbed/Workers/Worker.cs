@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using Akka.Actor;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Testbed.Hosts.Serving;
-using Aurigraph.Testbed.Hosts.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Workers;
@@ -18,13 +17,16 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
 
+    /// <summary>Each try starts an actor system, which must not disturb a live run on the same machine.</summary>
+    private static readonly TimeSpan UnwantedPause = TimeSpan.FromSeconds(5);
+
     private HostPorts? _ports;
 
     /// <summary>Name of the worker in messages; by default the machine and the process.</summary>
     public string Name { get; init; } = $"{Environment.MachineName}/{Environment.ProcessId}";
 
-    /// <summary>Where other members reach it; null for a free port of the address that leads to the coordinator. The nodes of a
-    /// host use this port and the following ones.</summary>
+    /// <summary>Where other members reach it; null for a free port of the address that leads to the coordinator. In a live run, the
+    /// nodes use this port and the following ones, and the worker a free one.</summary>
     public IPEndPoint? Listen { get; init; }
 
     /// <summary>Its offer for live runs; null if it only simulates.</summary>
@@ -51,7 +53,7 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
         while (true)
         {
             (SessionEnd end, string problem) = await AttemptAsync(systems, cancellation).ConfigureAwait(false);
-            if (end != SessionEnd.Unanswered)
+            if (end is SessionEnd.Finished or SessionEnd.Lost)
             {
                 (isFinished, told) = (end == SessionEnd.Finished, null);
                 alone.Restart();
@@ -69,7 +71,7 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
                 told = problem;
                 settings.Log($"{problem} Retrying for up to {wait}.");
             }
-            await Task.Delay(RetryPause, cancellation).ConfigureAwait(false);
+            await Task.Delay(end == SessionEnd.OtherRole ? UnwantedPause : RetryPause, cancellation).ConfigureAwait(false);
         }
     }
 
@@ -80,71 +82,81 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
         IPAddress own;
         try
         {
-            using var socket = new Socket(coordinator.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+            using var socket = new Socket(coordinator.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
             await socket.ConnectAsync(coordinator, cancellation).AsTask().WaitAsync(ConnectTimeout, cancellation).ConfigureAwait(false);
             own = ((IPEndPoint)socket.LocalEndPoint!).Address;
-            if (Host is not null && await HostAsync(Host, socket, systems, cancellation).ConfigureAwait(false) is { } end)
-                return (end, "");
         }
-        catch (Exception failure) when (failure is SocketException or TimeoutException or IOException)
+        catch (Exception failure) when (failure is SocketException or TimeoutException)
         {
             return (SessionEnd.Unanswered, $"No coordinator answers at {coordinator}: {failure.Message.TrimEnd('.')}. "
                 + $"Start one with `aurigraph-sim {(Host is null ? "sweep FILE" : "run FILE --live")} --cluster --listen {coordinator}`"
                 + (systems.IsSecure ? " and the same secret or authority." : "."));
         }
-        return (await ServeAsync(systems, Listen ?? new IPEndPoint(own, 0), cancellation).ConfigureAwait(false),
-            $"{coordinator} accepts connections, but does not admit this worker. Check that it is the --listen address of a coordinator, "
-            + "and that both have the same secret or certificates of the same authority."
-            + (Host is null ? " A live run takes only workers with --as-host." : ""));
+        // A host learns only from the answer whether the coordinator has jobs instead, and those need another actor system.
+        SessionEnd end = SessionEnd.OtherRole;
+        if (Host is not null)
+            end = await ServeAsHostAsync(Host, systems, own, cancellation).ConfigureAwait(false);
+        if (end == SessionEnd.OtherRole)
+            end = await RunJobsAsync(systems, own, cancellation).ConfigureAwait(false);
+        return (end, end == SessionEnd.OtherRole
+            ? $"The coordinator at {coordinator} has no jobs. A live run takes only workers with --as-host."
+            : $"{coordinator} accepts connections, but does not admit this worker. Check that it is the --listen address of a coordinator "
+                + "of this version, and that both have the same secret or certificates of the same authority.");
     }
 
-    /// <summary>Serves a coordinator of live runs. Returns null if the other side is none.</summary>
-    private async Task<SessionEnd?> HostAsync(HostOffer offer, Socket socket, MemberSystems systems, CancellationToken cancellation)
+    private async Task<SessionEnd> ServeAsHostAsync(HostOffer offer, MemberSystems systems, IPAddress own, CancellationToken cancellation)
     {
-        IPAddress own = ((IPEndPoint)socket.LocalEndPoint!).Address;
-        if (await JoinAsync(offer, socket, systems, cancellation).WaitAsync(HostHandshake.Timeout, cancellation).ConfigureAwait(false)
-            is not { } stream)
-            return null;
-        settings.Log($"Joined {coordinator} as host {offer.Id}, {(systems.IsSecure ? "with" : "without")} TLS.");
-        using var link = new HostLink(socket, stream);
-        var session = new HostSession(offer, settings.Kinds, _ports ??= new HostPorts(Listen), own, link, settings.Log);
+        var session = new WorkerSession(systems.AddressOf(coordinator), Name, settings, offer.Id, slots: 0);
+        var host = new HostSession(offer, settings.Kinds, _ports ??= new HostPorts(Listen), own, session.Link, settings.Log);
+        Task serving = host.ServeAsync();
         try
         {
-            return await session.ServeAsync(cancellation).ConfigureAwait(false);
+            SessionEnd end = await AttendAsync(session, systems, new IPEndPoint(Listen?.Address ?? own, 0), cancellation)
+                .ConfigureAwait(false);
+            if (end == SessionEnd.Lost)
+                settings.Log($"The coordinator is gone: {await session.Link.Ended.ConfigureAwait(false)}.");
+            return end;
         }
         finally
         {
-            Runs += session.Runs;
+            await serving.ConfigureAwait(false);
+            Runs += host.Runs;
         }
     }
 
-    private async Task<Stream?> JoinAsync(HostOffer offer, Socket socket, MemberSystems systems, CancellationToken cancellation)
+    private async Task<SessionEnd> RunJobsAsync(MemberSystems systems, IPAddress own, CancellationToken cancellation)
     {
-        if (await HostHandshake.ConnectAsync(socket, systems.Security, cancellation).ConfigureAwait(false) is not { } stream)
-            return null;
-        await HostHandshake.WriteAsync(stream, settings.Build, cancellation).ConfigureAwait(false);
-        await HostHandshake.WriteAsync(stream, offer.Id, cancellation).ConfigureAwait(false);
-        return await HostHandshake.ReadAsync(stream, cancellation).ConfigureAwait(false) is { Length: > 0 } refusal
-            ? throw new ClusterException($"The coordinator at {coordinator} refuses this worker. {refusal}") : stream;
-    }
-
-    private async Task<SessionEnd> ServeAsync(MemberSystems systems, IPEndPoint listen, CancellationToken cancellation)
-    {
-        using var over = new CancellationTokenSource();
-        var session = new WorkerSession(systems.AddressOf(coordinator), Name, runner, settings, over.Token);
-        ActorSystem system = systems.Create(listen, "worker");
+        var session = new WorkerSession(systems.AddressOf(coordinator), Name, settings, host: null, runner.Slots);
+        var jobs = new JobSession(runner, settings.Kinds, session.Link);
+        Task serving = jobs.ServeAsync();
         try
         {
-            // Akka.Remote ends the actor system when a TLS handshake that it began fails.
+            return await AttendAsync(session, systems, Listen ?? new IPEndPoint(own, 0), cancellation).ConfigureAwait(false);
+        }
+        finally
+        {
+            await serving.ConfigureAwait(false);
+            Completed += jobs.Completed;
+        }
+    }
+
+    /// <summary>Keeps the worker in the cluster until the session ends. Then the link ends, and with it the work.</summary>
+    private static async Task<SessionEnd> AttendAsync(
+        WorkerSession session, MemberSystems systems, IPEndPoint listen, CancellationToken cancellation)
+    {
+        ActorSystem? system = null;
+        try
+        {
+            system = systems.Create(listen, session.Role, isCoordinator: false, session.NoteRejection, session.NoteFailedHandshake);
             system.RegisterOnTermination(session.GiveUp);
             system.ActorOf(Props.Create<WorkerActor>(session), "worker");
             return await session.End.Task.WaitAsync(cancellation).ConfigureAwait(false);
         }
         finally
         {
-            await over.CancelAsync().ConfigureAwait(false);
-            await system.Terminate().ConfigureAwait(false);
-            Completed += session.Completed;
+            if (system is not null)
+                await system.Terminate().ConfigureAwait(false);
+            session.Link.End();
         }
     }
 }

@@ -1,13 +1,13 @@
 using Akka.Actor;
 using Akka.Cluster;
-using Aurigraph.Runs.Jobs;
 
 namespace Aurigraph.Testbed.Workers;
 
-/// <summary>Greets the coordinator, joins its cluster when invited, and answers assignments. It says goodbye when it is stopped.</summary>
+/// <summary>Greets the coordinator, joins its cluster when invited, and connects the link. It says goodbye when it is stopped.</summary>
 internal sealed class WorkerActor : ReceiveActor, IWithTimers
 {
-    /// <summary>Hellos in a row after which the worker gives up. Between members, the split-brain resolver decides sooner.</summary>
+    /// <summary>Hellos in a row after which the worker gives up, unless its link has a patience of its own. Between members, the
+    /// split-brain resolver decides sooner.</summary>
     private const int UnansweredMax = 20;
 
     private readonly Cluster _cluster = Cluster.Get(Context.System);
@@ -21,21 +21,15 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
     {
         _session = session;
         _coordinator = Context.ActorSelection(new RootActorPath(session.Coordinator) / "user" / MemberSystems.Coordinator);
-        IActorRef self = Self;
-        Action<string> received = text => self.Tell(JobJson.Read<Assignment>(text));
-        _link = Context.Watch(Context.ActorOf(Props.Create<LinkActor>(received), LinkActor.OfWorker));
+        _link = Context.Watch(Context.ActorOf(Props.Create<LinkActor>(session.Link), LinkActor.OfWorker));
 
         Receive<Tick>(_ => Greet());
         Receive<string>(text => Hear(Signal.Read(text)));
         Receive<ClusterEvent.IMemberEvent>(change => Track(change.Member));
-        Receive<Assignment>(Run);
-        Receive<Completion>(completion => _link.Tell(JobJson.Write(completion)));
         Receive<Terminated>(_ => _session.GiveUp());
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
-
-    private string Place => $"{_session.Coordinator.Host}:{_session.Coordinator.Port}";
 
     protected override void PreStart()
     {
@@ -54,11 +48,12 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
 
     protected override SupervisorStrategy SupervisorStrategy() => LinkActor.Stopping(_session.Settings.Log);
 
-    private void Run(Assignment assignment) => _ = _session.RunAsync(assignment).PipeTo(Self);
-
     private void Greet()
     {
-        if (++_unanswered > UnansweredMax || (_incarnation is null && _unanswered > _session.Settings.Wait.TotalSeconds + 1))
+        _unanswered++;
+        bool linkDecides = _session.IsEnlisted && _session.Link.Patience is not null;
+        bool hasWaitedInVain = _incarnation is null && _unanswered > _session.Settings.Wait.TotalSeconds + 1;
+        if (hasWaitedInVain || (_unanswered > UnansweredMax && !linkDecides))
             _session.GiveUp();
         else
             Say(SignalKind.Hello);
@@ -68,9 +63,14 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
     {
         switch (signal?.Kind)
         {
+            case SignalKind.Invited or SignalKind.Refused or SignalKind.OtherRole when _session.IsEnlisted:
+                _session.GiveUp(); // The coordinator has removed this worker, or is a new one.
+                break;
             case SignalKind.Refused:
-                _session.End.TrySetException(new ClusterException($"The coordinator at {Place} refused worker {_session.Name}: the worker "
-                    + $"has version {_session.Settings.Build}, and the coordinator has {signal.Build}. Install the same package on both."));
+                _session.NoteRefusal(signal);
+                break;
+            case SignalKind.OtherRole:
+                _session.End.TrySetResult(SessionEnd.OtherRole);
                 break;
             case SignalKind.Goodbye:
                 _session.End.TrySetResult(SessionEnd.Finished);
@@ -79,14 +79,12 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
                 _incarnation = signal.Name;
                 _cluster.Join(_session.Coordinator);
                 break;
-            case SignalKind.Invited when _session.IsEnlisted:
             case not null when signal.Name != _incarnation:
-                _session.GiveUp(); // The coordinator has removed this worker, or is a new one.
+                _session.GiveUp(); // The coordinator is a new one.
                 break;
             case SignalKind.Enlisted:
-                if (!_session.IsEnlisted)
-                    _session.Settings.Log($"Worker {_session.Name} joined the coordinator at {Place}.");
-                (_session.IsEnlisted, _unanswered) = (true, 0);
+                _session.NoteEnlistment();
+                _unanswered = 0;
                 _link.Tell(Sender.Path);
                 break;
         }
@@ -102,8 +100,7 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
             Say(SignalKind.Hello); // Saves the wait for the next tick.
     }
 
-    private void Say(SignalKind kind) =>
-        _coordinator.Tell(new Signal(kind, _session.Name, _session.Settings.Build, _session.Runner.Slots).Write(), Self);
+    private void Say(SignalKind kind) => _coordinator.Tell(_session.SignalOf(kind).Write(), Self);
 
     private sealed record Tick;
 }

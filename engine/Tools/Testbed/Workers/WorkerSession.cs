@@ -1,46 +1,84 @@
 using Akka.Actor;
-using Aurigraph.Runs.Jobs;
 
 namespace Aurigraph.Testbed.Workers;
 
-/// <summary>The work of a worker for one coordinator, from the first hello to the end of its membership.</summary>
-/// <param name="Coordinator">Address of the coordinator.</param>
-/// <param name="Name">Name of the worker.</param>
-/// <param name="Runner">Runs the jobs.</param>
-/// <param name="Settings">The settings.</param>
-/// <param name="Over">Cancelled after the end, so that jobs stop.</param>
-internal sealed record WorkerSession(Address Coordinator, string Name, IJobRunner Runner, ClusterSettings Settings, CancellationToken Over)
+/// <summary>The membership of a worker in the cluster of one coordinator, from the first hello to its end. Thread-safe.</summary>
+internal sealed class WorkerSession
 {
-    private int _completed;
+    private readonly string _name;
+    private readonly string? _host;
+    private readonly int _slots;
+    private volatile bool _isEnlisted;
+    private volatile bool _hasRejected;
 
-    /// <summary>How the session ends. It fails with a <see cref="ClusterException"/> if the coordinator refuses the worker.</summary>
+    /// <summary>Prepares a session.</summary>
+    /// <param name="coordinator">Address of the coordinator.</param>
+    /// <param name="name">Name of the worker.</param>
+    /// <param name="settings">The settings.</param>
+    /// <param name="host">The host that the worker stands for; null if it offers to run jobs.</param>
+    /// <param name="slots">How many jobs it takes at a time.</param>
+    public WorkerSession(Address coordinator, string name, ClusterSettings settings, string? host, int slots)
+    {
+        (Coordinator, _name, Settings, _host, _slots) = (coordinator, name, settings, host, slots);
+        Link = new MemberLink(Role);
+    }
+
+    public Address Coordinator { get; }
+
+    public ClusterSettings Settings { get; }
+
+    public MemberRole Role => _host is null ? MemberRole.Jobs : MemberRole.Host;
+
+    /// <summary>Leads to the coordinator, once that has enlisted the worker.</summary>
+    public MemberLink Link { get; }
+
+    /// <summary>How the session ends. It fails with a <see cref="ClusterException"/> if the worker cannot ever join.</summary>
     public TaskCompletionSource<SessionEnd> End { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>How many jobs gave a result.</summary>
-    public int Completed => Volatile.Read(ref _completed);
-
     /// <summary>Whether the coordinator has admitted the worker.</summary>
-    public bool IsEnlisted { get; set; }
+    public bool IsEnlisted => _isEnlisted;
+
+    private string Place => $"{Coordinator.Host}:{Coordinator.Port}";
+
+    /// <summary>A signal of this worker.</summary>
+    public Signal SignalOf(SignalKind kind) => new(kind, _name, Settings.Build, _slots) { Host = _host };
 
     /// <summary>Ends the session without a goodbye of the coordinator.</summary>
     public void GiveUp() => End.TrySetResult(IsEnlisted ? SessionEnd.Lost : SessionEnd.Unanswered);
 
-    /// <summary>Runs a job. The answer carries any failure to the coordinator.</summary>
-    /// <exception cref="OperationCanceledException">The session is over.</exception>
-    public async Task<Completion> RunAsync(Assignment assignment)
+    /// <summary>The coordinator has admitted the worker, now or earlier.</summary>
+    public void NoteEnlistment()
     {
-        try
-        {
-            Type kind = Settings.Kinds.FirstOrDefault(k => k.Name == assignment.Kind)
-                ?? throw new NotSupportedException($"Workers do not run jobs of the kind {assignment.Kind}.");
-            object result = await Runner.RunAsync((IJob<object>)JobJson.Read(assignment.Job, kind), Over).ConfigureAwait(false);
-            Interlocked.Increment(ref _completed);
-            return new Completion(assignment.Ticket, JobJson.Write(result));
-        }
-        catch (Exception problem) when (!Over.IsCancellationRequested)
-        {
-            return new Completion(assignment.Ticket, null, problem.ToString());
-        }
+        if (!_isEnlisted)
+            Settings.Log($"Worker {_name} joined the coordinator at {Place}{(_host is null ? "" : $" as host {_host}")}.");
+        _isEnlisted = true;
+    }
+
+    /// <summary>The coordinator has refused the worker.</summary>
+    public void NoteRefusal(Signal refusal)
+    {
+        string reason = refusal.Reason ?? Signal.OtherBuild(_host, Settings.Build, refusal.Build);
+        End.TrySetException(new ClusterException($"The coordinator at {Place} refused worker {_name}. {reason}"));
+    }
+
+    /// <summary>Someone at an IP address has shown other credentials.</summary>
+    public void NoteRejection(string from)
+    {
+        if (from == Coordinator.Host)
+            _hasRejected = true;
+    }
+
+    /// <summary>A TLS handshake that the worker began has failed. A member just connects again.</summary>
+    public void NoteFailedHandshake()
+    {
+        if (IsEnlisted)
+            return;
+        // A run cannot begin without its host, so the user must know at once. A worker of jobs may wait for the next coordinator.
+        if (_hasRejected && Role == MemberRole.Host)
+            End.TrySetException(new ClusterException($"The coordinator at {Place} has another secret, or a certificate of another "
+                + "authority. Give both the same --secret file."));
+        else
+            GiveUp();
     }
 }
 
@@ -49,6 +87,9 @@ internal enum SessionEnd
 {
     /// <summary>The worker never became a member.</summary>
     Unanswered,
+
+    /// <summary>The coordinator takes only workers of the other <see cref="MemberRole"/>.</summary>
+    OtherRole,
 
     /// <summary>The coordinator died or was cut off, or the cluster removed the worker.</summary>
     Lost,

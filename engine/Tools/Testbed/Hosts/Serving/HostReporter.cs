@@ -1,7 +1,7 @@
 using Aurigraph.Live.Journal;
 using Aurigraph.Measurement;
-using Aurigraph.Testbed.Hosts.Wire;
 using Aurigraph.Testbed.Sessions;
+using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
@@ -11,7 +11,7 @@ namespace Aurigraph.Testbed.Hosts.Serving;
 /// moments with it. What cannot be sent waits in the journals on disk. Thread-safe.</summary>
 internal sealed class HostReporter : IDisposable
 {
-    private const int FrameBytes = 1 << 18;
+    private const int PartBytes = 1 << 18;
 
     /// <summary>Histograms are large, and only the progress of the run needs them.</summary>
     private const int ReportsPerHistogram = 5;
@@ -21,7 +21,7 @@ internal sealed class HostReporter : IDisposable
     private readonly Lock _gate = new();
     private readonly ManualResetEventSlim _stop = new(false, spinCount: 0);
     private readonly LocalHost _host;
-    private readonly HostLink _link;
+    private readonly MemberLink _link;
     private readonly Func<IReadOnlyList<(NodeId, int, HostFailure)>> _ended;
     private readonly (NodeId Node, JournalTail Tail)[] _journals;
     private readonly Thread _thread;
@@ -33,7 +33,7 @@ internal sealed class HostReporter : IDisposable
     /// <param name="folder">The folder of its run.</param>
     /// <param name="link">Leads to the coordinator.</param>
     /// <param name="ended">Returns the nodes that have ended by themselves since its last call.</param>
-    public HostReporter(LocalHost host, RunFolder folder, HostLink link, Func<IReadOnlyList<(NodeId, int, HostFailure)>> ended)
+    public HostReporter(LocalHost host, RunFolder folder, MemberLink link, Func<IReadOnlyList<(NodeId, int, HostFailure)>> ended)
     {
         (_host, _link, _ended) = (host, link, ended);
         _journals = [.. host.Nodes.Select(n => (n, new JournalTail(folder.JournalOf(n)))),
@@ -51,21 +51,21 @@ internal sealed class HostReporter : IDisposable
                 return;
             // Both before the journals, which must hold all that led to them.
             (IReadOnlyList<(NodeId, int, HostFailure)> ended, HostState state) = (_ended(), _host.State);
-            // One frame for all journals, if they fit: each frame wakes the coordinator.
+            // One message for all journals, if they fit: each message wakes the coordinator.
             List<JournalPart> parts = [];
             foreach (JournalPart part in _journals.SelectMany(j => PartsOf(j.Node, j.Tail.ReadToEnd())))
             {
                 parts.Add(part);
-                if (parts.Sum(p => p.Records.Length) < FrameBytes)
+                if (parts.Sum(p => p.Records.Length) < PartBytes)
                     continue;
-                _link.Send(new HostMessage.Journals(parts));
+                Send(new HostMessage.Journals(parts));
                 parts.Clear();
             }
             IReadOnlyList<(ulong, int)> acknowledged = _host.Acknowledged.After(_acknowledged);
             _acknowledged += acknowledged.Count;
             bool isFull = _reports++ % ReportsPerHistogram == 0;
             LatencyHistogram? finality = isFull ? _host.TakeRecentFinality() : null;
-            _link.Send(new HostMessage.Report(
+            Send(new HostMessage.Report(
                 parts, state, acknowledged, ended, finality is { Count: > 0 } ? finality : null, isFull ? ProcessorTicks.Read() : null));
         }
     }
@@ -89,23 +89,30 @@ internal sealed class HostReporter : IDisposable
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
-            _link.Send(new HostMessage.Said($"The journals cannot be read, so this host leaves the run: {problem.Message}"));
-            _link.Dispose();
+            // The coordinator ends the link for a failure that it has not asked about, and names the cause.
+            var failure = new HostFailure($"its journals cannot be read: {problem.Message}", IsRefusal: false, IsOutOfMemory: false);
+            _link.Send(new HostMessage.Reply(null, failure));
         }
+    }
+
+    private void Send(HostMessage message)
+    {
+        _link.WaitForRoom();
+        _link.Send(message);
     }
 
     private static IEnumerable<JournalPart> PartsOf(NodeId node, IReadOnlyList<JournalRecord> records)
     {
-        using var frame = new MemoryStream();
-        using var writer = new BinaryWriter(frame);
+        using var part = new MemoryStream();
+        using var writer = new BinaryWriter(part);
         foreach ((int i, JournalRecord record) in records.Index())
         {
             writer.Write(record.Bytes.Length);
             writer.Write(record.Bytes.Span);
-            if (frame.Length < FrameBytes && i < records.Count - 1)
+            if (part.Length < PartBytes && i < records.Count - 1)
                 continue;
-            yield return new JournalPart(node, frame.ToArray());
-            frame.SetLength(0);
+            yield return new JournalPart(node, part.ToArray());
+            part.SetLength(0);
         }
     }
 }

@@ -9,7 +9,6 @@ using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Testbed.Hosts.Links;
-using Aurigraph.Testbed.Hosts.Wire;
 using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 
@@ -24,11 +23,11 @@ namespace Aurigraph.Testbed.Hosts.Serving;
 /// <param name="log">Receives lines for the worker's user.</param>
 [SuppressMessage("Design", "CA1001", Justification = "ServeAsync closes all that the session has opened.")]
 internal sealed class HostSession(
-    HostOffer offer, IReadOnlyList<Type> kinds, HostPorts ports, IPAddress own, HostLink link, Action<string> log)
+    HostOffer offer, IReadOnlyList<Type> kinds, HostPorts ports, IPAddress own, MemberLink link, Action<string> log)
 {
     private const int RequestsMax = 1 << 14;
 
-    private readonly Channel<Envelope> _requests = Channel.CreateBounded<Envelope>(RequestsMax);
+    private readonly Channel<(HostRequest Request, long Call)> _requests = Channel.CreateBounded<(HostRequest, long)>(RequestsMax);
 
     // Files that failures have named, so that they outlive the run.
     private readonly ConcurrentBag<string> _evidence = [];
@@ -40,40 +39,29 @@ internal sealed class HostSession(
     /// <summary>Number of live runs that it has prepared.</summary>
     public int Runs { get; private set; }
 
-    /// <summary>Serves the coordinator until it has finished or is lost.</summary>
-    /// <exception cref="OperationCanceledException">The worker was stopped.</exception>
-    public async Task<SessionEnd> ServeAsync(CancellationToken cancellation)
+    /// <summary>Serves the coordinator until the link ends.</summary>
+    public async Task ServeAsync()
     {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        using var over = new CancellationTokenSource();
         List<Task> begun = [];
         link.Listen(Take);
         _ = link.Ended.ContinueWith(_ => _requests.Writer.TryComplete(), TaskScheduler.Default);
-        try
+        await foreach ((HostRequest request, long call) in _requests.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
         {
-            await foreach (Envelope envelope in _requests.Reader.ReadAllAsync(cancellation).ConfigureAwait(false))
-            {
-                if (envelope.Message is not HostRequest request)
-                    return SessionEnd.Finished;
-                begun.RemoveAll(t => t.IsCompleted);
-                begun.Add(AnswerAsync(envelope.Call, request, over.Token));
-            }
-            log($"The coordinator is gone: {await link.Ended.ConfigureAwait(false)}.");
-            return SessionEnd.Lost;
+            begun.RemoveAll(t => t.IsCompleted);
+            begun.Add(AnswerAsync(call, request, over.Token));
         }
-        finally
-        {
-            link.Dispose();
-            await over.CancelAsync().ConfigureAwait(false);
-            await CloseAsync().ConfigureAwait(false);
-            await Task.WhenAll(begun).ConfigureAwait(false);
-        }
+        await over.CancelAsync().ConfigureAwait(false);
+        await CloseAsync().ConfigureAwait(false);
+        await Task.WhenAll(begun).ConfigureAwait(false);
     }
 
-    private void Take(Envelope envelope, VirtualTime arrived, Duration silence)
+    private void Take(ArrivedText arrival)
     {
-        if (envelope.Message is HostMessage.Ping)
-            link.Send(new HostMessage.Pong(arrived), envelope.Call);
-        else if (!_requests.Writer.TryWrite(envelope))
+        (HostMessage message, long call) = arrival.Open();
+        if (message is HostMessage.Ping)
+            link.Send(new HostMessage.Pong(arrival.At), call);
+        else if (!_requests.Writer.TryWrite(((HostRequest)message, call)))
             throw new InvalidOperationException($"more than {RequestsMax} requests wait");
     }
 
@@ -180,7 +168,7 @@ internal sealed class HostSession(
     }
 
     /// <summary>Tells the coordinator's user what a calibration does, without its progress.</summary>
-    private sealed class Lines(HostLink link) : IProgressDisplay, IProgressTask
+    private sealed class Lines(MemberLink link) : IProgressDisplay, IProgressTask
     {
         public IProgressTask Begin(string name) => this;
 

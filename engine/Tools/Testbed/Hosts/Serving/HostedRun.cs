@@ -4,9 +4,9 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
-using Aurigraph.Testbed.Hosts.Wire;
 using Aurigraph.Testbed.Processes;
 using Aurigraph.Testbed.Sessions;
+using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
 
@@ -29,7 +29,7 @@ internal sealed class HostedRun : IAsyncDisposable
     /// <param name="link">Leads to the coordinator.</param>
     /// <param name="failureOf">Makes a problem fit to send.</param>
     /// <exception cref="LiveRunException">The scenario is not valid by itself.</exception>
-    public HostedRun(HostRequest.Prepare request, string folder, HostLink link, Func<Exception, HostFailure> failureOf)
+    public HostedRun(HostRequest.Prepare request, string folder, MemberLink link, Func<Exception, HostFailure> failureOf)
     {
         _failureOf = failureOf;
         Container[] containers = [.. request.Containers.Select(i => request.Experiment.Deployment.Containers[i])];

@@ -2,7 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Units;
 
-namespace Aurigraph.Testbed.Hosts.Wire;
+namespace Aurigraph.Testbed.Hosts;
 
 /// <summary>All that a coordinator can ask of a worker. No request names a program or a path to write to. A worker begins them in order.
 /// Those for a run mirror <see cref="Aurigraph.Testbed.Hosts.IRunHost"/>.</summary>

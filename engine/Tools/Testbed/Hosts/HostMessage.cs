@@ -2,7 +2,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
-namespace Aurigraph.Testbed.Hosts.Wire;
+namespace Aurigraph.Testbed.Hosts;
 
 /// <summary>What a coordinator and a worker of the same build tell each other. See also <see cref="HostRequest"/>.</summary>
 internal abstract record HostMessage
@@ -12,9 +12,6 @@ internal abstract record HostMessage
 
     /// <summary>What the worker's clock showed when the ping arrived.</summary>
     internal sealed record Pong(VirtualTime Now) : HostMessage;
-
-    /// <summary>The coordinator has finished.</summary>
-    internal sealed record Farewell : HostMessage;
 
     /// <summary>A line for the user.</summary>
     internal sealed record Said(string Line) : HostMessage;
@@ -40,9 +37,6 @@ internal abstract record HostMessage
 /// <param name="Node">Whose journal it is; none for that of the driver.</param>
 /// <param name="Records">The records, each behind its length.</param>
 internal sealed record JournalPart(NodeId Node, byte[] Records);
-
-/// <summary>A message, and the number of the request that it is or answers; 0 if no answer is awaited.</summary>
-internal sealed record Envelope(long Call, HostMessage Message);
 
 /// <summary>A <see cref="LiveRunException"/> on its way to the coordinator.</summary>
 internal sealed record HostFailure(string Message, bool IsRefusal, bool IsOutOfMemory)
