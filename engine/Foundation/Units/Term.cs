@@ -7,7 +7,7 @@ public readonly record struct Term(long Value) : IComparable<Term>
     public static Term Zero => default;
 
     /// <summary>How far a term may be ahead of the last one that a node heard of. Without a bound, one message could use up all terms
-    /// (docs/internals/design/consensus.md).</summary>
+    /// (docs/internals/consensus.md).</summary>
     public const long AheadMax = 1L << 32;
 
     /// <summary>The next term.</summary>

@@ -1,7 +1,7 @@
 namespace Aurigraph.Experiment;
 
 /// <summary>The versions of the protocol between nodes that this release speaks. A version names both what may be sent on a connection and
-/// what may enter the log and the state. Each release speaks the newest version of the release before it. docs/guide/upgrades.md lists
+/// what may enter the log and the state. Each release speaks the newest version of the release before it. docs/operating/upgrades.md lists
 /// what each version adds.</summary>
 public static class ProtocolVersions
 {

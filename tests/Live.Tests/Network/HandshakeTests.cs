@@ -177,7 +177,7 @@ public sealed class HandshakeTests
         ListenException refused = Assert.Throws<ListenException>(network.Start);
         Assert.Equal(
             $"Cannot listen on 127.0.0.1:{endPoint.Port}: another process uses port {endPoint.Port} of 127.0.0.1; "
-            + "stop it, or give this node another port in `live`. If that is another node, see docs/guide/upgrades.md#grow.",
+            + "stop it, or give this node another port in `live`. If that is another node, see docs/operating/upgrades.md#grow.",
             refused.Message);
     }
 

@@ -15,7 +15,7 @@ public sealed record Ceiling
     /// <summary>The calculation in one line, with its numbers.</summary>
     public required string Formula { get; init; }
 
-    /// <summary>Name of the law that it follows, as in docs/trust/laws.md.</summary>
+    /// <summary>Name of the law that it follows, as in tests/Laws/README.md.</summary>
     public required string Law { get; init; }
 
     /// <summary>Scenario keys that raise the ceiling.</summary>

@@ -5,7 +5,7 @@ namespace Aurigraph.Capacity.Ceilings;
 
 /// <summary>The load of one admitting node and the batches that it creates, at a given rate of the whole network. A batch closes at the
 /// first of three limits; when it closes by age, it holds 1 + r d transactions on average (renewal argument;
-/// see docs/trust/laws.md).</summary>
+/// see tests/Laws/README.md).</summary>
 /// <param name="Node">The node.</param>
 /// <param name="Container">Index of its container.</param>
 /// <param name="Rate">Its transactions per second.</param>

@@ -3,7 +3,7 @@ using Aurigraph.Capacity.Study;
 
 namespace Aurigraph.Capacity.Curves;
 
-/// <summary>Fits the law of <see cref="ServerCosts"/> (docs/trust/laws.md, leader CPU) to simulated points, as a curve of throughput by
+/// <summary>Fits the law of <see cref="ServerCosts"/> (tests/Laws/README.md, leader CPU) to simulated points, as a curve of throughput by
 /// group size.</summary>
 public static class ServerFit
 {

@@ -7,7 +7,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Capacity.Horizons;
 
 /// <summary>Judges a steady load over hours or days from one short run. Pure. The run gives the pace of the log, what is in flight, and the
-/// slopes of lag and merge debt; closed forms give what grows with them. See docs/guide/horizon.md.</summary>
+/// slopes of lag and merge debt; closed forms give what grows with them. See docs/guide/capacity.md#horizon.</summary>
 public static class Horizon
 {
     /// <summary>Two days: as long as a new deployment is usually watched.</summary>

@@ -109,7 +109,7 @@ public enum PlanOutcome
 }
 
 /// <summary>What rules out a target.</summary>
-/// <param name="Law">Name of the law, as in docs/trust/laws.md.</param>
+/// <param name="Law">Name of the law, as in tests/Laws/README.md.</param>
 /// <param name="Resource">The resource that the law limits, or "finality".</param>
 /// <param name="Limit">The highest rate that the law allows, transactions per second; 0 for finality.</param>
 /// <param name="Formula">The calculation with its numbers.</param>

@@ -13,7 +13,7 @@ namespace Aurigraph.Node.Wire;
 /// body against the SHA-256 digest in its reference, so a second pass over megabytes would gain nothing. The bytes of a snapshot have no
 /// digest; a second CRC-32C in the fields of each part covers them. Neither checksum protects against forgery; TLS does.</para>
 /// <para>Bodies inside appends are the exception: the leader has checked their digests, so followers only look for damage on the way. The
-/// checksum of such a frame is XORed with the CRC-32C of the list of its bodies' CRC-32Cs (docs/internals/design/ordering.md).</para>
+/// checksum of such a frame is XORed with the CRC-32C of the list of its bodies' CRC-32Cs (docs/internals/consensus.md).</para>
 /// <para>Only materialised messages can be encoded, not the descriptions that simulations use. Encoding never copies bodies; decoding does
 /// only on request. The state of a snapshot and its configuration of members are part of the snapshot's own bytes.</para></summary>
 public static partial class WireCodec

@@ -22,7 +22,7 @@ public sealed record BatchBody(BatchReference Reference, Payload Payload)
     public bool IsMaterialised => !Payload.Content.IsEmpty;
 
     /// <summary>Whether the digest needs no check: this process computed it from these bytes, or the bytes came from the leader under a
-    /// checksum (docs/internals/design/ordering.md). This is never sent or stored.</summary>
+    /// checksum (docs/internals/consensus.md). This is never sent or stored.</summary>
     public bool IsTrusted { get; init; }
 
     /// <summary>Whether the bytes match the digest in the reference. Hashes them at each call.</summary>

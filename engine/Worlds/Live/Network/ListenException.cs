@@ -19,7 +19,7 @@ public sealed class ListenException : Exception
     {
         SocketError.AddressAlreadyInUse =>
             $"Cannot listen on {endPoint}: another process uses port {endPoint.Port} of {endPoint.Address}; "
-            + "stop it, or give this node another port in `live`. If that is another node, see docs/guide/upgrades.md#grow.",
+            + "stop it, or give this node another port in `live`. If that is another node, see docs/operating/upgrades.md#grow.",
         SocketError.AddressNotAvailable =>
             $"Cannot listen on {endPoint}: this machine has no address {endPoint.Address}; use one that it has, or 127.0.0.1.",
         SocketError.AccessDenied => $"Cannot listen on {endPoint}: port {endPoint.Port} needs privileges; choose one from 1024 up.",
