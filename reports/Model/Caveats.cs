@@ -67,7 +67,7 @@ public sealed class Caveats
     public static Caveats Joined(IEnumerable<Caveats> parts)
     {
         Caveats[] all = [.. parts];
-        StandIn? costs = StandIn.Joined([.. all.Select(part => part._costs).OfType<StandIn>()]);
+        var costs = StandIn.Joined([.. all.Select(part => part._costs).OfType<StandIn>()]);
         return new Caveats(costs, [.. all.SelectMany(part => part._others).Distinct()]);
     }
 

@@ -11,7 +11,7 @@ public sealed class MemberLinkTests
     public async Task A_sender_that_waits_for_room_never_overflows_the_link_and_goes_on_when_it_ends()
     {
         var hasBegun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        Task sending = Task.Run(() =>
+        var sending = Task.Run(() =>
         {
             for (int part = 0; part < 20_000; part++)
             {

@@ -60,13 +60,14 @@ public static class MachineCode
         }
     }
 
-    /// <returns>Why it failed; null if it succeeded.</returns>
+    /// <summary>Returns why it failed, or null if it succeeded.</summary>
     private static string? Precompile(string dotnet, string project, CancellationToken cancellation)
     {
         var start = new ProcessStartInfo(dotnet,
             ["msbuild", project, "-restore", "-t:UsePrecompiledAssemblies", "-p:Configuration=Release", "-p:Precompile=true",
                 "-warnAsError:MSB3073", "-verbosity:quiet", "-nologo", "-nodeReuse:false"])
         {
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             WorkingDirectory = Path.GetDirectoryName(project),
         };
