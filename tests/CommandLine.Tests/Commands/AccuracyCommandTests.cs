@@ -100,7 +100,7 @@ public sealed class AccuracyCommandTests : IDisposable
     [InlineData("--designs 0: a whole number from 1 to", "--live", "--designs", "0")]
     [InlineData("--repeat 3: a whole number from 0 to the number of designs", "--live", "--designs", "2", "--repeat", "3")]
     [InlineData("--record: it does not apply to --live", "--live", "--record")]
-    [InlineData("FOLDER: --live writes a new ledger", ".", "--live")]
+    [InlineData("FOLDER: --live writes a validation set", ".", "--live")]
     [InlineData("--costs: ", "--live", "--costs", "away.yaml")]
     public async Task Wrong_options_of_live_runs_are_refused_before_anything_is_written(string error, params string[] options)
     {
