@@ -19,7 +19,7 @@ public static class AccuracyReport
     public static Report Of(AccuracyResult result, params IReadOnlyList<Fact> files)
     {
         ArgumentNullException.ThrowIfNull(result);
-        return new Report("accuracy ledger", AccuracyWords.Sentence(result), result.Caveats)
+        return new Report("validation set", AccuracyWords.Sentence(result), result.Caveats)
         {
             Title = "accuracy",
             Subjects = [new(result.Folder), new(result.Version)],
@@ -49,7 +49,7 @@ public static class AccuracyReport
     /// <summary>One line per table and use, then the errors of drawn designs by metric.</summary>
     private static IEnumerable<Block> Summary(AccuracyResult result)
     {
-        const string Gone = "recorded, but its rows are no longer in the ledger; --record removes it";
+        const string Gone = "recorded, but its rows are no longer in the validation set; --record removes it";
         IEnumerable<ErrorSummary> shown = result.Errors.Where(e => result.RecordOf(e) is not null || !IsDrawn(result, e));
         yield return new Facts(
         [

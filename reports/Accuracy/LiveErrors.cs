@@ -34,7 +34,7 @@ internal sealed class LiveErrors(AccuracyResult result)
         get
         {
             yield return Coverage("The shipped 90 % intervals", _metrics.Select(Shipped), "this program has none for these metrics");
-            yield return Coverage("Leave-one-out intervals of this ledger", _metrics.Select(m => m.LeavingOneOut()),
+            yield return Coverage("Leave-one-out intervals of this validation set", _metrics.Select(m => m.LeavingOneOut()),
                 $"a metric needs {ErrorFactors.RatiosMin + 1} rows");
             MeasuredRow[] overloads =
                 [.. result.Rows.Select(r => r.Row).Where(r => r.IsDrawn && r.Metric == LedgerMetric.Throughput.Path)];

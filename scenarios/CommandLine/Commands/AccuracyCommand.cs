@@ -91,7 +91,7 @@ internal static class AccuracyCommand
             Failures = ledger.Failures,
             Caveats = Caveats.OfCosts(costs.Software, costs.FailedCheck),
         };
-        Publish(result, json, page, new Fact("ledger", path));
+        Publish(result, json, page, new Fact("folder", path));
         return ledger.IsUnsafe ? ExitCode.Violation : isCancelled ? ExitCode.Cancelled
             : ledger.Failures.Count > 0 ? ExitCode.Failed : ExitCode.Done;
     }
