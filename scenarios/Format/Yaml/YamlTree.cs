@@ -1,3 +1,4 @@
+using Aurigraph.Units;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
@@ -20,6 +21,9 @@ internal sealed class YamlTree
     public const string Empty = "the file is empty or not a regular file";
 
     private const string Shrink = "check that it is the right file, or shorten its lists";
+
+    /// <summary>Most characters of a message of the parser. Only one that quotes overlong input reaches this.</summary>
+    private const int SentenceMax = 200;
 
     private readonly SourceFile _file;
     private readonly ScenarioErrors _errors;
@@ -46,6 +50,11 @@ internal sealed class YamlTree
         catch (YamlException) when (Slip(text) is var (line, message))
         {
             return Refuse(new Mark(0, line, 1), message);
+        }
+        catch (YamlException e) when (e.Message.Contains("did not find expected ',' or", StringComparison.Ordinal))
+        {
+            return Refuse(e.End.Line == 0 ? _last : e.End,
+                "not YAML: a list `[` or group `{` here or above lacks a `,` between its values, or is never closed");
         }
         catch (YamlException e)
         {
@@ -177,7 +186,7 @@ internal sealed class YamlTree
     /// <summary>Adapts a message of the parser to follow a colon.</summary>
     private static string Sentence(string message)
     {
-        string text = ScalarNode.Shorten(message.Trim().TrimEnd('.'));
+        string text = PrintableText.Short(message.Trim().TrimEnd('.'), SentenceMax);
         return text.Length == 0 ? "it cannot be parsed" : char.ToLowerInvariant(text[0]) + text[1..];
     }
 }
