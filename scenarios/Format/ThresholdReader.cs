@@ -22,6 +22,9 @@ public static partial class ThresholdReader
     public static string? ReadOfStudy(string text, out Threshold? threshold) => Read(text,
         "knee >= 20K/s", MetricTable.FindOfStudy, FaultOfStudy, (_, metric) => metric.Path, out threshold);
 
+    /// <summary>A rate as thresholds have it, if the text has another usual spelling, such as <c>5K TPS</c>; otherwise the text.</summary>
+    public static string RespelledRate(string text) => Shapes.Unit.LooseRate.Respelled(text);
+
     private static string FaultOfStudy(string metric)
     {
         string[] names = ["knee", .. MetricTable.OfStudy.Select(m => m.Path)];

@@ -42,7 +42,7 @@ internal sealed class PlanArguments
         new("--out") { Description = "Writes each design as a scenario into this folder, and a page with a chart.", HelpName = "DIR" };
 
     private readonly Option<string> _timeLimit =
-        new("--time-limit") { Description = "Ends the search with the best designs so far. Default: 15m.", HelpName = "DURATION" };
+        new("--time-limit") { Description = "Ends the search with the best designs so far. At most 24h. Default: 15m.", HelpName = "DURATION" };
 
     private readonly Option<bool> _json = new("--json") { Description = "Prints only the plan, as JSON, to standard output." };
     private readonly Option<bool> _verify = new("--verify") { Description = "Simulates each design at the target. This is the default." };
@@ -99,7 +99,7 @@ internal sealed class PlanArguments
             errors.Add($"--fix {key}: {cause}; remove the option, or give the key another value with --set");
         bool simulates = !reading.Flag(_closedForm);
         if (!simulates && rules.Horizon is not null)
-            errors.Add("--horizon: it is judged from a simulation; remove it or --no-verify");
+            errors.Add("--horizon needs a simulation, which --no-verify leaves out; remove one of the two");
         if (errors.Count == 0)
             return new PlanRequest(text, target, rules, reading.Text(_out), TimeLimit(reading), reading.Flag(_json), simulates);
         Terminal.Warn([.. errors.Select(e => $"aurigraph-sim: {e}{(e.EndsWith('?') ? "" : ".")}"), "Nothing was run."]);

@@ -8,6 +8,8 @@ public sealed class TargetReadingTests
     [Theory]
     [InlineData("1M/s, finality.p95 < 200ms", 1_000_000, 1)]
     [InlineData("250K", 250_000, 0)]
+    [InlineData("5K TPS, lost == 0", 5_000, 1)]
+    [InlineData("800 tx/s", 800, 0)]
     [InlineData("finality.p99 <= 1s, committedTps >= 900K, lost == 0", 900_000, 2)]
     public void A_target_is_a_rate_with_conditions(string text, double tps, int conditions)
     {

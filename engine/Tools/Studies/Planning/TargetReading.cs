@@ -43,7 +43,7 @@ public static class TargetReading
 
     private static void ReadRate(string part, List<double> rates, List<string> wrong)
     {
-        if (ThresholdReader.Read($"committedTps >= {part}", out Threshold? rate) is not { } error)
+        if (ThresholdReader.Read($"committedTps >= {ThresholdReader.RespelledRate(part)}", out Threshold? rate) is not { } error)
             rates.Add(rate!.Limit);
         else
             wrong.Add(part.Contains(' ', StringComparison.Ordinal)
