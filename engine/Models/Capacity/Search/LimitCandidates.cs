@@ -28,8 +28,8 @@ internal static class LimitCandidates
     }
 
     /// <summary>Removes ceilings that stand for the same hardware. Signature checks are part of the work of the cores, whose ceiling is
-    /// always lower. All NICs grow together, so the lowest of their ceilings represents them. The cores of a container can have several
-    /// ceilings; a quota takes precedence over a role.</summary>
+    /// always lower. All NICs grow together, and so do all disks, so the lowest of their ceilings represents them. The cores of a
+    /// container can have several ceilings; a quota takes precedence over a role.</summary>
     private static IEnumerable<Ceiling> Distinct(IReadOnlyList<Ceiling> ceilings) => ceilings
         .Where(c => double.IsFinite(c.Tps) && c.Tps > 0 && c.Resource != Resources.VerificationCpu)
         .OrderBy(c => c.Resource == Resources.Quota ? c.Tps * (1 - EqualTolerance) : c.Tps)
@@ -43,6 +43,7 @@ internal static class LimitCandidates
             or Resources.StreamIngress
             or Resources.HostEgress or Resources.HostIngress => "nic",
         Resources.StreamLoop => Resources.EventLoop,
+        Resources.StreamDisk => Resources.DiskBandwidth,
         Resources.Window or Resources.AppendWindow => "window",
         _ => ceiling.Resource,
     };
