@@ -60,7 +60,7 @@ public static class PlanReport
             yield return shortfall;
         IEnumerable<string?> limited = answer.First.Target.Conditions.Select(c => c.LimitedFinality).Append(null);
         foreach (Threshold dropped in answer.Scenario.Thresholds.ExceptBy(limited, t => t.LimitedFinality, StringComparer.Ordinal))
-            yield return $"the scenario's threshold `{dropped.Expression}` does not bind the designs; add it to --target if it must";
+            yield return $"the designs need not meet the scenario's threshold {dropped.Expression}; to require it, add it to --target";
         foreach (string hint in answer.Hints)
             yield return hint;
         if ((answer.Nearest ?? answer.First).OutsideValidated is { } outside)

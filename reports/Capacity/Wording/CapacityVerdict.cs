@@ -74,8 +74,7 @@ internal sealed record CapacityVerdict(string Sentence, string Measurement, stri
         };
     }
 
-    /// <summary>Compares the claimed rate, or else the planned one, with all draws: ": not the claimed 1.0M under any input tried (0 of
-    /// 512)".</summary>
+    /// <summary>Compares the claimed rate, or else the planned one, with all draws.</summary>
     private static string Asked(ScenarioView subject, DrawnCapacity drawn) => subject switch
     {
         { ThroughputClaim.Rate: { } rate } => $": {DrawnWords.Tried($"the claimed {NumberFormat.Short(rate)}", rate, drawn)}",

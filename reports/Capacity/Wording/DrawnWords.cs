@@ -9,17 +9,20 @@ internal static class DrawnWords
 {
     private const int DecidingMax = 3;
 
-    /// <summary>The number of draws that sustain a rate: "not the claimed 1.0M under any input tried (0 of 512)".</summary>
+    /// <summary>The number of draws that sustain a rate: "it reaches the claimed 1.0M in none of 512 draws".</summary>
     /// <param name="rate">The rate with a description, for example "the claimed 1.0M".</param>
     /// <param name="tps">The rate in transactions per second.</param>
     /// <param name="drawn">The draws.</param>
     public static string Tried(string rate, double tps, DrawnCapacity drawn)
     {
         int reaching = drawn.Reaching(tps);
-        string share = $"({NumberFormat.Count(reaching)} of {NumberFormat.Count(drawn.Count)})";
-        return reaching == 0 ? $"not {rate} under any input tried {share}"
-            : reaching == drawn.Count ? $"{rate} under every input tried {share}"
-            : $"{rate} only under some of the inputs tried {share}";
+        string share = reaching switch
+        {
+            0 => "none of",
+            _ when reaching == drawn.Count => "all",
+            _ => $"only {NumberFormat.Count(reaching)} of",
+        };
+        return $"it reaches {rate} in {share} {NumberFormat.Plural(drawn.Count, "draw")}";
     }
 
     /// <summary>Names the inputs that decide the result and the one to measure first: "Decided by A and B; measure A first, which would

@@ -15,9 +15,9 @@ namespace Aurigraph.Reports.Tests.Capacity;
 public class VerdictTests
 {
     [Theory]
-    [InlineData(0, "not the claimed 1.0M under any input tried (0 of 100)")]
-    [InlineData(7, "the claimed 1.0M only under some of the inputs tried (7 of 100)")]
-    [InlineData(100, "the claimed 1.0M under every input tried (100 of 100)")]
+    [InlineData(0, "it reaches the claimed 1.0M in none of 100 draws")]
+    [InlineData(7, "it reaches the claimed 1.0M in only 7 of 100 draws")]
+    [InlineData(100, "it reaches the claimed 1.0M in all 100 draws")]
     public void The_first_sentence_states_how_many_draws_reach_the_claim(int reaching, string said)
     {
         string sentence = Of(SampleStudies.Drawn(reaching)).Sentence;
