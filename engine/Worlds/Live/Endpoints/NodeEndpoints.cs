@@ -55,10 +55,11 @@ public sealed class NodeEndpoints : IAsyncDisposable
             // gRPC first: a node that answers that it is ready has both ports.
             if (settings.GrpcPort is { } port)
             {
-                (RequestDelegate calls, IDisposable parts) = GrpcCalls.Open(context);
+                (RequestDelegate calls, Func<Task> ended, IDisposable parts) = GrpcCalls.Open(context);
                 opened.Add(parts);
                 context.GrpcPort = opened.Add(
                     await ListeningPort.OpenAsync(context, port, isGrpc: true, calls, cancellation).ConfigureAwait(false)).Address.Port;
+                opened.OnClosing(ended);
             }
             var replies = new ErrorReplies(Routes(context).InvokeAsync, context);
             ListeningPort http = opened.Add(await ListeningPort.OpenAsync(

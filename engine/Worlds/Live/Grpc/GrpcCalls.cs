@@ -15,6 +15,10 @@ namespace Aurigraph.Live.Grpc;
 /// of ASP.NET Core without its host, which would react to signals.</summary>
 internal sealed class GrpcCalls : IDisposable
 {
+    /// <summary>A client that does not read must not hold up the stop of a node.</summary>
+    private static readonly TimeSpan EndPatience = TimeSpan.FromSeconds(1);
+
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly EndpointContext _node;
     private readonly ServiceProvider _services;
     private readonly RequestDelegate _route;
@@ -35,17 +39,25 @@ internal sealed class GrpcCalls : IDisposable
         _route = new ApplicationBuilder(_services).UseRouting().UseEndpoints(routes => routes.MapGrpcService<TransactionService>()).Build();
     }
 
-    /// <summary>Returns the handler of requests, and what to dispose of after the last one. No type of gRPC is in the signature, so only a
-    /// call loads its assemblies.</summary>
+    /// <summary>Returns the handler of requests, what to await before the port closes, and what to dispose of after that. No type of
+    /// gRPC is in the signature, so only a call loads its assemblies.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    public static (RequestDelegate Handler, IDisposable Parts) Open(EndpointContext node)
+    public static (RequestDelegate Handler, Func<Task> Ended, IDisposable Parts) Open(EndpointContext node)
     {
         GrpcCalls calls = new(node);
-        return (calls.InvokeAsync, calls);
+        return (calls.InvokeAsync, calls.EndedAsync, calls);
     }
 
     /// <inheritdoc/>
     public void Dispose() => _services.Dispose();
+
+    /// <summary>Waits until the calls of a closing node have sent their status. A server that stops sooner can close a connection before
+    /// that, and the client then sees a broken connection instead of the reason.</summary>
+    private async Task EndedAsync()
+    {
+        if (Volatile.Read(ref _calls) > 0)
+            await _ended.Task.WaitAsync(EndPatience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
 
     private async Task InvokeAsync(HttpContext http)
     {
@@ -60,10 +72,13 @@ internal sealed class GrpcCalls : IDisposable
             http.RequestServices = _services;
             await _route(http).ConfigureAwait(false);
             CountUnread(http.Features.Get<IServerCallContextFeature>()?.ServerCallContext);
+            if (_node.Closing.IsCancellationRequested)
+                await http.Response.CompleteAsync().ConfigureAwait(false);
         }
         finally
         {
-            Interlocked.Decrement(ref _calls);
+            if (Interlocked.Decrement(ref _calls) == 0 && _node.Closing.IsCancellationRequested)
+                _ended.TrySetResult();
         }
     }
 
