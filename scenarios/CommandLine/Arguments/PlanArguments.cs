@@ -41,8 +41,11 @@ internal sealed class PlanArguments
     private readonly Option<string> _out =
         new("--out") { Description = "Writes each design as a scenario into this folder, and a page with a chart.", HelpName = "DIR" };
 
-    private readonly Option<string> _timeLimit =
-        new("--time-limit") { Description = "Ends the search with the best designs so far. At most 24h. Default: 15m.", HelpName = "DURATION" };
+    private readonly Option<string> _timeLimit = new("--time-limit")
+    {
+        Description = "Ends the search with the best designs so far. At most 24h. Default: 15m.",
+        HelpName = "DURATION",
+    };
 
     private readonly Option<bool> _json = new("--json") { Description = "Prints only the plan, as JSON, to standard output." };
     private readonly Option<bool> _verify = new("--verify") { Description = "Simulates each design at the target. This is the default." };

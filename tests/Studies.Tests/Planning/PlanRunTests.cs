@@ -55,7 +55,7 @@ public sealed class PlanRunTests
         string[] remarks = [.. PlanReport.Remarks(await run.FindAsync(null)).Where(r => r.Contains("threshold", StringComparison.Ordinal))];
 
         Assert.Equal(isNamed ? 1 : 0, remarks.Length);
-        Assert.All(remarks, remark => Assert.Contains("`finality.p95 < 60ms`", remark, StringComparison.Ordinal));
+        Assert.All(remarks, remark => Assert.Contains("threshold finality.p95 < 60ms", remark, StringComparison.Ordinal));
     }
 
     /// <summary>Simulates with a cost that the ceilings do not know: a ledger applies at most 625 transactions a second.</summary>
