@@ -14,6 +14,12 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     /// <summary>Whether to compute further curves besides finality against load.</summary>
     public bool WithCurves { get; init; }
 
+    /// <summary>Whether every knee is bisected. Otherwise knees are measured under a mild overload, and bisected only in doubt.</summary>
+    public bool IsThorough { get; init; }
+
+    /// <summary>Whether each seed gets a search of its own. Otherwise a short overload shows how far its knee differs.</summary>
+    public bool SearchesEachSeed { get; init; }
+
     /// <summary>How long a load must hold; null to look <see cref="Horizons.Horizon.Default"/> ahead and only warn.</summary>
     public Duration? Horizon { get; init; }
 

@@ -28,4 +28,11 @@ public interface IProbeRunner
     {
         // Only progress displays need to know.
     }
+
+    /// <summary>Told when a search has a figure for its knee, or a better one. Does nothing by default.</summary>
+    /// <param name="estimate">The figure.</param>
+    void Estimated(EarlyKnee estimate)
+    {
+        // Only progress displays and interrupted studies need to know.
+    }
 }

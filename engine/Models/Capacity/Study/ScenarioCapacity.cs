@@ -70,6 +70,10 @@ public sealed record ScenarioCapacity
     /// <summary>The known errors of the model, which the intervals include; null if the costs are not those of this node.</summary>
     public ErrorLedger? Ledger { get; init; }
 
+    /// <summary>Why the knee was bisected although the study was not thorough, as a clause; null if it was measured, or if the study was
+    /// thorough.</summary>
+    public string? FallbackReason { get; init; }
+
     /// <summary>Name of the scenario.</summary>
     public string Name => Experiment.Name;
 
