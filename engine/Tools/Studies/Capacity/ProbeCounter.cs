@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Units;
@@ -20,6 +21,7 @@ internal sealed class ProbeCounter : IDisposable
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly IProgressTask? _task;
     private readonly SortedDictionary<string, Search> _searches = new(StringComparer.Ordinal);
+    private readonly Dictionary<ProbePurpose, long> _events = [];
     private readonly int _usual;
     private int _probes;
 
@@ -55,6 +57,13 @@ internal sealed class ProbeCounter : IDisposable
             _searches[scenario].Stage = stage;
     }
 
+    /// <summary>Reports a figure for a knee, which replaces the one before.</summary>
+    public void Estimated(EarlyKnee estimate)
+    {
+        lock (_lock)
+            _searches[estimate.Scenario].Knee = estimate;
+    }
+
     /// <summary>Reports that a probe begins.</summary>
     public void ProbeStarted(ExperimentDefinition experiment)
     {
@@ -65,11 +74,14 @@ internal sealed class ProbeCounter : IDisposable
     /// <summary>Reports that a probe has ended.</summary>
     /// <param name="experiment">Its experiment.</param>
     /// <param name="virtualSeconds">Its virtual time.</param>
-    public void ProbeEnded(ExperimentDefinition experiment, double virtualSeconds)
+    /// <param name="events">The events that it simulated.</param>
+    /// <param name="purpose">What it was for.</param>
+    public void ProbeEnded(ExperimentDefinition experiment, double virtualSeconds, long events, ProbePurpose purpose)
     {
         lock (_lock)
         {
             _probes++;
+            _events[purpose] = _events.GetValueOrDefault(purpose) + events;
             _virtualSeconds += (decimal)virtualSeconds;
             _searches[experiment.Name].Probes++;
             Show(experiment);
@@ -103,5 +115,7 @@ internal sealed class ProbeCounter : IDisposable
         public SearchStage Stage { get; set; }
 
         public int Probes { get; set; }
+
+        public EarlyKnee? Knee { get; set; }
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
@@ -20,6 +21,9 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
     {
     }
 
+    /// <summary>What the effort of its probes is counted as.</summary>
+    public ProbePurpose Purpose { get; init; } = ProbePurpose.Knee;
+
     /// <inheritdoc/>
     public Task<RunResult> RunAsync(ExperimentDefinition experiment, CancellationToken cancellation) =>
         RunAsync(new SimulationJob(experiment), cancellation);
@@ -35,13 +39,16 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
         tally?.Entered(scenario, stage);
     }
 
+    /// <inheritdoc/>
+    public void Estimated(EarlyKnee estimate) => tally?.Estimated(estimate);
+
     private async Task<RunResult> RunAsync(SimulationJob job, CancellationToken cancellation)
     {
         ExperimentDefinition experiment = job.Experiment;
         tally?.ProbeStarted(experiment);
         IJobRunner chosen = _stages.GetValueOrDefault(experiment.Name) == SearchStage.Around ? _yielding : runner;
         RunResult result = await chosen.RunAsync(job, cancellation).ConfigureAwait(false);
-        tally?.ProbeEnded(experiment, result.Wall.VirtualSeconds ?? 0);
+        tally?.ProbeEnded(experiment, result.Wall.VirtualSeconds ?? 0, result.Wall.Events ?? 0, Purpose);
         if (result.Safety.Violations.Count > 0)
             throw new UnsafeProbeException(experiment, result.Safety.Violations);
         return result with { Environment = ThisMachine.Environment };
