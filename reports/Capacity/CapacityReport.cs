@@ -1,10 +1,12 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Document;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Writers;
@@ -28,10 +30,10 @@ public static class CapacityReport
         var view = StudyView.Of(study, options ?? CapacityReportOptions.Default);
         var verdict = CapacityVerdict.Of(view);
         var recommendation = Recommendation.Of(view);
-        string labels = string.Join(", ", view.Scenarios.Take(LabelsMax).Select(s => s.Label));
+        string[] labels = [.. view.Experiments.Select(e => ScenarioLabel.Long(e.Name))];
         return new Report("capacity report", verdict.Sentence, view.Caveats)
         {
-            Title = $"Capacity: {labels}{(view.Scenarios.Count > LabelsMax ? " and more" : "")}",
+            Title = $"Capacity: {string.Join(", ", labels.Take(LabelsMax))}{(labels.Length > LabelsMax ? " and more" : "")}",
             Subjects = CapacityPage.Subjects(view),
             Date = view.Options.Date,
             Advice = recommendation is null ? null
@@ -47,6 +49,16 @@ public static class CapacityReport
     /// traces.</summary>
     /// <exception cref="ReportFolderException">The report cannot be written. The message names the folder and the remedy.</exception>
     public static void EnsureWritable(string folder) => ReportFolder.EnsureWritable(folder, Marker);
+
+    /// <summary>The folder for the report of a study. A study that finished no scenario does not replace one that did; it gets the
+    /// folder <c>incomplete</c> inside that one.</summary>
+    /// <param name="study">The study.</param>
+    /// <param name="folder">The folder that the user named.</param>
+    public static string FolderFor(CapacityStudy study, string folder)
+    {
+        ArgumentNullException.ThrowIfNull(study);
+        return study.Scenarios.Count == 0 && HasFinishedScenarios(folder) ? Path.Combine(folder, "incomplete") : folder;
+    }
 
     /// <summary>Writes all files to a temporary folder, which then replaces the target, like <see cref="RunReport.Write"/>.</summary>
     /// <param name="study">The study.</param>
@@ -72,6 +84,19 @@ public static class CapacityReport
             Text(into, "report.html", page);
             Text(into, Marker, document);
         }, Marker);
+    }
+
+    private static bool HasFinishedScenarios(string folder)
+    {
+        string file = Path.Combine(folder, Marker);
+        try
+        {
+            return File.Exists(file) && ResultFile.Read(file).Document["scenarios"] is JsonArray { Count: > 0 };
+        }
+        catch (ResultFileException)
+        {
+            return true; // It may be the report of another release, so it is kept.
+        }
     }
 
     private static void Text(string folder, string name, string content) => File.WriteAllText(Path.Combine(folder, name), content, Utf8);

@@ -21,6 +21,9 @@ internal static class CapacitySummary
             yield return new Prose(verdict.Measurement);
         yield return ReportTable.Of([new(""), new(""), new("")],
             view.Scenarios.Select(s => new[] { s.Label, CapacityTables.Go(s.Decision.Verdict).PadRight(VerdictWidth), Figures(s) }));
+        yield return Facts.OfSummary(study.Unfinished.Select(s => new Fact("unfinished", Estimate(s))));
+        foreach (string fallback in MethodNotes.Fallbacks(view))
+            yield return Prose.Note(fallback);
         yield return Facts.OfSummary(view.Scenarios.Where(s => s.Capacity.Horizon is { Holds: false } || study.RequiresHorizon)
             .Select(s => new Fact("horizon", $"{s.Label} {s.Capacity.Horizon?.Sentence ?? "sustains no load"}")));
         if (recommendation is not null)
@@ -36,6 +39,15 @@ internal static class CapacitySummary
         yield return Prose.Note($"{NumberFormat.Plural(study.Effort.Probes, "probe")}, {NumberFormat.Span(study.Effort.VirtualSeconds)} "
             + $"of virtual time in {NumberFormat.Span(study.Effort.Seconds)}; trace {study.TraceHash}");
         yield return Facts.OfSummary(new Fact("report", view.Options.PagePath));
+    }
+
+    private static string Estimate(UnfinishedScenario scenario)
+    {
+        string label = ScenarioLabel.Long(scenario.Experiment.Name);
+        if (scenario.Knee is not { } knee)
+            return $"{label}: no estimate yet";
+        return knee.Tps > 0 ? $"{label}: knee near {NumberFormat.Short(knee.Tps)} TPS ({knee.BasisName} estimate, without an interval)"
+            : $"{label}: no knee ({knee.BasisName} estimate)";
     }
 
     private static string Figures(ScenarioView scenario)

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Model;
@@ -40,8 +41,12 @@ internal sealed class StudyView
     /// <summary>The view of <see cref="CapacityStudy.Subject"/>.</summary>
     public ScenarioView? Subject => Scenarios.FirstOrDefault(s => ReferenceEquals(s.Capacity, Study.Subject));
 
+    /// <summary>All scenarios, the finished ones first.</summary>
+    public IEnumerable<ExperimentDefinition> Experiments =>
+        Study.Scenarios.Select(s => s.Experiment).Concat(Study.Unfinished.Select(s => s.Experiment));
+
     /// <summary>The caveats of all scenarios.</summary>
-    public Caveats Caveats => Caveats.Of(Study.Scenarios.Select(s => s.Experiment));
+    public Caveats Caveats => Caveats.Of(Experiments);
 
     public IReadOnlyList<ScenarioView> WithKnee => [.. Scenarios.Where(s => s.Capacity.Knee is not null)];
 

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Claims;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -55,14 +56,10 @@ public static class CapacityDocument
             ["replay"] = study.ReplayCommand,
             ["environment"] = Of(study.Environment),
             ["liveComparison"] = live is null ? null : Of(live),
-            ["effort"] = new JsonObject
-            {
-                ["probes"] = study.Effort.Probes,
-                ["virtualSeconds"] = Number(study.Effort.VirtualSeconds),
-                ["seconds"] = Number(study.Effort.Seconds),
-                ["jobs"] = study.Effort.Jobs,
-            },
+            ["effort"] = Of(study.Effort),
             ["scenarios"] = List(study.Scenarios, s => Of(s, study)),
+            ["unfinished"] = List(study.Unfinished, s => new JsonObject { ["scenario"] = s.Experiment.Name,
+                ["estimatedKneeTps"] = Number(s.Knee?.Tps), ["basis"] = s.Knee?.BasisName }),
             ["bestDesigns"] =
                 List(study.BestDesigns, b => new JsonObject { ["scenario"] = b.Scenario, ["best"] = b.Best, ["draws"] = b.Draws }),
             ["otherClaims"] = List(study.Claims.Where(c => study.Scenarios.All(s => s.Name != c.Scenario)), Of),
@@ -82,6 +79,28 @@ public static class CapacityDocument
         _ => throw new ArgumentOutOfRangeException(nameof(outcome), outcome, "Unknown outcome."),
     };
 
+    private static JsonObject Of(StudyEffort effort)
+    {
+        JsonObject events = [];
+        foreach (ProbePurpose purpose in Enum.GetValues<ProbePurpose>())
+            events[purpose.ToString().ToLowerInvariant()] = effort.Events.GetValueOrDefault(purpose);
+        return new JsonObject
+        {
+            ["probes"] = effort.Probes,
+            ["virtualSeconds"] = Number(effort.VirtualSeconds),
+            ["seconds"] = Number(effort.Seconds),
+            ["jobs"] = effort.Jobs,
+            ["events"] = events,
+        };
+    }
+
+    private static string? KneeMethod(ScenarioCapacity scenario, CapacityStudy study) => scenario switch
+    {
+        { FallbackReason: not null } => "bisected",
+        { Knee: null } => null,
+        _ => study.IsThorough ? "bisected" : "measured",
+    };
+
     private static JsonObject Of(Plan design) => new()
     {
         ["tps"] = Number(design.Target.Tps),
@@ -98,6 +117,8 @@ public static class CapacityDocument
         ["remark"] = scenario.Remark,
         ["kneeTps"] = scenario.Knee is { } knee
             ? new JsonObject { ["low"] = Number(knee.Low), ["mid"] = Number(knee.Mid), ["high"] = Number(knee.High) } : null,
+        ["kneeMethod"] = KneeMethod(scenario, study),
+        ["fallbackReason"] = scenario.FallbackReason,
         ["seedSpread"] = scenario.Knee is { } spread
             ? new JsonObject { ["low"] = Number(spread.SeedLow), ["high"] = Number(spread.SeedHigh) } : null,
         ["plannedTps"] = Number(scenario.Experiment.Workload.PeakRate),

@@ -38,9 +38,20 @@ internal static class CapacityPage
         yield return Prose.Beneath(verdict.Beneath);
         if (view.Study.ServiceLevelReason.Length > 0)
             yield return Prose.Beneath($"Service level: {ServiceLevel.Explained(view.Study)}");
+        foreach (string fallback in MethodNotes.Fallbacks(view))
+            yield return Prose.Beneath(fallback);
     }
 
+    /// <summary>A study that was stopped begins with its estimates. If it finished no scenario, they are all that it has.</summary>
     public static IEnumerable<Block> Body(StudyView view)
+    {
+        if (view.Study.Unfinished.Count == 0)
+            return Findings(view);
+        var estimates = new Section(CapacityTables.Unfinished(view));
+        return view.Scenarios.Count == 0 ? [estimates] : Findings(view).Prepend(estimates);
+    }
+
+    private static IEnumerable<Block> Findings(StudyView view)
     {
         yield return new Widget(() => ScenarioCards.Render(view), CapacityTables.Scenarios(view));
         yield return new Box(FirstCharts(view)) { Css = "charts" };
@@ -73,11 +84,11 @@ internal static class CapacityPage
     private static string HostText(StudyView view)
     {
         List<IReadOnlyList<Experiment.Host>> hosts =
-            [.. view.Study.Scenarios.Select(s => s.Experiment.Deployment.Hosts).Where(h => h.Count > 0)];
+            [.. view.Experiments.Select(e => e.Deployment.Hosts).Where(h => h.Count > 0)];
         if (hosts.Count == 0)
             return "no shared host";
         int count = hosts[0].Count, cores = hosts[0].Sum(h => h.Cores);
-        return hosts.TrueForAll(h => h.Count == count && h.Sum(o => o.Cores) == cores) && hosts.Count == view.Scenarios.Count
+        return hosts.TrueForAll(h => h.Count == count && h.Sum(o => o.Cores) == cores) && hosts.Count == view.Experiments.Count()
             ? $"{(count == 1 ? "one host" : $"{count} hosts")}, {cores} cores, {hosts[0].Sum(h => (double)h.Memory.Bytes) / 1e9:0.#} GB"
             : "hosts differ";
     }

@@ -39,6 +39,18 @@ internal static class CapacityTables
             CapacityFindings.FirstLimit(s), s.Capacity.Knee is null ? s.Capacity.Remark : s.Reason,
         })]);
 
+    /// <summary>The early knees of the scenarios that a stopped study did not finish.</summary>
+    public static ReportTable Unfinished(StudyView view) =>
+        new("unfinished", $"The study was stopped before it finished {NumberFormat.Plural(view.Study.Unfinished.Count, "scenario")}",
+        "Estimates without intervals; a calculated one is the lowest ceiling, and ignores the service level",
+        [new("Scenario", ColumnKind.Head), new("Estimated knee, TPS", ColumnKind.Strong), new("Basis")],
+        [.. view.Study.Unfinished.Select(s => new[]
+        {
+            ScenarioLabel.Long(s.Experiment.Name),
+            s.Knee switch { null => NumberFormat.Nothing, { Tps: > 0 } knee => NumberFormat.Short(knee.Tps), _ => "no knee" },
+            s.Knee?.BasisName ?? NumberFormat.Nothing,
+        })]);
+
     /// <summary>Claims and their projections.</summary>
     public static ReportTable Claims(StudyView view) => new("claims", CapacityFindings.Claims(view),
         view.Subject is { Capacity.Drawn: not null } ? "Intervals contain 90 % of all draws of the uncertain inputs"

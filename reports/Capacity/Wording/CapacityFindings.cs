@@ -9,8 +9,9 @@ namespace Aurigraph.Reports.Capacity.Wording;
 /// <summary>The titles of charts and tables of a capacity report. Each one states the finding in one sentence.</summary>
 internal static class CapacityFindings
 {
-    /// <summary>The search does not resolve relative differences below this, so such knees have no order.</summary>
-    private const double Resolution = 0.02;
+    // Searches do not resolve relative differences below these, so such knees have no order.
+    private const double BisectedResolution = 0.02;
+    private const double MeasuredResolution = 0.03;
 
     /// <summary>How many scenarios can be rolled out.</summary>
     public static string Scenarios(StudyView view)
@@ -94,7 +95,8 @@ internal static class CapacityFindings
             .Select(s => (s.LowestCeiling!.Tps, s.Capacity.Knee!.Mid))];
         if (ranked.Count < 2)
             return ranked.Count == 0 ? "No order: no scenario has both a closed form and a knee" : "No order: only one scenario has a knee";
-        return Agrees(ranked) ? "Arithmetic and simulation agree on the order" : "Arithmetic and simulation do not agree on the order";
+        return Agrees(ranked, view.Study.IsThorough ? BisectedResolution : MeasuredResolution)
+            ? "Arithmetic and simulation agree on the order" : "Arithmetic and simulation do not agree on the order";
     }
 
     /// <summary>The step of claim mode that reaches the claim.</summary>
@@ -134,6 +136,6 @@ internal static class CapacityFindings
     public static string FirstLimit(ScenarioView scenario) => scenario.Capacity.Limit is { } limit ? CapacityWords.Limit(limit)
         : NumberFormat.Nothing;
 
-    private static bool Agrees(List<(double Form, double Knee)> ranked) => ranked.TrueForAll(a => ranked.TrueForAll(b =>
-        a.Form >= b.Form * (1 - Resolution) || a.Knee <= b.Knee * (1 + Resolution)));
+    private static bool Agrees(List<(double Form, double Knee)> ranked, double resolution) =>
+        ranked.TrueForAll(a => ranked.TrueForAll(b => a.Form >= b.Form * (1 - resolution) || a.Knee <= b.Knee * (1 + resolution)));
 }

@@ -19,7 +19,10 @@ internal sealed record CapacityVerdict(string Sentence, string Measurement, stri
     {
         string scope = view.Caveats.IsOfOtherSoftware ? "" : OwnNode;
         if (view.Subject is not { } subject)
-            return new CapacityVerdict("No scenario was studied.", "", scope);
+        {
+            return new CapacityVerdict(view.Study.Unfinished.Count == 0 ? "No scenario was studied."
+                : "Incomplete study: no scenario was finished, so there are only estimates.", "", scope);
+        }
         string[] beneath =
             [Misfits(view, subject), Limit(subject), DrawnWords.Binding(subject.Capacity.Drawn), Best(view), Outside(view), scope];
         return new CapacityVerdict((view.Study.Partial ? "Incomplete study: " : "") + Subject(view, subject),

@@ -11,12 +11,6 @@ internal static class MethodNotes
     public static IReadOnlyList<(string Name, string Text)> Of(StudyView view)
     {
         CapacityStudy study = view.Study;
-        string seeds = study.Seeds.Count switch
-        {
-            0 => "no seed was recorded",
-            1 => $"bisected to 0.75 % with seed {study.Seeds[0]}, the only one",
-            var n => $"bisected to 0.75 % with seed {study.Seeds[0]}, confirmed to 2 % with {NumberFormat.WordInside(n - 1)} more",
-        };
         List<(string, string)> notes =
         [
             ("Sustained",
@@ -26,7 +20,7 @@ internal static class MethodNotes
                     + "first knee."),
             ("Service level", ServiceLevel.Explained(study)),
             ("Search",
-                $"bracketed by closed forms, {seeds}. {NumberFormat.Plural(study.Effort.Probes, "probe")}, "
+                $"{Search(study)}. {NumberFormat.Plural(study.Effort.Probes, "probe")}, "
                     + $"{NumberFormat.Span(study.Effort.VirtualSeconds)} of virtual time in {NumberFormat.Span(study.Effort.Seconds)}, "
                     + $"{NumberFormat.Plural(study.Effort.Jobs, "simulation")} in parallel."),
             ("Interval", (view.Subject is { Capacity.Drawn: { } drawn } ? DrawnWords.Method(drawn)
@@ -38,6 +32,26 @@ internal static class MethodNotes
             notes.Add(("Attribution", attribution));
         notes.Add(("Verdict", GoWords.Rule));
         return notes;
+    }
+
+    /// <summary>A sentence for each knee that could not be measured, with the reason.</summary>
+    public static IEnumerable<string> Fallbacks(StudyView view) => view.Scenarios.Where(s => s.Capacity.FallbackReason is not null)
+        .Select(s => $"The knee of {s.Label} was bisected, because {s.Capacity.FallbackReason}.");
+
+    private static string Search(CapacityStudy study)
+    {
+        if (study.Seeds.Count == 0)
+            return "no seed was recorded";
+        string first = study.IsThorough ? $"bracketed by closed forms, bisected to 0.75 % with seed {study.Seeds[0]}"
+            : $"measured under a mild overload and confirmed below it, or bisected in doubt, to 3 % with seed {study.Seeds[0]}";
+        string others = NumberFormat.WordInside(study.Seeds.Count - 1);
+        return study switch
+        {
+            { Seeds.Count: 1 } => $"{first}, the only one",
+            { IsThorough: true } => $"{first}, confirmed to 2 % with {others} more",
+            { SearchesEachSeed: true } => $"{first}, and searched again with {others} more",
+            _ => $"{first}, and compared with a short overload with {others} more",
+        };
     }
 
     private static string SeedSpread(StudyView view) =>

@@ -29,10 +29,14 @@ internal sealed class CapacityArguments
 
     private readonly Option<string> _seeds = new("--seeds")
     {
-        Description = $"Number of seeds that confirm a knee, from 1 to {CapacitySettings.SeedsMax}. " +
-            "Each draws its own costs within their uncertainty.",
+        Description = $"Searches the knee with this many seeds, from 1 to {CapacitySettings.SeedsMax}, and simulates as many draws of " +
+            $"the uncertain inputs. Default: {DefaultSeeds} seeds, of which all but the first get only a short overload.",
         HelpName = "N",
-        DefaultValueFactory = _ => "5",
+    };
+
+    private readonly Option<bool> _thorough = new("--thorough")
+    {
+        Description = "Bisects every knee, and not only those in doubt. Resolves 0.75 % instead of 3 %, and takes several times as long.",
     };
 
     private readonly Option<bool> _curves = new("--curves")
@@ -60,7 +64,7 @@ internal sealed class CapacityArguments
     private readonly Option<string?> _junit = CommonArguments.JUnit();
 
     /// <summary>All options, in the order of the help.</summary>
-    public IEnumerable<Option> All => [_slo, _require, _seeds, _curves, _output, _measured, _json, _junit];
+    public IEnumerable<Option> All => [_slo, _require, _seeds, _thorough, _curves, _output, _measured, _json, _junit];
 
     /// <summary>Reads the options.</summary>
     /// <param name="command">The parsed command line.</param>
@@ -77,7 +81,12 @@ internal sealed class CapacityArguments
         }
         IReadOnlyList<Threshold> conditions = Conditions(reading);
         int seeds = reading.Count(_seeds, CapacitySettings.SeedsMax, DefaultSeeds);
-        settings = new CapacitySettings(conditions, seeds) { WithCurves = reading.Flag(_curves) };
+        settings = new CapacitySettings(conditions, seeds)
+        {
+            WithCurves = reading.Flag(_curves),
+            IsThorough = reading.Flag(_thorough),
+            SearchesEachSeed = reading.Text(_seeds) is not null,
+        };
         if (string.IsNullOrWhiteSpace(reading.Text(_measured) ?? "results"))
             reading.Add(_measured, "the name of a result was expected and an empty one was given");
         return reading.Errors;

@@ -14,6 +14,7 @@ using Aurigraph.Reports.Checks;
 using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Output;
 using Aurigraph.Runs;
+using Aurigraph.Runs.Progress;
 using Aurigraph.Studies.Capacity;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -71,12 +72,9 @@ internal static class CapacityCommand
             JUnitFile.EnsureWritable(wanted.JUnit);
             LiveComparison? live = LastLiveRun.Find(wanted.Measured, folder);
             using var interrupt = new Interrupt();
-            CapacityStudy? study = place.Run(runner => StudyRun.Execute(order, scenarios, runner, place.Display, interrupt.Token));
-            if (study is null)
-            {
-                Console.Error.WriteLine("aurigraph-sim: cancelled before any scenario was finished; nothing was written.");
-                return ExitCode.Cancelled;
-            }
+            using var watched = ProgressFile.OfStudy(folder, scenarios.Select(s => s.Experiment.Name));
+            CapacityStudy study = place.Run(runner => StudyRun.Execute(order, scenarios, runner, place.Display, watched, interrupt.Token));
+            folder = CapacityReport.FolderFor(study, folder);
             bool isGood = !study.Partial && StudyConditions.Of(study, wanted.Requirements).All(c => c.Holds);
             if (wanted.Json)
                 Console.Out.Write(CapacityDocument.Text(study, live));
@@ -85,6 +83,9 @@ internal static class CapacityCommand
             CapacityReport.Write(study, folder,
                 CapacityReportOptions.Default with { Date = DateOnly.FromDateTime(DateTime.Now), CostTable = CostTableOf(study),
                 MachineFactors = MachineOf(study), Live = live });
+            // Estimates alone are not judged, and a history has nothing to compare them with.
+            if (study.Scenarios.Count == 0)
+                return ExitCode.Cancelled;
             int judged = Judge(study, wanted);
             int code = study.Partial ? ExitCode.Cancelled : judged;
             history.Add(study, scenarios, code, folder);

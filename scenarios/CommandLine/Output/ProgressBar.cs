@@ -37,6 +37,10 @@ internal sealed class ProgressBar(IAnsiConsole terminal, string name) : IProgres
         terminal.Write(new WholeLine(Cut(PrintableText.Of(line), terminal.Profile.Width - 1), new Style(Color.Yellow)));
 
     /// <inheritdoc/>
+    public void Announce(string kind, string text, IReadOnlyList<ProgressFact> facts) =>
+        terminal.Write(new WholeLine(PrintableText.Of(text), Style.Plain));
+
+    /// <inheritdoc/>
     public void Dispose()
     {
         _ended.SetResult();

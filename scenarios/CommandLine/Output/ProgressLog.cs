@@ -4,7 +4,8 @@ using Aurigraph.Runs.Progress;
 
 namespace Aurigraph.CommandLine.Output;
 
-/// <summary>Writes the progress to standard error as lines of <c>key=value</c>: the first after a second, then one every 10 s.</summary>
+/// <summary>Writes the progress to standard error as lines of <c>key=value</c>: the first after a second, then one every 10 s.
+/// Early results are written at once.</summary>
 internal sealed class ProgressLog(string name) : IProgressTask
 {
     private static readonly TimeSpan BeforeFirst = TimeSpan.FromSeconds(1);
@@ -29,8 +30,11 @@ internal sealed class ProgressLog(string name) : IProgressTask
         all.AddRange(facts ?? [new("doing", $"\"{text.Replace('"', '\'')}\"")]);
         if (_timeLeft.Seconds is { } left)
             all.Add(new("secondsLeft", left.ToString("0", CultureInfo.InvariantCulture)));
-        Terminal.Warn($"progress {string.Join(' ', all.Select(f => $"{f.Key}={f.Value}"))}");
+        Write("progress", all);
     }
+
+    /// <inheritdoc/>
+    public void Announce(string kind, string text, IReadOnlyList<ProgressFact> facts) => Write(kind, facts);
 
     /// <inheritdoc/>
     public void Note(string line)
@@ -43,4 +47,7 @@ internal sealed class ProgressLog(string name) : IProgressTask
     {
         // Lines stay.
     }
+
+    private static void Write(string kind, IEnumerable<ProgressFact> facts) =>
+        Terminal.Warn($"{kind} {string.Join(' ', facts.Select(f => $"{f.Key}={f.Value}"))}");
 }

@@ -43,6 +43,42 @@ public sealed class CapacityCommandTests : IDisposable
         Assert.InRange(5_000, knee.GetProperty("low").GetDouble(), knee.GetProperty("high").GetDouble());
         Assert.Contains(scenario.GetProperty("ceilings").EnumerateArray(), c => c.GetProperty("resource").GetString() == "apply" &&
             Math.Abs(c.GetProperty("tps").GetDouble() - 5_000) < 5);
+        Assert.Equal("estimate scenario=known tps=5000 basis=calculated", outcome.ErrorLines[0]);
+        Assert.DoesNotContain(_folder.Entries, e => e.StartsWith(".capacity", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(" --seeds 5")]
+    [InlineData(" --thorough")]
+    public async Task The_replay_command_names_seeds_and_method_only_if_the_user_did(string options)
+    {
+        CommandOutcome outcome = await _folder.RunAsync(["capacity", "known.yaml", "--slo", "finality.p50 < 1ms", "--json", "--quiet",
+            .. options.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
+
+        using var document = JsonDocument.Parse(outcome.Exits(3).Output);
+        Assert.Equal($"aurigraph-sim capacity known.yaml --slo \"finality.p50 < 1ms\"{options}",
+            document.RootElement.GetProperty("replay").GetString());
+        Assert.DoesNotContain("estimate", outcome.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Category", "slow")]
+    public async Task An_interrupted_study_keeps_its_estimates_and_the_earlier_report()
+    {
+        (await _folder.RunAsync("capacity", "known.yaml", "--slo", "finality.p50 < 1ms", "--out", "study")).Exits(3);
+        string earlier = await File.ReadAllTextAsync(_folder["study/capacity.json"]);
+        using var process = CommandProcess.Start(_folder.Path, ["capacity", "option-b", "--out", "study"]);
+        Assert.True(SpinWait.SpinUntil(() => process.HasSaid("basis=calculated"), TimeSpan.FromMinutes(2)), process.LastSaid);
+
+        await process.SignalAsync("TERM");
+        CommandOutcome outcome = (await process.EndAsync()).Exits(ExitCode.Cancelled);
+
+        Assert.Matches("unfinished +Option B: knee near .* estimate, without an interval", outcome.Output);
+        Assert.Contains("study/incomplete/report.html", outcome.Output, StringComparison.Ordinal);
+        Assert.Equal(earlier, await File.ReadAllTextAsync(_folder["study/capacity.json"]));
+        using var document = JsonDocument.Parse(await File.ReadAllTextAsync(_folder["study/incomplete/capacity.json"]));
+        Assert.True(document.RootElement.GetProperty("unfinished")[0].GetProperty("estimatedKneeTps").GetDouble() > 0);
     }
 
     [Theory]

@@ -52,9 +52,11 @@ internal static class WholeResults
         Duration outage = SampleResult.Experiment.Duration;
         study = study with
         {
+            Unfinished = SampleStudies.Stopped(0).Unfinished,
             Claims = [.. study.Claims, study.Claims[0] with { Scenario = "another" }],
             Scenarios = [.. study.Scenarios.Select(s => s with
             {
+                FallbackReason = "text",
                 RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)], Horizon = SampleDecisions.Horizon,
                 Experiment = s.Experiment with { Costs = s.Experiment.Costs with { Software = "etcd", FailedCheck = "all" } },
             })],

@@ -93,6 +93,15 @@ public sealed partial class ProgressDisplayTests : IDisposable
         Assert.EndsWith("after\n", _screen.ToString().ReplaceLineEndings("\n"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void An_early_result_stays_on_a_terminal_in_words()
+    {
+        using (IProgressTask task = _display.Begin("capacity"))
+            task.Announce("estimate", "knee near 5.3K TPS", [new("tps", "5258")]);
+
+        Assert.Equal("knee near 5.3K TPS\n", Escape().Replace(_screen.ToString(), "").ReplaceLineEndings("\n"));
+    }
+
     private bool Shows(IProgressTask task, string expected, double? share = 0.5, string? text = null)
     {
         task.Show(share, text ?? expected);

@@ -6,6 +6,7 @@ using System.Text.Json;
 using Aurigraph.Experiment.Sweeps;
 using Aurigraph.History.Explorer;
 using Aurigraph.Reports.Sweeps;
+using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios.Sweeps;
 
 namespace Aurigraph.History.Tests.Explorer;
@@ -34,6 +35,28 @@ public sealed class ExplorerServerTests(ExplorerFixture explorer) : IClassFixtur
 
         Assert.Equal("seeds/report.html",
             results.Single(r => r.GetProperty("kind").ValueEquals("sweep")).GetProperty("report").GetString());
+    }
+
+    [Fact]
+    public async Task A_capacity_study_shows_its_latest_knees_until_it_ends()
+    {
+        string address;
+        using (var study = ProgressFile.OfStudy(Path.Combine(explorer.Folder, "capacity"), ["a", "b"]))
+        {
+            study.Add(0, [new("a", 6_000, "calculated"), new("b", null, null)]);
+            study.Add(0.25, [new("a", 5_258, "simulated"), new("b", null, null)]);
+            JsonElement listed = (await explorer.Client.GetFromJsonAsync<JsonElement[]>("/api/runs"))!
+                .Single(r => r.GetProperty("scenario").ValueEquals("a, b"));
+            address = $"/api/runs/{listed.GetProperty("id").GetString()}";
+
+            JsonElement run = await explorer.Client.GetFromJsonAsync<JsonElement>(address);
+
+            Assert.Equal(0.25, run.GetProperty("share").GetDouble());
+            Assert.Equal("""{"scenario":"a","tps":5258,"basis":"simulated"}""", run.GetProperty("knees")[0].GetRawText());
+        }
+
+        Assert.Equal(HttpStatusCode.NotFound, (await explorer.Client.GetAsync(new Uri(address, UriKind.Relative))).StatusCode);
+        Assert.Empty(Directory.GetDirectories(explorer.Folder, ".capacity*"));
     }
 
     [Theory]

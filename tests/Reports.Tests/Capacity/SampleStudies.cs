@@ -44,6 +44,19 @@ internal static class SampleStudies
                 101_000 - 9_100 * i, 0.3 - 0.03 * i, 512, 300 + 20 * i))],
     };
 
+    /// <summary>A study that was stopped when none or one of its scenarios was finished.</summary>
+    public static CapacityStudy Stopped(int finished) => Options with
+    {
+        Partial = true,
+        Scenarios = [.. Options.Scenarios.Take(finished)],
+        Unfinished =
+        [
+            new(Options.Scenarios[1].Experiment, new EarlyKnee("option-a", 5_258, KneeBasis.Simulated)),
+            new(Options.Scenarios[2].Experiment, null),
+            new(Options.Scenarios[3].Experiment, new EarlyKnee("option-b-as-written", 0, KneeBasis.Calculated)),
+        ],
+    };
+
     /// <summary>Option B with uncertain inputs; the given number of 100 draws sustains the claimed million.</summary>
     public static CapacityStudy Drawn(int reaching, int misfits = 0) => Options with
     {

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 

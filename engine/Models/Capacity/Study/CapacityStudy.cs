@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Claims;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 
@@ -9,8 +10,11 @@ namespace Aurigraph.Capacity.Study;
 /// <summary>The content of a capacity report: the capacity of several scenarios, compared with the claims about them.</summary>
 public sealed record CapacityStudy
 {
-    /// <summary>One entry per scenario, in the order requested.</summary>
+    /// <summary>One entry per finished scenario, in the order requested.</summary>
     public required IReadOnlyList<ScenarioCapacity> Scenarios { get; init; }
+
+    /// <summary>The other scenarios of a study that was stopped, in the order requested.</summary>
+    public IReadOnlyList<UnfinishedScenario> Unfinished { get; init; } = [];
 
     /// <summary>The conditions that a load must meet to count as sustained, as text.</summary>
     public required string ServiceLevel { get; init; }
@@ -21,8 +25,14 @@ public sealed record CapacityStudy
     /// <summary>The service level as separate conditions.</summary>
     public required IReadOnlyList<Threshold> Conditions { get; init; }
 
-    /// <summary>Seeds of the search. Bisection uses the first one; the interval covers all of them.</summary>
+    /// <summary>Seeds of the search. The knee is that of the first one; the interval covers all of them.</summary>
     public required IReadOnlyList<ulong> Seeds { get; init; }
+
+    /// <summary>Whether every knee was bisected, and not only those in doubt.</summary>
+    public bool IsThorough { get; init; }
+
+    /// <summary>Whether the user asked for a search with each seed. A thorough study has those in any case.</summary>
+    public bool SearchesEachSeed { get; init; }
 
     /// <summary>The claims about these scenarios with their verdicts.</summary>
     public required IReadOnlyList<ClaimVerdict> Claims { get; init; }
@@ -75,4 +85,8 @@ public sealed record CapacityStudy
 /// <param name="VirtualSeconds">Virtual time simulated.</param>
 /// <param name="Seconds">Real time.</param>
 /// <param name="Jobs">Simulations that ran in parallel.</param>
-public sealed record StudyEffort(int Probes, double VirtualSeconds, double Seconds, int Jobs);
+public sealed record StudyEffort(int Probes, double VirtualSeconds, double Seconds, int Jobs)
+{
+    /// <summary>Simulated events by the purpose of their probes. A purpose without probes may be missing.</summary>
+    public IReadOnlyDictionary<ProbePurpose, long> Events { get; init; } = new Dictionary<ProbePurpose, long>();
+}

@@ -11,4 +11,10 @@ public interface IProgressTask : IDisposable
 
     /// <summary>Tells people who watch that something has happened.</summary>
     void Note(string line);
+
+    /// <summary>Shows a result that is known before the end, in a line that stays. By default, it is a note.</summary>
+    /// <param name="kind">What it is, in one word, for programs.</param>
+    /// <param name="text">The result, for people.</param>
+    /// <param name="facts">The same for programs.</param>
+    void Announce(string kind, string text, IReadOnlyList<ProgressFact> facts) => Note(text);
 }

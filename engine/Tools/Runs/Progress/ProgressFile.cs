@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -8,7 +9,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Progress;
 
-/// <summary>Writes the seconds of a live run to a file among those of its nodes, so that other processes can watch the run.</summary>
+/// <summary>Writes the seconds of a live run, or the early knees of a capacity study, to a file in a hidden folder beside its result,
+/// so that other processes can watch it.</summary>
 public sealed class ProgressFile : IDisposable
 {
     private const string FileName = "progress.jsonl";
@@ -16,27 +18,56 @@ public sealed class ProgressFile : IDisposable
     // The share mode tells readers whether this process still runs.
     private readonly FileStream _file;
     private readonly IntervalStream _seconds;
+    private readonly bool _isStudy;
     private bool _isBroken;
 
     /// <summary>Creates the file.</summary>
     /// <param name="folder">The folder of the run.</param>
     /// <param name="experiment">What is run.</param>
     public ProgressFile(string folder, ExperimentDefinition experiment)
+        : this(folder, experiment.Name, experiment.LoadTime.Seconds, isStudy: false)
     {
-        ArgumentNullException.ThrowIfNull(experiment);
+    }
+
+    private ProgressFile(string folder, string name, double loadSeconds, bool isStudy)
+    {
         _file = new FileStream(Path.Combine(folder, FileName), FileMode.Create, FileAccess.Write, FileShare.Read);
         _seconds = new IntervalStream(Write);
-        Write(new JsonObject { ["scenario"] = experiment.Name, ["loadSeconds"] = experiment.LoadTime.Seconds });
+        _isStudy = isStudy;
+        Write(new JsonObject { ["scenario"] = name, ["loadSeconds"] = loadSeconds, ["isStudy"] = isStudy });
+    }
+
+    /// <summary>Creates the file of a capacity study, in a folder of its own.</summary>
+    /// <param name="report">The folder that its report will have.</param>
+    /// <param name="scenarios">Names of its scenarios.</param>
+    public static ProgressFile OfStudy(string report, IEnumerable<string> scenarios)
+    {
+        string results = Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(report)))!;
+        DirectoryInfo folder = Directory.CreateDirectory(Path.Combine(results, $".capacity-{Guid.NewGuid():N}"));
+        return new ProgressFile(folder.FullName, string.Join(", ", scenarios), 0, isStudy: true);
     }
 
     /// <summary>Adds what the run reports.</summary>
     public void Add(RunProgress progress) => _seconds.Add(progress);
 
-    /// <summary>Deletes the file.</summary>
+    /// <summary>Adds the state of a study, which replaces the one before.</summary>
+    /// <param name="share">The completed share of its probes, from 0 to 1.</param>
+    /// <param name="knees">An entry for each of its scenarios.</param>
+    public void Add(double share, IReadOnlyList<KneeInProgress> knees) =>
+        Write(new JsonObject
+        {
+            ["share"] = share,
+            ["knees"] = new JsonArray(
+                [.. knees.Select(k => new JsonObject { ["scenario"] = k.Scenario, ["tps"] = k.Tps, ["basis"] = k.Basis })]),
+        });
+
+    /// <summary>Deletes the file, and the folder of a study.</summary>
     public void Dispose()
     {
         _file.Dispose();
         File.Delete(_file.Name);
+        if (_isStudy)
+            Directory.Delete(Path.GetDirectoryName(_file.Name)!);
     }
 
     /// <summary>Reads the file in a folder. Null if there is none, or if its run is over.</summary>
@@ -51,14 +82,25 @@ public sealed class ProgressFile : IDisposable
                 return null;
             using var file = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete));
             string[] lines = file.ReadToEnd().Split('\n')[..^1]; // What follows the last line end is still being written.
-            return lines is [] ? null
-                : new RunInProgress((string)Parse(lines[0])["scenario"]!, (double)Parse(lines[0])["loadSeconds"]!,
-                    [.. lines.Skip(1 + from).Select(Parse)]);
+            return lines is [] ? null : RunOf(lines, from);
         }
         catch (IOException)
         {
             return null; // The run has just ended, and its folder is gone.
         }
+    }
+
+    private static RunInProgress RunOf(string[] lines, int from)
+    {
+        JsonObject head = Parse(lines[0]);
+        var run = new RunInProgress((string)head["scenario"]!, (double)head["loadSeconds"]!, []);
+        if ((bool?)head["isStudy"] != true)
+            return run with { Seconds = [.. lines.Skip(1 + from).Select(Parse)] };
+        return run with
+        {
+            Study = lines.Length == 1 ? new StudyInProgress(0, [])
+                : JsonSerializer.Deserialize<StudyInProgress>(lines[^1], JsonSerializerOptions.Web),
+        };
     }
 
     private static JsonObject Parse(string line) => JsonNode.Parse(line)!.AsObject();
@@ -92,8 +134,12 @@ public sealed class ProgressFile : IDisposable
     }
 }
 
-/// <summary>A live run that another process runs now.</summary>
+/// <summary>A live run or a capacity study that another process runs now.</summary>
 /// <param name="Scenario">Name of the scenario.</param>
 /// <param name="LoadSeconds">How long the load lasts, in seconds.</param>
 /// <param name="Seconds">The figures of each second, as <see cref="IntervalStream"/> describes them.</param>
-public sealed record RunInProgress(string Scenario, double LoadSeconds, IReadOnlyList<JsonObject> Seconds);
+public sealed record RunInProgress(string Scenario, double LoadSeconds, IReadOnlyList<JsonObject> Seconds)
+{
+    /// <summary>The state of a capacity study, which has no seconds; null for a live run.</summary>
+    public StudyInProgress? Study { get; init; }
+}

@@ -8,60 +8,101 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Capacity;
 
-/// <summary>Counts the probes of a capacity study and shows their progress. Callable from any thread.</summary>
+/// <summary>Counts the probes of a capacity study, and shows their progress and the knees that they find. Callable from any
+/// thread.</summary>
 internal sealed class ProbeCounter : IDisposable
 {
-    // Usual numbers of probes of a scenario: to find the knee, around it, and for each seed. They only serve the estimate.
-    private const int ForKnee = 7;
-    private const int Around = 20;
+    // Usual numbers of probes: of a scenario, of each further search for a seed, and so on. They only serve the estimate.
+    private const int ForMeasuring = 20;
+    private const int ForBisecting = 32;
     private const int PerSeed = 5;
     private const int ForCurves = 60;
+    private const int ForRecommendation = 4;
 
     private readonly Lock _lock = new();
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly IProgressTask? _task;
-    private readonly SortedDictionary<string, Search> _searches = new(StringComparer.Ordinal);
-    private readonly Dictionary<ProbePurpose, long> _events = [];
+    private readonly ProgressFile? _watched;
+    private readonly OrderedDictionary<string, Search> _searches = new(StringComparer.Ordinal);
+    private readonly Dictionary<ProbePurpose, Spent> _spent = [];
     private readonly int _usual;
-    private int _probes;
-
-    // A sum of doubles would depend on the order in which probes end.
-    private decimal _virtualSeconds;
+    private bool _isRecommending;
 
     /// <summary>Begins to count.</summary>
     /// <param name="display">Where the progress is shown; null for nowhere.</param>
+    /// <param name="watched">Where other processes read it; null for nowhere.</param>
     /// <param name="scenarios">Names of the scenarios.</param>
     /// <param name="settings">Settings of the study.</param>
-    public ProbeCounter(IProgressDisplay? display, IReadOnlyList<string> scenarios, CapacitySettings settings)
+    public ProbeCounter(IProgressDisplay? display, ProgressFile? watched, IReadOnlyList<string> scenarios, CapacitySettings settings)
     {
-        _task = display?.Begin("capacity");
-        _usual = ForKnee + Around + (PerSeed * settings.SeedCount) + (settings.WithCurves ? ForCurves : 0);
+        (_task, _watched) = (display?.Begin("capacity"), watched);
+        int searchedSeeds = settings.IsThorough || settings.SearchesEachSeed ? settings.SeedCount - 1 : 0;
+        _usual = (settings.IsThorough ? ForBisecting : ForMeasuring) + (PerSeed * searchedSeeds) + (settings.WithCurves ? ForCurves : 0);
         foreach (string scenario in scenarios)
             _searches[scenario] = new Search();
     }
 
-    /// <summary>Number of simulations so far, including full runs, with their virtual time and the elapsed real time.</summary>
-    public (int Probes, double VirtualSeconds, double Seconds) Effort
+    /// <summary>Completes when every scenario has a simulated figure for its knee, or is known to have none.</summary>
+    public Task FirstKnees => Task.WhenAll(_searches.Values.Select(s => s.Simulated.Task));
+
+    private int Probes => _spent.Values.Sum(s => s.Probes);
+
+    private int Expected =>
+        _searches.Values.Sum(s => s.Stage == SearchStage.Done ? s.Probes : Math.Max(_usual, s.Probes + 1))
+        + Math.Max(Trials, _isRecommending ? Math.Max(ForRecommendation, Trials + 1) : 0);
+
+    private int Trials => _spent.GetValueOrDefault(ProbePurpose.Recommendation).Probes;
+
+    /// <summary>What the study has cost so far.</summary>
+    /// <param name="slots">How many simulations ran at a time.</param>
+    public StudyEffort Effort(int slots)
     {
-        get
+        lock (_lock)
         {
-            lock (_lock)
-                return (_probes, (double)_virtualSeconds, _watch.Elapsed.TotalSeconds);
+            return new StudyEffort(Probes, (double)_spent.Values.Sum(s => s.VirtualSeconds), _watch.Elapsed.TotalSeconds, slots)
+            {
+                Events = _spent.ToDictionary(s => s.Key, s => s.Value.Events),
+            };
         }
     }
+
+    /// <summary>The latest figure for the knee of a scenario; null if there is none.</summary>
+    public EarlyKnee? KneeOf(string scenario)
+    {
+        lock (_lock)
+            return _searches[scenario].Knee;
+    }
+
+    /// <summary>Completes when the search for a scenario has left its first stage, so that its knee changes no more.</summary>
+    public Task Settled(string scenario) => _searches[scenario].Settled.Task;
 
     /// <summary>Reports that the search for a scenario enters a stage.</summary>
     public void Entered(string scenario, SearchStage stage)
     {
         lock (_lock)
-            _searches[scenario].Stage = stage;
+        {
+            Search search = _searches[scenario];
+            search.Stage = stage;
+            if (stage == SearchStage.Knee)
+                return;
+            search.Simulated.TrySetResult();
+            search.Settled.TrySetResult();
+        }
     }
 
-    /// <summary>Reports a figure for a knee, which replaces the one before.</summary>
+    /// <summary>Reports a figure for a knee, which replaces the one before. It is shown unless it repeats that one.</summary>
     public void Estimated(EarlyKnee estimate)
     {
         lock (_lock)
-            _searches[estimate.Scenario].Knee = estimate;
+        {
+            Search search = _searches[estimate.Scenario];
+            bool isNew = search.Knee is not { } before || before.Basis != estimate.Basis || Whole(before.Tps) != Whole(estimate.Tps);
+            search.Knee = estimate;
+            if (isNew)
+                Announce(estimate);
+            if (estimate.Basis == KneeBasis.Simulated)
+                search.Simulated.TrySetResult();
+        }
     }
 
     /// <summary>Reports that a probe begins.</summary>
@@ -80,35 +121,69 @@ internal sealed class ProbeCounter : IDisposable
     {
         lock (_lock)
         {
-            _probes++;
-            _events[purpose] = _events.GetValueOrDefault(purpose) + events;
-            _virtualSeconds += (decimal)virtualSeconds;
-            _searches[experiment.Name].Probes++;
+            Spent before = _spent.GetValueOrDefault(purpose);
+            _spent[purpose] = new Spent(before.Probes + 1, before.VirtualSeconds + (decimal)virtualSeconds, before.Events + events);
+            if (purpose != ProbePurpose.Recommendation)
+                _searches[experiment.Name].Probes++;
             Show(experiment);
+            Publish();
         }
+    }
+
+    /// <summary>Reports whether a design is being searched.</summary>
+    public void Recommending(bool isRunning)
+    {
+        lock (_lock)
+            _isRecommending = isRunning;
+    }
+
+    /// <summary>Takes back the probes of a search for a design that has ended, and whose result is not used. How far it came depends on
+    /// timing, and the effort of a study must not.</summary>
+    public void ForgetRecommendation()
+    {
+        lock (_lock)
+            _spent.Remove(ProbePurpose.Recommendation);
     }
 
     /// <inheritdoc/>
     public void Dispose() => _task?.Dispose();
 
+    private static string Whole(double number) => number.ToString("0", CultureInfo.InvariantCulture);
+
+    private void Announce(EarlyKnee knee)
+    {
+        string name = knee.Scenario.PadRight(_searches.Keys.Max(n => n.Length));
+        string figure = knee.Tps > 0 ? $"knee near {NumberFormat.Short(knee.Tps)} TPS" : "no knee";
+        _task?.Announce("estimate", $"{name}  {knee.BasisName,-10}  {figure}",
+            [new("scenario", knee.Scenario), new("tps", Whole(knee.Tps)), new("basis", knee.BasisName)]);
+        Publish();
+    }
+
+    private void Publish() => _watched?.Add((double)Probes / Math.Max(1, Expected),
+        [.. _searches.Select(s => new KneeInProgress(s.Key, s.Value.Knee?.Tps, s.Value.Knee?.BasisName))]);
+
     private void Show(ExperimentDefinition experiment)
     {
-        int expected = _searches.Values.Sum(s => s.Stage == SearchStage.Done ? s.Probes : Math.Max(_usual, s.Probes + 1));
-        string stage = _searches[experiment.Name].Stage switch
+        (int probes, int expected) = (Probes, Math.Max(1, Expected));
+        SearchStage stage = _searches[experiment.Name].Stage;
+        string doing = stage switch
         {
             SearchStage.Knee => "finding the knee",
             SearchStage.Around => "other seeds, inputs and limits",
-            _ => "claimed settings",
+            _ => "other designs and settings",
         };
         string rate = NumberFormat.Short(experiment.Workload.Stages[^1].To.PerSecond);
         _task?.Show(
-            (double)_probes / expected,
-            string.Create(CultureInfo.InvariantCulture, $"{_probes} of about {expected} probes  {experiment.Name} at {rate} TPS: {stage}"),
+            (double)probes / expected,
+            $"{Whole(probes)} of about {Whole(expected)} probes  {experiment.Name} at {rate} TPS: {doing}",
             [
-                new("probes", _probes.ToString(CultureInfo.InvariantCulture)), new("of", expected.ToString(CultureInfo.InvariantCulture)),
-                new("scenario", experiment.Name), new("stage", _searches[experiment.Name].Stage.ToString().ToLowerInvariant()),
+                new("probes", Whole(probes)), new("of", Whole(expected)),
+                new("scenario", experiment.Name), new("stage", stage.ToString().ToLowerInvariant()),
             ]);
     }
+
+    // A sum of doubles would depend on the order in which probes end.
+    private readonly record struct Spent(int Probes, decimal VirtualSeconds, long Events);
 
     private sealed class Search
     {
@@ -117,5 +192,9 @@ internal sealed class ProbeCounter : IDisposable
         public int Probes { get; set; }
 
         public EarlyKnee? Knee { get; set; }
+
+        public TaskCompletionSource Simulated { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public TaskCompletionSource Settled { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 }

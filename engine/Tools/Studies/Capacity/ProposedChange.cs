@@ -16,27 +16,37 @@ internal static class ProposedChange
     /// <summary>Margin above the target, because simulations find a little less than the calculation.</summary>
     private const double Headroom = 0.05;
 
-    /// <summary>Describes the change in a few sentences, with the guess that matters most.</summary>
-    /// <param name="capacity">The capacity of the scenario.</param>
-    /// <param name="scenario">The scenario as read.</param>
+    /// <summary>The target of the change; its rate is 0 if the scenario has neither a knee nor a planned load.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="knee">Its knee, transactions per second; 0 if it has none.</param>
     /// <param name="conditions">The service level.</param>
-    public static string Of(ScenarioCapacity capacity, LoadedScenario scenario, IReadOnlyList<Threshold> conditions)
+    public static PlanTarget TargetOf(ExperimentDefinition scenario, double knee, IReadOnlyList<Threshold> conditions) =>
+        new(scenario.Workload.PeakRate > knee ? scenario.Workload.PeakRate : 2 * knee, conditions);
+
+    /// <summary>Describes the change in a few sentences, with the guess that matters most. The calculation can take seconds, so it gets
+    /// a thread of its own: probes need those of the pool to start one another.</summary>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    public static Task<string> FindAsync(LoadedScenario scenario, PlanTarget target, CancellationToken cancellation) =>
+        Task.Factory.StartNew(() => Of(scenario, target, cancellation), cancellation, TaskCreationOptions.LongRunning,
+            TaskScheduler.Default);
+
+    private static string Of(LoadedScenario scenario, PlanTarget target, CancellationToken cancellation)
     {
-        double planned = scenario.Experiment.Workload.PeakRate;
-        double knee = capacity.Knee?.Mid ?? 0;
-        double target = planned > knee ? planned : 2 * knee;
         Plan plan;
         try
         {
-            plan = new PlanStudy(scenario, new PlanTarget(target, conditions)).Find(Headroom);
+            plan = new PlanStudy(scenario, target, PlanRules.Default with { Deadline = cancellation }).Find(Headroom);
         }
         catch (CapacityException problem)
         {
             return $"none was found. {problem.Message}.";
         }
-        string to = planned > knee
-            ? $"To the planned {NumberFormat.Short(target)} TPS: "
-            : $"The planned load is sustained. To grow further, to {NumberFormat.Short(target)} TPS (twice the knee): ";
+        // After its deadline, a search returns what it has.
+        cancellation.ThrowIfCancellationRequested();
+        double planned = scenario.Experiment.Workload.PeakRate;
+        string to = target.Tps <= planned
+            ? $"To the planned {NumberFormat.Short(target.Tps)} TPS: "
+            : $"The planned load is sustained. To grow further, to {NumberFormat.Short(target.Tps)} TPS (twice the knee): ";
         return to + plan.Outcome switch
         {
             PlanOutcome.AlreadyMet => "by calculation, nothing has to change. The simulation disagrees, " +

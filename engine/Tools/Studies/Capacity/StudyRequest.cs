@@ -8,4 +8,29 @@ namespace Aurigraph.Studies.Capacity;
 /// <param name="Settings">Service level and seeds.</param>
 /// <param name="ServiceLevel">The service level as the user wrote it; null if there is none.</param>
 public sealed record StudyRequest(IReadOnlyList<string> Files, IReadOnlyList<string> Overrides, CapacitySettings Settings,
-    string? ServiceLevel);
+    string? ServiceLevel)
+{
+    /// <summary>The command that repeats the study. It names the seeds only if the user did, because that changes the search.</summary>
+    internal string ReplayCommand
+    {
+        get
+        {
+            List<string> words = ["aurigraph-sim capacity", .. Files];
+            if (ServiceLevel is not null && ServiceLevel != DefaultServiceLevel.Standard.Text)
+                words.Add($"--slo \"{ServiceLevel}\"");
+            words.AddRange(Overrides.Select(o => $"--set \"{o}\""));
+            if (Settings.SearchesEachSeed)
+                words.Add(FormattableString.Invariant($"--seeds {Settings.SeedCount}"));
+            if (Settings.IsThorough)
+                words.Add("--thorough");
+            if (Settings.WithCurves)
+                words.Add("--curves");
+            if (Settings.Horizon is { Seconds: var seconds })
+            {
+                words.Add(seconds % 3_600 == 0 ? FormattableString.Invariant($"--horizon {seconds / 3_600}h")
+                    : FormattableString.Invariant($"--horizon {seconds}s"));
+            }
+            return string.Join(' ', words);
+        }
+    }
+}

@@ -7,7 +7,7 @@ const tags = new Map(Object.entries(await ask("/api/tags").catch(problem => {
 })));
 const tagsOf = result => tags.get(result.id) ?? [];
 document.querySelector("#active").append(...runs.filter(run => ["Waiting", "Running"].includes(run.state)).map(run => element("li",
-  element("a", `${run.scenario}: ${run.isLive ? "runs live" : run.state.toLowerCase()}`,
+  element("a", `${run.scenario}: ${run.knees ? "capacity study" : run.isLive ? "runs live" : run.state.toLowerCase()}`,
     { href: `/watch?${new URLSearchParams({ run: run.id })}` }))));
 const body = document.querySelector("#results tbody"), filter = document.querySelector("#filter"),
   compare = document.querySelector("#compare");
@@ -16,7 +16,7 @@ let [key, falling] = ["written", true];
 
 function verdict(result) {
   if (result.kind !== "run")
-    return "";
+    return result.partial ? "stopped early" : "";
   if (result.violations > 0)
     return "unsafe";
   if (result.failedThresholds > 0)

@@ -15,7 +15,7 @@ internal sealed record ListedResult(string Id, string Kind, string Scenario, Dat
     /// <summary>The seed of a run.</summary>
     public ulong? Seed { get; init; }
 
-    /// <summary>Whether the run was stopped early.</summary>
+    /// <summary>Whether the run or study was stopped early.</summary>
     public bool Partial { get; init; }
 
     /// <summary>Offered load in the measurement window, transactions per second.</summary>

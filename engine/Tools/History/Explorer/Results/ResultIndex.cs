@@ -109,10 +109,11 @@ internal sealed class ResultIndex(string folder)
         string? reportPath = report is null ? null : id == "." ? report : $"{id}/{report}";
         if (Path.GetFileName(path) == "sweep.json")
             return new ListedResult(id, "sweep", Text(root, "name") ?? "", written, version, reportPath);
+        bool isPartial = root.TryGetProperty("partial", out JsonElement partial) && partial.GetBoolean();
         if (root.TryGetProperty("scenarios", out JsonElement scenarios))
         {
-            string names = string.Join(", ", scenarios.EnumerateArray().Select(s => Text(s, "scenario")));
-            return new ListedResult(id, "capacity", names, written, version, reportPath);
+            string names = string.Join(", ", scenarios.EnumerateArray().Concat(Items(root, "unfinished")).Select(s => Text(s, "scenario")));
+            return new ListedResult(id, "capacity", names, written, version, reportPath) { Partial = isPartial };
         }
         JsonElement throughput = root.GetProperty("throughput"), finality = root.GetProperty("finality");
         var shortfall = Shortfall.Of(JsonObject.Create(root)!);
@@ -120,7 +121,7 @@ internal sealed class ResultIndex(string folder)
         {
             Mode = Text(root, "mode"),
             Seed = root.TryGetProperty("seed", out JsonElement seed) ? seed.GetUInt64() : null,
-            Partial = root.TryGetProperty("partial", out JsonElement partial) && partial.GetBoolean(),
+            Partial = isPartial,
             OfferedTps = Number(throughput, "offeredTps"),
             CommittedTps = Number(throughput, "committedTps"),
             FinalityP95 = Number(finality, "p95"),

@@ -2,8 +2,8 @@ using Aurigraph.Runs.Progress;
 
 namespace Aurigraph.History.Explorer.Runs;
 
-/// <summary>Finds the live runs and rehearsals in progress whose results go to a folder. Other processes run them; the files of their nodes
-/// are in hidden folders there.</summary>
+/// <summary>Finds the live runs, rehearsals and capacity studies in progress whose results go to a folder. Other processes run them;
+/// their files are in hidden folders there.</summary>
 /// <param name="folder">The folder. It must exist.</param>
 internal sealed class LiveRuns(string folder)
 {
@@ -22,7 +22,11 @@ internal sealed class LiveRuns(string folder)
             || ProgressFile.Read(Path.Combine(folder, id), first) is not { } run)
             return null;
         int next = first + run.Seconds.Count;
-        double share = Math.Min(1, next / Math.Max(1, run.LoadSeconds));
-        return new RunView(id, run.Scenario, RunState.Running, share, null, null, run.Seconds, next) { IsLive = true };
+        double share = run.Study?.Share ?? Math.Min(1, next / Math.Max(1, run.LoadSeconds));
+        return new RunView(id, run.Scenario, RunState.Running, share, null, null, run.Seconds, next)
+        {
+            IsLive = true,
+            Knees = run.Study?.Knees,
+        };
     }
 }

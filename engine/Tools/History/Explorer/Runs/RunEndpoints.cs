@@ -22,7 +22,7 @@ internal static class RunEndpoints
         server.MapGet("/api/schema", () => TypedResults.Text(ScenarioSchema.Generate(), "application/schema+json"))
             .WithName("ReadSchema").WithDescription("The JSON Schema of scenarios, with the description of each key.");
         server.MapGet("/api/runs", () => (IReadOnlyList<RunView>)[.. live.List(), .. queue.List()])
-            .WithName("ListRuns").WithDescription("The live runs in progress, and the runs that were requested here.");
+            .WithName("ListRuns").WithDescription("The live runs and studies in progress, and the runs that were requested here.");
         server.MapPost("/api/runs", (RunRequest request) => Start(scenarios, queue, request))
             .WithName("StartRun").WithDescription("Simulates a scenario with changes. Runs wait for each other.");
         server.MapGet("/api/runs/{id}", (string id, int? from) => View(queue, live, id, from ?? 0))

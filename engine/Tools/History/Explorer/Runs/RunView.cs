@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Aurigraph.Runs.Progress;
 
 namespace Aurigraph.History.Explorer.Runs;
 
@@ -14,6 +15,9 @@ namespace Aurigraph.History.Explorer.Runs;
 internal sealed record RunView(
     string Id, string Scenario, RunState State, double Share, string? Result, string? Error, IReadOnlyList<JsonObject> Seconds, int Next)
 {
-    /// <summary>Whether another process runs it live, so that it cannot be cancelled here.</summary>
+    /// <summary>Whether another process runs it, so that it cannot be cancelled here.</summary>
     public bool IsLive { get; init; }
+
+    /// <summary>The early knees of a capacity study, one for each scenario; null for a run.</summary>
+    public IReadOnlyList<KneeInProgress>? Knees { get; init; }
 }
