@@ -11,16 +11,17 @@ internal static class ErlangLoss
     /// <param name="refused">Share of refused arrivals, above 0 and below 1.</param>
     public static double Offered(double places, double refused)
     {
-        (double low, double high) = (0, places / (1 - refused));
-        while (high - low > Precision * high)
+        // Newton's method. The logarithm of the share is concave in that of the load, so all steps but the first approach from below.
+        double offered = places, step;
+        do
         {
-            double middle = (low + high) / 2;
-            if (Refused(places, middle) < refused)
-                low = middle;
-            else
-                high = middle;
+            double share = Refused(places, offered);
+            double slope = places - (offered * (1 - share));
+            step = Math.Log(refused / share) / slope;
+            offered *= Math.Exp(step);
         }
-        return low;
+        while (Math.Abs(step) > Precision && offered > 0);
+        return offered;
     }
 
     /// <summary>The share of refused arrivals: 1 / (1 + n/a + n(n-1)/a^2 + ...). The sum ends when further terms are negligible, after some

@@ -12,6 +12,7 @@ internal sealed class LatencyFloorModel
     private readonly OriginLoad _origin;
     private readonly double _body;
     private readonly bool _throughLeader;
+    private LatencyFloor? _floor;
 
     public LatencyFloorModel(Layout layout, double tps)
     {
@@ -32,7 +33,7 @@ internal sealed class LatencyFloorModel
     /// <summary>Size of a batch.</summary>
     public double BodyBytes => _body;
 
-    public LatencyFloor Floor() => new(
+    public LatencyFloor Floor() => _floor ??= new(
         _experiment.Workload.ClientLatency.Seconds,
         Admission(),
         _experiment.Batching.Policy == BatchingPolicy.Waiting ? 0
@@ -114,6 +115,8 @@ internal sealed class LatencyFloorModel
         double leaves = Transfer(_layout.Machine[_layout.Leader], copies, WireSizes.Consensus + AppendBytes);
         for (int c = 0; c < _layout.Containers.Count; c++)
         {
+            if (_layout.Validators[c] == 0)
+                continue;
             double round = leaves + Message(_layout.Leader, c, WireSizes.Consensus + AppendBytes) + Disk(c, AppendBytes)
                 + Message(c, _layout.Leader, WireSizes.Consensus);
             for (int k = c == _layout.Leader ? 1 : 0; k < _layout.Validators[c]; k++)

@@ -31,6 +31,7 @@ internal sealed class Layout
         Machines = machines;
         Origins = OriginLoad.Shares(experiment, leader);
         Validators = [.. Containers.Select(c => c.Role == NodeRole.Validator ? c.Nodes.Count : 0)];
+        ValidatorCount = Validators.Sum();
         ValidatorMachines = [.. Machine.Where((_, c) => Validators[c] > 0).Distinct()];
         CreditSeconds = LoadWindows.CreditDelay(experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count()).Seconds;
         Feeds = MakeFeeds();
@@ -58,7 +59,7 @@ internal sealed class Layout
     /// <summary>The machines that run validators.</summary>
     public int[] ValidatorMachines { get; }
 
-    public int ValidatorCount => Validators.Sum();
+    public int ValidatorCount { get; }
 
     /// <summary>Admitting nodes with the index of their container and their share of the load.</summary>
     public (NodeId Node, int Container, double Share)[] Origins { get; }
@@ -103,7 +104,9 @@ internal sealed class Layout
         + (HostOf(host)!.Id == Experiment.Workload.ClientHost ? demand.DriverCores : 0);
 
     /// <summary>The store of each node in a container.</summary>
-    public StoreModel StoreOf(int container) => _stores[container] ??= StoreModel.Of(Experiment, Containers[container]);
+    public StoreModel StoreOf(int container) => _stores[container] ??=
+        container > 0 && _stores[container - 1] is { } before && AreAlike(Containers[container - 1], Containers[container])
+            ? before : StoreModel.Of(Experiment, Containers[container]);
 
     /// <summary>Whether two containers share a machine. Traffic between them then bypasses the NIC.</summary>
     public bool IsLocal(int from, int to) => Machine[from] == Machine[to];
@@ -140,6 +143,10 @@ internal sealed class Layout
         [.. experiment.Deployment.Containers.Select((c, i) => (Container: c, Index: i)).Where(c => c.Container.Role == NodeRole.Validator)
             .DistinctBy(c => (c.Container.Host, c.Container.Cores, c.Container.Nodes.Count, c.Container.Region, c.Container.CpuLimit))
             .Select(c => c.Index).Take(16)];
+
+    /// <summary>Whether two containers differ only in their names and those of their nodes.</summary>
+    private static bool AreAlike(Container one, Container other) =>
+        one.Nodes.Count == other.Nodes.Count && one with { Id = other.Id, Nodes = other.Nodes } == other;
 
     /// <summary>Assigns validators to business and slim nodes in turn, one per container before a second one of the same container. Prefers
     /// containers other than the leader's, then other validators, then the leader. An observer in a tree has its parent.</summary>

@@ -11,6 +11,8 @@ internal sealed partial class ResourceList
 {
     private const string Law = "window";
 
+    private (double Tps, LatencyFloorModel Model)? _times;
+
     private long BytesPerTransaction => OriginLoad.BytesPerTransaction(_experiment);
 
     private double LargestShare => _layout.Origins.Max(o => o.Share);
@@ -172,8 +174,11 @@ internal sealed partial class ResourceList
         {
             List<(double Limit, int To)> limits = [];
             for (int c = 0; c < _containers.Count; c++)
-                limits.AddRange(
-                    Enumerable.Repeat((Limit(from, c, byLoss), c), Math.Max(0, _layout.Validators[c] - (through && c == from ? 1 : 0))));
+            {
+                int receivers = _layout.Validators[c] - (through && c == from ? 1 : 0);
+                if (receivers > 0)
+                    limits.AddRange(Enumerable.Repeat((Limit(from, c, byLoss), c), receivers));
+            }
             int needed = Math.Min(limits.Count, through ? quorum - 1 : quorum);
             if (needed == 0)
                 continue;
@@ -195,5 +200,11 @@ internal sealed partial class ResourceList
             : MathisLimit.For(_layout.Link(from, to).Loss, Duration.FromSeconds(round)).BytesPerSecond;
     }
 
-    private LatencyFloorModel Times(Demand demand) => new(_layout, demand.Tps);
+    /// <summary>The resources ask one after the other for the same rate, so the last answer is kept.</summary>
+    private LatencyFloorModel Times(Demand demand)
+    {
+        if (_times?.Tps != demand.Tps)
+            _times = (demand.Tps, new LatencyFloorModel(_layout, demand.Tps));
+        return _times.Value.Model;
+    }
 }
