@@ -1,6 +1,11 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.Scenarios;
+using Aurigraph.Simulation;
+using Aurigraph.Units;
+using Aurigraph.Worlds;
 
 namespace Aurigraph.Capacity.Tests.Ceilings;
 
@@ -28,13 +33,72 @@ public sealed class DiskCeilingTests
         Assert.True(CeilingLadder.Lowest(experiment)!.Tps > 2 * ofFollowers.Tps);
     }
 
+    /// <summary>The knees are simulated. The next test checks them, and takes longer.</summary>
+    [Theory]
+    [InlineData("baseline", 13_400)]
+    [InlineData("option-a", 6_700)]
+    [InlineData("option-b", 5_200)]
+    [InlineData("option-c", 3_000)]
+    public void The_lowest_ceiling_of_a_plan_is_that_of_its_disks_and_near_its_knee(string name, double knee)
+    {
+        Ceiling lowest = CeilingLadder.Of(Given.Catalog(name))[0];
+        Assert.Equal(Resources.DiskBandwidth, lowest.Resource);
+        Assert.InRange(lowest.Tps / knee, 0.95, 1.05);
+    }
+
+    [Theory]
+    [Trait("Category", "slow")]
+    [InlineData("baseline")]
+    [InlineData("option-a")]
+    [InlineData("option-b")]
+    [InlineData("option-c")]
+    [InlineData("baseline-one-host")]
+    [InlineData("option-a", "costs.diskSyncLatency=2ms")]
+    [InlineData("option-a", "consensus.dissemination=leader")]
+    public void Validators_that_share_a_disk_carry_a_little_less_than_its_ceiling_and_not_a_little_more(string name, params string[] changes)
+    {
+        ExperimentDefinition experiment = Given.Catalog(name, ["safety.checks=off", .. changes]);
+        double ceiling = Given.Ceiling(experiment, Resources.DiskBandwidth).Tps;
+        Assert.InRange(LongestLagMs(experiment, ceiling / 1.15), 0, 200);
+        Assert.InRange(LongestLagMs(experiment, ceiling / 0.85), 300, double.MaxValue);
+    }
+
+    /// <summary>Origins then wait for credit, and send their large batches in bursts.</summary>
     [Fact]
     [Trait("Category", "slow")]
-    public void Option_B_commits_just_below_the_ceiling_of_its_disks()
+    public void Far_above_its_ceiling_Option_B_commits_almost_as_much_as_if_syncs_were_free()
     {
         ExperimentDefinition experiment = Given.Catalog("option-b", "warmup=2s", "duration=20s", "drain=100ms", "safety.checks=off");
-        double ceiling = Given.Ceiling(experiment, Resources.DiskBandwidth).Tps;
+        double ceiling = Given.Ceiling(Given.Catalog("option-b", "costs.diskSyncLatency=0ms"), Resources.DiskBandwidth).Tps;
         Assert.InRange(Given.Run(experiment, 100_000).Throughput.CommittedTps / ceiling, 0.95, 1.01);
+    }
+
+    [Theory]
+    [InlineData("batching.maxDelay=40ms")]
+    [InlineData("consensus.dissemination=leader")]
+    [InlineData("storage.sync=none")]
+    public void Fewer_syncs_raise_the_ceiling(string change) =>
+        Assert.InRange(DiskCeiling(change) / DiskCeiling(), 1.2, DiskCeiling("costs.diskSyncLatency=0ms") / DiskCeiling() * 1.05);
+
+    [Fact]
+    public void Latencies_that_vary_part_the_writes_of_one_body_and_lower_the_ceiling() =>
+        Assert.InRange(DiskCeiling("network.default.latency={ distribution: uniform, min: 1ms, max: 5ms }")
+            / DiskCeiling("network.default.latency=3ms"), 0.3, 0.9);
+
+    /// <summary>Ceilings are found by a search that relies on this.</summary>
+    [Theory]
+    [InlineData("option-b", "30us")]
+    [InlineData("option-c", "200us")]
+    [InlineData("option-a", "2ms")]
+    [InlineData("option-b-one-host", "2ms")]
+    [InlineData("million", "2ms")]
+    public void The_use_of_a_disk_rises_with_the_rate(string name, string sync)
+    {
+        var layout = new Layout(Given.Catalog(name, $"costs.diskSyncLatency={sync}"), 0);
+        (DemandModel model, DiskTime disk) = (new(layout), new(layout, layout.ValidatorMachines[0]));
+        double[] uses = [.. Enumerable.Range(-30, 150).Select(step => disk.Busy(model.At(Math.Pow(10, step / 10.0))))];
+        Assert.All(uses, use => Assert.True(double.IsFinite(use)));
+        Assert.Equal(uses.Order(), uses);
     }
 
     /// <summary>Half of a node's write buffer holds 25,600 transactions, which touch all 8 MB of balances. They go to the store's log and
@@ -48,5 +112,17 @@ public sealed class DiskCeilingTests
         double withPlenty = Given.Ceiling(experiment with { ModelsProcessMemory = false }, Resources.DiskBandwidth).Tps;
         Assert.InRange(withPlenty / (2e9 / (5 * (625 + 314))), 0.85, 1);
         Assert.True(withItsMemory < withPlenty / 2, "a small container lets fewer changes wait");
+    }
+
+    private static double DiskCeiling(params string[] changes) =>
+        Given.Ceiling(Given.Catalog("option-b", changes), Resources.DiskBandwidth).Tps;
+
+    /// <summary>How far the slowest validator falls behind in a few seconds of a load that begins after the first election.</summary>
+    private static double LongestLagMs(ExperimentDefinition scenario, double tps)
+    {
+        var second = Duration.FromSeconds(1);
+        var load = new SteadyLoad(tps, second, second * 4L) { Quiet = second, Drain = second };
+        RunResult result = SimulationRun.Execute(load.On(scenario), new RunIdentity("test", new MachineEnvironment("", "", 1, ""))).Result;
+        return result.Nodes.Where(n => n.Id.Role == NodeRole.Validator).Max(n => n.Lag.Max!.Value);
     }
 }

@@ -14,7 +14,8 @@ internal sealed class Demand
         (CommitCpu, FollowCpu) = (new double[containers, Kinds], new double[containers, Kinds]);
         (Egress, Ingress, Local) = (new double[machines], new double[machines], new double[machines]);
         (Durable, Background, Reads) = (new double[machines], new double[machines], new double[machines]);
-        (Blocks, BlockSeconds, Bursts) = (new double[machines], new double[machines], new double[machines]);
+        (Blocks, BlockSeconds) = (new double[machines], new double[machines]);
+        (ReadTurns, Checkpoints) = (new double[machines], new double[machines]);
         (Loops, Allocated, Paused) = (new double[parties], new double[containers], new double[containers]);
         (Logged, FollowLoops) = (new double[containers], new double[parties]);
     }
@@ -37,6 +38,9 @@ internal sealed class Demand
 
     /// <summary>Batches per second of the whole network.</summary>
     public double Batches { get; set; }
+
+    /// <summary>Appends with entries per second, to each follower.</summary>
+    public double Appends { get; set; }
 
     /// <summary>Cores that the load driver keeps busy.</summary>
     public double DriverCores { get; set; }
@@ -62,8 +66,8 @@ internal sealed class Demand
     /// <summary>Bytes per second of durable writes, by machine.</summary>
     public double[] Durable { get; }
 
-    /// <summary>Bursts of durable writes per second, by machine, if the disk is saturated. Each needs a sync.</summary>
-    public double[] Bursts { get; }
+    /// <summary>Synced writes of checkpoints per second, by machine, if the disk is saturated.</summary>
+    public double[] Checkpoints { get; }
 
     /// <summary>Bytes per second of background writes, by machine.</summary>
     public double[] Background { get; }
@@ -76,6 +80,9 @@ internal sealed class Demand
 
     /// <summary>Share of the time that random block reads keep the disk busy, by machine.</summary>
     public double[] BlockSeconds { get; }
+
+    /// <summary>Turns on the disk per second in which these blocks are read, by machine.</summary>
+    public double[] ReadTurns { get; }
 
     /// <summary>Bytes per second and capacity of links with a bandwidth limit of their own.</summary>
     public SortedDictionary<(string From, string To), (double Bytes, double Capacity)> Links { get; } = [];

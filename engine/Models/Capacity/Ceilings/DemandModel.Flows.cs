@@ -58,15 +58,6 @@ internal sealed partial class DemandModel
         }
     }
 
-    /// <summary>Origins that wait for credit send their bodies when it comes. Validators write these together, and then their
-    /// entries.</summary>
-    private void Burst(Demand demand, double batches)
-    {
-        double credits = Math.Min(batches, (1 / _layout.CreditSeconds) + (4 * demand.Tps * _bytes / _bodyWindow));
-        foreach (int machine in _layout.ValidatorMachines)
-            demand.Bursts[machine] += (ThroughLeader ? 1 : 2) * credits;
-    }
-
     private bool IsLeader(NodeId node) => node == _containers[_layout.Leader].Nodes[0];
 
     /// <summary>Hashes a body, checks its signatures if configured, and writes it to disk.</summary>
@@ -103,10 +94,10 @@ internal sealed partial class DemandModel
         double carried = ThroughLeader ? demand.Tps * _bytes : 0;
         double delay = _experiment.Consensus.AppendDelay.Seconds;
         double beats = 1 / (_experiment.Consensus.Heartbeat + (_experiment.Consensus.HeartbeatJitter / 2)).Seconds;
+        double appends = demand.Appends = batches / (1 + (batches * delay));
         for (int c = 0; c < _containers.Count; c++)
         {
             double followers = _layout.Validators[c] - (c == _layout.Leader ? 1 : 0);
-            double appends = batches / (1 + (batches * delay));
             double answer = _layout.RoundTrip(_layout.Leader, c) + _layout.DiskOf(_layout.Machine[c]).SyncLatency.Seconds;
             double news = appends * Math.Exp(-batches * answer);
             double entries = appends > 0 ? batches / appends : 0;
@@ -166,15 +157,28 @@ internal sealed partial class DemandModel
             Compute(demand, c, Work.Applying, batches * nodes,
                 transactions * (storeNs + (_costs.Node.IsStated ? 0 : _costs.ApplyPerTransactionNs)), _experiment.ApplyParallelism,
                 follows: !isValidator);
-            // A saturated disk delays checkpoints, so they grow until the write buffers stop them.
-            var store = StoreDemand.Of(model, model.CheckpointTransactionsMax);
-            demand.Background[machine] += nodes * demand.Tps * store.WrittenBytes;
-            demand.Durable[machine] += nodes * demand.Tps * store.LoggedBytes;
-            demand.Bursts[machine] += model.HasStore ? nodes * demand.Tps / Math.Max(transactions, model.CheckpointTransactionsMax) : 0;
-            demand.Reads[machine] += nodes * demand.Tps * store.MergedBytes;
-            demand.Blocks[machine] += nodes * demand.Tps * store.Blocks;
-            demand.BlockSeconds[machine] += nodes * demand.Tps * store.Blocks * _layout.DiskOf(machine).SecondsPerRead(store.BlockBytes);
+            UseStore(demand, c, transactions);
         }
+    }
+
+    /// <summary>What the stores of a container read and write. A saturated disk delays checkpoints, so they grow until the write buffers
+    /// stop them.</summary>
+    private void UseStore(Demand demand, int container, double batchTransactions)
+    {
+        int machine = _layout.Machine[container];
+        StoreModel model = _layout.StoreOf(container);
+        var store = StoreDemand.Of(model, model.CheckpointTransactionsMax);
+        double applied = _containers[container].Nodes.Count * demand.Tps;
+        demand.Background[machine] += applied * store.WrittenBytes;
+        demand.Durable[machine] += applied * store.LoggedBytes;
+        demand.Checkpoints[machine] += model.HasStore ? applied / Math.Max(batchTransactions, model.CheckpointTransactionsMax) : 0;
+        demand.Reads[machine] += applied * store.MergedBytes;
+        double blocks = applied * store.Blocks;
+        demand.Blocks[machine] += blocks;
+        demand.BlockSeconds[machine] += blocks * _layout.DiskOf(machine).SecondsPerRead(store.BlockBytes);
+        // A node asks for the blocks of one batch at once, and gets at most a chunk of them in one turn.
+        double requests = Math.Min(blocks, _containers[container].Nodes.Count * demand.Batches);
+        demand.ReadTurns[machine] += Math.Max(requests, blocks * store.BlockBytes / Granularity.DiskChunkBytes);
     }
 
     /// <summary>A whole checkpoint begins after its interval or its entries, but not before the last one is written. The nodes of a

@@ -69,7 +69,7 @@ internal sealed partial class DemandModel
     }
 
     /// <summary>The share of some code that caches have lost when it runs again.</summary>
-    private static double Cold(double runsPerSecond) => 1 / (1 + (runsPerSecond * NodeCosts.HalfColdNanoseconds / 1e9));
+    public static double Cold(double runsPerSecond) => 1 / (1 + (runsPerSecond * NodeCosts.HalfColdNanoseconds / 1e9));
 
     /// <summary>Seconds until a thread that wakes gets one of the busy cores, at most: each is free again within a quantum.</summary>
     private double UntilRunning(int container) => (Cost(NodeCost.WakeUpLatency) + (_quantum / _containers[container].WholeCores)) / 1e9;

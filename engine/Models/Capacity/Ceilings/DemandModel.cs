@@ -44,7 +44,6 @@ internal sealed partial class DemandModel
         Admit(demand, origins);
         Disseminate(demand, origins);
         Order(demand, batches);
-        Burst(demand, batches);
         Apply(demand, origins, batches);
         Feed(demand, batches);
         if (_costs.Node.IsStated)

@@ -94,18 +94,20 @@ internal sealed partial class ResourceList
 
     private ResourceModel Disk(string resource, int[] machines)
     {
+        DiskTime[] disks = [.. machines.Select(m => new DiskTime(_layout, m))];
         return new ResourceModel
         {
             Resource = resource,
             Law = "disk with group commit",
             Keys = ["costs.diskBandwidth", "deployment.hosts[].disk", "storage.engine", "storage.writeAmplification"],
-            Use = d => machines.Max(m => BusyDisk(d, m)),
-            Where = d => _layout.NameOf(Scarcest(machines, m => BusyDisk(d, m))),
+            Use = d => disks.Max(disk => disk.Busy(d)),
+            Where = d => _layout.NameOf(disks.MaxBy(disk => disk.Busy(d))!.Machine),
             Formula = d =>
             {
-                int m = Scarcest(machines, x => BusyDisk(d, x));
+                DiskTime busiest = disks.MaxBy(x => x.Busy(d))!;
+                int m = busiest.Machine;
                 DiskModel disk = _layout.DiskOf(m);
-                double syncs = Syncs(d, m) * disk.SyncLatency.Seconds;
+                double syncs = busiest.Syncing(d);
                 string waits = syncs > 0 ? $" + {Figures.Time(syncs / d.Tps)} of syncs" : "";
                 string blocks = d.BlockSeconds[m] > 0
                     ? $" + {Figures.Number(d.Blocks[m] / d.Tps)} blocks x {Figures.Time(d.BlockSeconds[m] / d.Blocks[m])}" : "";
@@ -116,20 +118,4 @@ internal sealed partial class ResourceList
             },
         };
     }
-
-    private double BusyDisk(Demand demand, int machine)
-    {
-        DiskModel disk = _layout.DiskOf(machine);
-        return ((demand.Durable[machine] + demand.Background[machine]) / disk.Writes.BytesPerSecond)
-            + (demand.Reads[machine] / disk.Reads.BytesPerSecond)
-            + demand.BlockSeconds[machine] + (Syncs(demand, machine) * disk.SyncLatency.Seconds);
-    }
-
-    /// <summary>Durable writes, reads and background writes take turns on the disk, so there is at most one sync per
-    /// <see cref="Granularity.DiskChunkBytes"/> of other work. A turn has a sync only if a durable write waits, and on a saturated disk
-    /// these come in bursts.</summary>
-    private double Syncs(Demand demand, int machine) => _experiment.Storage.Sync == SyncMode.None ? 0 : Math.Min(
-        demand.Bursts[machine],
-        Math.Max(demand.Background[machine] + demand.Reads[machine], demand.Blocks[machine] * StoreModel.BlockBytes)
-            / Granularity.DiskChunkBytes);
 }

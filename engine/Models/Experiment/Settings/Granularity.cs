@@ -11,6 +11,10 @@ public static class Granularity
     /// <summary>The bytes of reads or background writes after which a durable write gets its turn on the disk.</summary>
     public const long DiskChunkBytes = 256_000;
 
+    /// <summary>The most pieces of work in a turn of a node's loop. A live loop sends as it goes, so a long turn would delay its first
+    /// messages.</summary>
+    public const int TurnPiecesMax = 8;
+
     /// <summary>Most transactions in a submission of the load driver. A driver that is late would otherwise sign for seconds, and then
     /// send megabytes at once.</summary>
     public const int SubmissionMax = 1_000;

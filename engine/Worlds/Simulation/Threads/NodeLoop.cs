@@ -16,9 +16,6 @@ namespace Aurigraph.Simulation.Threads;
 internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration quantum, WorkMeter meter, ProcessCode code)
     : IKernelEvent
 {
-    /// <summary>The most pieces of work in a turn. A live loop sends as it goes, so a long turn would delay its first messages.</summary>
-    private const int PiecesMax = 8;
-
     private readonly Queue<Piece> _waiting = new();
     private readonly List<Piece> _turn = [];
     private readonly Duration _latency = WorkMeter.Time(meter.Costs.Of(NodeCost.WakeUpLatency));
@@ -94,7 +91,7 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
         long room = quantum.Nanoseconds;
         long cost = (long)Math.Round(_owed);
         _owed = 0;
-        for (int left = Math.Min(PiecesMax, _waiting.Count); left > 0 && room > 0; left--)
+        for (int left = Math.Min(Granularity.TurnPiecesMax, _waiting.Count); left > 0 && room > 0; left--)
         {
             Piece piece = _waiting.Dequeue();
             long paid = Math.Min(piece.Cost, room);
