@@ -123,6 +123,6 @@ public sealed class DiskCeilingTests
         var second = Duration.FromSeconds(1);
         var load = new SteadyLoad(tps, second, second * 4L) { Quiet = second, Drain = second };
         RunResult result = SimulationRun.Execute(load.On(scenario), new RunIdentity("test", new MachineEnvironment("", "", 1, ""))).Result;
-        return result.Nodes.Where(n => n.Id.Role == NodeRole.Validator).Max(n => n.Lag.Max!.Value);
+        return result.Nodes.Where(n => n.Id.Role == NodeRole.Validator).Max(n => n.LagMs.Max!.Value);
     }
 }
