@@ -96,8 +96,8 @@ public static class CapacityDocument
 
     private static string? KneeMethod(ScenarioCapacity scenario, CapacityStudy study) => scenario switch
     {
-        { FallbackReason: not null } => "bisected",
         { Knee: null } => null,
+        { FallbackReason: not null } => "bisected",
         _ => study.IsThorough ? "bisected" : "measured",
     };
 

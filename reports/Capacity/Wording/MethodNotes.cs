@@ -34,9 +34,10 @@ internal static class MethodNotes
         return notes;
     }
 
-    /// <summary>A sentence for each knee that could not be measured, with the reason.</summary>
+    /// <summary>A sentence for each scenario whose knee could not be measured, with the reason.</summary>
     public static IEnumerable<string> Fallbacks(StudyView view) => view.Scenarios.Where(s => s.Capacity.FallbackReason is not null)
-        .Select(s => $"The knee of {s.Label} was bisected, because {s.Capacity.FallbackReason}.");
+        .Select(s => s.Capacity.Knee is null ? $"{s.Label} got the thorough search, because {s.Capacity.FallbackReason}."
+            : $"The knee of {s.Label} was bisected, because {s.Capacity.FallbackReason}.");
 
     private static string Search(CapacityStudy study)
     {

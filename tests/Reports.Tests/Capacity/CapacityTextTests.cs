@@ -31,6 +31,17 @@ public class CapacityTextTests
         Assert.Equal(("bisected", doubtful.FallbackReason), ((string?)scenario["kneeMethod"], (string?)scenario["fallbackReason"]));
     }
 
+    [Fact]
+    public void A_fallback_that_found_no_knee_speaks_of_none()
+    {
+        ScenarioCapacity without = SampleStudies.Troubled.Scenarios[2] with { FallbackReason = "a short run carried no load" };
+        CapacityStudy study = SampleStudies.Troubled with { Scenarios = [without] };
+
+        Assert.Contains("  wavering got the thorough search, because a short run carried no load.",
+            TerminalWriter.Lines(CapacityReport.Of(study)));
+        Assert.Null(CapacityDocument.Build(study)["scenarios"]![0]!["kneeMethod"]);
+    }
+
     [Theory]
     [InlineData(false, "measured", "to 3 % with seed 42")]
     [InlineData(true, "bisected", "to 0.75 % with seed 42")]
