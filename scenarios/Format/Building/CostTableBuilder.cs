@@ -97,9 +97,10 @@ internal static class CostTableBuilder
     {
         SortedDictionary<string, double> uncertainties = new(StringComparer.Ordinal);
         SortedDictionary<string, string> sources = new(StringComparer.Ordinal);
-        foreach (string name in CostTable.InputNames.Where(n => table.Has(CostKeys.Costs.First(k => k.Name == n))))
+        foreach (Key key in CostTable.InputNames.Select(n => CostKeys.Group.Find(n)!).Where(table.Has))
         {
-            (double? uncertainty, string? source) = Statement(table, name, scheme);
+            string name = key.Name;
+            (double? uncertainty, string? source) = Statement(table, key, scheme);
             double total = Math.Min((uncertainty ?? 0) + added, CostTable.UncertaintyMax);
             if (total > 0 && !costs.IsNothing(name))
                 uncertainties[name] = total;
@@ -109,9 +110,8 @@ internal static class CostTableBuilder
         return costs with { Uncertainties = uncertainties, Sources = sources };
     }
 
-    private static (double? Uncertainty, string? Source) Statement(KeyValues table, string name, SignatureScheme scheme)
+    private static (double? Uncertainty, string? Source) Statement(KeyValues table, Key key, SignatureScheme scheme)
     {
-        Key key = CostKeys.Costs.First(k => k.Name == name);
         object? value = key == CostKeys.VerifySignature ? StatedVerifyCost(table, scheme) : table.Value(key);
         return value switch
         {
@@ -155,8 +155,9 @@ internal static class CostTableBuilder
         ScalarNode reference = at as ScalarNode ?? new ScalarNode(at.File, at.Line, at.Column, name, true);
         if (context.Parts.Load("costs", reference, path, context.Errors, out _) is not { } node)
             return null;
-        if (!CostKeys.Group.TryRead(node, table.Path, context, out KeyValues? found))
+        if (!context.TryRead(CostKeys.Group, node, table.Path, out object? read))
             return null;
+        var found = (KeyValues)read!;
         Complete(found, scheme, context, depth + 1);
         return found;
     }

@@ -78,8 +78,18 @@ internal static class MeasuredFiles
         new(SourceOf(group, file, TableKeys.LatencyColumn, context), group.GetOr(TableKeys.LatencyUnit, null),
             group.TryGet(TableKeys.AreRoundTrips, out bool areRoundTrips) ? areRoundTrips : null);
 
-    /// <summary>Reads and parses a file. Returns null on errors, which are added with their place in the file.</summary>
+    /// <summary>Reads and parses a file, unless it is known. Returns null on errors, which are added with their place in the
+    /// file.</summary>
     private static T? Read<T>(KeyValues values, Key key, ReadContext context, Func<string, T> parse)
+        where T : class
+    {
+        // A matrix that is only named has no options, so the other keys of its network do not affect it.
+        SourceNode stated = key == NetworkKeys.LatencyMatrix ? values.At(key) : values.Node;
+        return context.Known is { } known
+            ? known.ContentOf(stated, key, () => Parse(values, key, context, parse)) : Parse(values, key, context, parse);
+    }
+
+    private static T? Parse<T>(KeyValues values, Key key, ReadContext context, Func<string, T> parse)
         where T : class
     {
         if (context.Parts.ReadBeside((ScalarNode)values.At(key), values.PathOf(key), context.Errors, out SourceFile? file) is not { } text)

@@ -29,12 +29,13 @@ internal sealed class FaultChecks
     /// <summary>Adds an error for each problem.</summary>
     public static void Run(KeyValues root, Deployment? deployment, ReadContext context)
     {
-        FaultChecks checks = new(deployment, context);
+        FaultChecks? checks = null;
         Duration? end = root.TryGet(ScenarioKeys.Warmup, out Duration warmup) && root.TryGet(ScenarioKeys.Duration, out Duration duration)
             && root.TryGet(ScenarioKeys.Drain, out Duration drain) ? warmup + duration + drain : null;
         List<(KeyValues Entry, Fault Fault)> faults = [];
         foreach (ListItem<KeyValues> fault in root.Readable(ScenarioKeys.Faults))
         {
+            checks ??= new FaultChecks(deployment, context);
             checks.Time(fault.Value, end);
             faults.Add((fault.Value, FaultBuilder.Build(fault.Value, deployment, checks)));
         }

@@ -11,7 +11,7 @@ internal static class LinkChecks
     /// <summary>Adds an error for each problem.</summary>
     public static void Run(KeyValues root, Deployment deployment, ReadContext context)
     {
-        if (!root.TryGet(ScenarioKeys.Network, out KeyValues? network))
+        if (!root.TryGet(ScenarioKeys.Network, out KeyValues? network) || network.Readable(NetworkKeys.Links).Count == 0)
             return;
         DeploymentNames names = new(deployment);
         List<string> regions = [.. deployment.Containers.Select(c => c.Region).OfType<string>().Distinct().Order(StringComparer.Ordinal)];

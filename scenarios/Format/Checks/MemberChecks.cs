@@ -18,7 +18,7 @@ internal sealed class MemberChecks(Deployment deployment, ReadContext context)
     /// <summary>Adds an error for each problem.</summary>
     public static void Run(KeyValues root, Deployment? deployment, ReadContext context)
     {
-        if (deployment is not null)
+        if (deployment is not null && root.Readable(ScenarioKeys.Faults).Count > 0)
             new MemberChecks(deployment, context).Run(root);
     }
 

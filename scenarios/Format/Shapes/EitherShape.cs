@@ -7,7 +7,11 @@ namespace Aurigraph.Scenarios.Shapes;
 /// <summary>A single value or a group of keys.</summary>
 /// <param name="Scalar">The value, if there is no group.</param>
 /// <param name="Group">The group; null if there is a single value.</param>
-internal sealed record Either<T>(T? Scalar, KeyValues? Group);
+internal sealed record Either<T>(T? Scalar, KeyValues? Group)
+{
+    /// <summary>The same with a copy of the group.</summary>
+    public Either<T> Copy() => Group is null ? this : this with { Group = Group.Copy() };
+}
 
 /// <summary>Shape of a single value or a group of keys.</summary>
 internal sealed class EitherShape<T> : Shape<Either<T>>
@@ -50,6 +54,9 @@ internal sealed class EitherShape<T> : Shape<Either<T>>
 
     /// <inheritdoc/>
     public override OutputNode Write(Either<T> value) => value.Group is null ? _scalar.Write(value.Scalar!) : _group.Write(value.Group);
+
+    /// <inheritdoc/>
+    public override object Copy(object? value) => ((Either<T>)value!).Copy();
 
     /// <inheritdoc/>
     public override JsonObject Schema()

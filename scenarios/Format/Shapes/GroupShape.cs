@@ -18,6 +18,8 @@ internal sealed class GroupShape : Shape<KeyValues>
     /// <summary>The parsed texts of defaults. Their values are not kept, because builders change groups.</summary>
     private static readonly ConcurrentDictionary<string, SourceNode?> DefaultNodes = new(StringComparer.Ordinal);
 
+    private Dictionary<string, Key>? _byName;
+
     /// <summary>Declares a group.</summary>
     /// <param name="term">Name with its article for messages, such as "a stage".</param>
     /// <param name="keys">Keys in the order of a resolved file.</param>
@@ -63,17 +65,19 @@ internal sealed class GroupShape : Shape<KeyValues>
         return context.Errors.Count == before;
     }
 
+    /// <summary>The key with a name; null if the group has none.</summary>
+    public Key? Find(string name) => (_byName ??= Keys.ToDictionary(k => k.Name, StringComparer.Ordinal)).GetValueOrDefault(name);
+
     /// <summary>Reads all valid keys, and adds an error for each of the others.</summary>
     public KeyValues ReadPartly(MappingNode map, string path, ReadContext context)
     {
         KeyValues values = new(this, map, path);
-        Dictionary<string, int> lines = [];
-        HashSet<Key> met = [];
+        Dictionary<string, int> lines = new(map.Entries.Count, StringComparer.Ordinal);
         foreach (MappingEntry entry in map.Entries)
         {
             string name = RenamedKeys.Current(entry.Key.Text);
             string keyPath = KeyValues.Join(path, ScalarNode.Shorten(name));
-            Key? key = Keys.FirstOrDefault(k => k.Name == name);
+            Key? key = Find(name);
             if (name != entry.Key.Text)
             {
                 context.Warnings.When(key is not null, "scenario.renamed-key",
@@ -84,9 +88,9 @@ internal sealed class GroupShape : Shape<KeyValues>
             else if (key is null) // Errors beyond the limit are only counted, and the search for a similar name is slow.
                 context.Errors.Add(entry.Key, keyPath, context.Errors.Count > ScenarioErrors.Limit ? "unknown key" : UnknownKey(name));
             else
-                ReadKey(values, key, entry, keyPath, context, met);
+                ReadKey(values, key, entry, keyPath, context);
         }
-        foreach (Key key in Keys.Where(k => !met.Contains(k)))
+        foreach (Key key in Keys.Where(k => !lines.ContainsKey(k.Name)))
         {
             if (key.IsRequired)
                 context.Errors.Add(map, KeyValues.Join(path, key.Name), $"the key is missing; it takes {key.Form.Expected}");
@@ -157,9 +161,8 @@ internal sealed class GroupShape : Shape<KeyValues>
             : $"unknown key; {Noun} takes {NearestName.List(Keys.Select(k => k.Name))}";
     }
 
-    private void ReadKey(KeyValues values, Key key, MappingEntry entry, string path, ReadContext context, HashSet<Key> met)
+    private void ReadKey(KeyValues values, Key key, MappingEntry entry, string path, ReadContext context)
     {
-        met.Add(key);
         if (key.Support == Support.None)
         {
             context.Errors.Add(entry.Key, path, $"`{key.Name}` is not supported yet; remove it");
@@ -171,7 +174,7 @@ internal sealed class GroupShape : Shape<KeyValues>
                 $"the key has no value; it takes {key.Form.Expected}");
             return;
         }
-        if (!key.Form.TryReadAny(entry.Value, path, context, out object? value))
+        if (!context.TryRead(key.Form, entry.Value, path, out object? value))
         {
             // Keep the valid keys of the group: later checks use them.
             if (value is KeyValues group)
@@ -199,7 +202,8 @@ internal sealed class GroupShape : Shape<KeyValues>
     {
         ScenarioErrors errors = new();
         SourceNode? node = DefaultNodes.GetOrAdd(key.Default!, static (text, found) => YamlTree.Load(text, Defaults, found), errors);
-        if (node is null || !key.Form.TryReadAny(node, KeyValues.Join(path, key.Name), context with { Errors = errors }, out object? value))
+        ReadContext apart = context with { Errors = errors };
+        if (node is null || !apart.TryRead(key.Form, node, KeyValues.Join(path, key.Name), out object? value))
             throw new InvalidOperationException($"The default of {key.Name} is wrong: {string.Join("; ", errors.ToList())}");
         return value;
     }

@@ -6,13 +6,14 @@ namespace Aurigraph.Scenarios.Shapes;
 /// <summary>The values of a group of keys, with their positions in the source.</summary>
 internal sealed class KeyValues
 {
-    private readonly Dictionary<Key, (object? Value, SourceNode? Node)> _values = [];
+    private readonly Dictionary<Key, (object? Value, SourceNode? Node)> _values;
     private readonly Dictionary<Key, object> _parts = [];
 
     /// <summary>Creates a group without values.</summary>
     public KeyValues(GroupShape group, SourceNode node, string path)
     {
         (Group, Node, Path) = (group, node, path);
+        _values = new(group.Keys.Count);
     }
 
     /// <summary>Shape of the group.</summary>
@@ -77,6 +78,15 @@ internal sealed class KeyValues
 
     /// <summary>Sets the value of a key.</summary>
     public void Set(Key key, object? value, SourceNode? node) => _values[key] = (value, node);
+
+    /// <summary>Copies a group without errors, and all groups within it.</summary>
+    public KeyValues Copy()
+    {
+        KeyValues copy = new(Group, Node, Path);
+        foreach ((Key key, (object? value, SourceNode? node)) in _values)
+            copy.Set(key, key.Form.Copy(value), node);
+        return copy;
+    }
 
     /// <summary>Removes the value of a key.</summary>
     public void Remove(Key key) => _values.Remove(key);

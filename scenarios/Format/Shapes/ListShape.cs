@@ -59,6 +59,10 @@ internal sealed class ListShape<T> : Shape<IReadOnlyList<ListItem<T>>>
     public override OutputNode Write(IReadOnlyList<ListItem<T>> value) => new OutputSequence([.. value.Select(i => _item.Write(i.Value))]);
 
     /// <inheritdoc/>
+    public override object? Copy(object? value) => !_item.Groups.Any() ? value
+        : ((IReadOnlyList<ListItem<T>>)value!).Select(i => i with { Value = (T)_item.Copy(i.Value)! }).ToList();
+
+    /// <inheritdoc/>
     public override JsonObject Schema()
     {
         JsonObject schema = new() { ["type"] = "array", ["items"] = _item.Schema() };

@@ -24,6 +24,9 @@ internal abstract class Shape
 
     /// <summary>Writes a value of this shape.</summary>
     public abstract OutputNode WriteAny(object? value);
+
+    /// <summary>Returns a valid value of this shape with copies of all groups in it. Nothing else in a value is mutable.</summary>
+    public virtual object? Copy(object? value) => value is KeyValues group ? group.Copy() : value;
 }
 
 /// <summary>The shape of values of one type.</summary>

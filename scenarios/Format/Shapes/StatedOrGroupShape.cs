@@ -44,6 +44,9 @@ internal sealed class StatedOrGroupShape<T> : Shape<Either<Stated<T>>>
         value.Group is null ? _single.Write(value.Scalar!) : _group.Write(value.Group);
 
     /// <inheritdoc/>
+    public override object Copy(object? value) => ((Either<Stated<T>>)value!).Copy();
+
+    /// <inheritdoc/>
     public override JsonObject Schema()
     {
         JsonObject schema = _single.Schema();

@@ -132,12 +132,14 @@ internal sealed class Unit
     public string Format(decimal value)
     {
         string best = Text(value) + _units[0].Suffix;
-        foreach ((string suffix, decimal factor) in _units.Where(u => u.Factor >= 1 && u.Factor <= FactorWrittenMax))
+        foreach ((string suffix, decimal factor) in _units)
         {
+            if (value == 0 || factor <= 1 || factor > FactorWrittenMax)
+                continue;
             decimal number = value / factor;
             string text = Text(number) + suffix;
-            bool exact = number * factor == value && Parse(text, out decimal again) is null && again == value;
-            if (exact && value != 0 && (text.Length < best.Length || (text.Length == best.Length && number >= 1)))
+            bool isBetter = text.Length < best.Length || (text.Length == best.Length && number >= 1);
+            if (isBetter && number * factor == value && Parse(text, out decimal again) is null && again == value)
                 best = text;
         }
         return best;
@@ -158,7 +160,12 @@ internal sealed class Unit
             FactorWrittenMax = DurationText.UnitOf(largestWritten)!.Value,
         };
 
-    private static string Text(decimal value) => value.ToString("0.############################", CultureInfo.InvariantCulture);
+    /// <summary>All digits, without zeros at the end of the fraction.</summary>
+    private static string Text(decimal value)
+    {
+        string text = value.ToString(CultureInfo.InvariantCulture);
+        return value.Scale == 0 ? text : text.TrimEnd('0').TrimEnd('.');
+    }
 
     private static string ScalarNode(string text) => Yaml.ScalarNode.Shorten(text);
 
