@@ -46,10 +46,6 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         .. OfAll,
     ];
 
-    /// <summary>The keys whose values differ.</summary>
-    public static IReadOnlyList<PlanChange> Changes(Design before, Design after) =>
-        [.. AllOf(before).Select(k => new PlanChange(k.Path, k.Text(before), k.Text(after))).Where(c => c.From != c.To && c.To != Unused)];
-
     /// <summary>A NIC as a scenario states it.</summary>
     public static string Network(Bandwidth bandwidth) => bandwidth.IsUnlimited ? "unlimited" : Scaled(bandwidth.BitsPerSecond, "bps");
 

@@ -76,12 +76,29 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
             if (space.Rules.Deadline.IsCancellationRequested)
                 break;
             (int[] from, int along, double priceMax) = (best?.Choice ?? start, axis, PriceMax(best));
-            Candidate? next = Options(best, from, axis).Select(option => (int[])[.. from[..along], option, .. from[(along + 1)..]])
-                .Where(choice => best is null || space.IsNear(choice, best.Design)).ToList().AsParallel().AsOrdered()
-                .Select(choice => Try(choice, priceMax)).ToList().Aggregate(best, Better);
+            IEnumerable<int[]> choices = Options(best, from, axis)
+                .Select(option => (int[])[.. from[..along], option, .. from[(along + 1)..]])
+                .Where(choice => best is null || space.IsNear(choice, best.Design));
+            Candidate? next = TryAll(choices, priceMax).Aggregate(best, Better);
             (unchanged, best) = (ReferenceEquals(next, best) ? unchanged + 1 : 1, next);
         }
         return best;
+    }
+
+    /// <summary>Tries choices side by side. If any design will do, it tries one after the other, up to the first that reaches the
+    /// target.</summary>
+    private List<Candidate?> TryAll(IEnumerable<int[]> choices, double priceMax)
+    {
+        if (!AnyWillDo)
+            return [.. choices.ToList().AsParallel().AsOrdered().Select(choice => Try(choice, priceMax))];
+        List<Candidate?> tried = [];
+        foreach (int[] choice in choices)
+        {
+            tried.Add(Try(choice, priceMax));
+            if (tried[^1] is { Reaches: true })
+                break;
+        }
+        return tried;
     }
 
     /// <summary>No design that costs more can be better.</summary>
@@ -117,7 +134,7 @@ internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim
         double miss = lacks.Values.Concat(target.FinalityLimits.Select(l => _stretch * floor.Finality(l.Share) / Math.Max(1e-9, l.Seconds)))
             .Where(use => use > 1).Sum(Math.Log);
         double price = Math.Round(space.Rules.Prices.Of(experiment), 6);
-        double keys = DesignKey.Changes(space.Now, design).DistinctBy(c => PlanRules.WithoutIndexes(c.Path)).Count()
+        double keys = space.Changes(design).DistinctBy(c => PlanRules.WithoutIndexes(c.Path)).Count()
             + GivenUp.Between(space.Now.Experiment, experiment).Sum(g => g.Weight);
         double dearer = _priceNow > 0 ? 10 * Math.Max(0, price - _priceNow) / _priceNow : 0;
         // A node that fits into a container anyway has no price, but it still fills a disk.

@@ -11,14 +11,20 @@ internal sealed class DesignSpace
     private static readonly int[] AdmittingCounts = [4, 1, 2, 3, 5, 6, 7, 8, 10, 12, 16, 24, 32, 48, 64];
     private static readonly int[] OfLayout = [0, 1, 2, 3, 7];
 
-    private readonly DesignKey[] _fixed;
+    /// <summary>The keys with their values in the scenario.</summary>
+    private readonly (DesignKey Key, string Now)[] _keys, _fixed;
     private readonly Func<Design, Design>[][] _axes;
+
+    /// <summary>How many units of each kind the quorum of the scenario may lose.</summary>
+    private readonly Dictionary<LossUnit, int> _lossesNow;
 
     /// <summary>Creates the space around a scenario. Its faults are left out, because they name nodes that a design may lack.</summary>
     public DesignSpace(Design now, PlanTarget target, PlanRules rules)
     {
         (Now, Rules) = (now.With(e => e with { Faults = [] }), rules);
-        _fixed = [.. DesignKey.AllOf(Now).Where(k => rules.Fixes(k.Path))];
+        _keys = [.. DesignKey.AllOf(Now).Select(key => (key, key.Text(Now)))];
+        _fixed = [.. _keys.Where(k => rules.Fixes(k.Key.Path))];
+        _lossesNow = Enum.GetValues<LossUnit>().ToDictionary(unit => unit, unit => Tolerance.OfQuorum(Scenario, unit));
         Func<Design, Design>[][] shapes =
         [
             Axis(States()), Axis(ValidatorShapes()), Axis(Counts(NodeRole.Business)), Axis(Densities(NodeRole.Business)),
@@ -74,7 +80,19 @@ internal sealed class DesignSpace
 
     /// <summary>Gives the fixed keys the values of the scenario.</summary>
     public Design Hold(Design design) =>
-        _fixed.Aggregate(design, (held, key) => key.Text(held) == key.Text(Now) ? held : key.Copy(Now, held));
+        _fixed.Aggregate(design, (held, k) => k.Key.Text(held) == k.Now ? held : k.Key.Copy(Now, held));
+
+    /// <summary>The keys in which a design differs from the scenario.</summary>
+    public IReadOnlyList<PlanChange> Changes(Design design)
+    {
+        List<PlanChange> changes = [];
+        foreach ((DesignKey key, string now) in _keys)
+        {
+            if (key.Text(design) is var text && text != now && text != DesignKey.Unused)
+                changes.Add(new PlanChange(key.Path, now, text));
+        }
+        return changes;
+    }
 
     /// <summary>Why a design tolerates too little, as a clause; null if it tolerates enough.</summary>
     public string? Intolerance(ExperimentDefinition design)
@@ -101,7 +119,7 @@ internal sealed class DesignSpace
     /// <summary>No role needs to outlast the quorum, but one that had a spare unit keeps one.</summary>
     private bool IsAsTolerant(ExperimentDefinition design, LossUnit unit)
     {
-        int losses = Tolerance.OfQuorum(Scenario, unit);
+        int losses = _lossesNow[unit];
         return Tolerance.OfQuorum(design, unit) >= losses && Enum.GetValues<NodeRole>().Where(r => r != NodeRole.Validator).All(role =>
             Tolerance.Holding(design, unit, role)
                 >= Math.Min(Tolerance.Holding(Scenario, unit, role), role == Scenario.Workload.SubmitTo ? Math.Max(2, losses + 1) : 2));
@@ -109,7 +127,7 @@ internal sealed class DesignSpace
 
     /// <summary>An option that changes nothing, such as one of fixed keys, is left out.</summary>
     private Func<Design, Design>[] Axis(IEnumerable<Func<Design, Design>> options) =>
-        [.. options.Prepend(d => d).DistinctBy(option => string.Join(' ', DesignKey.Changes(Now, Hold(option(Now)))))];
+        [.. options.Prepend(d => d).DistinctBy(option => string.Join(' ', Changes(Hold(option(Now)))))];
 
     private IEnumerable<Func<Design, Design>> States()
     {
@@ -144,11 +162,11 @@ internal sealed class DesignSpace
     }
 
     private bool HasQuorums(ExperimentDefinition design) => Rules.Survive is { } unit ? Tolerance.OfQuorum(design, unit) > 0
-        : Enum.GetValues<LossUnit>().All(u => Tolerance.OfQuorum(design, u) >= Tolerance.OfQuorum(Scenario, u));
+        : Enum.GetValues<LossUnit>().All(u => Tolerance.OfQuorum(design, u) >= _lossesNow[u]);
 
     private IEnumerable<Func<Design, Design>> Counts(NodeRole role)
     {
-        int least = Rules.Survive is null ? Tolerance.OfQuorum(Scenario, LossUnit.Node) + 1 : 2;
+        int least = Rules.Survive is null ? _lossesNow[LossUnit.Node] + 1 : 2;
         IEnumerable<int> counts = ContainersOf(role) == 0 ? []
             : role == Scenario.Workload.SubmitTo ? [Math.Max(4, least), .. AdmittingCounts, least, 2 * ContainersOf(role)] : [2, 1];
         return counts.Select<int, Func<Design, Design>>(count => d => Shape(d, role, count, null));

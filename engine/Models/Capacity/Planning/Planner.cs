@@ -223,7 +223,7 @@ public sealed class Planner
     private Plan Make(Design design, PlanAim aim, Margin margin)
     {
         (ExperimentDefinition now, ExperimentDefinition planned) = (_space.Now.Experiment, design.Experiment);
-        IReadOnlyList<PlanChange> changes = DesignKey.Changes(_space.Now, design);
+        IReadOnlyList<PlanChange> changes = _space.Changes(design);
         return new Plan
         {
             Outcome = changes.Count == 0 ? PlanOutcome.AlreadyMet : PlanOutcome.Reached,
