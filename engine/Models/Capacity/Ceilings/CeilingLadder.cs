@@ -3,11 +3,18 @@ using Aurigraph.Experiment;
 namespace Aurigraph.Capacity.Ceilings;
 
 /// <summary>Computes the ceiling of each resource in closed form. Batches grow with the rate, which lowers the cost per transaction, so
-/// each ceiling is found by bisection: the rate at which the demand of the network just fits the resource.</summary>
+/// each ceiling is found by a search: the rate at which the demand of the network just fits the resource.</summary>
 public static class CeilingLadder
 {
     private const double TpsMin = 1e-3;
     private const double TpsMax = 1e12;
+
+    /// <summary>Bisection ends when the ends of its bracket differ by less than this factor.</summary>
+    private const double Bracket = 1.5;
+
+    /// <summary>Logarithms of ceilings are this far apart, less than 1e-7, so that equal ceilings are equal however they were
+    /// found.</summary>
+    private static readonly double Grid = Math.Log(TpsMax / TpsMin) / (1 << 29);
 
     /// <summary>The ceilings, lowest first. Resources that cost nothing, or that the experiment does not have, are left out.</summary>
     /// <param name="experiment">The experiment. Its offered load does not affect the result.</param>
@@ -20,9 +27,10 @@ public static class CeilingLadder
         foreach (Layout layout in Layout.LeaderKinds(experiment).Select(leader => new Layout(experiment, leader)))
         {
             var model = new DemandModel(layout);
+            Dictionary<double, Demand> shared = [];
             foreach (ResourceModel rung in ResourceList.Of(layout))
             {
-                if (CeilingOf(rung, model) is { } ceiling
+                if (CeilingOf(rung, model, shared) is { } ceiling
                     && (!lowest.TryGetValue(ceiling.Resource, out Ceiling? known) || ceiling.Tps < known.Tps))
                     lowest[ceiling.Resource] = ceiling;
             }
@@ -48,7 +56,7 @@ public static class CeilingLadder
             var model = new DemandModel(layout);
             Demand demand = model.At(tps);
             below.AddRange(ResourceList.Of(layout).Where(r => resources.Contains(r.Resource)).Take(resources.Length)
-                .Where(r => r.Use(demand) > 1).Select(r => CeilingOf(r, model)).OfType<Ceiling>());
+                .Where(r => r.Use(demand) > 1).Select(r => CeilingOf(r, model, [])).OfType<Ceiling>());
         }
         return [.. below.OrderBy(c => c.Tps).DistinctBy(c => c.Resource)];
     }
@@ -70,26 +78,29 @@ public static class CeilingLadder
         return [.. worst.Values.OrderByDescending(w => w.Use)];
     }
 
-    /// <summary>Bisects on a logarithmic scale; use rises with the rate.</summary>
-    private static Ceiling? CeilingOf(ResourceModel rung, DemandModel model)
+    /// <summary>Bisects on a logarithmic scale until the secant method can take over; use rises with the rate.</summary>
+    /// <param name="rung">The resource.</param>
+    /// <param name="model">Gives the demand at a rate.</param>
+    /// <param name="shared">The demands at the rates of bisection, most of which other resources try, too.</param>
+    private static Ceiling? CeilingOf(ResourceModel rung, DemandModel model, Dictionary<double, Demand> shared)
     {
-        if (rung.Use(model.At(TpsMax)) < 1)
+        bool Fits(double rate) => rung.Use(shared.TryGetValue(rate, out Demand? known) ? known : shared[rate] = model.At(rate)) < 1;
+        if (Fits(TpsMax))
             return null;
         (double low, double high) = (TpsMin, TpsMax);
-        while (high / low > 1 + 1e-7)
+        while (high / low > Bracket)
         {
             double middle = Math.Sqrt(low * high);
-            if (rung.Use(model.At(middle)) < 1)
-                low = middle;
-            else
-                high = middle;
+            (low, high) = Fits(middle) ? (middle, high) : (low, middle);
         }
-        Demand demand = model.At(low);
+        double full = Saturation.Rate(rate => rung.Use(model.At(rate)), low, (low, high), Grid);
+        double tps = TpsMin * Math.Exp(Math.Floor(Math.Log(Math.Clamp(full, low, high) / TpsMin) / Grid) * Grid);
+        Demand demand = model.At(tps);
         return new Ceiling
         {
             Resource = rung.Resource,
             Where = rung.Where(demand),
-            Tps = low <= TpsMin * (1 + 1e-6) ? 0 : low,
+            Tps = tps <= TpsMin * (1 + 1e-6) ? 0 : tps,
             Formula = rung.Formula(demand),
             Law = rung.Law,
             Keys = rung.Keys,

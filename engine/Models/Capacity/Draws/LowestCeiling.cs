@@ -1,6 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
-using MathNet.Numerics.RootFinding;
 
 namespace Aurigraph.Capacity.Draws;
 
@@ -10,45 +9,49 @@ internal static class LowestCeiling
 {
     private const double TpsMin = 1e-3;
     private const double TpsMax = 1e12;
-    private const double UseMax = 1e30;
-    private const int IterationsMax = 2_000;
+
+    /// <summary>Where a search starts without a hint: below most ceilings, and within a few steps of all.</summary>
+    private const double TpsUsual = 1e3;
 
     /// <summary>Logarithms of results are multiples of this, so that equal ceilings give equal results however the search went.</summary>
     private const double Grid = 1e-4;
 
     /// <summary>Returns transactions per second and the bottleneck; 0 when the memory does not fit, infinity when nothing limits the
     /// rate.</summary>
-    public static (double Tps, string Resource) Of(ExperimentDefinition experiment)
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="near">The result for a similar experiment, which shortens the search; 0 if there is none.</param>
+    public static (double Tps, string Resource) Of(ExperimentDefinition experiment, double near = 0)
     {
         if (MemoryFit.Check(experiment) is { } misfit)
             return (0, misfit.Resource);
         (double Tps, string Resource) lowest = (double.PositiveInfinity, "");
+        // Results are rounded down, so an equal ceiling lies within the step above.
+        double start = near is > TpsMin and < TpsMax ? near * Math.Exp(Grid / 2) : TpsUsual;
         foreach (Layout layout in Layout.LeaderKinds(experiment).Select(leader => new Layout(experiment, leader)))
         {
-            if (Below(Math.Min(TpsMax, lowest.Tps), layout) is { } lower)
+            double highest = Math.Min(TpsMax, lowest.Tps);
+            if (highest > TpsMin && Below(highest, highest < TpsMax ? highest : start, layout) is { } lower)
                 lowest = lower;
         }
         return lowest;
     }
 
-    /// <summary>Use is nearly a power of the rate, so Brent's method needs few steps on logarithmic scales.</summary>
     /// <returns>Null when the demand fits at the highest rate.</returns>
-    private static (double Tps, string Resource)? Below(double highest, Layout layout)
+    private static (double Tps, string Resource)? Below(double highest, double start, Layout layout)
     {
         var model = new DemandModel(layout);
         ResourceModel[] rungs = [.. ResourceList.Of(layout)];
-        Dictionary<double, (double Use, string Resource)> tried = [];
-        (double low, double high) = (Math.Log(TpsMin), Math.Log(highest));
-        if (high <= low || At(high).Use < 1)
-            return null;
-        if (At(low).Use >= 1)
-            return (0, At(low).Resource);
-        double root = Brent.FindRoot(x => Math.Log(Math.Clamp(At(x).Use, 1 / UseMax, UseMax)), low, high, Grid / 100, IterationsMax);
-        double fits = Math.Floor(root / Grid) * Grid;
-        return (Math.Exp(fits), At(fits + Grid).Resource);
+        string bottleneck = "";
+        double tps = Saturation.Rate(UseAt, start, (TpsMin, highest), Grid);
+        return double.IsFinite(tps) ? (Math.Exp(Math.Floor(Math.Log(tps) / Grid) * Grid), bottleneck) : null;
 
-        (double Use, string Resource) At(double logarithm) => tried.TryGetValue(logarithm, out (double, string) known)
-            ? known : tried[logarithm] = Busiest(rungs, model.At(Math.Exp(logarithm)));
+        double UseAt(double rate)
+        {
+            (double use, string resource) = Busiest(rungs, model.At(rate));
+            if (use > 1 - Grid)
+                bottleneck = resource;
+            return use;
+        }
     }
 
     private static (double Use, string Resource) Busiest(ResourceModel[] rungs, Demand demand)

@@ -27,8 +27,6 @@ public sealed class AccountPopularity
             throw new ArgumentOutOfRangeException(nameof(zipf), zipf, "The exponent must not be negative.");
         _exponent = zipf;
         Accounts = accounts;
-        for (int k = 1; k <= Exact; k++)
-            _headSums[k] = _headSums[k - 1] + DeterministicMath.Pow(k, -zipf);
         if (zipf == 0)
             _groups.Add(new PopularityGroup(accounts, 1.0 / accounts));
         else
@@ -43,6 +41,8 @@ public sealed class AccountPopularity
 
     private void Group(long accounts)
     {
+        for (int k = 1; k <= Exact; k++)
+            _headSums[k] = _headSums[k - 1] + DeterministicMath.Pow(k, -_exponent);
         double all = Weight(0, accounts);
         for (long from = 0; from < accounts;)
         {
