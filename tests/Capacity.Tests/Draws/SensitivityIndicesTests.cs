@@ -5,24 +5,51 @@ namespace Aurigraph.Capacity.Tests.Draws;
 public sealed class SensitivityIndicesTests
 {
     private const double Tolerance = 0.03;
-    private const int Rows = 4096;
+    private const int Rows = 4096, RowsOfStudy = 256;
     private const double A = 7, B = 0.1;
 
     private static readonly double[] Weights = [4, 2, 1, 0];
 
     public static TheoryData<ulong> Seeds => [.. Enumerable.Range(1, 20).Select(s => (ulong)s)];
 
-    /// <summary>Uses as many rows as the indices need to converge, like <c>capacity</c>.</summary>
     [Theory]
     [MemberData(nameof(Seeds))]
     public void Indices_of_known_functions_converge_to_the_right_values(ulong seed)
     {
         double all = Weights.Sum(w => w * w);
-        var sum = SensitivityIndices.Settled(p => p.Select((u, i) => Weights[i] * u).Sum(), Weights.Length, seed);
+        var sum = SensitivityIndices.Of(p => p.Select((u, i) => Weights[i] * u).Sum(), Weights.Length, RowsOfStudy, seed);
 
-        IsIshigami(SensitivityIndices.Settled(Ishigami, 3, seed));
+        IsIshigami(SensitivityIndices.Of(Ishigami, 3, 2048, seed));
         AreNear([.. Weights.Select(w => w * w / all)], sum.Total);
-        Assert.InRange(sum.Rows, 512, 1024);
+        AreNear([.. Weights.Select(w => w * w / all)], sum.First);
+    }
+
+    [Fact]
+    public void Choices_that_only_matter_together_have_no_first_order_index_and_one_that_matters_alone_has_it_all()
+    {
+        var indices = SensitivityIndices.Of(p => (Sign(p[0]) * Sign(p[1])) + (Math.Floor(3 * p[2]) * Math.Sqrt(1.5)), 3, 1024, 7);
+
+        AreNear([0, 0, 0.5], indices.First);
+        AreNear([0.5, 0.5, 0.5], indices.Total);
+
+        static double Sign(double share) => share < 0.5 ? -1 : 1;
+    }
+
+    [Fact]
+    public void A_faint_input_keeps_its_index_and_costs_no_further_evaluations()
+    {
+        int evaluations = 0;
+        double Sum(double[] point, double _)
+        {
+            evaluations++;
+            return point[0] + (0.07 * point[1]);
+        }
+        var rows = new IndexRows(Sum, 2, 7);
+
+        rows.DropFaint(64, 0.01);
+
+        Assert.Equal(0.07 * 0.07, rows.Of(RowsOfStudy).Total[1], 0.001);
+        Assert.Equal((64 * 4) + ((RowsOfStudy - 64) * 3), evaluations);
     }
 
     [Theory]

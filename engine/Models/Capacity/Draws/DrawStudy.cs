@@ -10,10 +10,15 @@ public sealed class DrawStudy
 {
     private const int ScreeningRows = 8;
 
-    /// <summary>Limit of rows for the indices. Each row reads the scenario file about a dozen times; this number ranks the inputs within
-    /// seconds.</summary>
-    private const int IndexRowsMax = 512;
     private const double Negligible = 1e-3;
+
+    /// <summary>Rows for the indices. For the four plans of the catalog, these are then mostly within 0.02 of those from 1,024
+    /// rows.</summary>
+    private const int IndexRowsMax = 256;
+
+    /// <summary>An input whose total effect is below <see cref="Faint"/> after so many rows, or twice as many, gets no more.</summary>
+    private const int IndexRowsMin = 64;
+    private const double Faint = 0.01;
 
     /// <summary>Used for draws without any limit.</summary>
     private const double TpsMax = 1e12;
@@ -101,9 +106,13 @@ public sealed class DrawStudy
     {
         int inputs = Draws.Inputs.Count;
         // Inputs with almost no effect in the first rows keep their nominal value, so that the remaining rows are spent on the others.
-        var screening = SensitivityIndices.Of(p => Logarithm([.. p.Select(s => (double?)s)]), inputs, ScreeningRows, _seed);
+        SensitivityIndices screening =
+            new IndexRows((point, near) => Logarithm([.. point.Select(s => (double?)s)], near), inputs, _seed).Of(ScreeningRows);
         int[] active = [.. Enumerable.Range(0, inputs).Where(i => screening.Total[i] > Negligible)];
-        return (active, SensitivityIndices.Settled(p => Logarithm(Spread(p, active)), active.Length, _seed, IndexRowsMax));
+        var rows = new IndexRows((point, near) => Logarithm(Spread(point, active), near), active.Length, _seed);
+        for (int count = IndexRowsMin; count < IndexRowsMax; count *= 2)
+            rows.DropFaint(count, Faint);
+        return (active, rows.Of(IndexRowsMax));
     }
 
     private InputSensitivity[] Sensitivities(double[] values, double width)
@@ -128,8 +137,10 @@ public sealed class DrawStudy
     }
 
     /// <summary>The logarithm of the rate, because rates differ by factors. Rates below one transaction per second count as one.</summary>
-    private double Logarithm(IReadOnlyList<double?> point) =>
-        Draws.At(point).Experiment is { } experiment ? Math.Log(Math.Clamp(LowestCeiling.Of(experiment).Tps, 1, TpsMax)) : double.NaN;
+    /// <param name="point">The draw.</param>
+    /// <param name="near">The result for a similar draw; NaN if there is none.</param>
+    private double Logarithm(IReadOnlyList<double?> point, double near) => Draws.At(point).Experiment is { } experiment
+        ? Math.Log(Math.Clamp(LowestCeiling.Near(experiment, Math.Exp(near)).Tps, 1, TpsMax)) : double.NaN;
 
     private double?[] Point(int draw) => [.. _dimensions.Select(dimension => (double?)_sequence.At(draw, dimension))];
 }

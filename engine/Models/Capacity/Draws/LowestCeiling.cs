@@ -18,9 +18,13 @@ internal static class LowestCeiling
 
     /// <summary>Returns transactions per second and the bottleneck; 0 when the memory does not fit, infinity when nothing limits the
     /// rate.</summary>
+    public static (double Tps, string Resource) Of(ExperimentDefinition experiment) => Near(experiment, double.NaN);
+
+    /// <summary>The same as <see cref="Of"/>, in fewer steps. Use can drop where a node handles larger batches differently. If it is full
+    /// both before and after such a drop, the start decides which of the two rates is found.</summary>
     /// <param name="experiment">The experiment.</param>
-    /// <param name="near">The result for a similar experiment, which shortens the search; 0 if there is none.</param>
-    public static (double Tps, string Resource) Of(ExperimentDefinition experiment, double near = 0)
+    /// <param name="near">The result for a similar experiment; NaN if there is none.</param>
+    public static (double Tps, string Resource) Near(ExperimentDefinition experiment, double near)
     {
         if (MemoryFit.Check(experiment) is { } misfit)
             return (0, misfit.Resource);

@@ -22,11 +22,12 @@ public static class PlanGuesses
     /// input.</param>
     public static IReadOnlyList<PlanGuess> Of(IScenarioDraws now, IScenarioDraws planned)
     {
-        double stated = (Tps(planned, "", null) - Tps(now, "", null)) ?? 0;
+        (Side before, Side after) = (Side.Of(now), Side.Of(planned));
+        double stated = (after.Stated - before.Stated) ?? 0;
         List<PlanGuess> guesses = [];
         foreach (UncertainInput input in now.Inputs)
         {
-            List<PlanGain> gains = [.. Values(input).Select(v => Gain(now, planned, input.Path, v)).OfType<PlanGain>()];
+            List<PlanGain> gains = [.. Values(input).Select(v => Gain(before, after, input.Path, v)).OfType<PlanGain>()];
             if (gains.Count < 2 || gains.Max(g => g.Gain) - gains.Min(g => g.Gain) <= GainShareMin * Math.Abs(stated))
                 continue;
             if (input.Among.Count > 0)
@@ -42,11 +43,17 @@ public static class PlanGuesses
         : [(input.Low!, 0), (input.High!, HighEnd)];
 
     /// <summary>Returns null when the value is not valid together with the other inputs.</summary>
-    private static PlanGain? Gain(IScenarioDraws now, IScenarioDraws planned, string path, (string Text, double Share) value) =>
-        Tps(now, path, value.Share) is { } before && Tps(planned, path, value.Share) is { } after
+    private static PlanGain? Gain(Side now, Side planned, string path, (string Text, double Share) value) =>
+        now.Tps(path, value.Share) is { } before && planned.Tps(path, value.Share) is { } after
             ? new PlanGain(value.Text, before, after) : null;
 
-    private static double? Tps(IScenarioDraws scenario, string path, double? share) =>
-        scenario.At([.. scenario.Inputs.Select(i => i.Path == path ? share : null)]).Experiment is { } experiment
-            ? Math.Min(LowestCeiling.Of(experiment).Tps, TpsMax) : null;
+    /// <summary>A scenario with its lowest ceiling as stated, which most inputs do not move.</summary>
+    private sealed record Side(IScenarioDraws Scenario, double? Stated)
+    {
+        public static Side Of(IScenarioDraws scenario) => new(scenario, new Side(scenario, null).Tps("", null));
+
+        public double? Tps(string path, double? share) =>
+            Scenario.At([.. Scenario.Inputs.Select(i => i.Path == path ? share : null)]).Experiment is { } experiment
+                ? Math.Min(LowestCeiling.Near(experiment, Stated ?? double.NaN).Tps, TpsMax) : null;
+    }
 }
