@@ -10,6 +10,12 @@ public sealed record RunProgress(VirtualTime Time)
     /// final yet, so it can still grow.</summary>
     public TimelineRow? Second { get; init; }
 
+    /// <summary>Transactions submitted so far; 0 in a live run.</summary>
+    public long Submitted { get; init; }
+
+    /// <summary>Transactions that became final so far; 0 in a live run.</summary>
+    public long Final { get; init; }
+
     /// <summary>The faults that have fired since the last report.</summary>
     public IReadOnlyList<FaultSpan> Faults { get; init; } = [];
 }

@@ -12,6 +12,9 @@ public sealed record SteadinessSeries
     /// <summary>Transactions admitted and not yet final at the end of each step.</summary>
     public required IReadOnlyList<long> InFlight { get; init; }
 
+    /// <summary>Transactions that were final at the end of each step, counted from the start of the run.</summary>
+    public IReadOnlyList<long> Final { get; init; } = [];
+
     /// <summary>Mean finality of the transactions due in each step, milliseconds; null if none became final.</summary>
     public required IReadOnlyList<double?> MeanFinality { get; init; }
 

@@ -116,7 +116,7 @@ public static class SimulationRun
             next = VirtualTime.Min(next + slice, world.Window.End);
             if (!Advance(world, next, cancellation))
                 return false;
-            if (world.Recorder.Transactions.Steadiness.OnSlice(world.Recorder.Transactions.InFlight))
+            if (world.Recorder.Transactions.Steadiness.OnSlice(world.Recorder.Transactions.InFlight, world.Recorder.Transactions.Final))
             {
                 world.Fills.Sample();
                 world.Lags.Sample();
@@ -133,6 +133,8 @@ public static class SimulationRun
         return new RunProgress(now)
         {
             Second = isWhole ? world.Recorder.Transactions.SecondUntil(now) : null,
+            Submitted = world.Recorder.Transactions.Submitted,
+            Final = world.Recorder.Transactions.Final,
             Faults = world.Faults.TakeFired(),
         };
     }

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Measurement;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Scenarios;
@@ -24,7 +25,7 @@ public sealed class SimulationJobTests
             """, "hundred-a-second.yaml", []).Experiment!);
 
         RunResult whole = job.Run(CancellationToken.None);
-        RunResult watched = JobJson.Read<SimulationJob>(JobJson.Write(job with { StopsWhenHopeless = true })).Run(CancellationToken.None);
+        RunResult watched = JobJson.Read<SimulationJob>(JobJson.Write(job with { End = EarlyEnd.Hopeless })).Run(CancellationToken.None);
 
         Assert.Equal((isHopeless, isHopeless), (!whole.Thresholds[0].Passed, watched.Partial));
         Assert.Equal(isHopeless ? 3 : whole.Wall.VirtualSeconds, watched.Wall.VirtualSeconds);

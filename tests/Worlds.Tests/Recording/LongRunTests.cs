@@ -45,7 +45,7 @@ public sealed class LongRunTests
     {
         var recorder = new SteadinessRecorder(new RunWindow(At(0), At(172_800)));
         for (int slice = 0; slice < 1_728_000; slice++)
-            recorder.OnSlice(slice);
+            recorder.OnSlice(slice, 0);
 
         SteadinessSeries series = recorder.Series(At(172_800));
 

@@ -84,7 +84,8 @@ public static class Horizon
             yield return new HorizonEnd(HorizonLimit.Load, 0, failed.Reason);
     }
 
-    private static MemoryGrowth[] Memory(ExperimentDefinition experiment, RunResult result, SteadyPace pace, StoredGrowth stored)
+    /// <summary>How the memory of each container grows, in the order of the deployment.</summary>
+    internal static MemoryGrowth[] Memory(ExperimentDefinition experiment, RunResult result, SteadyPace pace, StoredGrowth stored)
     {
         ILookup<string, MemoryByAccount> held = result.Resources
             .SelectMany(s => s.Rows.Where(r => r.Second + r.Seconds > experiment.Warmup.Seconds).Select(r => (s.Container, r.Memory)))

@@ -50,6 +50,21 @@ internal sealed class MemoryGrowth
         return Math.Max(needed, Math.Min(Container.Memory.Bytes, needed + slack));
     }
 
+    /// <summary>By how much its peak grows between two times under load, by account. What is in flight does not grow.</summary>
+    public MemoryByAccount Added(double fromSeconds, double untilSeconds)
+    {
+        double log = (Entries(untilSeconds) - Entries(fromSeconds)) * EntryBytes;
+        (double state, double buffer) = (0, 0);
+        if (_fresh is not null)
+        {
+            (FootprintParts before, FootprintParts after) = (Parts(_fresh, fromSeconds), Parts(_fresh, untilSeconds));
+            state = Container.Processes * (after.StateBytes - before.StateBytes);
+            buffer = Container.Processes * (after.BufferBytes - before.BufferBytes);
+        }
+        double runtime = Peak(untilSeconds) - Peak(fromSeconds) - log - state - buffer;
+        return new MemoryByAccount(0, 0, (long)log, (long)state, (long)buffer, 0, (long)runtime);
+    }
+
     private double Entries(double seconds) =>
         Container.Role == NodeRole.Validator ? _stored.LogEntries(seconds) * Container.Nodes.Count : 0;
 
@@ -60,14 +75,20 @@ internal sealed class MemoryGrowth
         if (_fresh is null)
             return (Claimed(seconds), 0);
         (int processes, NodeCosts costs, double taken) = (Container.Processes, _experiment.Costs.Node, Taken(seconds));
+        FootprintParts parts = Parts(_fresh, seconds);
+        double heap = Math.Min(parts.HeapBytes(costs), Math.Max(0, _fresh.Budget.HeapForLoad.Bytes - (taken / processes)));
+        return (taken + (processes * (parts.IdleBytes(costs) + parts.StateBytes + parts.BufferBytes)),
+            processes * (heap + parts.CopyBytes));
+    }
+
+    private FootprintParts Parts(ProcessFootprint fresh, double seconds)
+    {
+        int processes = Container.Processes;
         var load = new ProcessLoad(seconds, Container.Nodes.Count / processes, _pace.Tps * seconds, _pace.EntriesPerSecond * seconds)
         {
             LogEntries = Entries(seconds) / processes,
             MempoolBytes = _mempool / processes,
         };
-        FootprintParts parts = _fresh.Copy().Advance(load);
-        double heap = Math.Min(parts.HeapBytes(costs), Math.Max(0, _fresh.Budget.HeapForLoad.Bytes - (taken / processes)));
-        return (taken + (processes * (parts.IdleBytes(costs) + parts.StateBytes + parts.BufferBytes)),
-            processes * (heap + parts.CopyBytes));
+        return fresh.Copy().Advance(load);
     }
 }

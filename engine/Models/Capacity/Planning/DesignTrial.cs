@@ -43,7 +43,7 @@ public sealed record DesignTrial(
     public static async Task<DesignTrial> RunAsync(IProbeRunner runner, ExperimentDefinition design, PlanTarget target, PlanRules rules)
     {
         CancellationToken cancellation = rules.Deadline;
-        var steady = new SteadyRunner(runner, stopsEarly: true);
+        var steady = new SteadyRunner(runner, EarlyEnd.Hopeless);
         Task<SteadyRun> Run(Duration warmup, Duration window) =>
             steady.RunAsync(design, target.Tps, design.Seed, warmup, window, target.Thresholds(window), cancellation);
         Duration first = FirstWindow(design, target.Tps);

@@ -20,7 +20,9 @@ public static class ClaimModeSearch
         IProbeRunner runner, CapacitySettings settings, ScenarioCapacity scenario, double claimed, ProbeLog log,
         CancellationToken cancellation)
     {
-        var probe = new LoadProbe(runner, settings.Conditions);
+        IProbeRunner counted = runner.For(ProbePurpose.Claims);
+        LoadProbe probe = settings.IsThorough ? new(counted, settings.Conditions)
+            : LoadProbe.Short(counted, settings.Conditions, ShortRuns.Of(scenario.Experiment, 0).Warmup);
         List<ClaimModeAnswer> steps = [];
         foreach (ClaimModeStep step in ClaimMode.Ladder(scenario.Experiment))
         {

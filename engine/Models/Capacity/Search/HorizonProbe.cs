@@ -12,15 +12,18 @@ internal static class HorizonProbe
     /// <param name="settings">Service level and horizon.</param>
     /// <param name="scenario">The scenario.</param>
     /// <param name="highest">The run that sustained the highest load.</param>
+    /// <param name="pace">How short runs can be; null for a whole probe.</param>
     /// <param name="cancellation">Cancels the probe.</param>
     public static async Task<HorizonVerdict> JudgeAsync(
-        IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, SteadyRun highest, CancellationToken cancellation)
+        IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, SteadyRun highest, ShortRuns? pace,
+        CancellationToken cancellation)
     {
         SteadyRun judged = highest;
         double planned = scenario.Workload.PeakRate;
         if (planned > 0 && planned < highest.Experiment.Workload.PeakRate)
         {
-            await new LoadProbe(runner, settings.Conditions) { Sustained = (_, run) => judged = run }
+            LoadProbe probe = pace is null ? new(runner, settings.Conditions) : LoadProbe.Short(runner, settings.Conditions, pace.Warmup);
+            await (probe with { Sustained = run => judged = run })
                 .AskAsync(scenario, planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
         }
         return Horizon.Judge(judged.Experiment, judged.Result, settings.Horizon ?? Horizon.Default);

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -14,13 +15,18 @@ public interface IProbeRunner
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
     Task<RunResult> RunAsync(ExperimentDefinition experiment, CancellationToken cancellation);
 
-    /// <summary>As <see cref="RunAsync"/>, but may stop with a partial result as soon as <see cref="SteadyStates.HopelessLoad"/> proves
-    /// that the load is not sustained. Runs to the end by default.</summary>
+    /// <summary>Runs an experiment, but may stop with a partial result as soon as <see cref="RunWatch"/> allows it. Runs to the end by
+    /// default.</summary>
     /// <param name="experiment">An experiment with a steady load.</param>
+    /// <param name="end">What the run must show.</param>
     /// <param name="cancellation">Cancels the run.</param>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
-    Task<RunResult> RunUntilHopelessAsync(ExperimentDefinition experiment, CancellationToken cancellation) =>
+    Task<RunResult> RunAsync(ExperimentDefinition experiment, EarlyEnd end, CancellationToken cancellation) =>
         RunAsync(experiment, cancellation);
+
+    /// <summary>Returns a runner whose runs count for a purpose; this one by default.</summary>
+    /// <param name="purpose">What the runs are for.</param>
+    IProbeRunner For(ProbePurpose purpose) => this;
 
     /// <summary>Told when the search for a scenario enters a stage. Does nothing by default.</summary>
     /// <param name="scenario">Name of the scenario.</param>

@@ -20,6 +20,9 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log)
     /// <summary>A throughput below this share of the load may have collapsed. A milder overload then tells more.</summary>
     private const double CommittedShareMin = 0.75;
 
+    /// <summary>A rate that is already known not to be sustained, transactions per second; null if there is none.</summary>
+    public double? Refused { get; init; }
+
     /// <summary>Moves away from a guess until the knee is bracketed, then bisects on a logarithmic scale.</summary>
     /// <param name="scenario">The scenario with the costs to use.</param>
     /// <param name="seed">Seed of the runs.</param>
@@ -33,7 +36,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log)
         double lowest, double highest, CancellationToken cancellation)
     {
         double? sustained = null;
-        double? refused = null;
+        double? refused = Refused;
         double? throughput = null;
         (int aimed, int steps) = (0, 0);
         double rate = Math.Clamp(guess, lowest, highest);
@@ -89,7 +92,11 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log)
 /// <param name="Refused">The lowest rate that was not sustained; null when all were.</param>
 public sealed record KneeBracket(double? Sustained, double? Refused)
 {
-    /// <summary>The best estimate: the geometric mean of both rates, or the sustained one if only that is known; 0 when nothing was
-    /// sustained.</summary>
-    public double Middle => SteadyLoad.Rounded(this is { Sustained: { } low, Refused: { } high } ? Math.Sqrt(low * high) : Sustained ?? 0);
+    /// <summary>The throughput of a mild overload, transactions per second; null if the knee was only bracketed.</summary>
+    public double? Measured { get; init; }
+
+    /// <summary>The best estimate: what was measured, or else the geometric mean of both rates, or the sustained one if only that is
+    /// known; 0 when nothing was sustained.</summary>
+    public double Middle =>
+        Measured ?? SteadyLoad.Rounded(this is { Sustained: { } low, Refused: { } high } ? Math.Sqrt(low * high) : Sustained ?? 0);
 }

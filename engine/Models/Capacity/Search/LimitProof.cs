@@ -13,6 +13,9 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="kneeOf">Finds the knee of a changed scenario, starting from a guess, to within a few percent.</param>
 internal sealed class LimitProof(Func<ExperimentDefinition, double, Task<KneeBracket>> kneeOf)
 {
+    /// <summary>The relative rise of the knee that makes a resource a bottleneck, if it grows by exactly a quarter.</summary>
+    public const double DecisiveGain = GainMin * (RelaxationFactor - 1);
+
     private const double RelaxationFactor = 1.25;
 
     /// <summary>An enlarged resource moves the knee if the knee rises by at least this share of the added amount. Smaller changes are below

@@ -9,14 +9,19 @@ namespace Aurigraph.Capacity.Search;
 /// <summary>Tests whether a load is sustained. The first run uses the scenario's warm-up and a short window. While the result is not
 /// settled or too close to decide, the run is repeated with a window four times as long or a longer warm-up, up to a maximum
 /// length.</summary>
-public sealed class LoadProbe(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel)
+/// <param name="Runner">Runs the simulations.</param>
+/// <param name="ServiceLevel">The conditions that a load must meet.</param>
+public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> ServiceLevel)
 {
-    private const double TransactionsMin = 2_000;
+    /// <summary>Half of what a measured knee resolves.</summary>
+    private const double ShortSlack = 0.015;
+
+    private const double GlanceSlack = 0.05;
+    private const double GlanceTransactions = 200;
     private const double TransactionsMax = 100_000;
     private const long WideningFactor = 4;
     private const int LongestWindowRepeats = 1;
     private static readonly Duration WarmupMin = Duration.FromSeconds(2);
-    private static readonly Duration WindowMin = Duration.FromSeconds(4);
     private static readonly Duration ShortWindowMax = Duration.FromSeconds(60);
     private static readonly Duration LongWindowMin = Duration.FromSeconds(16);
     private static readonly Duration LongWindowMax = Duration.FromSeconds(64);
@@ -27,8 +32,28 @@ public sealed class LoadProbe(IProbeRunner runner, IReadOnlyList<Threshold> serv
     /// <summary>The slack of <see cref="SteadyState.Judge"/>, as a share of the load; 0 if runs must settle.</summary>
     public double Slack { get; init; }
 
-    /// <summary>Receives each rate that is sustained, with the run that showed it; null if nobody needs them.</summary>
-    internal Action<double, SteadyRun>? Sustained { get; init; }
+    /// <summary>Receives each run that is sustained; null if nobody needs them.</summary>
+    internal Action<SteadyRun>? Sustained { get; init; }
+
+    private Duration? Warmup { get; init; }
+
+    private Duration WindowMin { get; init; } = Duration.FromSeconds(4);
+
+    private double TransactionsMin { get; init; } = 2_000;
+
+    /// <summary>Returns a probe with a short warm-up, which does not wait for a queue to settle.</summary>
+    internal static LoadProbe Short(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, Duration warmup) =>
+        new(runner, serviceLevel) { StopsEarly = true, Slack = ShortSlack, Warmup = warmup };
+
+    /// <summary>Returns a probe for loads well below the knee, which runs only long enough to show their finality.</summary>
+    internal static LoadProbe Glance(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ShortRuns pace) =>
+        new(runner, serviceLevel)
+        {
+            Slack = GlanceSlack,
+            Warmup = pace.Warmup,
+            WindowMin = pace.WindowMin,
+            TransactionsMin = GlanceTransactions,
+        };
 
     /// <summary>Tests one rate.</summary>
     /// <param name="scenario">The scenario with the costs to use.</param>
@@ -40,11 +65,11 @@ public sealed class LoadProbe(IProbeRunner runner, IReadOnlyList<Threshold> serv
         var window = Duration.Max(WindowMin, Duration.Min(ShortWindowMax, Duration.FromSeconds(TransactionsMin / rate)));
         var settles = Duration.Max(LongWindowMin, Duration.Min(LongWindowMax, Duration.FromSeconds(TransactionsMax / rate)));
         var longest = Duration.Max(Duration.Max(settles, window * 4L), scenario.Duration);
-        var warmup = Duration.Max(scenario.Warmup, WarmupMin);
-        var steady = new SteadyRunner(runner, StopsEarly);
+        Duration warmup = Warmup ?? Duration.Max(scenario.Warmup, WarmupMin);
+        var steady = new SteadyRunner(Runner, StopsEarly ? EarlyEnd.Hopeless : EarlyEnd.Never);
         for (int atLongest = 0; ;)
         {
-            SteadyRun run = await steady.RunAsync(scenario, rate, seed, warmup, WholePeriods(scenario, window), serviceLevel, cancellation)
+            SteadyRun run = await steady.RunAsync(scenario, rate, seed, warmup, WholePeriods(scenario, window), ServiceLevel, cancellation)
                 .ConfigureAwait(false);
             SteadyVerdict verdict = SteadyState.Judge(run.Experiment, run.Result, Slack);
             // A window that is not even twice as long would cost a whole run and tell little more.
@@ -52,7 +77,7 @@ public sealed class LoadProbe(IProbeRunner runner, IReadOnlyList<Threshold> serv
             if ((verdict.Outcome != SteadyOutcome.Unsettled && !verdict.IsDoubtful) || over)
             {
                 if (verdict.Outcome == SteadyOutcome.Sustained)
-                    Sustained?.Invoke(rate, run);
+                    Sustained?.Invoke(run);
                 return Answer(rate, seed, window, run.Result, verdict);
             }
             if (verdict.WarmupSeconds is { } start)

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
@@ -7,8 +8,8 @@ namespace Aurigraph.Capacity.Search;
 /// <summary>Runs steady loads that start after the first election. If the first leader comes later than expected, the run is repeated with
 /// a later start of the load.</summary>
 /// <param name="runner">Runs the experiments.</param>
-/// <param name="stopsEarly">Whether runs with a hopeless load may end early.</param>
-internal sealed class SteadyRunner(IProbeRunner runner, bool stopsEarly = false)
+/// <param name="end">When a run may end early.</param>
+internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.Never)
 {
     private const int AttemptsMax = 3;
 
@@ -28,8 +29,7 @@ internal sealed class SteadyRunner(IProbeRunner runner, bool stopsEarly = false)
         for (int attempt = 1; ; attempt++)
         {
             ExperimentDefinition experiment = SteadyLoad.At(scenario, rate, seed, quiet, warmup, window) with { Thresholds = conditions };
-            RunResult result = await (stopsEarly ? runner.RunUntilHopelessAsync(experiment, cancellation)
-                : runner.RunAsync(experiment, cancellation)).ConfigureAwait(false);
+            RunResult result = await runner.RunAsync(experiment, end, cancellation).ConfigureAwait(false);
             Duration known = result.Leaders.Count == 0 ? Duration.Zero
                 : Duration.FromMilliseconds(result.Leaders[0].StartMs) + LeaderAnnouncementTime(scenario);
             if (known <= quiet || attempt == AttemptsMax)

@@ -13,22 +13,21 @@ public sealed record SimulationJob(ExperimentDefinition Experiment) : IJob<RunRe
 {
     private static readonly RunIdentity Anywhere = new(ThisMachine.Version, new MachineEnvironment("", "", 0, ""));
 
-    /// <summary>Whether the run ends as soon as <see cref="HopelessLoad"/> proves that its steady load is not sustained. The result is
-    /// then partial. When that happens depends only on the experiment.</summary>
-    public bool StopsWhenHopeless { get; init; }
+    /// <summary>When the run may end early, with a partial result. The instant depends only on the experiment.</summary>
+    public EarlyEnd End { get; init; }
 
     /// <inheritdoc/>
     public RunResult Run(CancellationToken cancellation)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var hopeless = new HopelessLoad(Experiment);
-        RunResult result = SimulationRun.Execute(Experiment, Anywhere, StopsWhenHopeless ? Watch : null, stop.Token).Result;
+        Func<RunProgress, bool>? mayEnd = RunWatch.For(End, Experiment);
+        RunResult result = SimulationRun.Execute(Experiment, Anywhere, mayEnd is null ? null : Watch, stop.Token).Result;
         cancellation.ThrowIfCancellationRequested();
         return ResultCompletion.Complete(result, Experiment);
 
         void Watch(RunProgress progress)
         {
-            if (progress.Second is { } second && hopeless.IsProvedBy(second))
+            if (mayEnd(progress))
                 stop.Cancel();
         }
     }

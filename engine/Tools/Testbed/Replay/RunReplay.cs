@@ -141,7 +141,7 @@ internal sealed class RunReplay
     private void Sample(VirtualTime until)
     {
         for (; _nextSlice <= until && _nextSlice <= _window.End; _nextSlice += SteadinessRecorder.Slice)
-            Recorder.Transactions.Steadiness.OnSlice(Recorder.Transactions.InFlight);
+            Recorder.Transactions.Steadiness.OnSlice(Recorder.Transactions.InFlight, Recorder.Transactions.Final);
         for (; _nextSecond <= until; _nextSecond += Second)
         {
             Recorder.Transactions.Seconds.InFlight(_nextSecond, Recorder.Transactions.InFlight);

@@ -16,6 +16,7 @@ public sealed class SteadinessRecorder(RunWindow window)
     private readonly VirtualTime _middle = window.Start + (window.Length / 2);
     private readonly LatencyHistogram[] _halves = [new(), new()];
     private readonly List<long> _inFlight = [];
+    private readonly List<long> _final = [];
     private readonly List<(long Count, double SumMs)> _finality = [];
     private VirtualTime _lastFinal = window.Start;
     private Duration _longestGap;
@@ -30,13 +31,14 @@ public sealed class SteadinessRecorder(RunWindow window)
         return whole;
     }
 
-    /// <summary>A slice has ended. Takes the number of transactions in flight.</summary>
+    /// <summary>A slice has ended. Takes the number of transactions in flight, and of all that are final.</summary>
     /// <returns>Whether a sample was taken. To bound memory, a long run takes one for several slices.</returns>
-    public bool OnSlice(long inFlight)
+    public bool OnSlice(long inFlight, long final)
     {
         if (++_slices % _slicesPerSample != 0)
             return false;
         _inFlight.Add(inFlight);
+        _final.Add(final);
         return true;
     }
 
@@ -79,6 +81,7 @@ public sealed class SteadinessRecorder(RunWindow window)
         {
             StepSeconds = SteadinessSeries.SliceSeconds * _slicesPerSample,
             InFlight = [.. _inFlight],
+            Final = [.. _final],
             MeanFinality =
             [
                 .. Enumerable.Range(0, _inFlight.Count)

@@ -1,0 +1,133 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.SteadyStates;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+
+namespace Aurigraph.Capacity.Search;
+
+/// <summary>Finds the knee of a scenario with its inputs as stated and the first seed. It measures the throughput of a mild overload and
+/// confirms a load just below it. In any doubt, it bisects instead. Either way, the knee is a load that a <see cref="LoadProbe"/> found
+/// sustained, and a slightly higher one is known to fail.</summary>
+/// <param name="runner">Runs the probes.</param>
+/// <param name="settings">The service level and the method.</param>
+/// <param name="scenario">The scenario.</param>
+/// <param name="log">Records every probe.</param>
+/// <param name="lowest">The lowest rate to try, transactions per second.</param>
+/// <param name="highest">The highest rate to try.</param>
+internal sealed class FirstKneeSearch(
+    IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, ProbeLog log, double lowest, double highest)
+{
+    private const double ThoroughResolution = 1.0075;
+
+    /// <summary>Seeds differ by about this much.</summary>
+    private const double Resolution = 1.03;
+
+    /// <summary>With <see cref="ConfirmedShares"/>, this keeps the load that is known to fail within 12 % of the knee.</summary>
+    private const double MildMax = 1.09;
+
+    private const double BracketMax = 1.12;
+
+    /// <summary>The loads to confirm, as shares of the throughput. At the throughput itself, a queue never settles.</summary>
+    private static readonly double[] ConfirmedShares = [0.985, 0.955];
+
+    private readonly ulong _seed = settings.FirstSeed(scenario);
+
+    /// <summary>The last run that was sustained; each is at a higher rate than the one before.</summary>
+    private SteadyRun? _sustained;
+
+    /// <summary>Bisects from the lowest ceiling.</summary>
+    /// <param name="guess">That ceiling, transactions per second.</param>
+    /// <param name="cancellation">Cancels the search.</param>
+    public async Task<FirstKnee> BisectAsync(double guess, CancellationToken cancellation)
+    {
+        // The first probe is above the ceiling and its error, because the throughput under overload shows where the knee is.
+        KneeBracket bracket = await new KneeSearch(Probe(stopsEarly: false), log)
+            .FindAsync(scenario, _seed, guess * OverloadSearch.Overload, 1.2, ThoroughResolution, lowest, highest, cancellation)
+            .ConfigureAwait(false);
+        return new FirstKnee(bracket, _sustained);
+    }
+
+    /// <summary>Measures the knee, or bisects it and says why.</summary>
+    /// <param name="guess">The lowest ceiling, transactions per second.</param>
+    /// <param name="ceilings">All ceilings, lowest first.</param>
+    /// <param name="pace">How short runs can be.</param>
+    /// <param name="cancellation">Cancels the search.</param>
+    public async Task<FirstKnee> MeasureAsync(double guess, IReadOnlyList<Ceiling> ceilings, ShortRuns pace, CancellationToken cancellation)
+    {
+        if (Unmeasurable(ceilings, guess) is { } obstacle)
+            return await BisectAsync(guess, cancellation).ConfigureAwait(false) with { FallbackReason = obstacle };
+        KneeBracket brief = await new OverloadSearch(new BriefProbe(runner, settings.Conditions, pace), log, MildMax)
+            .FindAsync(scenario, _seed, guess, lowest, highest, cancellation).ConfigureAwait(false);
+        if (brief.Middle > 0)
+            runner.Estimated(new EarlyKnee(scenario.Name, brief.Middle, KneeBasis.Simulated));
+        FirstKnee found = brief.Measured is { } throughput
+            ? await ConfirmAsync(throughput, brief.Refused!.Value, pace, cancellation).ConfigureAwait(false)
+            : await FallBackAsync(brief.Sustained ?? lowest, brief.Refused, NoMildOverload(brief), cancellation).ConfigureAwait(false);
+        return found with { Brief = brief.Middle };
+    }
+
+    private string? Unmeasurable(IReadOnlyList<Ceiling> ceilings, double guess)
+    {
+        if (scenario.Workload is not { Burst: null, Trace: null })
+            return "its load is uneven";
+        if (scenario.Workload.Retry is not null)
+            return "the retries of its clients add to an overload";
+        return SlowLimits.Below(ceilings, guess) is { } slow ? $"only long runs show its limit `{slow.Resource}`" : null;
+    }
+
+    private string NoMildOverload(KneeBracket brief)
+    {
+        if (brief.Sustained is null)
+            return "short runs carried no load";
+        if (brief.Refused is null)
+            return "no load overloaded it";
+        bool isLate = log.Of(scenario, _seed).Any(p => p.Rate == brief.Refused && p.Outcome == SteadyOutcome.MissesServiceLevel);
+        return isLate ? "it misses the service level before it is overloaded" : "its throughput collapses under overload";
+    }
+
+    private async Task<FirstKnee> ConfirmAsync(double throughput, double refused, ShortRuns pace, CancellationToken cancellation)
+    {
+        LoadProbe probe = LoadProbe.Short(runner, settings.Conditions, pace.Warmup) with { Sustained = Keep };
+        string failure = "";
+        foreach (double share in ConfirmedShares)
+        {
+            double rate = SteadyLoad.Rounded(share * throughput);
+            Probe answer = await probe.AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false);
+            log.Add(scenario, answer);
+            if (answer.IsSustained && refused <= rate * BracketMax)
+                return new FirstKnee(new KneeBracket(rate, refused), _sustained);
+            if (answer.IsSustained)
+                return await FallBackAsync(rate, refused, "no overload was mild enough", cancellation).ConfigureAwait(false);
+            (refused, failure) = (rate, answer.Reason);
+            // A slightly lower load does not stop what fills slowly.
+            if (answer.Outcome == SteadyOutcome.Filling)
+                break;
+        }
+        return await FallBackAsync(refused / Resolution, refused, $"a load just below its highest throughput was not sustained ({failure})",
+            cancellation).ConfigureAwait(false);
+    }
+
+    private async Task<FirstKnee> FallBackAsync(double guess, double? refused, string reason, CancellationToken cancellation)
+    {
+        var search = new KneeSearch(Probe(stopsEarly: true), log) { Refused = refused };
+        KneeBracket bracket = await search.FindAsync(scenario, _seed, guess, Resolution, Resolution, lowest, highest, cancellation)
+            .ConfigureAwait(false);
+        return new FirstKnee(bracket, _sustained) { FallbackReason = reason };
+    }
+
+    private LoadProbe Probe(bool stopsEarly) => new(runner, settings.Conditions) { StopsEarly = stopsEarly, Sustained = Keep };
+
+    private void Keep(SteadyRun run) => _sustained = run;
+}
+
+/// <summary>The knee of a scenario with its inputs as stated and the first seed.</summary>
+/// <param name="Bracket">The knee, and the lowest load that failed.</param>
+/// <param name="Run">The run that sustained the knee; null if no load was sustained.</param>
+internal sealed record FirstKnee(KneeBracket Bracket, SteadyRun? Run)
+{
+    /// <summary>The knee by short runs alone, transactions per second; 0 if they found none or were not tried.</summary>
+    public double Brief { get; init; }
+
+    /// <summary>Why it was bisected although it should have been measured, as a clause; otherwise null.</summary>
+    public string? FallbackReason { get; init; }
+}

@@ -1,0 +1,63 @@
+using Aurigraph.Capacity.Horizons;
+using Aurigraph.Capacity.SteadyStates;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Search;
+
+/// <summary>Runs a scenario at loads up to its knee, for the finality, memory and gap that a report shows.</summary>
+/// <param name="runner">Runs the simulations.</param>
+/// <param name="settings">The service level.</param>
+/// <param name="scenario">The scenario.</param>
+/// <param name="log">Records every probe.</param>
+/// <param name="pace">How short runs can be; null for runs of the scenario's own length.</param>
+internal sealed class LoadPoints(
+    IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, ProbeLog log, ShortRuns? pace)
+{
+    private const double UsualShare = 0.7;
+    private const long UsualWindows = 2;
+
+    private static readonly double[] CurveShares = [0.25, 0.5, 0.85];
+
+    private readonly ulong _seed = settings.FirstSeed(scenario);
+
+    /// <summary>Runs 70 % of the knee, and then loses a container at that load.</summary>
+    /// <returns>The run, and the gap of <see cref="ContainerLoss.GapAsync"/>.</returns>
+    public async Task<(LoadPoint Point, double? GapMs)> AtSeventyPercentAsync(double knee, CancellationToken cancellation)
+    {
+        double rate = SteadyLoad.Rounded(knee * UsualShare);
+        SteadyRun? brief = pace is null ? null
+            : await RunAsync(rate, pace.Warmup, pace.Window(rate) * UsualWindows, cancellation).ConfigureAwait(false);
+        (LoadPoint point, SteadyRun run) = await PointAsync(rate, brief, cancellation).ConfigureAwait(false);
+        EarlyEnd end = pace is null ? EarlyEnd.Never : EarlyEnd.Recovered;
+        return (point, await ContainerLoss.GapAsync(runner, scenario, run, rate, end, cancellation).ConfigureAwait(false));
+    }
+
+    /// <summary>Returns the figures at the knee. If runs may be short, they are those of the run that sustained it.</summary>
+    public async Task<LoadPoint> AtKneeAsync(double knee, SteadyRun sustained, CancellationToken cancellation) =>
+        (await PointAsync(knee, pace is null ? null : sustained, cancellation).ConfigureAwait(false)).Point;
+
+    /// <summary>Adds probes below the knee to the log, for the curve of finality against load.</summary>
+    public Task CurveAsync(double knee, CancellationToken cancellation) => Task.WhenAll(CurveShares.Select(async share =>
+    {
+        double rate = SteadyLoad.Rounded(knee * share);
+        Probe answer = pace is null
+            ? await new LoadProbe(runner, settings.Conditions).AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false)
+            : await LoadProbe.Glance(runner, settings.Conditions, pace).AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false);
+        log.Add(scenario, answer);
+    }));
+
+    /// <summary>Extends a short run to the scenario's duration. Without one, or if memory would be short by then, it simulates all of
+    /// that time.</summary>
+    private async Task<(LoadPoint Point, SteadyRun Run)> PointAsync(double rate, SteadyRun? brief, CancellationToken cancellation)
+    {
+        if (brief is not null && RunExtension.To(brief.Experiment, brief.Result, scenario.Warmup, scenario.Duration) is { } extended)
+            return (new LoadPoint(rate, extended), brief);
+        SteadyRun whole = await RunAsync(rate, scenario.Warmup, scenario.Duration, cancellation).ConfigureAwait(false);
+        return (new LoadPoint(rate, whole.Result), whole);
+    }
+
+    private Task<SteadyRun> RunAsync(double rate, Duration warmup, Duration window, CancellationToken cancellation) =>
+        new SteadyRunner(runner).RunAsync(scenario, rate, _seed, warmup, window, settings.Conditions, cancellation);
+}

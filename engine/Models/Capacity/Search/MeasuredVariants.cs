@@ -1,0 +1,51 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Experiment;
+
+namespace Aurigraph.Capacity.Search;
+
+/// <summary>Measures the knee of each variant under a mild overload, and corrects it as much as the scenario's own needed.</summary>
+/// <param name="search">Measures a knee.</param>
+/// <param name="scale">The confirmed knee of the scenario divided by what short runs found for it.</param>
+/// <param name="inDoubt">Finds the knees that short runs cannot.</param>
+internal sealed class MeasuredVariants(OverloadSearch search, double scale, IVariantKnees inDoubt) : IVariantKnees
+{
+    /// <summary>The largest load, as a multiple of its throughput, that counts as a mild overload of a variant.</summary>
+    public const double MildMax = 1.15;
+
+    /// <summary>A gain that is closer than this to the one that makes a bottleneck may be on either side of it.</summary>
+    private const double GainError = 0.015;
+
+    /// <inheritdoc/>
+    public async Task<KneeBracket> NearAsync(
+        ExperimentDefinition variant, ulong seed, double guess, double resolution, CancellationToken cancellation) =>
+        await MeasureAsync(variant, seed, guess, cancellation).ConfigureAwait(false)
+        ?? await inDoubt.NearAsync(variant, seed, guess, resolution, cancellation).ConfigureAwait(false);
+
+    /// <inheritdoc/>
+    public async Task<KneeBracket> RelaxedAsync(
+        ExperimentDefinition relaxed, ulong seed, double knee, double guess, CancellationToken cancellation)
+    {
+        KneeBracket? found = await MeasureAsync(relaxed, seed, guess, cancellation).ConfigureAwait(false);
+        if (found is null)
+            return await inDoubt.RelaxedAsync(relaxed, seed, knee, guess, cancellation).ConfigureAwait(false);
+        double decisive = knee * (1 + LimitProof.DecisiveGain);
+        bool isClear = found.Measured is { } measured ? Math.Abs(measured - decisive) > GainError * knee
+            : found.Sustained > decisive || found.Refused < decisive;
+        return isClear ? found : await inDoubt.RelaxedAsync(relaxed, seed, knee, found.Middle, cancellation).ConfigureAwait(false);
+    }
+
+    /// <returns>Null if a resource that short runs do not show may limit the variant.</returns>
+    private async Task<KneeBracket?> MeasureAsync(ExperimentDefinition variant, ulong seed, double guess, CancellationToken cancellation)
+    {
+        IReadOnlyList<Ceiling> ceilings = CeilingLadder.Of(variant);
+        if (SlowLimits.Below(ceilings, guess) is not null)
+            return null;
+        KneeBracket brief = await search.FindAsync(variant, seed, guess / scale, Math.Max(1, guess / 100), Math.Max(guess * 20, 10),
+            cancellation).ConfigureAwait(false);
+        if (SlowLimits.Below(ceilings, brief.Middle * scale) is not null)
+            return null;
+        return new KneeBracket(Scaled(brief.Measured ?? brief.Sustained), Scaled(brief.Refused)) { Measured = Scaled(brief.Measured) };
+    }
+
+    private double? Scaled(double? rate) => rate is { } known ? SteadyLoad.Rounded(known * scale) : null;
+}

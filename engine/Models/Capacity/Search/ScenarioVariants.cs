@@ -1,0 +1,170 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Curves;
+using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+
+namespace Aurigraph.Capacity.Search;
+
+/// <summary>Finds how the knee of a scenario moves with other seeds, inputs, resources and sizes. Closed forms guess each knee.</summary>
+/// <param name="kneesFor">Returns what finds the knees for a purpose.</param>
+/// <param name="settings">Seeds and curves.</param>
+/// <param name="scenario">The scenario with its inputs as stated.</param>
+/// <param name="draws">Its uncertain inputs; null when only those of its cost table are known.</param>
+/// <param name="knee">Its knee, transactions per second.</param>
+/// <param name="bound">Its lowest ceiling; infinite when there is none.</param>
+/// <param name="cancellation">Cancels all searches.</param>
+internal sealed class ScenarioVariants(
+    Func<ProbePurpose, IVariantKnees> kneesFor, CapacitySettings settings, ExperimentDefinition scenario, DrawStudy? draws, double knee,
+    double bound, CancellationToken cancellation)
+{
+    /// <summary>The resolution for other seeds.</summary>
+    public const double SeedResolution = 1.02;
+
+    private const double ChangedResolution = 1.08;
+
+    // Draws differ by more than this, so a finer search would not narrow their interval.
+    private const double DrawResolution = 1.12;
+    private const double EffectMin = 0.03;
+    private const int InputsMax = 2;
+    private const double LowEnd = 0.05;
+
+    private readonly ulong _seed = settings.FirstSeed(scenario);
+
+    /// <summary>The knees with all seeds but the first.</summary>
+    public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.Seeds(scenario).Skip(1)
+        .Select(seed => kneesFor(ProbePurpose.Seeds).NearAsync(scenario, seed, knee, SeedResolution, cancellation)));
+
+    /// <summary>Finds the bottleneck.</summary>
+    /// <param name="ceilings">The ceilings of the scenario, lowest first.</param>
+    /// <param name="refused">The probe at the lowest rate above the knee that was not sustained.</param>
+    public Task<LimitFinding> LimitAsync(IReadOnlyList<Ceiling> ceilings, Probe? refused) =>
+        new LimitProof((relaxed, from) => kneesFor(ProbePurpose.Limit)
+            .RelaxedAsync(relaxed, _seed, from, from * Ratio(relaxed), cancellation)).FindAsync(scenario, ceilings, knee, refused);
+
+    /// <summary>The further curves, if the settings ask for them.</summary>
+    public async Task<CapacityCurve[]> CurvesAsync() =>
+        settings.WithCurves ? await Task.WhenAll(CurveFamily.Of(scenario).Select(CurveAsync)).ConfigureAwait(false) : [];
+
+    /// <summary>Simulates as many draws as there are seeds, each with its own.</summary>
+    public async Task<SimulatedDraw[]> DrawsAsync()
+    {
+        if (draws is null)
+            return await CostDrawsAsync().ConfigureAwait(false);
+        IEnumerable<(ulong Seed, ExperimentDefinition? Experiment, double Form)> simulated = settings.Seeds(scenario)
+            .Select((seed, draw) => (Seed: seed, Experiment: draws.Experiment(draw), Form: draws.ClosedForm(draw)));
+        return await Task.WhenAll(simulated.Where(d => d.Experiment is not null && d.Form > 0).Select(async d =>
+            new SimulatedDraw(d.Form, await KneeAsync(ProbePurpose.Draws, d.Experiment!, d.Seed, DrawResolution).ConfigureAwait(false))))
+            .ConfigureAwait(false);
+    }
+
+    /// <summary>Computes the interval over all draws from closed forms. Simulated draws and the knee with the inputs as stated give the
+    /// ratio between simulation and closed form.</summary>
+    public async Task<DrawnCapacity?> DrawnAsync(Task<SimulatedDraw[]> simulated, Task<KneeBracket[]> seeds)
+    {
+        if (draws is null)
+            return null;
+        SimulatedDraw[] done = await simulated.ConfigureAwait(false);
+        List<double> ratios = [.. done.Where(d => d.ClosedForm < ScenarioSearch.RateMax).Select(d => d.Knee.Middle / d.ClosedForm)];
+        if (!(bound > 0 && bound < ScenarioSearch.RateMax))
+            return await Task.Run(() => draws.Find(ratios), cancellation).ConfigureAwait(false);
+        ratios.Add(knee / bound);
+        double[] byChance = [knee / bound, .. (await seeds.ConfigureAwait(false)).Select(s => s.Middle / bound)];
+        return await Task.Run(() => draws.Find(ratios, byChance), cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>Selects the inputs that can matter with closed forms, then simulates how much they do.</summary>
+    /// <param name="leading">The uncertain inputs that matter, most important first; null to take those of the cost table.</param>
+    public async Task<InputEffect[]> InputsAsync(Task<IReadOnlyList<UncertainInput>?> leading)
+    {
+        IEnumerable<Task<InputEffect?>> searches = await leading.ConfigureAwait(false) is { } inputs
+            ? inputs.Take(InputsMax).Select(EffectAsync) : LeadingCosts().Select(c => CostEffectAsync(c.Key, c.Value));
+        InputEffect?[] effects = await Task.WhenAll(searches).ConfigureAwait(false);
+        return [.. effects.OfType<InputEffect>().OrderByDescending(e => Math.Abs(e.KneeWhenCheap - e.KneeWhenDear))];
+    }
+
+    private static string CostName(string path) => path.Split('.') is ["costs", var name, ..] ? name : "";
+
+    private async Task<CapacityCurve> CurveAsync(CurveFamily family)
+    {
+        CurvePoint[] points = await Task.WhenAll(family.Variants.Select(async variant =>
+        {
+            bool fits = variant.Scenario.Deployment.Containers.All(c => c.FixedMemory <= c.Memory);
+            KneeBracket? found =
+                fits ? await KneeAsync(ProbePurpose.Curves, variant.Scenario, _seed, ChangedResolution).ConfigureAwait(false) : null;
+            return new CurvePoint(variant.X, found is { Sustained: not null } ? found.Middle : null);
+        })).ConfigureAwait(false);
+        return new CapacityCurve
+        {
+            Name = family.Name,
+            InputLabel = family.InputLabel,
+            OutputLabel = "sustained TPS",
+            Points = points,
+            Fit = family.Name switch
+            {
+                "validators" => ServerFit.Of(points),
+                "cores" => ScalabilityFit.Of(points, "cores"),
+                _ => null,
+            },
+        };
+    }
+
+    private async Task<SimulatedDraw[]> CostDrawsAsync()
+    {
+        if (scenario.Costs.Uncertainties.Values.All(u => u == 0))
+            return [];
+        ulong[] seeds = [.. settings.Seeds(scenario)];
+        IReadOnlyList<CostTable> tables = CostDraw.Hypercube(scenario.Costs, seeds.Length, _seed);
+        return await Task.WhenAll(tables.Select(async (table, i) =>
+        {
+            ExperimentDefinition drawn = scenario with { Costs = table };
+            return new SimulatedDraw(LowestCeiling.Of(drawn).Tps,
+                await KneeAsync(ProbePurpose.Draws, drawn, seeds[i], DrawResolution).ConfigureAwait(false));
+        })).ConfigureAwait(false);
+    }
+
+    private IEnumerable<KeyValuePair<string, double>> LeadingCosts() => scenario.Costs.Uncertainties
+        .Where(u => u.Value > 0)
+        .Select(u => (Cost: u, Effect: Ratio(Scaled(u.Key, 1 / (1 + u.Value))) - Ratio(Scaled(u.Key, 1 + u.Value))))
+        .Where(c => c.Effect > EffectMin)
+        .OrderByDescending(c => c.Effect).ThenBy(c => c.Cost.Key, StringComparer.Ordinal)
+        .Take(InputsMax).Select(c => c.Cost);
+
+    private async Task<InputEffect?> CostEffectAsync(string cost, double uncertainty)
+    {
+        KneeBracket[] ends = await Task.WhenAll(new[] { 1 + uncertainty, 1 / (1 + uncertainty) }
+            .Select(factor => KneeAsync(ProbePurpose.Inputs, Scaled(cost, factor), _seed, ChangedResolution))).ConfigureAwait(false);
+        return new InputEffect(cost, scenario.Costs.Text(cost), uncertainty, ends[0].Middle, ends[1].Middle);
+    }
+
+    /// <summary>Simulates both ends of the range of an input, with all other inputs as stated. Null if one carries nothing.</summary>
+    private async Task<InputEffect?> EffectAsync(UncertainInput input)
+    {
+        ExperimentDefinition?[] ends = [.. new[] { LowEnd, 1 - LowEnd }.Select(share =>
+            draws!.Draws.At([.. draws.Draws.Inputs.Select(i => i.Path == input.Path ? share : (double?)null)]).Experiment)];
+        if (ends.Any(e => e is null || LowestCeiling.Of(e).Tps == 0))
+            return null;
+        KneeBracket[] found =
+            await Task.WhenAll(ends.Select(e => KneeAsync(ProbePurpose.Inputs, e!, _seed, DrawResolution))).ConfigureAwait(false);
+        double[] knees = [.. found.Select(f => f.Middle).Order()];
+        double uncertainty = scenario.Costs.Uncertainties.GetValueOrDefault(CostName(input.Path));
+        return new InputEffect(input.Path, input.Nominal, uncertainty, knees[0], knees[1]) { Span = input.Span, Owner = input.Owner };
+    }
+
+    private Task<KneeBracket> KneeAsync(ProbePurpose purpose, ExperimentDefinition variant, ulong seed, double resolution) =>
+        kneesFor(purpose).NearAsync(variant, seed, knee * Ratio(variant), resolution, cancellation);
+
+    private ExperimentDefinition Scaled(string input, double factor) => scenario with { Costs = scenario.Costs.Scaled(input, factor) };
+
+    /// <summary>The lowest ceiling of a variant relative to that of the scenario; 1 if either has none.</summary>
+    private double Ratio(ExperimentDefinition variant)
+    {
+        double then = LowestCeiling.Of(variant).Tps;
+        return double.IsFinite(then) && double.IsFinite(bound) && then > 0 ? then / bound : 1;
+    }
+}
+
+/// <summary>A simulated draw.</summary>
+/// <param name="ClosedForm">Its lowest ceiling, transactions per second.</param>
+/// <param name="Knee">The bracket of its knee.</param>
+internal sealed record SimulatedDraw(double ClosedForm, KneeBracket Knee);
