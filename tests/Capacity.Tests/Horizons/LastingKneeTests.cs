@@ -1,4 +1,3 @@
-using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
@@ -22,7 +21,7 @@ public sealed class LastingKneeTests(ITestOutputHelper output)
         ExperimentDefinition design = DesignOf(limit);
         var search = new ScenarioSearch(
             new Search.SimulatedRunner(), new CapacitySettings(DefaultServiceLevel.Standard.Conditions, 1), design, new ProbeLog());
-        double knee = (await search.BracketAsync(CeilingLadder.Of(design)[0].Tps, 10, CancellationToken.None)).Sustained!.Value;
+        double knee = (await search.FirstAsync(ShortRuns.Of(design, 0), CancellationToken.None)).Bracket.Sustained!.Value;
 
         (ExperimentDefinition steady, RunResult plain) = Run(design with { Seed = 7 }, 0.95 * knee, 300);
 

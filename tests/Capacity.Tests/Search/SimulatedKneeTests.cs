@@ -13,19 +13,32 @@ public sealed class SimulatedKneeTests
     private const double Known = 5_000;
 
     [Fact]
-    public async Task The_search_finds_a_known_knee_within_2_percent_and_18_of_20_intervals_contain_it()
+    public async Task The_thorough_search_finds_a_known_knee_within_2_percent_and_18_of_20_intervals_contain_it()
     {
         int held = 0;
         for (ulong seed = 1; seed <= 20; seed++)
         {
             // Only the search itself; other tests cover the rest of a study.
-            KneeBracket bracket = await Search(SampleRun.Network(200) with { Seed = seed }, 1, "finality.p95 < 200ms")
-                .BracketAsync(Known, 50, CancellationToken.None);
+            KneeBracket bracket = (await Search(SampleRun.Network(200) with { Seed = seed }, 1, "finality.p95 < 200ms")
+                .FirstAsync(null, CancellationToken.None)).Bracket;
             KneeEstimate knee = KneeIntervals.Of(bracket, [], []);
             Assert.True(Math.Abs(knee.Mid - Known) <= 0.02 * Known, $"seed {seed}: expected a knee of {Known}, found {knee.Mid}");
             held += knee.Low <= Known && Known <= knee.High ? 1 : 0;
         }
         Assert.True(held >= 18, $"the interval contained the knee for {held} of 20 seeds");
+    }
+
+    [Fact]
+    public async Task A_known_knee_is_measured_within_2_percent_and_every_interval_contains_it()
+    {
+        for (ulong seed = 1; seed <= 20; seed++)
+        {
+            ExperimentDefinition scenario = SampleRun.Network(200) with { Seed = seed };
+            FirstKnee found = await Search(scenario, 1, "finality.p95 < 200ms").FirstAsync(ShortRuns.Of(scenario, 0), CancellationToken.None);
+            KneeEstimate knee = KneeIntervals.Of(found.Bracket, [], []);
+            Assert.True(Math.Abs(knee.Mid - Known) <= 0.02 * Known, $"seed {seed}: found {knee.Mid}; {found.FallbackReason}");
+            Assert.InRange(Known, knee.Low, knee.High);
+        }
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -12,9 +13,6 @@ namespace Aurigraph.Studies.Capacity;
 /// work of its scenario waits for it. So the many probes around known knees let it go first.</summary>
 internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : IProbeRunner
 {
-    private readonly YieldingRunner _yielding = new(runner);
-    private readonly ConcurrentDictionary<string, SearchStage> _stages = new(StringComparer.Ordinal);
-
     /// <summary>Simulates in this process, a number of probes at a time.</summary>
     public SimulatedProbes(int jobs, ProbeCounter? tally)
         : this(new LocalRunner(jobs), tally)
@@ -24,18 +22,26 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
     /// <summary>What the effort of its probes is counted as.</summary>
     public ProbePurpose Purpose { get; init; } = ProbePurpose.Knee;
 
+    private YieldingRunner Yielding { get; init; } = new(runner);
+
+    private ConcurrentDictionary<string, SearchStage> Stages { get; init; } = new(StringComparer.Ordinal);
+
     /// <inheritdoc/>
     public Task<RunResult> RunAsync(ExperimentDefinition experiment, CancellationToken cancellation) =>
         RunAsync(new SimulationJob(experiment), cancellation);
 
     /// <inheritdoc/>
-    public Task<RunResult> RunUntilHopelessAsync(ExperimentDefinition experiment, CancellationToken cancellation) =>
-        RunAsync(new SimulationJob(experiment) { StopsWhenHopeless = true }, cancellation);
+    public Task<RunResult> RunAsync(ExperimentDefinition experiment, EarlyEnd end, CancellationToken cancellation) =>
+        RunAsync(new SimulationJob(experiment) { End = end }, cancellation);
+
+    /// <inheritdoc/>
+    public IProbeRunner For(ProbePurpose purpose) =>
+        new SimulatedProbes(runner, tally) { Purpose = purpose, Yielding = Yielding, Stages = Stages };
 
     /// <inheritdoc/>
     public void Entered(string scenario, SearchStage stage)
     {
-        _stages[scenario] = stage;
+        Stages[scenario] = stage;
         tally?.Entered(scenario, stage);
     }
 
@@ -46,7 +52,7 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
     {
         ExperimentDefinition experiment = job.Experiment;
         tally?.ProbeStarted(experiment);
-        IJobRunner chosen = _stages.GetValueOrDefault(experiment.Name) == SearchStage.Around ? _yielding : runner;
+        IJobRunner chosen = Stages.GetValueOrDefault(experiment.Name) == SearchStage.Around ? Yielding : runner;
         RunResult result = await chosen.RunAsync(job, cancellation).ConfigureAwait(false);
         tally?.ProbeEnded(experiment, result.Wall.VirtualSeconds ?? 0, result.Wall.Events ?? 0, Purpose);
         if (result.Safety.Violations.Count > 0)

@@ -1,0 +1,50 @@
+using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+using Xunit.Abstractions;
+
+namespace Aurigraph.Capacity.Tests.Search;
+
+/// <summary>Checks measured knees of drawn designs against plain runs of a minute, with a seed that the search did not use. Set
+/// AURIGRAPH_DRAWN_KNEES to check more designs than one of each kind.</summary>
+[Trait("Category", "slow")]
+public sealed class DrawnKneeTests(ITestOutputHelper output)
+{
+    private static readonly int Count =
+        int.TryParse(Environment.GetEnvironmentVariable("AURIGRAPH_DRAWN_KNEES"), out int count) ? count : DrawnDesign.Kinds.Length;
+
+    public static TheoryData<int> Numbers => [.. Enumerable.Range(0, Count)];
+
+    [Theory]
+    [MemberData(nameof(Numbers))]
+    public async Task A_plain_run_carries_95_percent_of_the_knee_and_not_112(int number)
+    {
+        var design = DrawnDesign.Of(number);
+        Threshold[] level = [new("finality.p95 < limit", "finality.p95", "<", design.LimitMs)];
+        var search = new ScenarioSearch(new SimulatedRunner(), new CapacitySettings(level, 1), design.Experiment, new ProbeLog());
+
+        Probe idle = (await search.IdleAsync(CancellationToken.None))!;
+        FirstKnee found = await search.FirstAsync(ShortRuns.Of(design.Experiment, idle.Finality.P50!.Value), CancellationToken.None);
+
+        double knee = found.Bracket.Sustained!.Value;
+        SteadyVerdict below = await PlainRunAsync(design.Experiment, level, 0.95 * knee);
+        SteadyVerdict above = await PlainRunAsync(design.Experiment, level, 1.12 * knee);
+        string story = $"{design.Kind}: knee {knee:0}, {found.FallbackReason ?? "measured"}; 95 %: {below.Reason}; 112 %: {above.Reason}";
+        output.WriteLine(story);
+        Assert.True(below.Outcome == SteadyOutcome.Sustained, story);
+        Assert.True(above.Outcome != SteadyOutcome.Sustained, story);
+    }
+
+    /// <summary>The slack lets a queue that holds its length count as carried, whether or not its finality has settled.</summary>
+    private static async Task<SteadyVerdict> PlainRunAsync(ExperimentDefinition design, Threshold[] level, double rate)
+    {
+        SteadyRun run = await new SteadyRunner(new SimulatedRunner(), EarlyEnd.Hopeless)
+            .RunAsync(design, rate, design.Seed + 1_000, design.Warmup, Duration.FromSeconds(60), level, CancellationToken.None);
+        RunResult result = run.Result;
+        Assert.Empty(result.Safety.Violations);
+        return SteadyState.Judge(run.Experiment, result, slack: 0.001);
+    }
+}
