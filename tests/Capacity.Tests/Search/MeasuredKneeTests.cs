@@ -80,7 +80,7 @@ public sealed class MeasuredKneeTests
     [Fact]
     public async Task A_load_in_bursts_is_bisected()
     {
-        ExperimentDefinition bursty = SampleRun.Network(200, "workload.burst={ on: 1s, off: 1s }");
+        ExperimentDefinition bursty = SampleRun.Network(200, "workload.arrival={ burst: { factor: 2, on: 1s, off: 1s } }");
 
         Assert.Equal("its load is uneven", (await FirstAsync(new ScriptedRunner(_ => 2_000), bursty)).FallbackReason);
     }
