@@ -22,10 +22,10 @@ internal sealed class FirstKneeSearch(
     /// <summary>Seeds differ by about this much.</summary>
     private const double Resolution = 1.03;
 
-    /// <summary>With <see cref="ConfirmedShares"/>, this keeps the load that is known to fail within 12 % of the knee.</summary>
-    private const double MildMax = 1.09;
-
+    /// <summary>A load that is at most this factor above a measured knee must be known to fail.</summary>
     private const double BracketMax = 1.12;
+
+    private static readonly MildOverload Mild = new(1.06, 1.1);
 
     /// <summary>The loads to confirm, as shares of the throughput. At the throughput itself, a queue never settles.</summary>
     private static readonly double[] ConfirmedShares = [0.985, 0.955];
@@ -42,7 +42,7 @@ internal sealed class FirstKneeSearch(
     {
         // The first probe is above the ceiling and its error, because the throughput under overload shows where the knee is.
         KneeBracket bracket = await new KneeSearch(Probe(stopsEarly: false), log)
-            .FindAsync(scenario, _seed, guess * OverloadSearch.Overload, 1.2, ThoroughResolution, lowest, highest, cancellation)
+            .FindAsync(scenario, _seed, guess * Mild.Aim, 1.2, ThoroughResolution, lowest, highest, cancellation)
             .ConfigureAwait(false);
         return new FirstKnee(bracket, _sustained);
     }
@@ -56,7 +56,7 @@ internal sealed class FirstKneeSearch(
     {
         if (Unmeasurable(ceilings, guess) is { } obstacle)
             return await BisectAsync(guess, cancellation).ConfigureAwait(false) with { FallbackReason = obstacle };
-        KneeBracket brief = await new OverloadSearch(new BriefProbe(runner, settings.Conditions, pace), log, MildMax)
+        KneeBracket brief = await new OverloadSearch(new BriefProbe(runner, settings.Conditions, pace), log, Mild)
             .FindAsync(scenario, _seed, guess, lowest, highest, cancellation).ConfigureAwait(false);
         if (brief.Middle > 0)
             runner.Estimated(new EarlyKnee(scenario.Name, brief.Middle, KneeBasis.Simulated));

@@ -4,16 +4,26 @@ using Aurigraph.Experiment;
 namespace Aurigraph.Capacity.Search;
 
 /// <summary>Measures the knee of each variant under a mild overload, and corrects it as much as the scenario's own needed.</summary>
-/// <param name="search">Measures a knee.</param>
-/// <param name="scale">The confirmed knee of the scenario divided by what short runs found for it.</param>
+/// <param name="probe">Tests one rate.</param>
+/// <param name="log">Records every probe.</param>
+/// <param name="first">The knee of the scenario, as confirmed and as short runs found it.</param>
 /// <param name="inDoubt">Finds the knees that short runs cannot.</param>
-internal sealed class MeasuredVariants(OverloadSearch search, double scale, IVariantKnees inDoubt) : IVariantKnees
+internal sealed class MeasuredVariants(BriefProbe probe, ProbeLog log, FirstKnee first, IVariantKnees inDoubt) : IVariantKnees
 {
-    /// <summary>The largest load, as a multiple of its throughput, that counts as a mild overload of a variant.</summary>
-    public const double MildMax = 1.15;
-
     /// <summary>A gain that is closer than this to the one that makes a bottleneck may be on either side of it.</summary>
     private const double GainError = 0.015;
+
+    private const double UnchangedShare = 0.01;
+
+    /// <summary>For a variant that closed forms expect to have the same knee. Small differences count here.</summary>
+    private static readonly MildOverload Unchanged = new(1.08, 1.15);
+
+    /// <summary>For others, where closed forms can be a tenth off.</summary>
+    private static readonly MildOverload Changed = new(1.15, 1.35);
+
+    private readonly double _knee = first.Bracket.Sustained!.Value;
+
+    private double Scale => _knee / first.Brief;
 
     /// <inheritdoc/>
     public async Task<KneeBracket> NearAsync(
@@ -40,12 +50,13 @@ internal sealed class MeasuredVariants(OverloadSearch search, double scale, IVar
         IReadOnlyList<Ceiling> ceilings = CeilingLadder.Of(variant);
         if (SlowLimits.Below(ceilings, guess) is not null)
             return null;
-        KneeBracket brief = await search.FindAsync(variant, seed, guess / scale, Math.Max(1, guess / 100), Math.Max(guess * 20, 10),
+        var search = new OverloadSearch(probe, log, Math.Abs((guess / _knee) - 1) < UnchangedShare ? Unchanged : Changed);
+        KneeBracket brief = await search.FindAsync(variant, seed, guess / Scale, Math.Max(1, guess / 100), Math.Max(guess * 20, 10),
             cancellation).ConfigureAwait(false);
-        if (SlowLimits.Below(ceilings, brief.Middle * scale) is not null)
+        if (SlowLimits.Below(ceilings, brief.Middle * Scale) is not null)
             return null;
         return new KneeBracket(Scaled(brief.Measured ?? brief.Sustained), Scaled(brief.Refused)) { Measured = Scaled(brief.Measured) };
     }
 
-    private double? Scaled(double? rate) => rate is { } known ? SteadyLoad.Rounded(known * scale) : null;
+    private double? Scaled(double? rate) => rate is { } known ? SteadyLoad.Rounded(known * Scale) : null;
 }

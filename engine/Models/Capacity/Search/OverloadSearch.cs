@@ -8,15 +8,18 @@ namespace Aurigraph.Capacity.Search;
 /// because throughput collapses or finality fails first, the same probes bracket the knee.</summary>
 /// <param name="probe">Tests one rate.</param>
 /// <param name="log">Records every probe.</param>
-/// <param name="mildMax">An overload is mild if the load exceeds the throughput by at most this factor; above
-/// <see cref="Overload"/>.</param>
-internal sealed class OverloadSearch(BriefProbe probe, ProbeLog log, double mildMax)
+/// <param name="mild">Which overloads are mild.</param>
+internal sealed class OverloadSearch(BriefProbe probe, ProbeLog log, MildOverload mild)
 {
-    /// <summary>The load to aim at, as a multiple of the expected knee: twice what chance can explain.</summary>
-    public const double Overload = 1.06;
-
-    private const double FirstStep = 1.08;
+    private const double FirstStep = 1.1;
+    private const double Resolution = 1.09;
     private const int ProbesMax = 20;
+
+    /// <summary>A throughput has collapsed if it is below this share of a load that was carried.</summary>
+    private const double KeptShare = 0.93;
+
+    /// <summary>Where finality is tight, this share of the throughput must be shown to meet its limit.</summary>
+    private const double TimelyShare = 0.97;
 
     /// <summary>Searches from a guess.</summary>
     /// <param name="scenario">The scenario with the costs to use.</param>
@@ -29,44 +32,51 @@ internal sealed class OverloadSearch(BriefProbe probe, ProbeLog log, double mild
     public async Task<KneeBracket> FindAsync(
         ExperimentDefinition scenario, ulong seed, double guess, double lowest, double highest, CancellationToken cancellation)
     {
+        (Probe? carried, BriefAnswer? failed) = (null, null);
         var known = new KneeBracket(null, null);
-        (double rate, double step) = (guess * Overload, FirstStep);
-        double? throughput = null;
-        bool isTight = false;
+        (double rate, double step) = (guess * mild.Aim, FirstStep);
         for (int i = 0; i < ProbesMax; i++)
         {
             rate = SteadyLoad.Rounded(Math.Clamp(rate, lowest, highest));
             BriefAnswer answer = await probe.AskAsync(scenario, rate, seed, cancellation).ConfigureAwait(false);
-            Probe tried = answer.Probe;
-            log.Add(scenario, tried);
-            known = tried.IsSustained ? known with { Sustained = rate } : known with { Refused = rate };
-            if (!tried.IsSustained)
-                (throughput, isTight) = (IsMild(tried, known) ? tried.CommittedTps : null, answer.IsTight);
-            if (throughput is { } measured && (!isTight || known.Sustained * Overload >= measured))
+            log.Add(scenario, answer.Probe);
+            (carried, failed) = answer.Probe.IsSustained ? (answer.Probe, failed) : (carried, answer);
+            known = new KneeBracket(carried?.Rate, failed?.Probe.Rate);
+            bool isResolved = known.Refused <= known.Sustained * Resolution;
+            double? throughput = Throughput(carried, failed?.Probe, isResolved);
+            if (throughput is { } measured && (!failed!.IsTight || known.Sustained >= KeptShare * measured))
                 return known with { Measured = SteadyLoad.Rounded(measured) };
-            if (known.Refused <= known.Sustained * mildMax || known.Sustained >= SteadyLoad.Rounded(highest)
-                || known.Refused <= SteadyLoad.Rounded(lowest))
+            if (isResolved || known.Sustained >= SteadyLoad.Rounded(highest) || known.Refused <= SteadyLoad.Rounded(lowest))
                 break;
-            rate = throughput / Math.Sqrt(Overload) ?? Next(tried, known, step);
-            step *= step;
+            rate = throughput * TimelyShare ?? Next(answer.Probe, known, step);
+            step *= i > 0 ? step : 1;
         }
         return known;
     }
 
-    /// <summary>A throughput below a load that was carried has collapsed.</summary>
-    private bool IsMild(Probe tried, KneeBracket known) => tried.Outcome == SteadyOutcome.Overloaded
-        && tried.Rate <= tried.CommittedTps * mildMax
-        && tried.CommittedTps >= (known.Sustained ?? 0) * (1 - (2 * BriefProbe.ShortfallMin));
+    /// <summary>The highest throughput on both sides of the knee; null unless the lowest load that failed was a mild overload.</summary>
+    private double? Throughput(Probe? carried, Probe? failed, bool isResolved)
+    {
+        if (failed is not { Outcome: SteadyOutcome.Overloaded } || failed.CommittedTps < KeptShare * carried?.Rate)
+            return null;
+        return isResolved || failed.Rate <= failed.CommittedTps * mild.Max ? Math.Max(failed.CommittedTps, carried?.CommittedTps ?? 0) : null;
+    }
 
     /// <summary>Aims at a mild overload if the last one shows where that is. Otherwise it bisects, or steps away until it can.</summary>
-    private static double Next(Probe tried, KneeBracket known, double step)
+    private double Next(Probe tried, KneeBracket known, double step)
     {
-        double mild = tried.CommittedTps * Overload;
-        bool isPromising = mild > (known.Sustained ?? 0) && mild < tried.Rate / (1 + BriefProbe.ShortfallMin);
+        double aim = tried.CommittedTps * mild.Aim;
+        bool isPromising = aim > (known.Sustained ?? 0) && aim < tried.Rate / (1 + BriefProbe.ShortfallMin);
         if (tried.Outcome == SteadyOutcome.Overloaded && isPromising)
-            return mild;
+            return aim;
         if (known is { Sustained: { } low, Refused: { } high })
             return Math.Sqrt(low * high);
         return tried.IsSustained ? tried.Rate * step : tried.Rate / step;
     }
 }
+
+/// <summary>Loads that count as a mild overload, as multiples of the throughput. A wider range takes fewer runs to hit, but throughput
+/// often falls a little as an overload grows.</summary>
+/// <param name="Aim">The load to aim at; more above 1 than chance can explain.</param>
+/// <param name="Max">The highest mild load.</param>
+internal sealed record MildOverload(double Aim, double Max);

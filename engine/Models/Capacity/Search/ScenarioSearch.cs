@@ -129,8 +129,8 @@ public sealed class ScenarioSearch
         _runner.Entered(_scenario.Name, SearchStage.Around);
         IReadOnlyList<Probe> tried = _log.Of(_scenario, _settings.FirstSeed(_scenario));
         double unsettledSpan = UnsettledSpan(tried, knee);
-        var variants = new ScenarioVariants(purpose => KneesFor(purpose, pace, knee / first.Brief, unsettledSpan), _settings, _scenario,
-            _draws, knee, Bound, cancellation);
+        var variants = new ScenarioVariants(purpose => KneesFor(purpose, pace, first, unsettledSpan), _settings, _scenario, _draws,
+            knee, Bound, cancellation);
         IProbeRunner loads = _runner.For(ProbePurpose.Load);
         var points = new LoadPoints(loads, _settings, _scenario, _log, pace);
         // The longest runs start first, so that none of them keeps a single core busy at the end.
@@ -177,14 +177,13 @@ public sealed class ScenarioSearch
             p.Outcome == SteadyOutcome.Overloaded && p.CommittedTps * ScenarioVariants.SeedResolution >= knee ? p.CommittedTps : p.Rate)
         .Append(double.PositiveInfinity).Min() / knee;
 
-    private IVariantKnees KneesFor(ProbePurpose purpose, ShortRuns? pace, double scale, double unsettledSpan)
+    private IVariantKnees KneesFor(ProbePurpose purpose, ShortRuns? pace, FirstKnee first, double unsettledSpan)
     {
         IProbeRunner runner = _runner.For(purpose);
         var bisected = new BisectedVariants(runner, _settings.Conditions, _log, unsettledSpan);
         if (pace is null || (purpose == ProbePurpose.Seeds && _settings.SearchesEachSeed))
             return bisected;
-        var search = new OverloadSearch(new BriefProbe(runner, _settings.Conditions, pace), _log, MeasuredVariants.MildMax);
-        return new MeasuredVariants(search, scale, bisected);
+        return new MeasuredVariants(new BriefProbe(runner, _settings.Conditions, pace), _log, first, bisected);
     }
 
     private void Estimate(double knee) => _runner.Estimated(new EarlyKnee(_scenario.Name, knee, KneeBasis.Simulated));
