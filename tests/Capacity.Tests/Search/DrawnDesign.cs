@@ -30,8 +30,12 @@ internal sealed record DrawnDesign(string Kind, ExperimentDefinition Experiment,
             "finality" => [$"costs.applyPerTransaction={Between(500, 1_000)}us"],
             "merging" => ["storage.state=disk", "storage.writeAmplification=11", $"costs.storeMergePerByte={Between(300, 900)}ns"],
             "memory" => ["workload.transactionSize=4KB", $"mempool.maxBytes={Between(300, 900)}KB"],
-            "lag" => [$"deployment.containers[2].disk.bandwidth={Between(400, 1_200)}KB/s"],
-            "reads" => ["storage.state=disk", "storage.cache=16MB", $"costs.diskReadIops={Between(2_000, 6_000)}"],
+            "lag" =>
+            [
+                $"deployment.hosts=[ {{ id: slow, cores: 2, memory: 2GB, disk: {{ bandwidth: {Between(400, 1_200)}KB/s }} }} ]",
+                "deployment.containers[2].host=slow",
+            ],
+            "reads" => ["storage.state=disk", "storage.cache=16MB", $"costs.diskReadIops={Between(2_000, 6_000)}/s"],
             "nic" => ["workload.transactionSize=2KB", $"network.nic={Between(80, 250)}Mbps"],
             _ =>
             [

@@ -48,7 +48,7 @@ public sealed class MeasuredKneeTests
 
         FirstKnee found = await FirstAsync(runner, Network, finalityMs: 150);
 
-        Assert.StartsWith("a load just below its highest throughput was not sustained", found.FallbackReason, StringComparison.Ordinal);
+        Assert.StartsWith("a load just below its highest throughput failed", found.FallbackReason, StringComparison.Ordinal);
         Assert.InRange(found.Bracket.Sustained!.Value, 3_000 / 1.035, 3_000);
     }
 

@@ -17,18 +17,18 @@ namespace Aurigraph.Capacity.Search;
 internal sealed class FirstKneeSearch(
     IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, ProbeLog log, double lowest, double highest)
 {
-    private const double ThoroughResolution = 1.0075;
+    /// <summary>The factor within which a knee is found unless the search is thorough. Seeds differ by about this much.</summary>
+    public const double Resolution = 1.03;
 
-    /// <summary>Seeds differ by about this much.</summary>
-    private const double Resolution = 1.03;
+    private const double ThoroughResolution = 1.0075;
 
     /// <summary>A load that is at most this factor above a measured knee must be known to fail.</summary>
     private const double BracketMax = 1.12;
 
     private static readonly MildOverload Mild = new(1.06, 1.1);
 
-    /// <summary>The loads to confirm, as shares of the throughput. At the throughput itself, a queue never settles.</summary>
-    private static readonly double[] ConfirmedShares = [0.985, 0.955];
+    /// <summary>The loads to confirm, as shares of the lowest throughput seen. At the throughput itself, a queue never settles.</summary>
+    private static readonly double[] ConfirmedShares = [0.99, 0.975];
 
     private readonly ulong _seed = settings.FirstSeed(scenario);
 
@@ -54,10 +54,12 @@ internal sealed class FirstKneeSearch(
     /// <param name="cancellation">Cancels the search.</param>
     public async Task<FirstKnee> MeasureAsync(double guess, IReadOnlyList<Ceiling> ceilings, ShortRuns pace, CancellationToken cancellation)
     {
-        if (Unmeasurable(ceilings, guess) is { } obstacle)
+        if (Unmeasurable(ceilings) is { } obstacle)
             return await BisectAsync(guess, cancellation).ConfigureAwait(false) with { FallbackReason = obstacle };
         KneeBracket brief = await new OverloadSearch(new BriefProbe(runner, settings.Conditions, pace), log, Mild)
             .FindAsync(scenario, _seed, guess, lowest, highest, cancellation).ConfigureAwait(false);
+        if (SlowLimits.Below(ceilings, brief.Middle) is { } slow)
+            return await BisectAsync(guess, cancellation).ConfigureAwait(false) with { FallbackReason = TooSlow(slow) };
         if (brief.Middle > 0)
             runner.Estimated(new EarlyKnee(scenario.Name, brief.Middle, KneeBasis.Simulated));
         FirstKnee found = brief.Measured is { } throughput
@@ -66,13 +68,15 @@ internal sealed class FirstKneeSearch(
         return found with { Brief = brief.Middle };
     }
 
-    private string? Unmeasurable(IReadOnlyList<Ceiling> ceilings, double guess)
+    private static string TooSlow(Ceiling slow) => $"only long runs show its limit, {slow.Resource}";
+
+    private string? Unmeasurable(IReadOnlyList<Ceiling> ceilings)
     {
         if (scenario.Workload is not { Burst: null, Trace: null })
             return "its load is uneven";
         if (scenario.Workload.Retry is not null)
             return "the retries of its clients add to an overload";
-        return SlowLimits.Below(ceilings, guess) is { } slow ? $"only long runs show its limit `{slow.Resource}`" : null;
+        return SlowLimits.Below(ceilings) is { } slow ? TooSlow(slow) : null;
     }
 
     private string NoMildOverload(KneeBracket brief)
@@ -99,11 +103,9 @@ internal sealed class FirstKneeSearch(
             if (answer.IsSustained)
                 return await FallBackAsync(rate, refused, "no overload was mild enough", cancellation).ConfigureAwait(false);
             (refused, failure) = (rate, answer.Reason);
-            // A slightly lower load does not stop what fills slowly.
-            if (answer.Outcome == SteadyOutcome.Filling)
-                break;
+            throughput = Math.Clamp(answer.CommittedTps, rate / Resolution, rate);
         }
-        return await FallBackAsync(refused / Resolution, refused, $"a load just below its highest throughput was not sustained ({failure})",
+        return await FallBackAsync(refused / Resolution, refused, $"a load just below its highest throughput failed ({failure})",
             cancellation).ConfigureAwait(false);
     }
 

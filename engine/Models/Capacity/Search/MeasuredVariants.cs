@@ -48,14 +48,16 @@ internal sealed class MeasuredVariants(BriefProbe probe, ProbeLog log, FirstKnee
     private async Task<KneeBracket?> MeasureAsync(ExperimentDefinition variant, ulong seed, double guess, CancellationToken cancellation)
     {
         IReadOnlyList<Ceiling> ceilings = CeilingLadder.Of(variant);
-        if (SlowLimits.Below(ceilings, guess) is not null)
+        if (SlowLimits.Below(ceilings) is not null)
             return null;
         var search = new OverloadSearch(probe, log, Math.Abs((guess / _knee) - 1) < UnchangedShare ? Unchanged : Changed);
         KneeBracket brief = await search.FindAsync(variant, seed, guess / Scale, Math.Max(1, guess / 100), Math.Max(guess * 20, 10),
             cancellation).ConfigureAwait(false);
         if (SlowLimits.Below(ceilings, brief.Middle * Scale) is not null)
             return null;
-        return new KneeBracket(Scaled(brief.Measured ?? brief.Sustained), Scaled(brief.Refused)) { Measured = Scaled(brief.Measured) };
+        return Scaled(brief.Measured) is { } knee
+            ? new KneeBracket(knee, SteadyLoad.Rounded(knee * FirstKneeSearch.Resolution)) { Measured = knee }
+            : new KneeBracket(Scaled(brief.Sustained), Scaled(brief.Refused));
     }
 
     private double? Scaled(double? rate) => rate is { } known ? SteadyLoad.Rounded(known * Scale) : null;

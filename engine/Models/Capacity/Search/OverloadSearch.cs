@@ -11,7 +11,7 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="mild">Which overloads are mild.</param>
 internal sealed class OverloadSearch(BriefProbe probe, ProbeLog log, MildOverload mild)
 {
-    private const double FirstStep = 1.1;
+    private const double FirstStep = 1.08;
     private const double Resolution = 1.09;
     private const int ProbesMax = 20;
 
