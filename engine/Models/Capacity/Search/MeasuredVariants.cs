@@ -19,7 +19,7 @@ internal sealed class MeasuredVariants(BriefProbe probe, ProbeLog log, FirstKnee
     private static readonly MildOverload Unchanged = new(1.08, 1.15);
 
     /// <summary>For others, where closed forms can be a tenth off.</summary>
-    private static readonly MildOverload Changed = new(1.15, 1.35);
+    private static readonly MildOverload Changed = new(1.12, 1.25);
 
     private readonly double _knee = first.Bracket.Sustained!.Value;
 
