@@ -29,14 +29,15 @@ public sealed class SimulatedKneeTests
     }
 
     [Fact]
-    public async Task A_known_knee_is_measured_within_2_percent_and_every_interval_contains_it()
+    public async Task A_known_knee_is_measured_up_to_3_percent_too_low_and_every_interval_contains_it()
     {
         for (ulong seed = 1; seed <= 20; seed++)
         {
             ExperimentDefinition scenario = SampleRun.Network(200) with { Seed = seed };
             FirstKnee found = await Search(scenario, 1, "finality.p95 < 200ms").FirstAsync(ShortRuns.Of(scenario, 0), CancellationToken.None);
             KneeEstimate knee = KneeIntervals.Of(found.Bracket, [], []);
-            Assert.True(Math.Abs(knee.Mid - Known) <= 0.02 * Known, $"seed {seed}: found {knee.Mid}; {found.FallbackReason}");
+            Assert.Null(found.FallbackReason);
+            Assert.InRange(knee.Mid, 0.97 * Known, Known);
             Assert.InRange(Known, knee.Low, knee.High);
         }
     }

@@ -25,10 +25,12 @@ internal sealed class FirstKneeSearch(
     /// <summary>A load that is at most this factor above a measured knee must be known to fail.</summary>
     private const double BracketMax = 1.12;
 
+    private const string Collapses = "its throughput collapses under overload";
+
     private static readonly MildOverload Mild = new(1.06, 1.1);
 
     /// <summary>The loads to confirm, as shares of the lowest throughput seen. At the throughput itself, a queue never settles.</summary>
-    private static readonly double[] ConfirmedShares = [0.99, 0.975];
+    private static readonly double[] ConfirmedShares = [0.99, 0.985, 0.97];
 
     private readonly ulong _seed = settings.FirstSeed(scenario);
 
@@ -86,7 +88,7 @@ internal sealed class FirstKneeSearch(
         if (brief.Refused is null)
             return "no load overloaded it";
         bool isLate = log.Of(scenario, _seed).Any(p => p.Rate == brief.Refused && p.Outcome == SteadyOutcome.MissesServiceLevel);
-        return isLate ? "it misses the service level before it is overloaded" : "its throughput collapses under overload";
+        return isLate ? "it misses the service level before it is overloaded" : Collapses;
     }
 
     private async Task<FirstKnee> ConfirmAsync(double throughput, double refused, ShortRuns pace, CancellationToken cancellation)
@@ -98,15 +100,25 @@ internal sealed class FirstKneeSearch(
             double rate = SteadyLoad.Rounded(share * throughput);
             Probe answer = await probe.AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false);
             log.Add(scenario, answer);
-            if (answer.IsSustained && refused <= rate * BracketMax)
-                return new FirstKnee(new KneeBracket(rate, refused), _sustained);
             if (answer.IsSustained)
-                return await FallBackAsync(rate, refused, "no overload was mild enough", cancellation).ConfigureAwait(false);
+                return await BoundAsync(rate, refused, pace, cancellation).ConfigureAwait(false);
             (refused, failure) = (rate, answer.Reason);
             throughput = Math.Clamp(answer.CommittedTps, rate / Resolution, rate);
         }
         return await FallBackAsync(refused / Resolution, refused, $"a load just below its highest throughput failed ({failure})",
             cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>A throughput that has collapsed a little is confirmed too. So a load close above it must fail.</summary>
+    private async Task<FirstKnee> BoundAsync(double sustained, double refused, ShortRuns pace, CancellationToken cancellation)
+    {
+        if (refused <= sustained * BracketMax)
+            return new FirstKnee(new KneeBracket(sustained, refused), _sustained);
+        Probe above = (await new BriefProbe(runner, settings.Conditions, pace)
+            .AskAsync(scenario, SteadyLoad.Rounded(sustained * Mild.Max), _seed, cancellation).ConfigureAwait(false)).Probe;
+        log.Add(scenario, above);
+        return above.IsSustained ? await FallBackAsync(above.Rate, refused, Collapses, cancellation).ConfigureAwait(false)
+            : new FirstKnee(new KneeBracket(sustained, above.Rate), _sustained);
     }
 
     private async Task<FirstKnee> FallBackAsync(double guess, double? refused, string reason, CancellationToken cancellation)
