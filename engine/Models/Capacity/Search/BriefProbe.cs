@@ -16,7 +16,7 @@ internal sealed class BriefProbe(IProbeRunner runner, IReadOnlyList<Threshold> s
     /// <summary>A throughput that falls short of the load by more than this share is an overload. Less may be chance.</summary>
     public const double ShortfallMin = 0.025;
 
-    /// <summary>A guess: finality near the knee may miss a limit if its mean under a rising load takes more than this share of it.</summary>
+    /// <summary>A guess: finality near the knee may miss a limit if its mean under a rising load exceeds this share of it.</summary>
     private const double TightShare = 0.4;
 
     /// <summary>Tests one rate.</summary>

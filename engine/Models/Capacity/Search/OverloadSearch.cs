@@ -59,7 +59,8 @@ internal sealed class OverloadSearch(BriefProbe probe, ProbeLog log, MildOverloa
     {
         if (failed is not { Outcome: SteadyOutcome.Overloaded } || failed.CommittedTps < KeptShare * carried?.Rate)
             return null;
-        return isResolved || failed.Rate <= failed.CommittedTps * mild.Max ? Math.Max(failed.CommittedTps, carried?.CommittedTps ?? 0) : null;
+        bool isMild = isResolved || failed.Rate <= failed.CommittedTps * mild.Max;
+        return isMild ? Math.Max(failed.CommittedTps, carried?.CommittedTps ?? 0) : null;
     }
 
     /// <summary>Aims at a mild overload if the last one shows where that is. Otherwise it bisects, or steps away until it can.</summary>

@@ -103,7 +103,10 @@ public sealed class ScenarioSearch
         Probe? answer = _settings.IsThorough ? null : await LoadProbe.Glance(runner, _settings.Conditions, ShortRuns.Of(_scenario, 0))
             .AskAsync(_scenario, Lowest, seed, cancellation).ConfigureAwait(false);
         if (answer is not { IsSustained: true })
-            answer = await new LoadProbe(runner, _settings.Conditions).AskAsync(_scenario, Lowest, seed, cancellation).ConfigureAwait(false);
+        {
+            answer = await new LoadProbe(runner, _settings.Conditions).AskAsync(_scenario, Lowest, seed, cancellation)
+                .ConfigureAwait(false);
+        }
         _log.Add(_scenario, answer);
         return answer;
     }
