@@ -27,37 +27,43 @@ internal sealed class MeasuredVariants(BriefProbe probe, ProbeLog log, FirstKnee
 
     /// <inheritdoc/>
     public async Task<KneeBracket> NearAsync(
-        ExperimentDefinition variant, ulong seed, double guess, double resolution, CancellationToken cancellation) =>
-        await MeasureAsync(variant, seed, guess, cancellation).ConfigureAwait(false)
-        ?? await inDoubt.NearAsync(variant, seed, guess, resolution, cancellation).ConfigureAwait(false);
+        ExperimentDefinition variant, ulong seed, double guess, double resolution, CancellationToken cancellation)
+    {
+        (KneeBracket? found, double near) = await MeasureAsync(variant, seed, guess, cancellation).ConfigureAwait(false);
+        return found ?? await inDoubt.NearAsync(variant, seed, near, resolution, cancellation).ConfigureAwait(false);
+    }
 
     /// <inheritdoc/>
     public async Task<KneeBracket> RelaxedAsync(
         ExperimentDefinition relaxed, ulong seed, double knee, double guess, CancellationToken cancellation)
     {
-        KneeBracket? found = await MeasureAsync(relaxed, seed, guess, cancellation).ConfigureAwait(false);
-        if (found is null)
-            return await inDoubt.RelaxedAsync(relaxed, seed, knee, guess, cancellation).ConfigureAwait(false);
-        double decisive = knee * (1 + LimitProof.DecisiveGain);
-        bool isClear = found.Measured is { } measured ? Math.Abs(measured - decisive) > GainError * knee
-            : found.Sustained > decisive || found.Refused < decisive;
-        return isClear ? found : await inDoubt.RelaxedAsync(relaxed, seed, knee, found.Middle, cancellation).ConfigureAwait(false);
+        (KneeBracket? found, double near) = await MeasureAsync(relaxed, seed, guess, cancellation).ConfigureAwait(false);
+        return found is not null && Decides(found, knee) ? found
+            : await inDoubt.RelaxedAsync(relaxed, seed, knee, near, cancellation).ConfigureAwait(false);
     }
 
-    /// <returns>Null if a resource that short runs do not show may limit the variant.</returns>
-    private async Task<KneeBracket?> MeasureAsync(ExperimentDefinition variant, ulong seed, double guess, CancellationToken cancellation)
+    /// <summary>Whether it is clear on which side of the gain that makes a bottleneck a new knee lies.</summary>
+    private static bool Decides(KneeBracket found, double knee)
+    {
+        double decisive = knee * (1 + LimitProof.DecisiveGain);
+        return found.Measured is { } measured ? Math.Abs(measured - decisive) > GainError * knee
+            : found.Sustained > decisive || found.Refused < decisive;
+    }
+
+    /// <returns>The knee, or null if a resource that short runs do not show may limit the variant; and the best guess so far.</returns>
+    private async Task<(KneeBracket? Found, double Guess)> MeasureAsync(
+        ExperimentDefinition variant, ulong seed, double guess, CancellationToken cancellation)
     {
         IReadOnlyList<Ceiling> ceilings = CeilingLadder.Of(variant);
         if (SlowLimits.Below(ceilings) is not null)
-            return null;
+            return (null, guess);
         var search = new OverloadSearch(probe, log, Math.Abs((guess / _knee) - 1) < UnchangedShare ? Unchanged : Changed);
         KneeBracket brief = await search.FindAsync(variant, seed, guess / Scale, Math.Max(1, guess / 100), Math.Max(guess * 20, 10),
             cancellation).ConfigureAwait(false);
-        if (SlowLimits.Below(ceilings, brief.Middle * Scale) is not null)
-            return null;
-        return Scaled(brief.Measured) is { } knee
+        KneeBracket found = Scaled(brief.Measured) is { } knee
             ? new KneeBracket(knee, SteadyLoad.Rounded(knee * FirstKneeSearch.Resolution)) { Measured = knee }
             : new KneeBracket(Scaled(brief.Sustained), Scaled(brief.Refused));
+        return (SlowLimits.Below(ceilings, found.Middle) is null ? found : null, found.Middle > 0 ? found.Middle : guess);
     }
 
     private double? Scaled(double? rate) => rate is { } known ? SteadyLoad.Rounded(known * Scale) : null;

@@ -11,7 +11,7 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="mild">Which overloads are mild.</param>
 internal sealed class OverloadSearch(BriefProbe probe, ProbeLog log, MildOverload mild)
 {
-    private const double FirstStep = 1.08;
+    private const double StepMin = 1.08;
     private const double Resolution = 1.09;
     private const int ProbesMax = 20;
 
@@ -34,7 +34,7 @@ internal sealed class OverloadSearch(BriefProbe probe, ProbeLog log, MildOverloa
     {
         (Probe? carried, BriefAnswer? failed) = (null, null);
         var known = new KneeBracket(null, null);
-        (double rate, double step) = (guess * mild.Aim, FirstStep);
+        (double rate, double step) = (guess * mild.Aim, Math.Max(StepMin, mild.Aim));
         for (int i = 0; i < ProbesMax; i++)
         {
             rate = SteadyLoad.Rounded(Math.Clamp(rate, lowest, highest));
