@@ -53,14 +53,24 @@ public sealed class DiskCeilingTests
     [InlineData("option-b")]
     [InlineData("option-c")]
     [InlineData("baseline-one-host")]
-    [InlineData("option-a", "costs.diskSyncLatency=2ms")]
     [InlineData("option-a", "consensus.dissemination=leader")]
-    public void Validators_that_share_a_disk_carry_a_little_less_than_its_ceiling_and_not_a_little_more(string name, params string[] changes)
+    public void Validators_that_share_a_disk_have_their_knee_within_15_percent_of_its_ceiling(string name, params string[] changes)
     {
         ExperimentDefinition experiment = Given.Catalog(name, ["safety.checks=off", .. changes]);
         double ceiling = Given.Ceiling(experiment, Resources.DiskBandwidth).Tps;
         Assert.InRange(LongestLagMs(experiment, ceiling / 1.15), 0, 200);
         Assert.InRange(LongestLagMs(experiment, ceiling / 0.85), 300, double.MaxValue);
+    }
+
+    /// <summary>Queues are then long well below the ceiling, so finality limits the load first.</summary>
+    [Fact]
+    [Trait("Category", "slow")]
+    public void A_disk_that_mostly_syncs_carries_three_quarters_of_its_ceiling()
+    {
+        ExperimentDefinition experiment = Given.Catalog("option-a", "safety.checks=off", "costs.diskSyncLatency=2ms");
+        double ceiling = Given.Ceiling(experiment, Resources.DiskBandwidth).Tps;
+        Assert.InRange(LongestLagMs(experiment, ceiling * 0.75), 0, 200);
+        Assert.InRange(LongestLagMs(experiment, ceiling * 1.1), 300, double.MaxValue);
     }
 
     /// <summary>Origins then wait for credit, and send their large batches in bursts.</summary>

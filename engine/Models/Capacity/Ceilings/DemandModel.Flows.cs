@@ -162,16 +162,17 @@ internal sealed partial class DemandModel
     }
 
     /// <summary>What the stores of a container read and write. A saturated disk delays checkpoints, so they grow until the write buffers
-    /// stop them.</summary>
+    /// stop them. A checkpoint takes whole batches, so on average it exceeds that limit by half of one.</summary>
     private void UseStore(Demand demand, int container, double batchTransactions)
     {
         int machine = _layout.Machine[container];
         StoreModel model = _layout.StoreOf(container);
-        var store = StoreDemand.Of(model, model.CheckpointTransactionsMax);
+        double checkpoint = Math.Max(batchTransactions, model.CheckpointTransactionsMax + (batchTransactions / 2));
+        var store = StoreDemand.Of(model, checkpoint);
         double applied = _containers[container].Nodes.Count * demand.Tps;
         demand.Background[machine] += applied * store.WrittenBytes;
         demand.Durable[machine] += applied * store.LoggedBytes;
-        demand.Checkpoints[machine] += model.HasStore ? applied / Math.Max(batchTransactions, model.CheckpointTransactionsMax) : 0;
+        demand.Checkpoints[machine] += model.HasStore ? applied / checkpoint : 0;
         demand.Reads[machine] += applied * store.MergedBytes;
         double blocks = applied * store.Blocks;
         demand.Blocks[machine] += blocks;
