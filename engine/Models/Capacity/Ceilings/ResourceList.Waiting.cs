@@ -141,7 +141,8 @@ internal sealed partial class ResourceList
     private IEnumerable<ResourceModel> Connections(bool through)
     {
         int quorum = _experiment.Consensus.Quorum.Size(_layout.ValidatorCount);
-        foreach (bool byLoss in new[] { false, true })
+        bool hasLoss = _experiment.Network.Default.Loss > 0 || _experiment.Network.Links.Any(l => l.Link.Loss > 0);
+        foreach (bool byLoss in hasLoss ? [false, true] : new[] { false })
         {
             (double tps, string where, double round, double loss) = Slowest(through, quorum, byLoss);
             if (double.IsPositiveInfinity(tps))
@@ -169,7 +170,7 @@ internal sealed partial class ResourceList
     {
         (double Tps, string Where, double RoundTrip, double Loss) slowest = (double.PositiveInfinity, "", 0, 0);
         IEnumerable<(int Container, double Share)> senders = through ? [(_layout.Leader, 1.0)]
-            : _layout.Origins.Select(o => (o.Container, o.Share)).Distinct();
+            : _layout.Origins.Select(o => (o.Container, o.Share)).DistinctBy(o => (PlaceOf(o.Container), o.Share));
         foreach ((int from, double share) in senders)
         {
             List<(double Limit, int To)> limits = [];
@@ -190,6 +191,10 @@ internal sealed partial class ResourceList
         }
         return slowest;
     }
+
+    /// <summary>Without links of their own, all containers that share no machine with a validator reach the validators alike.</summary>
+    private int PlaceOf(int container) =>
+        _experiment.Network.Links.Count == 0 && !_layout.ValidatorMachines.Contains(_layout.Machine[container]) ? -1 : container;
 
     private double Limit(int from, int to, bool byLoss)
     {
