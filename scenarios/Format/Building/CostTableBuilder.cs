@@ -176,7 +176,8 @@ internal static class CostTableBuilder
             if (table.Has(key) && !repeats)
                 continue;
             table.Set(key, from.Value(key), repeats ? table.At(key) : null);
-            inputs.TakeOver(ofBase, table.PathOf(key));
+            if (ofBase.Inputs.Count > 0)
+                inputs.TakeOver(ofBase, table.PathOf(key));
         }
         MergeVerifyCosts(table, from, scheme, ofBase, inputs);
     }

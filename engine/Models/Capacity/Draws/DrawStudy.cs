@@ -12,7 +12,7 @@ public sealed class DrawStudy
 
     private const double Negligible = 1e-3;
 
-    /// <summary>Rows for the indices. For the four plans of the catalog, these are then mostly within 0.02 of those from 1,024
+    /// <summary>Rows for the indices. For the four plans of the catalog, these are then mostly within 0.03 of those from 1,024
     /// rows.</summary>
     private const int IndexRowsMax = 256;
 

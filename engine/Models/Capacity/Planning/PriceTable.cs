@@ -40,17 +40,17 @@ public sealed record PriceTable
     /// <summary>The price of all machines of an experiment: its hosts, and containers without a host.</summary>
     public double Of(ExperimentDefinition experiment)
     {
-        double price = 0;
+        (double price, double nic, double disk) = (0, NicPrice(experiment.Network.Nic), DiskPrice(experiment.Costs.DiskBandwidth));
         foreach (Container container in experiment.Deployment.Containers.Where(c => c.Host is null))
-            price += Machine(container.Cores, container.Memory, experiment.Network.Nic, experiment.Costs.DiskBandwidth);
+            price += Machine(container.Cores, container.Memory, nic, disk);
         foreach (Host host in experiment.Deployment.Hosts)
-            price += Machine(host.Cores, host.Memory, host.Nic ?? experiment.Network.Nic,
-                host.Disk?.Bandwidth ?? experiment.Costs.DiskBandwidth);
+            price += Machine(host.Cores, host.Memory, NicPrice(host.Nic ?? experiment.Network.Nic),
+                DiskPrice(host.Disk?.Bandwidth ?? experiment.Costs.DiskBandwidth));
         return price;
     }
 
-    private double Machine(double cores, ByteCount memory, Bandwidth nic, Bandwidth disk) =>
-        (cores * Core) + (memory.Bytes / 1e9 * Gigabyte) + NicPrice(nic) + DiskPrice(disk);
+    private double Machine(double cores, ByteCount memory, double nicPrice, double diskPrice) =>
+        (cores * Core) + (memory.Bytes / 1e9 * Gigabyte) + nicPrice + diskPrice;
 
     /// <summary>The price of the smallest class that is sufficient. Beyond the largest class, as many of it as needed. Unlimited bandwidth
     /// costs nothing.</summary>
