@@ -40,7 +40,7 @@ internal static class LowestCeiling
         return lowest;
     }
 
-    /// <returns>Null when the demand fits at the highest rate.</returns>
+    /// <summary>The lowest ceiling of one layout; null when the demand fits at the highest rate.</summary>
     private static (double Tps, string Resource)? Below(double highest, double start, Layout layout)
     {
         var model = new DemandModel(layout);
