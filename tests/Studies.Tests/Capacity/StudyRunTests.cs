@@ -11,7 +11,7 @@ using Aurigraph.Studies.Capacity;
 namespace Aurigraph.Studies.Tests.Capacity;
 
 /// <summary>What a capacity study says and begins before it ends.</summary>
-public sealed class StudyRunTests
+public sealed class StudyRunTests : IDisposable
 {
     /// <summary>It applies at most 500 transactions a second with one thread, and plans 600.</summary>
     private const string Slow = """
@@ -36,6 +36,8 @@ public sealed class StudyRunTests
     private static readonly StudyRequest Order = new(["slow.yaml"], [], Settings, null);
 
     private readonly Announcements _said = new();
+
+    public void Dispose() => _said.Dispose();
 
     [Fact]
     public void A_study_that_is_cancelled_at_its_first_run_has_shown_and_keeps_its_calculated_knees()

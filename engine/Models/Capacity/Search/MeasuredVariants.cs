@@ -50,7 +50,7 @@ internal sealed class MeasuredVariants(BriefProbe probe, ProbeLog log, FirstKnee
             : found.Sustained > decisive || found.Refused < decisive;
     }
 
-    /// <returns>The knee, or null if a resource that short runs do not show may limit the variant; and the best guess so far.</returns>
+    /// <summary>Returns the knee, or null if a resource that short runs do not show may limit it; and the best guess so far.</summary>
     private async Task<(KneeBracket? Found, double Guess)> MeasureAsync(
         ExperimentDefinition variant, ulong seed, double guess, CancellationToken cancellation)
     {
