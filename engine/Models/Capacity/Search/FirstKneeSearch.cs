@@ -67,7 +67,8 @@ internal sealed class FirstKneeSearch(
         FirstKnee found = brief.Measured is { } throughput
             ? await ConfirmAsync(throughput, brief.Refused!.Value, pace, cancellation).ConfigureAwait(false)
             : await FallBackAsync(brief.Sustained ?? lowest, brief.Refused, NoMildOverload(brief), cancellation).ConfigureAwait(false);
-        return found with { Brief = brief.Middle };
+        KneeBracket bracket = found.FallbackReason is null ? found.Bracket with { Measured = brief.Measured } : found.Bracket;
+        return found with { Bracket = bracket, Brief = brief.Middle };
     }
 
     private static string TooSlow(Ceiling slow) => $"only long runs show its limit, {slow.Resource}";

@@ -21,9 +21,10 @@ public static class KneeIntervals
         double[] highs = [.. seeds.Append(first).Select(b => b.Refused ?? double.PositiveInfinity)];
         double mid = first.Sustained!.Value;
         double low = Math.Min(draws.Count == 0 ? lows.Min() : Quantile.Of(draws.Select(d => d.Sustained ?? 0), 0.05), mid);
+        // A load just below the throughput can fail by chance, so the interval covers that throughput too.
         double high = Math.Max(
             draws.Count == 0 ? highs.Max() : Quantile.Of(draws.Select(d => d.Refused ?? double.PositiveInfinity), 0.95),
-            first.Refused ?? mid);
+            Math.Max(first.Refused ?? mid, first.Measured ?? 0));
         return new KneeEstimate(SteadyLoad.Rounded(low / Blur), mid, SteadyLoad.Rounded(high * Blur), lows.Min(), lows.Max());
     }
 
