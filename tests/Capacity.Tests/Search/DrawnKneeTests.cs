@@ -27,7 +27,7 @@ public sealed class DrawnKneeTests(ITestOutputHelper output)
         var search = new ScenarioSearch(new SimulatedRunner(), new CapacitySettings(level, 1), design.Experiment, new ProbeLog());
 
         Probe idle = (await search.IdleAsync(CancellationToken.None))!;
-        FirstKnee found = await search.FirstAsync(ShortRuns.Of(design.Experiment, idle.Finality.P50!.Value), CancellationToken.None);
+        FirstKnee found = await search.FirstAsync(ShortRuns.Of(design.Experiment, idle.Finality.P95!.Value), CancellationToken.None);
 
         double knee = found.Bracket.Sustained!.Value;
         SteadyVerdict below = await PlainRunAsync(design.Experiment, level, 0.95 * knee);

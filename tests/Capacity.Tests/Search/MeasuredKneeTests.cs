@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Tests.Search;
 
@@ -83,6 +84,16 @@ public sealed class MeasuredKneeTests
         ExperimentDefinition bursty = SampleRun.Network(200, "workload.arrival={ burst: { factor: 2, on: 1s, off: 1s } }");
 
         Assert.Equal("its load is uneven", (await FirstAsync(new ScriptedRunner(_ => 2_000), bursty)).FallbackReason);
+    }
+
+    [Fact]
+    public async Task A_network_with_rare_or_slow_work_is_bisected()
+    {
+        ExperimentDefinition checkpoints = Network with { Storage = Network.Storage with { CheckpointInterval = Duration.FromSeconds(20) } };
+        var runner = new ScriptedRunner(_ => 5_000) { UnderOverload = _ => 5_000 };
+
+        Assert.Equal("a short run can miss its pauses or whole checkpoints", (await FirstAsync(runner, checkpoints)).FallbackReason);
+        Assert.Equal("its finality takes seconds", (await FirstAsync(runner, Network, finalityMs: 4_000)).FallbackReason);
     }
 
     private static Task<FirstKnee> FirstAsync(

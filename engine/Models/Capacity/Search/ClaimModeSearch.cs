@@ -22,7 +22,7 @@ public static class ClaimModeSearch
     {
         IProbeRunner counted = runner.For(ProbePurpose.Claims);
         LoadProbe probe = settings.IsThorough ? new(counted, settings.Conditions)
-            : LoadProbe.Short(counted, settings.Conditions, ShortRuns.Of(scenario.Experiment, 0).Warmup);
+            : LoadProbe.Short(counted, settings.Conditions, ShortRuns.Of(scenario.Experiment, 0));
         List<ClaimModeAnswer> steps = [];
         foreach (ClaimModeStep step in ClaimMode.Ladder(scenario.Experiment))
         {

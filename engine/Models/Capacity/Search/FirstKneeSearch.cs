@@ -56,7 +56,7 @@ internal sealed class FirstKneeSearch(
     /// <param name="cancellation">Cancels the search.</param>
     public async Task<FirstKnee> MeasureAsync(double guess, IReadOnlyList<Ceiling> ceilings, ShortRuns pace, CancellationToken cancellation)
     {
-        if (Unmeasurable(ceilings) is { } obstacle)
+        if (Unmeasurable(ceilings, pace) is { } obstacle)
             return await BisectAsync(guess, cancellation).ConfigureAwait(false) with { FallbackReason = obstacle };
         KneeBracket brief = await new OverloadSearch(new BriefProbe(runner, settings.Conditions, pace), log, Mild)
             .FindAsync(scenario, _seed, guess, lowest, highest, cancellation).ConfigureAwait(false);
@@ -73,12 +73,16 @@ internal sealed class FirstKneeSearch(
 
     private static string TooSlow(Ceiling slow) => $"only long runs show its limit, {slow.Resource}";
 
-    private string? Unmeasurable(IReadOnlyList<Ceiling> ceilings)
+    private string? Unmeasurable(IReadOnlyList<Ceiling> ceilings, ShortRuns pace)
     {
         if (scenario.Workload is not { Burst: null, Trace: null })
             return "its load is uneven";
         if (scenario.Workload.Retry is not null)
             return "the retries of its clients add to an overload";
+        if (scenario.Pauses is not null || scenario.Storage.CheckpointInterval is not null)
+            return "a short run can miss its pauses or whole checkpoints";
+        if (pace.IsCut)
+            return "its finality takes seconds";
         return SlowLimits.Below(ceilings) is { } slow ? TooSlow(slow) : null;
     }
 
@@ -94,7 +98,7 @@ internal sealed class FirstKneeSearch(
 
     private async Task<FirstKnee> ConfirmAsync(double throughput, double refused, ShortRuns pace, CancellationToken cancellation)
     {
-        LoadProbe probe = LoadProbe.Short(runner, settings.Conditions, pace.Warmup) with { Sustained = Keep };
+        LoadProbe probe = LoadProbe.Short(runner, settings.Conditions, pace) with { Sustained = Keep };
         string failure = "";
         foreach (double share in ConfirmedShares)
         {

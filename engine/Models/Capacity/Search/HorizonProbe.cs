@@ -22,7 +22,7 @@ internal static class HorizonProbe
         double planned = scenario.Workload.PeakRate;
         if (planned > 0 && planned < highest.Experiment.Workload.PeakRate)
         {
-            LoadProbe probe = pace is null ? new(runner, settings.Conditions) : LoadProbe.Short(runner, settings.Conditions, pace.Warmup);
+            LoadProbe probe = pace is null ? new(runner, settings.Conditions) : LoadProbe.Short(runner, settings.Conditions, pace);
             await (probe with { Sustained = run => judged = run })
                 .AskAsync(scenario, planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
         }

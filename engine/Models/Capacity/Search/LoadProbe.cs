@@ -22,6 +22,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     private const long WideningFactor = 4;
     private const int LongestWindowRepeats = 1;
     private static readonly Duration WarmupMin = Duration.FromSeconds(2);
+    private static readonly Duration UsualWindowMin = Duration.FromSeconds(4);
     private static readonly Duration ShortWindowMax = Duration.FromSeconds(60);
     private static readonly Duration LongWindowMin = Duration.FromSeconds(16);
     private static readonly Duration LongWindowMax = Duration.FromSeconds(64);
@@ -37,13 +38,19 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
 
     private Duration? Warmup { get; init; }
 
-    private Duration WindowMin { get; init; } = Duration.FromSeconds(4);
+    private Duration WindowMin { get; init; } = UsualWindowMin;
 
     private double TransactionsMin { get; init; } = 2_000;
 
     /// <summary>Returns a probe with a short warm-up, which does not wait for a queue to settle.</summary>
-    internal static LoadProbe Short(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, Duration warmup) =>
-        new(runner, serviceLevel) { StopsEarly = true, Slack = ShortSlack, Warmup = warmup };
+    internal static LoadProbe Short(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ShortRuns pace) =>
+        new(runner, serviceLevel)
+        {
+            StopsEarly = true,
+            Slack = ShortSlack,
+            Warmup = pace.Warmup,
+            WindowMin = Duration.Max(UsualWindowMin, pace.WindowMin),
+        };
 
     /// <summary>Returns a probe for loads well below the knee, which runs only long enough to show their finality.</summary>
     internal static LoadProbe Glance(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ShortRuns pace) =>

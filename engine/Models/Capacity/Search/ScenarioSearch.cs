@@ -81,7 +81,7 @@ public sealed class ScenarioSearch
             Estimate(0);
             return WithoutKnee(idle) with { FallbackReason = _settings.IsThorough ? null : "a short run carried no load" };
         }
-        ShortRuns? pace = _settings.IsThorough ? null : ShortRuns.Of(_scenario, idle.Finality.P50 ?? 0);
+        ShortRuns? pace = _settings.IsThorough ? null : ShortRuns.Of(_scenario, idle.Finality.P95 ?? 0);
         FirstKnee first = await FirstAsync(pace, cancellation).ConfigureAwait(false);
         Estimate(first.Bracket.Sustained ?? 0);
         return await FromFirstAsync(first, pace, cancellation).ConfigureAwait(false) with { FallbackReason = first.FallbackReason };

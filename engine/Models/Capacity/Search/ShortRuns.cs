@@ -12,12 +12,18 @@ internal sealed record ShortRuns(Duration Warmup, Duration WindowMin)
     private const double TransactionsMin = 2_000;
 
     private const double WarmupFinalities = 5;
+
+    /// <summary>Commits come in steps of up to one finality. Ten steps give their slope to 1 %.</summary>
     private const double WindowFinalities = 10;
+
     private const double SecondsMax = 30;
+
+    /// <summary>Whether no run is both short and long enough.</summary>
+    public bool IsCut => WindowMin.Seconds >= SecondsMax;
 
     /// <summary>Derives the lengths. Processes that start cold get the warm-up that the scenario states.</summary>
     /// <param name="scenario">The scenario.</param>
-    /// <param name="finalityMs">Its median finality when almost idle, milliseconds; 0 if that is not known yet.</param>
+    /// <param name="finalityMs">Its p95 finality when almost idle, milliseconds; 0 if that is not known yet.</param>
     public static ShortRuns Of(ExperimentDefinition scenario, double finalityMs)
     {
         double finality = finalityMs / 1e3;
