@@ -86,6 +86,7 @@ public sealed partial class ScrapedRunTests
 
     private static string Here(string rollout, AddressBook addresses)
     {
+        Assert.Equal(4, Target().Count(rollout));
         string here = Target().Replace(rollout, match =>
         {
             Assert.True(NodeId.TryParse(match.Groups["node"].Value, out NodeId node));
@@ -95,7 +96,7 @@ public sealed partial class ScrapedRunTests
         return Interval().Replace(here, "${key}: 500ms");
     }
 
-    [GeneratedRegex("""targets: \["[^"]+"\](?<labels>\s+labels: \{ node: (?<node>[a-z]+-[0-9]+),)""", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("""targets: \["[^"]+"\](?<labels>\s+labels: \{ ?node: (?<node>[a-z]+-[0-9]+),)""", RegexOptions.CultureInvariant, 1000)]
     private static partial Regex Target();
 
     [GeneratedRegex("(?<key>scrape_interval|scrape_timeout): [0-9]+s", RegexOptions.CultureInvariant, 1000)]
