@@ -16,6 +16,10 @@ public sealed class BatchOrderingTests
         Schedules.Sample(schedule => Run(schedule, DisseminationMode.Parallel, maxInFlight: 0), iter: 200);
 
     [Fact]
+    public void With_bodies_that_wait_for_their_entries_every_schedule_keeps_the_rules_and_applies_everything() =>
+        Schedules.Sample(schedule => Run(schedule, DisseminationMode.Parallel, maxInFlight: 0, defers: true), iter: 200);
+
+    [Fact]
     public void With_bodies_from_the_leader_every_schedule_keeps_the_rules_and_applies_everything() =>
         Schedules.Sample(schedule => Run(schedule, DisseminationMode.Leader, maxInFlight: 0), iter: 200);
 
@@ -35,9 +39,23 @@ public sealed class BatchOrderingTests
         Assert.InRange(cluster.CarriedMax, 0, 2);
     }
 
-    private static void Run((int What, int Choice)[] schedule, DisseminationMode dissemination, int maxInFlight)
+    [Fact]
+    public void A_body_that_comes_after_a_snapshot_of_its_batch_leaves_memory()
     {
-        var cluster = new Cluster(dissemination, maxInFlight);
+        var member = new Member(Given.Settings(Given.V2, Given.V1, Given.V2, Given.V3), (_, _) => { });
+        member.SkipTo(new LogIndex(9), Given.Reference(Given.B1, 5).Id);
+
+        member.Receive(Given.B1, new PushedBody(Given.Body(Given.Reference(Given.B1, 4))));
+        while (member.DueCount > 0)
+            member.Answer(0);
+        member.Pass(Duration.FromSeconds(31));
+
+        Assert.Equal(0, member.Memory.Held);
+    }
+
+    private static void Run((int What, int Choice)[] schedule, DisseminationMode dissemination, int maxInFlight, bool defers = false)
+    {
+        var cluster = new Cluster(dissemination, maxInFlight, defers);
         foreach ((int what, int choice) in schedule)
             cluster.Step(what, choice);
         cluster.Complete();

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Aurigraph.Units;
 
 namespace Aurigraph.Measurement;
@@ -61,6 +62,7 @@ public sealed class LatencyHistogram
     /// <param name="starts">Their start times in nanoseconds, ascending.</param>
     /// <param name="end">When they end; not before the last start.</param>
     /// <exception cref="ArgumentOutOfRangeException">A latency is negative.</exception>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Record(ReadOnlySpan<long> starts, VirtualTime end)
     {
         while (!starts.IsEmpty)

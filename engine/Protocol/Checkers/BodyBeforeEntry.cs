@@ -4,7 +4,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Checkers;
 
-/// <summary>Checks that a validator's log holds an entry only while the body of its batch is durable on that
+/// <summary>Checks that a validator's disk holds an entry only while the body of its batch is durable on that
 /// validator, until the batch is applied.</summary>
 /// <remarks>Remembers the bodies of batches that are not applied yet.</remarks>
 internal sealed class BodyBeforeEntry
@@ -41,7 +41,7 @@ internal sealed class BodyBeforeEntry
             Remove(node, batch);
     }
 
-    /// <summary>Checks an entry that references a batch and entered a validator's log. Returns the violation, if any.</summary>
+    /// <summary>Checks an entry that references a batch and became durable on a validator. Returns the violation, if any.</summary>
     public string? Appended(NodeId node, Term term, LogIndex index, NodeId origin, long incarnation, long sequence, ulong content)
     {
         var batch = new Batch(origin, incarnation, sequence);

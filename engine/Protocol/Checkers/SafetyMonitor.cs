@@ -220,14 +220,17 @@ public sealed partial class SafetyMonitor
     }
 
     /// <summary>A body is on a validator's disk.</summary>
-    public void BodyDurable(NodeId node, NodeId origin, long incarnation, long sequence, ulong content) =>
-        _bodies.Durable(node, origin, incarnation, sequence, content);
+    public void BodyDurable(NodeId node, NodeId origin, long incarnation, long sequence, ulong content)
+    {
+        if (_hasSeparateBodies)
+            _bodies.Durable(node, origin, incarnation, sequence, content);
+    }
 
     /// <summary>A validator dropped a body.</summary>
     public void BodyDropped(NodeId node, NodeId origin, long incarnation, long sequence) =>
         _bodies.Dropped(node, origin, incarnation, sequence);
 
-    /// <summary>One of the entries that a validator appended references a batch whose body travels separately.</summary>
+    /// <summary>An entry on a validator's disk references a batch whose body travels separately.</summary>
     public void BatchNamed(NodeId node, Term term, LogIndex index, NodeId origin, long incarnation, long sequence, ulong content)
     {
         if (_hasSeparateBodies)

@@ -106,6 +106,9 @@ public interface IOrderingCore
     /// <summary>Returns everything that the caller must do after the inputs since the last call. Valid until the next call.</summary>
     CoreOutput Drain();
 
+    /// <summary>Whether <see cref="Drain"/> would return nothing but a deadline. False is always a safe answer.</summary>
+    bool IsDrained => false;
+
     /// <summary>Reports that a write is durable. The caller may now send its <see cref="DurableWrite.MessagesAfter"/>.</summary>
     /// <exception cref="InvariantException">The write is not the next one in order.</exception>
     void Persisted(DurableWrite write);

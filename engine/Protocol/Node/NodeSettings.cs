@@ -137,6 +137,7 @@ public sealed record NodeSettings
         Window = Origin.Window,
         CreditDelay = Origin.CreditDelay,
         BodyBudget = Replica.BodyBudget,
+        SmallBody = Replica.SmallBody,
         MaxParkedAppends = Replica.MaxInflightAppends,
         MaxInFlight = Replica.MaxInFlight,
         Heartbeat = Replica.Heartbeat,
@@ -147,7 +148,7 @@ public sealed record NodeSettings
     };
 
     /// <summary>The bytes that fill a message of the committed stream.</summary>
-    internal ByteCount StreamPartOf(NodeId subscriber) => CommittedStream.Part(subscriber.Role, ObserverDelay, ObserverWindow, Slowdown);
+    internal ByteCount StreamPartOf(NodeId subscriber) => CommittedStream.Part(subscriber.Role, ObserverWindow);
 
     /// <summary>Returns the options of the consensus core.</summary>
     /// <param name="generator">The random number generator of the node and its incarnation.</param>
@@ -174,6 +175,9 @@ public sealed record ReplicaSettings : ConsensusSettings
     /// <summary>Whether a validator processes all messages in its inbox before it sends and writes the results. Under load, one append and
     /// one write then carry many entries. An idle validator only pays for one message to itself.</summary>
     public bool GathersInbox { get; init; }
+
+    /// <inheritdoc cref="OrderingSettings.SmallBody"/>
+    public ByteCount SmallBody { get; init; }
 
     /// <summary>Most entries that the log keeps for lagging nodes, where memory allows fewer than usual.</summary>
     public int EntriesForLaggards { get; init; } = int.MaxValue;

@@ -15,8 +15,8 @@ namespace Aurigraph.Ordering;
 /// clock, disk, network, thread or randomness in between.</para>
 /// <para>Parts: the exchange moves bodies, the gate admits entries to a follower's log, and the sequencer proposes batches as the
 /// leader.</para>
-/// <para>Invariant: an entry enters the log only when the body that it refers to is durable here or comes with the entry. The batches of an
-/// origin enter a leader's log in sequence, without gaps or repetitions.</para>
+/// <para>Invariant: an entry enters the log only when the body that it refers to is durable here or is written with the entry. The
+/// batches of an origin enter a leader's log in sequence, without gaps or repetitions.</para>
 /// </remarks>
 public sealed class BatchOrdering
 {
@@ -30,6 +30,7 @@ public sealed class BatchOrdering
     private readonly LogTails _tails;
     private readonly BodyTable _bodies;
     private readonly BodyWrites _writes;
+    private readonly DeferredBodies _deferred;
     private readonly BodyExchange _exchange;
     private readonly AppendGate _gate;
     private readonly ProposalSequencer _sequencer;
@@ -48,7 +49,8 @@ public sealed class BatchOrdering
         _tails = new LogTails(core.Entry);
         _bodies = new BodyTable(memory);
         _writes = new BodyWrites(settings, () => !core.Leader.IsNone, output);
-        _exchange = new BodyExchange(settings, _bodies, _writes, now, output);
+        _deferred = new DeferredBodies(settings, _bodies);
+        _exchange = new BodyExchange(settings, _bodies, _writes, _deferred, now, output);
         _gate = new AppendGate(settings, core, _bodies, _exchange, _applied);
         _sequencer = new ProposalSequencer(settings, core, _bodies, _exchange, _tails, _applied, output);
         _carried = settings.WritesBodies ? null : new CarriedBodies(core, settings.CarriedBytes);
@@ -117,7 +119,7 @@ public sealed class BatchOrdering
     /// <param name="now">The current time.</param>
     public void BodyReceived(BatchBody body, bool pulled, VirtualTime now)
     {
-        // A body that is written with its entry can be applied before it is durable. Nothing would release a second copy of it.
+        // A body that travels inside its entry can be applied before it is durable. Nothing would release a second copy of it.
         BatchId id = body.Reference.Id;
         if (_settings.WritesBodies || !_applied.IsPast(id) || _gate.Names(id))
             _exchange.Receive(body, pulled, now);
@@ -157,11 +159,18 @@ public sealed class BatchOrdering
     public void BodyFetched(BatchReference reference, BatchBody? body, VirtualTime now) => _sequencer.Fetched(reference, body, now);
 
     /// <summary>The core has entries to write, which may replace others.</summary>
-    public void EntriesAppended(IReadOnlyList<LogEntry> entries) => _tails.Appended(entries, _applied.Marks, _applied.Index);
-
-    /// <summary>Entries are durable, and so are the bodies inside them.</summary>
-    public void EntriesStored(EntrySlice entries)
+    /// <returns>The bodies that must become durable in the same write, ahead of the entries.</returns>
+    public HeldBody[] EntriesAppended(EntrySlice entries)
     {
+        _tails.Appended(entries, _applied.Marks, _applied.Index);
+        return _deferred.TakeFor(entries);
+    }
+
+    /// <summary>Entries are durable, and so are the bodies inside them and those that <see cref="EntriesAppended"/> returned.</summary>
+    public void EntriesStored(EntrySlice entries, ReadOnlySpan<HeldBody> bodies)
+    {
+        foreach (HeldBody held in bodies)
+            _deferred.OnStored(held);
         foreach (LogEntry entry in entries)
         {
             if (entry.Payload is BatchPayload { Body: not null } batch)
@@ -169,11 +178,16 @@ public sealed class BatchOrdering
         }
     }
 
-    /// <summary>Adds the body to an entry if it is in memory.</summary>
-    public LogEntry WithBody(LogEntry entry) =>
-        entry.Payload is BatchPayload { Body: null } batch && _bodies.Find(batch.Reference.Id) is { } held
-            ? BatchPayload.Carrying(entry, held.Body)
-            : entry;
+    /// <summary>Returns a committed entry as it is to be applied, with its body if that is in memory.</summary>
+    /// <returns>Null until a deferred body is durable. Applying frees the body and credits its origin, which would let bodies pile up in
+    /// front of a slow disk.</returns>
+    public LogEntry? ToApply(LogEntry entry)
+    {
+        if (entry.Payload is not BatchPayload { Body: null } batch || _bodies.Find(batch.Reference.Id) is not { } held)
+            return entry;
+        bool waits = held.Deferral != Deferral.None && entry.Index > _applied.Index; // A snapshot may have overtaken the entry.
+        return waits ? null : BatchPayload.Carrying(entry, held.Body);
+    }
 
     /// <summary>The next entry is applied. Its body leaves memory, which makes room for others.</summary>
     public void EntryApplied(LogEntry entry, VirtualTime now)
@@ -252,5 +266,6 @@ public sealed class BatchOrdering
             _gate.BodyReady(held, now);
     }
 
-    private bool IsNamed(BatchId id) => _tails.Names(id) || _gate.Names(id) || _sequencer.Waits(id);
+    /// <summary>A body can arrive after a snapshot has covered its batch. Nothing will apply it, so it must expire.</summary>
+    private bool IsNamed(BatchId id) => (_tails.Names(id) && !_applied.IsPast(id)) || _gate.Names(id) || _sequencer.Waits(id);
 }

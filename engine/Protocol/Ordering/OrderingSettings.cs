@@ -33,6 +33,9 @@ public sealed record OrderingSettings
     /// <summary>With dissemination through the leader: bytes of applied bodies that the log in memory may still hold.</summary>
     public ByteCount CarriedBytes { get; init; } = new(2_000_000);
 
+    /// <summary>A body of at most this size is written together with its entry; 0 if every body gets a write of its own.</summary>
+    public ByteCount SmallBody { get; init; }
+
     /// <summary>The maximum number of appends that wait for bodies.</summary>
     public required int MaxParkedAppends { get; init; }
 

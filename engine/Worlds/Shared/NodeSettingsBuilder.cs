@@ -93,6 +93,7 @@ public sealed class NodeSettingsBuilder
         CatchUpEntries = LoadWindows.CatchUpEntries(container),
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Leader ? _experiment.Mempool.MaxInFlight : 0,
         BodyBudget = _window * Math.Max(1, _origins.Count),
+        SmallBody = new ByteCount(Granularity.SmallBodyBytes),
         GathersInbox = _experiment.Costs.Node.IsStated,
         Verify = _experiment.Crypto.Verify,
         ContainerSlot = index,

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Logs;
@@ -47,6 +48,9 @@ public sealed class NodeStorage : IAsyncDisposable
 
     /// <summary>The node that the data belongs to.</summary>
     public NodeIdentity Identity => _folder.Identity;
+
+    /// <summary>Whether the log holds the body of a batch, with or without an entry.</summary>
+    public bool HasBody(BatchReference batch) => _log.HasBody(batch);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

@@ -13,8 +13,8 @@ internal static class ObserverKeys
     public static readonly Key<int> FanOut = new("fanOut", Quantities.Integer.Between(2, 1_000),
         "With `dissemination: tree`: most children of an observer.") { Default = $"{ObserverSettings.Tree.FanOut}" };
     public static readonly Key<Duration> MaxDelay = new("maxDelay", Quantities.Time,
-        "Longest time that a validator collects entries for one message to an observer. A full message is sent at once: 256 KB, " +
-        "or up to 1 MB if this is above 5ms. Relays do not wait.")
+        "Longest time that a validator collects entries for one message to an observer. A full message is sent at once: 256 KB " +
+        "to 1 MB, depending on the windows of observers. Relays do not wait.")
     {
         DefaultNote = "5ms, or 100ms in a tree",
     };

@@ -1,4 +1,5 @@
 using Aurigraph.Calibration.Calibrating;
+using Aurigraph.Calibration.Fitting;
 using Aurigraph.Calibration.Fitting.ReferenceRuns;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -91,8 +92,9 @@ public class CalibrationTests
         message, Assert.Throws<LiveRunException>(() => ReferenceRunner.RequireRoom((long)memory, (long)disk, "data")).Message,
         StringComparison.Ordinal);
 
+    /// <summary>The window is that of a live run, and begins after the first election.</summary>
     private static ExperimentDefinition Read(string name) => ScenarioReader.ReadText(
-        ReferenceNetwork.All.Single(n => n.Name == name).Yaml(2), "network.yaml", ["warmup=1s", "duration=2s"]).Experiment!;
+        ReferenceNetwork.All.Single(n => n.Name == name).Yaml(2), "network.yaml", ["warmup=4s"]).Experiment!;
 
     /// <summary>A simulation with known costs stands in for a live run.</summary>
     private static ReferenceRun Measured(ExperimentDefinition experiment, CostTable truth)
@@ -103,12 +105,15 @@ public class CalibrationTests
             experiment,
             result.Throughput.CommittedTps,
             result.Finality.P50!.Value,
-            end.Nodes.ToDictionary(n => n.Key, n => new NodeUse(Duration.Zero, Used(start.Nodes[n.Key]), Used(n.Value.Since(start.Nodes[n.Key])))),
+            end.Nodes.ToDictionary(n => n.Key, n =>
+                new NodeUse(Duration.Zero, Used(start.Nodes[n.Key], truth), Used(n.Value.Since(start.Nodes[n.Key]), truth))),
             end.Driver!.Since(start.Driver!).Busy.Seconds / experiment.Duration.Seconds);
     }
 
-    private static UsageSample Used(WorkCounts work) => new()
+    /// <summary>A live node reports the CPU time of its loop apart, so its stand-in does too.</summary>
+    private static UsageSample Used(WorkCounts work, CostTable truth) => new()
     {
+        Runtime = new RuntimeUse((long)work.OnLoop.Sum(count => count.Value * CostKey.Named(count.Key).In(truth)), 0, 0),
         CpuNanoseconds = work.Busy.Nanoseconds,
         ResidentBytes = 0,
         SentBytes = 0,

@@ -85,8 +85,8 @@ public sealed class ProjectedScenarioTests
         (RunResult fast, RunResult slow) = (Run("2"), Run("50"));
 
         Assert.True(slow.Finality.P50 > 15 * fast.Finality.P50);
-        // The body and the entry are each written once.
-        Assert.All([fast, slow], r => Assert.Equal(2, r.Delays!.WithoutTimersP50!.Value, 0.1));
+        // Body and entry share one sync.
+        Assert.All([fast, slow], r => Assert.Equal(1, r.Delays!.WithoutTimersP50!.Value, 0.05));
         Assert.All([fast, slow], r => Assert.Equal(1, r.Delays!.LogWriteMs!.Value, 0.05));
     }
 

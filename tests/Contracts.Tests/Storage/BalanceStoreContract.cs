@@ -171,7 +171,7 @@ public abstract class BalanceStoreContract
         Assert.Equal(expected.Hash, Balances.Hash);
     }
 
-    private long[] Look(params long[] accounts)
+    protected long[] Look(params long[] accounts)
     {
         long[] balances = new long[accounts.Length];
         Ask((to, done) => Balances.Read(accounts, balances, to, done));

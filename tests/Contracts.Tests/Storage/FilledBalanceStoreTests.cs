@@ -31,6 +31,31 @@ public sealed class FilledBalanceStoreTests : BalanceStoreContract, IDisposable
         AssertHolds(book);
     }
 
+    [Fact]
+    public void A_cached_read_gives_the_right_balance_or_none_and_never_reads_the_disk()
+    {
+        var book = new AccountBook(Accounts);
+        for (int round = 1; round <= 3; round++)
+        {
+            Checkpoint(round, book, [.. Enumerable.Range(0, 400 / round).Select(i => new Transfer(i * 3, 1_299 - i, round, 0))]);
+            Restart(); // The changes go to a file of their own, and the cache is empty.
+        }
+        long[] balance = new long[1];
+        int misses = 0;
+        for (long step = 0; step < Accounts.Count; step++)
+        {
+            long account = step * 37 % Accounts.Count;
+            if (!Store.Balances!.TryReadCached([account], balance))
+            {
+                misses++;
+                Look(account);
+                Assert.True(Store.Balances.TryReadCached([account], balance));
+            }
+            Assert.Equal(book.Balance(account), balance[0]);
+        }
+        Assert.InRange(misses, 5, 100);
+    }
+
     private long Rows()
     {
         _state.Close();

@@ -261,6 +261,20 @@ public abstract class LogStoreContract
     }
 
     [Fact]
+    public void Bodies_that_share_the_sync_of_their_entries_are_durable_with_them()
+    {
+        BatchBody[] bodies = [GivenLog.Body(1), GivenLog.Body(2)];
+        DurableWrite write = GivenLog.Write(GivenLog.State(1),
+            BatchPayload.WithoutBody(GivenLog.BatchWithBody(1, 1, 1)), BatchPayload.WithoutBody(GivenLog.BatchWithBody(1, 2, 2)));
+        Ask((to, done) => Store.Append(write, to, done, bodies));
+        Restart();
+        Assert.Equal(2, Store.Recover().State!.Entries.Count);
+        AssertBody(ReadBack(1), 1);
+        AssertBody(ReadBack(2), 2);
+        Assert.Empty(Store.Recover().Bodies);
+    }
+
+    [Fact]
     public void Answers_come_in_the_order_of_the_writes()
     {
         object[] tokens = [.. Enumerable.Range(0, 200).Select(_ => new object())];

@@ -25,7 +25,8 @@ public sealed class ShortWorkTests
     public void A_job_ends_each_group_so_that_other_messages_get_their_turn()
     {
         using NodeBench node = AfterTenBatches(shortItems: 6);
-        Assert.Equal([4L, 8L], node.Compute.Jobs.Select(j => j.Entry.Value));
+        Assert.Equal([3, 3, 2], node.Compute.Charged.Where(j => j.Kind == ComputeKind.Apply).Select(j => j.Bodies));
+        Assert.Equal(2, node.Compute.Jobs.Count);
     }
 
     [Theory]

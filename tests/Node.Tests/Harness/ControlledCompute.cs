@@ -17,6 +17,11 @@ internal sealed class ControlledCompute : IComputePort
     /// <summary>Up to this many transactions need no job.</summary>
     public long ShortItems { get; set; }
 
+    /// <summary>The work that handlers did themselves, in order.</summary>
+    public List<ComputeJob> Charged { get; } = [];
+
+    public void Charge(in ComputeJob job) => Charged.Add(job);
+
     public bool IsShort(ComputeKind kind, long items, long bytes) => items <= ShortItems;
 
     public void Run(in ComputeJob job, IActorRef replyTo, object completion)

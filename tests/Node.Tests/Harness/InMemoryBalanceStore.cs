@@ -28,7 +28,7 @@ internal sealed class InMemoryBalanceStore(AccountSettings accounts) : IBalanceS
     /// <summary>The balance of an account on disk.</summary>
     public long Balance(long account) => _rows.GetValueOrDefault(account, accounts.InitialBalance);
 
-    public void Read(ReadOnlyMemory<long> asked, Memory<long> balances, IActorRef replyTo, object completion)
+    public void Read(ReadOnlyMemory<long> asked, Memory<long> balances, IActorRef replyTo, object completion, int batches = 1)
     {
         Looked += asked.Length;
         _lookups.Add(new Lookup(asked, balances, replyTo, completion));

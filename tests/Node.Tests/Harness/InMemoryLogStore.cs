@@ -70,7 +70,12 @@ internal sealed class InMemoryLogStore(Kernel kernel) : ILogStore
     public void RaiseIncarnation(long incarnation, IActorRef replyTo, object completion) =>
         Write(() => _incarnation = incarnation, replyTo, completion);
 
-    public void Append(DurableWrite write, IActorRef replyTo, object completion) => Write(() => Keep(write), replyTo, completion);
+    public void Append(DurableWrite write, IActorRef replyTo, object completion, params BatchBody[] bodies) =>
+        Write(() =>
+        {
+            Array.ForEach(bodies, Keep);
+            Keep(write);
+        }, replyTo, completion);
 
     public void Compact(SnapshotMark upTo)
     {
@@ -79,11 +84,7 @@ internal sealed class InMemoryLogStore(Kernel kernel) : ILogStore
     }
 
     public void AppendBody(BatchBody body, IActorRef replyTo, object completion) =>
-        Write(() =>
-        {
-            _bodies[body.Reference.Id] = body;
-            Keep(body.Reference);
-        }, replyTo, completion);
+        Write(() => Keep(body), replyTo, completion);
 
     public void ReadBodies(IReadOnlyList<BatchReference> references, IActorRef replyTo, Func<IReadOnlyList<BatchBody>, object> completion)
     {
@@ -100,10 +101,11 @@ internal sealed class InMemoryLogStore(Kernel kernel) : ILogStore
         BodyDropped(id);
     }
 
-    private void Keep(BatchReference body)
+    private void Keep(BatchBody body)
     {
-        _unnamed[Key(body.Id)] = body;
-        BodyStored(body);
+        _bodies[body.Reference.Id] = body;
+        _unnamed[Key(body.Reference.Id)] = body.Reference;
+        BodyStored(body.Reference);
     }
 
     /// <summary>Completes the held writes and stops holding.</summary>

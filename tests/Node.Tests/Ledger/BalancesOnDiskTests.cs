@@ -61,7 +61,8 @@ public sealed class BalancesOnDiskTests
     public void A_batch_looks_up_each_existing_account_that_is_not_in_memory_once()
     {
         byte[] content = Bytes(new Transfer(7, 3, 1, 0), new Transfer(3, 9, 1, 0), new Transfer(-1, 40, 1, 0), new Transfer(5, 7, 1, 0));
-        Assert.Equal([3, 7, 9], BalanceLookup.AccountsIn(content, Size, Accounts, isHeld: a => a == 5));
+        Assert.Equal([3, 7, 9],
+            BalanceLookup.AccountsIn([content.AsMemory(0, Size), content.AsMemory(Size)], Size, Accounts, isHeld: a => a == 5));
     }
 
     private static byte[] Bytes(params IReadOnlyList<Transfer> transfers)
@@ -80,6 +81,7 @@ public sealed class BalancesOnDiskTests
         private readonly List<byte[]> _batches = [];
         private readonly Random _random;
         private BalancesOnDisk _balances;
+        private LedgerBacklog _backlog;
         private AccountBook _book = new(Accounts);
         private int _applied;
         private int _ahead;
@@ -91,14 +93,15 @@ public sealed class BalancesOnDiskTests
             NodeSettings node = Given.Node(Given.V2);
             _settings = node with { Accounts = Accounts, Origin = node.Origin with { TransactionBytes = Size } };
             _balances = new BalancesOnDisk(_settings, _store, _ledger);
+            _backlog = new LedgerBacklog(_balances.Fetch);
         }
 
         public void Take(Step step, int choice)
         {
             switch (step)
             {
-                case Step.FetchAhead when _ahead < _applied + 3:
-                    Fetch(++_ahead);
+                case Step.FetchAhead when _ahead < _applied + 6:
+                    CommitBatches(1 + (choice % 3));
                     break;
                 case Step.Perform:
                     _store.Perform(choice);
@@ -141,15 +144,22 @@ public sealed class BalancesOnDiskTests
                 Assert.Equal(_book.Balance(account), _store.Balance(account));
         }
 
-        private bool Fetch(int index) => _balances.Fetch(new LogIndex(index), Batch(index));
+        private void CommitBatches(int count)
+        {
+            for (int i = 0; i < count; i++)
+                _backlog.Enqueue(new BacklogEntry(Given.Carrying(++_ahead, Batch(_ahead)), default));
+            _backlog.LookAhead();
+        }
 
         private void Apply()
         {
             int next = _applied + 1;
-            _ahead = Math.Max(_ahead, next);
-            if (!Fetch(next))
+            if (_ahead < next)
+                CommitBatches(1);
+            if (!_backlog.LookAhead())
                 return;
-            _balances.Apply(new LogIndex(next), Batch(next));
+            _backlog.Dequeue();
+            _balances.Apply(Batch(next));
             _balances.CompleteEntry(new LogIndex(next));
             _book.Apply(_batches[next - 1], Size);
             _applied = next;
@@ -167,6 +177,7 @@ public sealed class BalancesOnDiskTests
             foreach (byte[] batch in _batches.Take(_applied))
                 _book.Apply(batch, Size);
             _balances = new BalancesOnDisk(_settings, _store, _ledger);
+            _backlog = new LedgerBacklog(_balances.Fetch);
             Assert.Equal(_book.Hash, _balances.Hash);
         }
 
@@ -174,8 +185,8 @@ public sealed class BalancesOnDiskTests
         {
             while (_ledger.Heard.TryDequeue(out object? message))
             {
-                if (message is BalancesFetched fetched)
-                    fetched.Lookup.IsDone = true;
+                if (message is LookupGroup group)
+                    group.IsDone = true;
                 if (message is not CheckpointDurable durable)
                     continue;
                 _checkpointing = false;

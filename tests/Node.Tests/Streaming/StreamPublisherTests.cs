@@ -138,11 +138,11 @@ public sealed class StreamPublisherTests : IDisposable
     }
 
     [Theory]
-    [InlineData(5, 16_000_000, 3)]
+    [InlineData(5, 16_000_000, 10)]
     [InlineData(100, 2_000_000, 3)]
     [InlineData(100, 4_000_000, 5)]
     [InlineData(100, 16_000_000, 10)]
-    public void An_observer_that_accepts_a_longer_delay_gets_larger_messages_if_its_window_allows(int delayMs, long window, int entries)
+    public void An_observer_gets_larger_messages_if_its_window_allows(int delayMs, long window, int entries)
     {
         using var node = new NodeBench(
             Given.Node(Given.V2) with { ObserverDelay = Duration.FromMilliseconds(delayMs), ObserverWindow = new ByteCount(window) });

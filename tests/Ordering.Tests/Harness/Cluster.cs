@@ -22,12 +22,13 @@ internal sealed class Cluster
     private readonly Dictionary<(NodeId Origin, NodeId Validator), List<long>> _pushed = [];
 
     /// <summary>Creates the cluster and lets it elect a leader.</summary>
-    public Cluster(DisseminationMode dissemination, int maxInFlight)
+    public Cluster(DisseminationMode dissemination, int maxInFlight, bool defers = false)
     {
         _settings = Given.Settings(default, Validators) with
         {
             Dissemination = dissemination,
             MaxInFlight = maxInFlight,
+            SmallBody = new ByteCount(defers ? BodyBytes : 0),
             CarriedBytes = new ByteCount(2 * BodyBytes),
         };
         foreach (NodeId self in Validators)
@@ -120,7 +121,7 @@ internal sealed class Cluster
             if (entry.Payload is not BatchPayload batch)
                 continue;
             BatchId id = batch.Reference.Id;
-            if (batch.Body is null && !member.HasStored(id))
+            if (batch.Body is null && !member.HasStored(id) && !member.WritesWithEntry(id))
                 Assert.Fail($"{entry} is in the log of {self}, but the body of {id} is not durable there.");
             if (id.Sequence != ++last[id.Origin.Number])
                 Assert.Fail($"{entry} in the log of {self} holds {id} instead of batch {last[id.Origin.Number]}.");

@@ -6,6 +6,7 @@ using Aurigraph.Consensus.Membership;
 using Aurigraph.Consensus.Messages;
 using Aurigraph.Consensus.Snapshots;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Ordering.Bodies;
 using Aurigraph.Units;
 
 namespace Aurigraph.Ordering.Tests.Harness;
@@ -18,7 +19,7 @@ internal sealed class Member : ICoreEnvironment
     private readonly BatchOrdering _ordering;
     private readonly Action<NodeId, object> _send;
     private readonly List<Action> _answers = [];
-    private readonly Queue<DurableWrite> _writes = new();
+    private readonly Queue<(DurableWrite Write, HeldBody[] Bodies)> _writes = new();
     private readonly Queue<LogEntry> _committed = new();
     private readonly SortedDictionary<OrderingTimer, VirtualTime> _timers = [];
     private readonly HashSet<BatchId> _stored = [];
@@ -64,10 +65,17 @@ internal sealed class Member : ICoreEnvironment
     }
 
     /// <summary>How many answers of disk, CPU and state machine are due.</summary>
-    public int DueCount => _answers.Count + Math.Sign(_writes.Count) + Math.Sign(_committed.Count);
+    public int DueCount => _answers.Count + Math.Sign(_writes.Count) + (CanApply ? 1 : 0);
+
+    private bool CanApply => _committed.TryPeek(out LogEntry? next) && _ordering.ToApply(next) is not null;
 
     /// <summary>Whether the disk holds a body.</summary>
     public bool HasStored(BatchId id) => _stored.Contains(id);
+
+    /// <summary>Whether the first write in progress that names a body also holds it.</summary>
+    public bool WritesWithEntry(BatchId id) => _writes
+        .Where(w => w.Write.Entries.Any(entry => entry.Payload is BatchPayload batch && batch.Reference.Id == id)).Take(1)
+        .Any(w => w.Bodies.Any(held => held.Reference.Id == id));
 
     /// <summary>The last applied batch of an origin; 0 if there is none.</summary>
     public long AppliedOf(NodeId origin) => _applied.GetValueOrDefault(origin);
@@ -116,9 +124,9 @@ internal sealed class Member : ICoreEnvironment
             _answers.RemoveAt(choice);
             answer();
         }
-        else if (choice == _answers.Count && _writes.TryDequeue(out DurableWrite? write))
+        else if (choice == _answers.Count && _writes.TryDequeue(out (DurableWrite Write, HeldBody[] Bodies) next))
         {
-            Complete(write);
+            Complete(next.Write, next.Bodies);
         }
         else
         {
@@ -126,6 +134,9 @@ internal sealed class Member : ICoreEnvironment
         }
         _driver.ProcessOutput();
     }
+
+    /// <summary>Installs the state of a snapshot that ends with a batch.</summary>
+    public void SkipTo(LogIndex index, BatchId last) => _ordering.StateReplaced(index, new Term(1), [last]);
 
     /// <summary>Lets time pass.</summary>
     public void Pass(Duration time)
@@ -146,14 +157,15 @@ internal sealed class Member : ICoreEnvironment
         $"{_core}, {Memory.Held} bytes of bodies, {DueCount} answers due, applied {string.Join(", ", _applied)}, " +
         $"timers {string.Join(", ", _timers.Keys)}";
 
-    private void Complete(DurableWrite write)
+    private void Complete(DurableWrite write, HeldBody[] bodies)
     {
+        _stored.UnionWith(bodies.Select(held => held.Reference.Id));
         foreach (LogEntry entry in write.Entries)
         {
             if (entry.Payload is BatchPayload { Body: not null } batch)
                 _stored.Add(batch.Reference.Id);
         }
-        _ordering.EntriesStored(write.Entries);
+        _ordering.EntriesStored(write.Entries, bodies);
         _driver.Complete(write);
     }
 
@@ -180,11 +192,7 @@ internal sealed class Member : ICoreEnvironment
 
     void ICoreEnvironment.Send(ProtocolMessage message) => _send(message.To, message);
 
-    void ICoreEnvironment.Write(DurableWrite write)
-    {
-        _ordering.EntriesAppended(write.Entries);
-        _writes.Enqueue(write);
-    }
+    void ICoreEnvironment.Write(DurableWrite write) => _writes.Enqueue((write, _ordering.EntriesAppended(write.Entries)));
 
     void ICoreEnvironment.Apply(IReadOnlyList<LogEntry> committed)
     {

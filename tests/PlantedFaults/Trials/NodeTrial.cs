@@ -43,7 +43,8 @@ internal static class NodeTrial
         NodeSettings settings = Given.Node(node);
         return settings with
         {
-            Replica = settings.Replica with { Dissemination = mode, RetainedEntries = kept },
+            // Batches have up to 3,000 bytes, so bodies are written in both ways.
+            Replica = settings.Replica with { Dissemination = mode, RetainedEntries = kept, SmallBody = new ByteCount(1_500) },
             Origin = settings.Origin with { BatchTransactions = 30, BatchDelay = Duration.FromMilliseconds(2) },
         };
     }

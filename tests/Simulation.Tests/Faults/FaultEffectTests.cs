@@ -86,7 +86,8 @@ public sealed class FaultEffectTests
         RunResult result = Run("- { at: 3s, stall: leader, for: 4s }", "consensus: { diskStallTimeout: 500ms }");
 
         Assert.Equal(2, result.Leaders.Select(l => l.Leader).Distinct().Count());
-        Assert.InRange(result.Consensus.LongestStandstillMs, 400, 1_500);
+        Assert.InRange(result.Leaders[^1].StartMs - 3_000, 400, 1_500);
+        Assert.InRange(result.Consensus.LongestStandstillMs, 0, 400); // Until then, the followers commit small batches without its disk.
     }
 
     [Fact]

@@ -12,8 +12,8 @@ internal sealed class NetworkBench
     private readonly Dictionary<NodeId, Inbox> _inboxes = [];
     private readonly Dictionary<NodeId, INetworkPort> _ports = [];
 
-    public NetworkBench(NetworkModel model, MessageCosts costs = default, ulong seed = 1) =>
-        Network = new VirtualNetwork(Kernel, model, new SeededGenerator(seed), costs);
+    public NetworkBench(NetworkModel model, MessageCosts costs = default, ulong seed = 1, Duration resolution = default) =>
+        Network = new VirtualNetwork(Kernel, model, new SeededGenerator(seed), costs) { Resolution = resolution };
 
     public static NetworkModel Ideal { get; } = new()
     {

@@ -20,20 +20,11 @@ public sealed class StateReaderTests
     {
         StateReader reader = Reader(GivenStore.Model);
         foreach (int entry in Enumerable.Range(1, 3))
-            reader.Begin(new LogIndex(entry), 1);
+            Look(reader, entry, 1);
         Assert.Equal(3, reader.Blocks);
-        reader.Begin(new LogIndex(4), 1);
+        Look(reader, 4, 1);
         Assert.Equal(5, reader.Blocks);
         Assert.Equal((8, 4), (reader.Reads, reader.Hits));
-    }
-
-    [Fact]
-    public void A_batch_requested_twice_is_looked_up_once()
-    {
-        StateReader reader = Reader(GivenStore.Model);
-        reader.Begin(new LogIndex(1), 100);
-        reader.Begin(new LogIndex(1), 100);
-        Assert.Equal(200, reader.Reads);
     }
 
     [Fact]
@@ -41,12 +32,12 @@ public sealed class StateReaderTests
     {
         StateReader reader = Reader(GivenStore.Model with { Touched = new TouchedAccounts(new AccountPopularity(1_000, 0)) });
         foreach (int entry in Enumerable.Range(1, 100))
-            Look(reader, entry, 100, out _);
+            Look(reader, entry, 100);
         Assert.Equal(20_000, reader.Reads);
         Assert.Equal(1_000, reader.Lookups, tolerance: 5);
 
         reader.Release(10_000);
-        Look(reader, 101, 500, out _);
+        Look(reader, 101, 500);
         Assert.Equal(1_000 + (1_000 * (1 - Math.Exp(-1))), reader.Lookups, tolerance: 5);
     }
 
@@ -55,23 +46,21 @@ public sealed class StateReaderTests
     public void A_batch_is_ready_when_the_threads_have_read_its_accounts()
     {
         StateReader reader = Reader(GivenStore.Model with { ReadLatencyNs = 100_000 });
-        Assert.False(Look(reader, 1, 10, out Duration atMost));
+        Assert.False(Look(reader, 1, 10));
         Run();
-        Assert.Equal(600_060, atMost.Nanoseconds);
+        Assert.Equal(600_060, reader.Busy.Nanoseconds);
         Assert.Equal(["1@600060"], _seen);
     }
 
     [Fact]
-    public void An_announced_batch_is_looked_up_while_another_is_applied()
+    public void Groups_are_read_one_after_the_other()
     {
         StateReader reader = Reader(GivenStore.Model with { ReadLatencyNs = 100_000 });
-        reader.Begin(new LogIndex(1), 10);
-        reader.Begin(new LogIndex(2), 10);
-        _kernel.PostAt(new VirtualTime(1_000_000), new Callback(() => _seen.Add(Look(reader, 1, 10, out _) ? "1 at hand" : "1 waits")));
-        _kernel.PostAt(new VirtualTime(1_150_000), new Callback(() => Look(reader, 2, 10, out _)));
+        Look(reader, 1, 10);
+        Look(reader, 2, 10);
         Run();
         // The threads read the second batch after the first: 13 blocks, because half a block carried over.
-        Assert.Equal(["1 at hand", "2@1250125"], _seen);
+        Assert.Equal(["1@600060", "2@1250125"], _seen);
     }
 
     [Fact]
@@ -80,8 +69,8 @@ public sealed class StateReaderTests
         VirtualDisk disk = GivenStore.Disk(_kernel);
         disk.SetSpeed(0, 0.1);
         StateReader reader = Reader(GivenStore.Model with { ReadLatencyNs = 100_000 }, disk);
-        Look(reader, 1, 10, out _);
-        _kernel.PostAt(new VirtualTime(1_000_000), new Callback(() => Look(reader, 2, 8, out _)));
+        Look(reader, 1, 10);
+        _kernel.PostAt(new VirtualTime(1_000_000), new Callback(() => Look(reader, 2, 8)));
         Run();
         // 12 and then 10 blocks of 1 ms and 10 ns each, shared by two threads.
         Assert.Equal(["1@6000060", "2@11000110"], _seen);
@@ -90,33 +79,33 @@ public sealed class StateReaderTests
     [Fact]
     public void Look_ups_from_before_a_crash_are_not_waited_for()
     {
-        StateReader reader = Reader(GivenStore.Model);
-        reader.Begin(new LogIndex(7), 10);
+        StateReader reader = Reader(GivenStore.Model with { ReadLatencyNs = 100_000 });
+        Look(reader, 7, 8);
         reader.Forget();
-        Assert.False(Look(reader, 3, 10, out _));
+        Assert.False(Look(reader, 3, 10));
         Run();
-        Assert.Equal("3", Assert.Single(_seen).Split('@')[0]);
+        Assert.Contains("3@600060", _seen);
     }
 
     [Fact]
     public void Accounts_in_memory_are_always_ready()
     {
         StateReader reader = Reader(GivenStore.Model with { ReadsPerTransaction = 0 });
-        Assert.True(Look(reader, 1, 1_000, out _));
+        Assert.True(Look(reader, 1, 1_000));
         Assert.Equal(0, reader.Reads);
     }
 
     private StateReader Reader(StoreModel model, VirtualDisk? disk = null)
     {
         var cores = new CorePool(_kernel, new CorePoolSettings { Cores = 4, Quantum = Duration.FromSeconds(1), ProcessOfNode = [0] });
-        return new StateReader(_kernel, disk ?? GivenStore.Disk(_kernel), cores, 0, 0, new StoreShape(model));
+        return new StateReader(disk ?? GivenStore.Disk(_kernel), cores, 0, 0, new StoreShape(model));
     }
 
-    private bool Look(StateReader reader, int entry, long transactions, out Duration atMost)
+    private bool Look(StateReader reader, int entry, long transactions)
     {
-        StateReader.Lookup? lookup = reader.TakeUnfinished(new LogIndex(entry), transactions);
-        atMost = lookup?.Await(new Callback(() => _seen.Add($"{entry}@{_kernel.Now.Nanoseconds}")), _kernel.Now) ?? Duration.Zero;
-        return lookup is null;
+        bool isAtHand = reader.LookUp(transactions, 1, new Callback(() => _seen.Add($"{entry}@{_kernel.Now.Nanoseconds}")));
+        reader.Hold(transactions);
+        return isAtHand;
     }
 
     private void Run() => _kernel.RunUntil(VirtualTime.Never);

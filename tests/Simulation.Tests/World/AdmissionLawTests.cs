@@ -33,23 +33,26 @@ public sealed class AdmissionLawTests
         Assert.Equal("cpu", result.Bottleneck.Resource);
     }
 
-    [Fact]
-    public void A_single_client_waits_for_network_latency_and_disk()
+    [Theory]
+    [InlineData("250B", 1)]
+    [InlineData("40KB", 2)]
+    public void A_single_client_waits_for_network_latency_and_disk(string size, int syncs)
     {
-        // 2 x 0.5 ms to the leader and back, and twice 1 ms on the disk of the only voter: first the body, then the entry.
-        RunResult result = Given.Result(Scenario(4, "diskSyncLatency: 1ms", clients: 1, latency: "500us"));
-        Given.Within(0.02, 1 / 3e-3, result.Throughput.CommittedTps);
+        // 2 x 0.5 ms to the leader and back, and 1 ms for each sync of the only voter. A large body is synced before its entry.
+        RunResult result = Given.Result(Scenario(4, "diskSyncLatency: 1ms", clients: 1, latency: "500us", size: size));
+        Given.Within(0.02, 1e3 / (1 + syncs), result.Throughput.CommittedTps);
         Given.Within(0.02, 1, result.Batches.MeanTransactions!.Value);
         Assert.Equal(result.Batches.Count, result.Batches.ClosedBy.Waiting);
     }
 
-    [Fact]
-    public void Clients_without_think_time_submit_once_per_two_disk_rounds()
+    [Theory]
+    [InlineData("250B", 1)]
+    [InlineData("40KB", 2)]
+    public void Clients_without_think_time_submit_once_per_two_disk_rounds(string size, int syncs)
     {
-        // While one batch is written, 1 ms for its body and 1 ms for its entry, all other clients wait and form the next batch: each client
-        // submits once in two rounds.
-        RunResult result = Given.Result(Scenario(4, "diskSyncLatency: 1ms", clients: 10));
-        Given.Within(0.02, 10 / 4e-3, result.Throughput.CommittedTps);
+        // While one batch is written, all other clients wait and form the next batch: each client submits once in two rounds.
+        RunResult result = Given.Result(Scenario(4, "diskSyncLatency: 1ms", clients: 10, size: size));
+        Given.Within(0.02, 10 / (2 * syncs * 1e-3), result.Throughput.CommittedTps);
     }
 
     [Fact]
@@ -64,7 +67,7 @@ public sealed class AdmissionLawTests
     }
 
     private static string Scenario(int cores, string costs, int clients, int validators = 1, string more = "",
-        string latency = "0ms") => $$"""
+        string latency = "0ms", string size = "250B") => $$"""
         warmup: 500ms
         duration: 2s
         drain: 5s
@@ -77,6 +80,7 @@ public sealed class AdmissionLawTests
         workload:
           arrival: { closed: { clients: {{clients}}, think: 0ms, timeout: 100ms } }
           client: { latency: {{latency}} }
+          transactionSize: {{size}}
           submitTo: leader
           stages: [ { rate: 500K/s, for: rest } ]
         {{more}}

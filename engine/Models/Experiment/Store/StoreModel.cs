@@ -28,8 +28,15 @@ public sealed record StoreModel
     /// <summary>Balances in a page, if a node holds them in memory.</summary>
     public const int AccountsPerPage = 512;
 
+    /// <summary>A node's loop takes up to this many accounts from the cache itself. That costs less than waking a thread and being woken by
+    /// it.</summary>
+    public const int CachedLookupsMax = 16;
+
     /// <summary>How many lookups of a batch justify another thread.</summary>
-    public const int LookupsPerThread = 64;
+    private const int LookupsPerThread = 64;
+
+    /// <summary>The same for a group of batches, up to a thread for each. Its first batch waits for the accounts of all.</summary>
+    private const int GroupLookupsPerThread = 16;
 
     /// <summary>Longest time from one checkpoint to the next.</summary>
     public static readonly Duration CheckpointInterval = Duration.FromMilliseconds(750);
@@ -48,6 +55,9 @@ public sealed record StoreModel
     /// <summary>Whether the node applies transactions to a store on disk. If not, all costs of the store are 0, except those of
     /// <see cref="Whole"/>.</summary>
     public required bool HasStore { get; init; }
+
+    /// <summary>Whether the store can be asked for cached accounts alone. LevelDB cannot.</summary>
+    public bool OffersCachedLookups { get; init; }
 
     /// <summary>Share of account reads that need no data block from disk, from 0 to 1.</summary>
     public required double HitRatio { get; init; }
@@ -157,8 +167,14 @@ public sealed record StoreModel
         (ReadCpuSecondsPerTransaction + (DiskReadsPerTransaction * ReadLatencyNs * SecondsPerNanosecond)) / ReadAhead / Parallelism;
 
     /// <summary>Seconds from one applied transaction to the next. The rate of a node is at most 1 / this, however many cores it has.
-    /// Accounts of one batch are looked up while another batch is applied.</summary>
+    /// Accounts of one group of batches are looked up while another group is applied.</summary>
     public double ApplySecondsPerTransaction => Math.Max(ApplyCpuSecondsPerTransaction / Parallelism, ReadSecondsPerTransaction);
+
+    /// <summary>How many threads share a request for accounts, if the store has that many; at least 1.</summary>
+    /// <param name="lookups">The accounts; not negative.</param>
+    /// <param name="batches">The batches that name them; at least 1.</param>
+    public static int LookupThreads(int lookups, int batches) =>
+        Math.Max(lookups / LookupsPerThread, Math.Clamp(lookups / GroupLookupsPerThread, 1, batches));
 
     /// <summary>The share of the accounts named by further transactions that need a lookup.</summary>
     /// <param name="held">How many transactions were applied since the last durable checkpoint began; not negative.</param>
@@ -236,6 +252,7 @@ public sealed record StoreModel
         return new StoreModel
         {
             HasStore = stores,
+            OffersCachedLookups = storage.Engine == StateEngine.RocksDb,
             HitRatio = 1 - missed,
             ReadsPerTransaction = looksUp ? costs.StoreReadsPerTransaction : 0,
             BlocksPerMiss = 1 + (DeterministicMath.Pow(FilterErrorPerBit, storage.BloomFilterBits) * tree.RunsAbove)

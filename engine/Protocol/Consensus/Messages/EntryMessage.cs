@@ -4,7 +4,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Consensus.Messages;
 
 /// <summary>A message that adds entries to the receiver's log. A node may hold it back, or pass on its first entries alone, until the
-/// bodies that the entries refer to are durable.</summary>
+/// bodies that the entries refer to are there.</summary>
 /// <param name="From">The sender.</param>
 /// <param name="To">The receiver.</param>
 /// <param name="Term">The sender's term.</param>

@@ -24,6 +24,10 @@ public sealed partial class HyperRaft
     /// <summary>Whether entries, a snapshot, the term or the vote differ from what the disk was given.</summary>
     private bool IsWriteDue => _durability.IsDue(_term, _votedFor, _log.LastIndex);
 
+    /// <inheritdoc/>
+    public bool IsDrained => _role != RaftRole.Leader && _messages.Count + _reads.Count + _notes.Count == 0 && !IsWriteDue
+        && _pendingRestore is null && _returnedCommit >= _commit;
+
     /// <summary>Returns everything that the caller must do after the inputs since the last call. Valid until the next call.</summary>
     public CoreOutput Drain()
     {

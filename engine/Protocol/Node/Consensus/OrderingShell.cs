@@ -75,14 +75,8 @@ internal sealed class OrderingShell
     {
         switch (output)
         {
-            case CheckDigest { Held: var held } when IsShortCheck(held.Body):
-                _ordering.BodyChecked(held, held.Body.IsIntact, held.Arrived);
-                break;
-            case CheckDigest { Held.Body.IsMaterialised: true } check:
-                Check(check.Held);
-                break;
-            case CheckDigest { Held.Reference: var batch }:
-                _ports.Compute.Run(new ComputeJob(ComputeKind.CheckDigest, batch.Count, batch.Bytes, 1), _self, output);
+            case CheckDigest check:
+                Check(check);
                 break;
             case CheckSignatures check:
                 CheckSignaturesOf(check.Held);
@@ -147,15 +141,32 @@ internal sealed class OrderingShell
         _ => throw new InvariantException(_settings.Self, $"nothing carries out {output}"),
     };
 
-    private bool IsShortCheck(BatchBody body) =>
-        _ports.Compute.IsShort(ComputeKind.CheckDigest, body.Reference.Count, body.IsTrusted ? 0 : body.Reference.Bytes);
+    private void Check(CheckDigest check)
+    {
+        HeldBody held = check.Held;
+        // Simulated nodes share the objects of their bodies, so only one with content can tell whether this node has hashed it.
+        bool isHashed = held.Body is { IsTrusted: true, IsMaterialised: true };
+        var job = new ComputeJob(ComputeKind.CheckDigest, held.Reference.Count, isHashed ? 0 : held.Reference.Bytes, 1);
+        if (_ports.Compute.IsShort(job.Kind, job.Items, job.Bytes))
+        {
+            _ports.Compute.Charge(job);
+            _ordering.BodyChecked(held, held.Body.IsIntact, held.Arrived);
+        }
+        else if (held.Body.IsMaterialised)
+        {
+            Hash(held, job);
+        }
+        else
+        {
+            _ports.Compute.Run(job, _self, check);
+        }
+    }
 
-    private void Check(HeldBody held)
+    private void Hash(HeldBody held, ComputeJob job)
     {
         bool isValid = true;
-        void Hash(int from, int to) => isValid = held.Body.MatchesDigest;
         _ports.Compute.Run(
-            new ComputeJob(ComputeKind.CheckDigest, held.Reference.Count, held.Reference.Bytes, 1, Hash),
+            job with { Work = (_, _) => isValid = held.Body.MatchesDigest },
             _self, new Continuation(() => _ordering.BodyChecked(held, isValid, Now)));
     }
 

@@ -32,6 +32,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     private readonly FinalityNotices _finality;
     private readonly StreamPublisher _stream;
     private readonly LedgerApplier _ledger;
+    private readonly ApplyGate _applyGate;
     private readonly ActorTimer _checkTimer;
 
     // While it runs, the core's output waits for more references.
@@ -69,6 +70,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         _shell = new OrderingShell(settings, ports, link, _core, _ordering, _members, Context);
         _operations = new ClientOperations(settings.Self, _core, ports.Clients, settings.Slowdown);
         _log = new ReplicaLog(settings, ports, _core, _ordering, Self, _driver.Complete);
+        _applyGate = new ApplyGate(_ordering, _ledger);
         _states = new StateTransfer(settings, ports, link, _core, Context, _ledger);
         _finality = new FinalityNotices(settings.Self, _core, link);
         _stream = new StreamPublisher(settings, ports, link, _core, Context, state.Applied, _states);
@@ -121,8 +123,9 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
             case StoreBody store:
                 _shell.Complete(store);
                 break;
-            case DurableWrite write:
+            case LogWrite write:
                 _log.Stored(write);
+                _applyGate.Continue();
                 break;
             case Continuation next:
                 next.Run();
@@ -176,7 +179,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         }
         if (_gathering.IsRunning)
             return;
-        if (_settings.Replica.GathersInbox && !ReferenceEquals(message, _endOfInbox))
+        if (_settings.Replica.GathersInbox && !_core.IsDrained && !ReferenceEquals(message, _endOfInbox))
             QueueEndOfInbox();
         else
             _driver.ProcessOutput();
@@ -294,13 +297,9 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         VirtualTime now = _ports.Clock.Now;
         bool leads = _core.IsLeading;
         _ports.Probe.On(new Committed(_settings.Self, leads, entries));
-        for (int i = 0; i < entries.Length; i++)
-        {
-            if (leads)
-                _finality.Committed(entries[i].Index, now);
-            entries[i] = _ordering.WithBody(entries[i]);
-        }
-        _ledger.Commit(entries, now);
+        for (int i = 0; leads && i < entries.Length; i++)
+            _finality.Committed(entries[i].Index, now);
+        _applyGate.Commit(entries, now);
     }
 
     /// <summary>Restores the snapshot with which the core replaced its log.</summary>
@@ -341,6 +340,9 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
 
     private void CheckTimeouts()
     {
+        // Gathered entries must be handed out first, or an old body that one of them names would be dropped as unreferenced.
+        if ((_isEndQueued || _gathering.IsRunning) && !_core.IsLeading)
+            _driver.ProcessOutput();
         _stream.KeepAlive();
         _states.CheckCatchUps(node => node.Role == NodeRole.Validator ? _core.ConfirmedBy(node) : _stream.CreditedBy(node));
         _log.Reconsider(_stream.Claims.Concat(_states.Claims));

@@ -3,6 +3,7 @@ using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering;
+using Aurigraph.Ordering.Bodies;
 using Aurigraph.Ordering.Snapshots;
 using Aurigraph.Units;
 
@@ -21,7 +22,7 @@ internal sealed class ReplicaLog
     private readonly LogMemory _memory;
 
     // Writes that wait until the restored state is durable; null while none is being restored.
-    private Queue<DurableWrite>? _held;
+    private Queue<LogWrite>? _held;
     private LogIndex _end;
     private LogIndex _checkpoint;
 
@@ -70,11 +71,11 @@ internal sealed class ReplicaLog
     {
         foreach (LogEntry entry in write.Entries)
             _memory.Take(entry);
-        _ordering.EntriesAppended(write.Entries);
+        var whole = new LogWrite(write, _ordering.EntriesAppended(write.Entries));
         if (_held is not null)
-            _held.Enqueue(write);
+            _held.Enqueue(whole);
         else
-            Append(write);
+            Append(whole);
     }
 
     /// <summary>A snapshot replaced the log. Further writes wait until its state is durable.</summary>
@@ -82,7 +83,7 @@ internal sealed class ReplicaLog
     /// <param name="term">The term of this index.</param>
     public void BeginRestore(LogIndex index, Term term)
     {
-        _held ??= new Queue<DurableWrite>();
+        _held ??= new Queue<LogWrite>();
         _memory.CompactTo(index);
         _end = index;
         _ports.Probe.On(new LogReplaced(_settings.Self, index, term));
@@ -94,7 +95,7 @@ internal sealed class ReplicaLog
         if (_held is not { } held)
             return;
         _held = null;
-        foreach (DurableWrite write in held)
+        foreach (LogWrite write in held)
             Append(write);
     }
 
@@ -120,13 +121,19 @@ internal sealed class ReplicaLog
     }
 
     /// <summary>A write is durable. It comes back to the validator's actor as its own completion.</summary>
-    public void Stored(DurableWrite write)
+    public void Stored(LogWrite stored)
     {
-        _ordering.EntriesStored(write.Entries);
+        DurableWrite write = stored.OfCore;
+        _ordering.EntriesStored(write.Entries, stored.Bodies);
         if (write.Entries.Count > 0)
             _ports.Probe.On(new Durable(_settings.Self, write.Entries));
         _stored(write);
     }
 
-    private void Append(DurableWrite write) => _ports.Log.Append(write, _self, write);
+    private void Append(LogWrite write) => _ports.Log.Append(write.OfCore, _self, write, Array.ConvertAll(write.Bodies, held => held.Body));
 }
+
+/// <summary>What one sync of the log makes durable.</summary>
+/// <param name="OfCore">What the consensus core has handed out.</param>
+/// <param name="Bodies">The deferred bodies of its entries.</param>
+internal sealed record LogWrite(DurableWrite OfCore, HeldBody[] Bodies);

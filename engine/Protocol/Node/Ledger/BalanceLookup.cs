@@ -1,8 +1,8 @@
-using System.Buffers.Binary;
+using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Node.Ledger;
 
-/// <summary>A look-up of the accounts that a batch refers to and the ledger does not hold in memory.</summary>
+/// <summary>A look-up of the accounts that some batches refer to and the ledger does not hold in memory.</summary>
 /// <param name="serial">Serial number of the look-up, from 1.</param>
 /// <param name="accounts">The account numbers in ascending order, without duplicates.</param>
 internal sealed class BalanceLookup(long serial, long[] accounts)
@@ -13,28 +13,25 @@ internal sealed class BalanceLookup(long serial, long[] accounts)
     /// <summary>The account numbers in ascending order, without duplicates.</summary>
     public ReadOnlyMemory<long> Accounts { get; } = accounts;
 
-    /// <summary>The balances, in the same order. Valid once <see cref="IsDone"/>.</summary>
+    /// <summary>The balances, in the same order. Valid once the store has answered.</summary>
     public Memory<long> Balances { get; } = new long[accounts.Length];
 
-    /// <summary>Whether the store has answered.</summary>
-    public bool IsDone { get; set; } = accounts.Length == 0;
-
     /// <summary>Returns the existing accounts that transactions refer to, in ascending order and without duplicates.</summary>
-    /// <param name="content">Concatenated transactions.</param>
+    /// <param name="batches">The concatenated transactions of each batch.</param>
     /// <param name="size">Size of one transaction in bytes.</param>
     /// <param name="settings">Defines which accounts exist.</param>
     /// <param name="isHeld">Returns whether the ledger holds an account in memory; such accounts are left out.</param>
-    public static long[] AccountsIn(ReadOnlySpan<byte> content, int size, AccountSettings settings, Func<long, bool> isHeld)
+    public static long[] AccountsIn(List<ReadOnlyMemory<byte>> batches, int size, AccountSettings settings, Func<long, bool> isHeld)
     {
-        long[] named = new long[2 * (content.Length / size)];
+        long[] named = new long[2 * batches.Sum(content => content.Length / size)];
         int count = 0;
-        for (int at = 0; at + size <= content.Length; at += size)
+        foreach (ReadOnlyMemory<byte> content in batches)
         {
-            for (int side = 0; side < 2; side++)
+            var transfers = new TransferReader(content.Span, size);
+            while (transfers.TryRead(out Transfer transfer))
             {
-                long account = BinaryPrimitives.ReadInt64LittleEndian(content[(at + (side * sizeof(long)))..]);
-                if ((ulong)account < (ulong)settings.Count && !isHeld(account))
-                    named[count++] = account;
+                Name(transfer.From);
+                Name(transfer.To);
             }
         }
         Array.Sort(named, 0, count);
@@ -45,5 +42,11 @@ internal sealed class BalanceLookup(long serial, long[] accounts)
                 named[distinct++] = named[i];
         }
         return named[..distinct];
+
+        void Name(long account)
+        {
+            if ((ulong)account < (ulong)settings.Count && !isHeld(account))
+                named[count++] = account;
+        }
     }
 }

@@ -25,10 +25,10 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     public bool CanCaptureWhileApplying => store.Whole is not null;
 
     /// <inheritdoc/>
-    public bool Fetch(LogIndex index, BatchBody body) => true;
+    public bool Fetch(ReadOnlySpan<BacklogEntry> entries, LookupGroup group) => true;
 
     /// <inheritdoc/>
-    public void Apply(LogIndex index, BatchBody body) => accounts.Apply(body.Payload.Content.Span, transactionSize);
+    public void Apply(BatchBody body) => accounts.Apply(body.Payload.Content.Span, transactionSize);
 
     /// <inheritdoc/>
     public void CompleteEntry(LogIndex index)

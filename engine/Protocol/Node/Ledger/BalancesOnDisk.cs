@@ -13,10 +13,11 @@ namespace Aurigraph.Node.Ledger;
 internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store, IActorRef ledger) : ILedgerBalances
 {
     private readonly WorkingBalances _working = new(settings.Accounts!, store.Hash);
-    private readonly SortedDictionary<LogIndex, BalanceLookup> _lookups = [];
+    private readonly Queue<(LogIndex Last, BalanceLookup Lookup)> _lookups = new();
     private readonly Queue<BalanceChanges> _durable = new();
     private readonly int _size = (int)settings.Origin.TransactionBytes;
     private long _begun;
+    private long _taken;
     private long _used;
 
     /// <inheritdoc/>
@@ -26,32 +27,39 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
     public bool CanCaptureWhileApplying => true;
 
     /// <inheritdoc/>
-    public bool Fetch(LogIndex index, BatchBody body)
+    public bool Fetch(ReadOnlySpan<BacklogEntry> entries, LookupGroup group)
     {
         Settle();
-        if (!_lookups.TryGetValue(index, out BalanceLookup? lookup))
+        List<ReadOnlyMemory<byte>> batches = new(entries.Length);
+        foreach (BacklogEntry next in entries)
         {
-            lookup = new BalanceLookup(++_begun,
-                BalanceLookup.AccountsIn(body.Payload.Content.Span, _size, settings.Accounts!, _working.Holds));
-            _lookups.Add(index, lookup);
-            if (!lookup.IsDone)
-                store.Read(lookup.Accounts, lookup.Balances, ledger, new BalancesFetched(index, lookup));
+            if (next.Entry.Payload is BatchPayload { Body: { } body })
+                batches.Add(body.Payload.Content);
         }
-        return lookup.IsDone;
+        var lookup = new BalanceLookup(++_begun, BalanceLookup.AccountsIn(batches, _size, settings.Accounts!, _working.Holds));
+        _lookups.Enqueue((group.Last, lookup));
+        if (lookup.Accounts.IsEmpty || store.TryReadCached(lookup.Accounts.Span, lookup.Balances.Span))
+            return true;
+        store.Read(lookup.Accounts, lookup.Balances, ledger, group, batches.Count);
+        return false;
     }
 
     /// <inheritdoc/>
-    public void Apply(LogIndex index, BatchBody body)
+    public void Apply(BatchBody body)
     {
-        _working.Take(_lookups[index]);
+        BalanceLookup lookup = _lookups.Peek().Lookup;
+        if (_taken != lookup.Serial)
+            _working.Take(lookup);
+        _taken = lookup.Serial;
         _working.Apply(body.Payload.Content.Span, _size);
     }
 
     /// <inheritdoc/>
     public void CompleteEntry(LogIndex index)
     {
-        if (!_lookups.Remove(index, out BalanceLookup? lookup))
+        if (_lookups.Count == 0 || _lookups.Peek().Last != index)
             return;
+        BalanceLookup lookup = _lookups.Dequeue().Lookup;
         _used = lookup.Serial;
         _working.Release(lookup);
     }

@@ -13,14 +13,14 @@ internal interface ILedgerBalances
     /// <summary>Whether <see cref="Capture"/> may be called while a batch is being applied.</summary>
     bool CanCaptureWhileApplying { get; }
 
-    /// <summary>Loads the balances that a batch refers to.</summary>
-    /// <param name="index">The entry of the batch. Calls must follow the order of the log.</param>
-    /// <param name="body">The batch.</param>
-    /// <returns>Whether the balances are available now. If not, a <see cref="BalancesFetched"/> follows.</returns>
-    bool Fetch(LogIndex index, BatchBody body);
+    /// <summary>Loads the balances that the batches of some entries refer to.</summary>
+    /// <param name="entries">Consecutive entries with their bodies. Calls must follow the order of the log.</param>
+    /// <param name="group">Stands for these entries.</param>
+    /// <returns>Whether the balances are available now. If not, the ledger receives the group once they are.</returns>
+    bool Fetch(ReadOnlySpan<BacklogEntry> entries, LookupGroup group);
 
-    /// <summary>Executes the transfers of a batch. Its balances must be available.</summary>
-    void Apply(LogIndex index, BatchBody body);
+    /// <summary>Executes the transfers of the next batch. Its balances must be available.</summary>
+    void Apply(BatchBody body);
 
     /// <summary>The ledger has finished with an entry, whether or not it had an effect.</summary>
     void CompleteEntry(LogIndex index);
@@ -37,11 +37,6 @@ internal interface ILedgerBalances
     /// <param name="taker">The node that requested it.</param>
     void Capture(LedgerState state, NodeId taker);
 }
-
-/// <summary>The balances of a look-up have arrived.</summary>
-/// <param name="Index">The entry whose batch refers to them.</param>
-/// <param name="Lookup">The look-up.</param>
-internal sealed record BalancesFetched(LogIndex Index, BalanceLookup Lookup);
 
 /// <summary>A checkpoint is durable.</summary>
 /// <param name="State">The state in the checkpoint.</param>

@@ -8,20 +8,14 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ledger;
 
-/// <summary>Applies committed entries in log order, one at a time, and reports them to its owner. Changes the state in memory;
+/// <summary>Applies committed entries in log order, and reports them to its owner. Changes the state in memory;
 /// <see cref="LedgerCheckpoints"/> writes it. Stops applying while the write buffers are full.</summary>
 /// <remarks>Runs on the actor that owns it, which receives the completions of disk and CPU. Reports wait in a queue, so a call never
 /// re-enters the owner.</remarks>
 internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IActorRef owner)
 {
-    /// <summary>Number of batches whose balances are looked up in advance. Enough to keep the disk busy while a batch is applied.</summary>
-    private const int BatchesAhead = 2;
-
     private readonly LedgerCheckpoints _checkpoints = new(settings, ports, owner);
     private readonly Queue<LedgerReport> _reports = new();
-
-    // Committed entries after the book's last one, in log order. An entry stays first until it is applied.
-    private readonly Queue<CommittedEntry> _backlog = new();
 
     // Reads wait for their index; captures wait until the balances match the book.
     private readonly List<ReadValue> _reads = [];
@@ -31,16 +25,12 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private LedgerBook _book = LedgerBook.Of(settings, ports.State.Recover() ?? LedgerState.Empty);
     private ILedgerBalances? _balances;
 
-    // The first entry of the backlog while it waits for its body, its balances or its job; otherwise zero. A completion for another index
-    // was overtaken by a snapshot.
+    // The first entry of the backlog while it waits for its body or its job; otherwise zero. A completion for another index was overtaken
+    // by a snapshot.
     private LogIndex _applying;
 
-    // Only with balances: the body of that entry, and whether its job has started. The job may change balances on another thread.
-    private BatchBody? _applyingBody;
+    // Whether that job may be changing balances on another thread.
     private bool _computing;
-
-    // Only without balances: the last entry that was announced to the store.
-    private LogIndex _prefetched;
 
     // Whether a snapshot is replacing the balances from disk. Nothing is applied or captured meanwhile.
     private bool _restoring;
@@ -50,6 +40,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 
     // What the probe was told last.
     private bool _stalled;
+
+    /// <summary>Committed entries after the book's last one. An entry stays first until it is applied.</summary>
+    private LedgerBacklog Backlog => field ??= new LedgerBacklog(LookUp, settings.Slowdown);
 
     /// <summary>Opens the balances, if the node keeps any. Call it before anything else.</summary>
     public void Start()
@@ -79,11 +72,15 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     public void Commit(ReadOnlySpan<LogEntry> entries, VirtualTime at)
     {
         foreach (LogEntry entry in entries)
-        {
-            if (entry.Index > _book.Applied)
-                _backlog.Enqueue(new CommittedEntry(entry, at));
-        }
+            Add(new BacklogEntry(entry, at));
         Work();
+    }
+
+    /// <summary>Takes the next committed entry. Call <see cref="Work"/> after the last one of a commit.</summary>
+    public void Add(BacklogEntry next)
+    {
+        if (next.Entry.Index > _book.Applied)
+            Backlog.Enqueue(next);
     }
 
     /// <summary>Applies the next entries at once and without reports, on a node that does not execute transactions.</summary>
@@ -129,12 +126,11 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                 return true;
             case BodyFetched fetched:
                 if (fetched.Index == _applying)
-                    Execute(fetched.Index, fetched.Body);
+                    OnFetched(fetched.Body);
                 return true;
-            case BalancesFetched fetched:
-                fetched.Lookup.IsDone = true;
-                if (fetched.Index == _applying && _applyingBody is { } body && !_computing)
-                    Execute(fetched.Index, body);
+            case LookupGroup group:
+                group.IsDone = true;
+                Work();
                 return true;
             case SnapshotDurable kept:
                 if (_restoring && ports.State.Balances is { } stored)
@@ -148,14 +144,20 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         }
     }
 
+    private void OnFetched(BatchBody body)
+    {
+        _applying = LogIndex.Zero;
+        Backlog.Supply(body);
+        Work();
+    }
+
     private void OnExecuted(BatchApplied applied)
     {
         _applying = LogIndex.Zero;
-        _applyingBody = null;
         _computing = false;
         if (applied.Execution is { } execution)
             CompleteExecution(applied.Index, execution);
-        Finish(_backlog.Dequeue().Carrying(applied.Body));
+        Finish(Backlog.Dequeue());
         SendState();
         Work();
     }
@@ -171,60 +173,56 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         });
     }
 
-    private void Work()
+    /// <summary>Applies as many entries as it can.</summary>
+    public void Work()
     {
         ApplyShortBatches();
-        while (!_restoring && _applying == LogIndex.Zero && _backlog.TryPeek(out CommittedEntry next))
+        while (!_restoring && _applying == LogIndex.Zero && Backlog.TryPeek(out BacklogEntry next))
         {
             (int count, long bytes) = WorkOf(next.Entry);
-            if (count > 0)
+            if (count == 0)
             {
-                SetStalled(_checkpoints.IsBufferFull(StateBytesOf(next.Entry)));
-                if (_stalled)
-                {
-                    Checkpoint(); // Only its completion makes room, and it may not be due yet.
-                    return;
-                }
-                _applying = next.Entry.Index;
-                if (next.Entry.Payload is not BatchPayload batch)
-                    ports.Compute.Run(
-                        new ComputeJob(ComputeKind.Apply, count, bytes, settings.ApplyParallelism) { Entry = _applying },
-                        owner, new BatchApplied(_applying));
-                else if (batch.Body is { } body)
-                    Execute(_applying, body);
-                else
-                    Fetch(_applying, batch.Reference);
+                Finish(Backlog.Dequeue());
+                continue;
             }
-            else
-            {
-                Finish(_backlog.Dequeue());
-            }
+            SetStalled(_checkpoints.IsBufferFull(StateBytesOf(next.Entry)));
+            if (_stalled)
+                Checkpoint(); // Only its completion makes room, and it may not be due yet.
+            else if (next.Entry.Payload is BatchPayload { Body: null } batch)
+                Fetch(_applying = next.Entry.Index, batch.Reference);
+            else if (Backlog.LookAhead())
+                Execute(next.Entry, new ComputeJob(ComputeKind.Apply, count, bytes, settings.ApplyParallelism));
+            return;
         }
     }
+
+    private bool LookUp(ReadOnlySpan<BacklogEntry> entries, LookupGroup group) =>
+        _balances?.Fetch(entries, group) ?? ports.State.LookUp(group.Transactions, entries.Length, owner, group);
 
     /// <summary>Applies the next batches in this handler while their work together is short, and reports them as one list. The batch
     /// after them becomes a job, so other messages get their turn.</summary>
     private void ApplyShortBatches()
     {
-        if (_balances is not BalancesInMemory balances || _applying != LogIndex.Zero || _restoring)
+        if (_applying != LogIndex.Zero || _restoring)
             return;
         List<EntryApplied>? group = null;
         (long items, long bytes) = (0, 0);
-        while (_backlog.TryPeek(out CommittedEntry next) && next.Entry.Payload is BatchPayload { Body: { } body })
+        while (Backlog.TryPeek(out BacklogEntry next) && next.Entry.Payload is BatchPayload { Body: { } body })
         {
-            (items, bytes) = (items + body.Reference.Count, bytes + body.Reference.Bytes);
-            if (!ports.Compute.IsShort(ComputeKind.Apply, items, bytes) || WorkOf(next.Entry).Count == 0
-                || _checkpoints.IsBufferFull(StateBytesOf(next.Entry)))
+            BatchReference batch = body.Reference;
+            if (!ports.Compute.IsShort(ComputeKind.Apply, items + batch.Count, bytes + batch.Bytes) || WorkOf(next.Entry).Count == 0
+                || _checkpoints.IsBufferFull(StateBytesOf(next.Entry)) || !Backlog.LookAhead())
                 break;
+            (items, bytes) = (items + batch.Count, bytes + batch.Bytes);
             SetStalled(false);
-            var execution = new Execution(body, (int)settings.Origin.TransactionBytes);
-            Prepare(execution);
-            ApplyTo(balances, next.Entry.Index, execution);
-            CompleteExecution(next.Entry.Index, execution);
-            (group ??= []).Add(Record(_backlog.Dequeue()));
+            ExecuteNow(next.Entry.Index, body);
+            (group ??= []).Add(Record(Backlog.Dequeue()));
+            if (_checkpoints.IsHalfFull)
+                Checkpoint();
         }
         if (group is null)
             return;
+        ports.Compute.Charge(new ComputeJob(ComputeKind.Apply, items, bytes, 1) { Bodies = group.Count });
         Report(new EntriesApplied(group));
         SendState();
     }
@@ -238,78 +236,50 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                 : throw new InvariantException(
                     settings.Self, $"the log does not have the body of {reference}, which entry {index} refers to")));
 
-    /// <summary>Executes a batch once its balances are available. Requests for the state wait until it is done, since the balances change
-    /// meanwhile. The entry keeps the body for the committed stream.</summary>
-    private void Execute(LogIndex index, BatchBody body)
+    private void ExecuteNow(LogIndex index, BatchBody body)
     {
-        Execution? execution = body.IsMaterialised || _balances is not null ? new(body, (int)settings.Origin.TransactionBytes) : null;
-        var job = new ComputeJob(ComputeKind.Apply, body.Reference.Count, body.Reference.Bytes, settings.ApplyParallelism)
+        if (Prepare(body) is not { } execution)
+            return;
+        if (_balances is not null)
+            ApplyTo(_balances, execution);
+        CompleteExecution(index, execution);
+    }
+
+    /// <summary>Executes an entry as a job. Requests for the state wait until it is done, since the balances change meanwhile.</summary>
+    private void Execute(LogEntry entry, ComputeJob job)
+    {
+        _applying = entry.Index;
+        Execution? execution = entry.Payload is BatchPayload { Body: { } body } ? Prepare(body) : null;
+        if (_balances is not null && execution is not null)
         {
-            Entry = index,
-        };
-        if (_balances is { } balances)
-        {
-            _applyingBody = body;
-            bool isAtHand = balances.Fetch(index, body);
-            if (_backlog.Count > 1)
-                FetchNext(balances);
-            if (!isAtHand)
-                return;
             _computing = true;
-            job = job with { Parallelism = 1, Work = Applying(balances, index, execution!) };
+            job = job with { Parallelism = 1, Work = Applying(_balances, execution) };
         }
-        if (execution is not null)
-            Prepare(execution);
-        ports.Compute.Run(job, owner, new BatchApplied(index, body, execution));
-        // Only now, because batches must be announced in the order of the log.
-        if (_balances is null && _backlog.Count > 1)
-            PrefetchNext();
+        ports.Compute.Run(job, owner, new BatchApplied(entry.Index, execution));
     }
 
     // A lambda in the caller would allocate its closure on every call, also where there are no balances.
-    private static Action<int, int> Applying(ILedgerBalances balances, LogIndex index, Execution execution) =>
-        (_, _) => ApplyTo(balances, index, execution);
+    private static Action<int, int> Applying(ILedgerBalances balances, Execution execution) => (_, _) => ApplyTo(balances, execution);
 
-    /// <summary>Ordered nonces take the place of the book's memory of recent transfers.</summary>
-    private void Prepare(Execution execution)
+    /// <summary>Returns null if there are neither transactions with content nor balances.</summary>
+    private Execution? Prepare(BatchBody body)
     {
+        if (!body.IsMaterialised && _balances is null)
+            return null;
+        var execution = new Execution(body, (int)settings.Origin.TransactionBytes);
+        // Ordered nonces take the place of the book's memory of recent transfers.
         if (settings.Accounts is not { HasNonces: true })
             _book.Prepare(execution);
+        return execution;
     }
 
     /// <summary>Nonces are part of the accounts, so they change where the balances do: perhaps on another thread.</summary>
-    private static void ApplyTo(ILedgerBalances balances, LogIndex index, Execution execution)
+    private static void ApplyTo(ILedgerBalances balances, Execution execution)
     {
         if (balances is BalancesInMemory { Accounts: { Settings.HasNonces: true } accounts })
             execution.SkipUsedNonces(accounts);
-        balances.Apply(index, execution.New);
+        balances.Apply(execution.New);
         execution.FindDeployments(); // Here, the transactions are still in the processor's cache.
-    }
-
-    /// <summary>Looks up the balances of the next batches while the current one is applied.</summary>
-    private void FetchNext(ILedgerBalances balances)
-    {
-        foreach (CommittedEntry next in _backlog.Skip(1).Take(BatchesAhead))
-        {
-            if (next.Entry.Payload is not BatchPayload batch)
-                continue;
-            if (batch.Body is not { } body)
-                break; // Look-ups must follow the order of the log.
-            balances.Fetch(next.Entry.Index, body);
-        }
-    }
-
-    /// <summary>Announces the next batches to a store that only models accounts.</summary>
-    private void PrefetchNext()
-    {
-        int place = 0;
-        foreach (CommittedEntry next in _backlog)
-        {
-            if (place > 0 && next.Entry.Index > _prefetched && WorkOf(next.Entry).Count is > 0 and var count)
-                ports.State.Prefetch(_prefetched = next.Entry.Index, count);
-            if (++place > BatchesAhead)
-                break;
-        }
     }
 
     /// <summary>Sends the state to those who requested it, unless balances are changing.</summary>
@@ -351,9 +321,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _ => entry.Size,
     };
 
-    private void Finish(CommittedEntry next) => Report(Record(next));
+    private void Finish(BacklogEntry next) => Report(Record(next));
 
-    private EntryApplied Record(CommittedEntry next) => new(next.Entry, next.At) { Result = Apply(next.Entry) };
+    private EntryApplied Record(BacklogEntry next) => new(next.Entry, next.At) { Result = Apply(next.Entry) };
 
     /// <summary>Reports applied entries, and does what waited for them.</summary>
     private void Report(LedgerReport applied)
@@ -420,12 +390,12 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         ports.Probe.On(new SnapshotRestored(settings.Self, restore.State));
         ports.Witness?.OnReplaced();
         Witness(balances: null);
-        _applying = _prefetched = LogIndex.Zero;
-        _applyingBody = null;
+        _applying = LogIndex.Zero;
+        Backlog.ForgetLookups();
         _computing = false;
         List<LogEntry> dropped = [];
-        while (_backlog.TryPeek(out CommittedEntry next) && next.Entry.Index <= restore.State.Applied)
-            dropped.Add(_backlog.Dequeue().Entry);
+        while (Backlog.TryPeek(out BacklogEntry next) && next.Entry.Index <= restore.State.Applied)
+            dropped.Add(Backlog.Dequeue().Entry);
         _checkpoints.DropChanges();
         AnswerReads();
         var kept = new SnapshotDurable(restore.State, dropped);
@@ -458,14 +428,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private BalancesInMemory InMemory(AccountBook accounts) =>
         new(settings.Self, accounts, ports.State, (int)settings.Origin.TransactionBytes, owner);
 
-    private readonly record struct CommittedEntry(LogEntry Entry, VirtualTime At)
-    {
-        public CommittedEntry Carrying(BatchBody? body) => body is null ? this : this with { Entry = BatchPayload.Carrying(Entry, body) };
-    }
-
     private sealed record SnapshotDurable(LedgerState State, IReadOnlyList<LogEntry> Dropped);
 
-    private sealed record BatchApplied(LogIndex Index, BatchBody? Body = null, Execution? Execution = null);
+    private sealed record BatchApplied(LogIndex Index, Execution? Execution);
 
     private sealed record BodyFetched(LogIndex Index, BatchBody Body);
 }

@@ -4,7 +4,7 @@ using Aurigraph.Node.Transactions;
 namespace Aurigraph.Node.Ledger;
 
 /// <summary>
-/// The balances that a ledger holds in memory while all accounts are on disk: those that the current batch refers to, and changed ones that
+/// The balances that a ledger holds in memory while all accounts are on disk: those that the current batches name, and changed ones that
 /// may not be on disk yet. Not thread-safe.
 /// <para>A changed balance stays in memory until its checkpoint is durable and all look-ups started before then are used. Such a look-up
 /// may have read the store before the checkpoint reached it. Balances in memory take precedence over looked-up ones.</para>
@@ -31,7 +31,7 @@ internal sealed class WorkingBalances(AccountSettings settings, ulong hash)
     /// <summary>Whether an account needs no look-up: it has changed, and stays in memory until any look-up started now is used.</summary>
     public bool Holds(long account) => _balances.TryGetValue(account, out CachedBalance held) && held.ChangedIn > _durable;
 
-    /// <summary>Adds the looked-up balances of the batch that is applied next.</summary>
+    /// <summary>Adds the looked-up balances of the batches that are applied next.</summary>
     public void Take(BalanceLookup lookup)
     {
         ReadOnlySpan<long> accounts = lookup.Accounts.Span;
@@ -54,8 +54,8 @@ internal sealed class WorkingBalances(AccountSettings settings, ulong hash)
         return effective;
     }
 
-    /// <summary>The batch of a look-up has been applied. Drops balances that it did not change, and those that were kept only for this
-    /// look-up.</summary>
+    /// <summary>The batches of a look-up have been applied. Drops balances that they did not change, and those that were kept only for
+    /// this look-up.</summary>
     public void Release(BalanceLookup lookup)
     {
         foreach (long account in _lookedUp)

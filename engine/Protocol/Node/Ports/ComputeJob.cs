@@ -1,5 +1,3 @@
-using Aurigraph.Units;
-
 namespace Aurigraph.Node.Ports;
 
 /// <summary>CPU work that is too long for a message handler.</summary>
@@ -11,10 +9,7 @@ namespace Aurigraph.Node.Ports;
 /// Parallelism. Must not touch data that handlers use before the completion is sent. Null where payloads are not materialised.</param>
 public readonly record struct ComputeJob(ComputeKind Kind, long Items, long Bytes, int Parallelism, Action<int, int>? Work = null)
 {
-    /// <summary>The entry to apply; 0 for other kinds.</summary>
-    public LogIndex Entry { get; init; }
-
-    /// <summary>The number of bodies whose digests it computes.</summary>
+    /// <summary>The number of batches that it hashes or applies.</summary>
     public int Bodies { get; init; } = 1;
 
     /// <summary>Whether it serves transactions that are not admitted yet. Under overload, seconds of such work wait, so it has threads of

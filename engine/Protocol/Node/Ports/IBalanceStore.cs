@@ -17,7 +17,12 @@ public interface IBalanceStore : IAccountStaging
     /// <param name="balances">Receives the balances in the same order. The caller must not touch it before the completion.</param>
     /// <param name="replyTo">Receives the completion.</param>
     /// <param name="completion">The message to send.</param>
-    void Read(ReadOnlyMemory<long> accounts, Memory<long> balances, IActorRef replyTo, object completion);
+    /// <param name="batches">How many batches name these accounts; at least 1.</param>
+    void Read(ReadOnlyMemory<long> accounts, Memory<long> balances, IActorRef replyTo, object completion, int batches = 1);
+
+    /// <summary>Reads a few balances at once, if that needs no disk and is cheaper than waking a thread.</summary>
+    /// <returns>Whether all are there, as from <see cref="Read"/>. If not, the balances hold nothing of use.</returns>
+    bool TryReadCached(ReadOnlySpan<long> accounts, Span<long> balances) => false;
 
     /// <summary>Writes a state and the balances that changed since the previous one, atomically. A later checkpoint supersedes it. Sends
     /// <paramref name="completion"/> once it is durable.</summary>

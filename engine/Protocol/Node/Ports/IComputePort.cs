@@ -9,10 +9,15 @@ public interface IComputePort
     /// done. A job without cost completes immediately.</summary>
     void Run(in ComputeJob job, IActorRef replyTo, object completion);
 
-    /// <summary>Whether work is so short that the caller may do it in its message handler, without a job and a completion. Never true where
-    /// time passes only through jobs.</summary>
+    /// <summary>Whether work is so short that the caller may do it in its message handler, without a job and a completion. The caller then
+    /// reports it with <see cref="Charge"/>.</summary>
     /// <param name="kind">The kind of work.</param>
     /// <param name="items">Number of transactions it covers.</param>
     /// <param name="bytes">Number of bytes it reads.</param>
     bool IsShort(ComputeKind kind, long items, long bytes) => false;
+
+    /// <summary>Reports short work that a handler has done itself. A modelled CPU charges for it; a real one has spent the time.</summary>
+    void Charge(in ComputeJob job)
+    {
+    }
 }

@@ -28,7 +28,11 @@ public interface ILogStore
 
     /// <summary>Writes what the consensus core requests: hard state, a snapshot that replaces all entries, and entries, which truncate the
     /// log from the first of them on. Bodies inside the entries are written with them.</summary>
-    void Append(DurableWrite write, IActorRef replyTo, object completion);
+    /// <param name="write">The write.</param>
+    /// <param name="replyTo">Receives the completion.</param>
+    /// <param name="completion">Sent once all of it is durable.</param>
+    /// <param name="bodies">Further bodies that share its sync. A crash never leaves the write without them.</param>
+    void Append(DurableWrite write, IActorRef replyTo, object completion, params BatchBody[] bodies);
 
     /// <summary>Deletes the entries up to a mark, and the bodies they refer to; the state store already holds their effect. Sends no
     /// completion: until the space is reclaimed, a restart may still find them.</summary>

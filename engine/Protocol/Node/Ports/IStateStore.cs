@@ -34,13 +34,14 @@ public interface IStateStore
         return Staging is not null;
     }
 
-    /// <summary>Announces a batch that will be applied soon. A store that only models accounts starts to look up the accounts of the batch;
-    /// where accounts are real, the ledger does that.</summary>
-    /// <param name="entry">The entry of the batch. A batch may be announced more than once.</param>
-    /// <param name="transactions">Number of transactions in the batch.</param>
-    void Prefetch(LogIndex entry, long transactions)
-    {
-    }
+    /// <summary>Looks up the accounts of batches that will be applied soon, in a store that only models accounts. Where accounts are real,
+    /// the ledger reads them from <see cref="Balances"/>.</summary>
+    /// <param name="transactions">Number of transactions in the batches.</param>
+    /// <param name="batches">Number of batches; at least 1.</param>
+    /// <param name="replyTo">Receives the completion.</param>
+    /// <param name="completion">Sent once the accounts are at hand, unless they are already.</param>
+    /// <returns>Whether they are at hand already.</returns>
+    bool LookUp(long transactions, int batches, IActorRef replyTo, object completion) => true;
 
     /// <summary>Replaces the initial balances with those of the last durable checkpoint. Called only if the run keeps accounts, and before
     /// any write.</summary>

@@ -7,8 +7,9 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Ordering.Appends;
 
-/// <summary>Lets an entry into a follower's log only once the body that it refers to is durable here. Appends that lack bodies wait, in
-/// order and limited in number. Only appends wait, so heartbeats and votes must not pass through here.</summary>
+/// <summary>Lets an entry into a follower's log only once the body that it refers to is durable here, or will be written with it.
+/// Appends that lack bodies wait, in order and limited in number. Only appends wait, so heartbeats and votes must not pass through
+/// here.</summary>
 internal sealed class AppendGate(
     OrderingSettings settings, IOrderingCore core, BodyTable bodies, BodyExchange exchange, AppliedBatches applied)
 {
@@ -137,8 +138,8 @@ internal sealed class AppendGate(
     /// bodies.</summary>
     private bool LeavesGap(EntryMessage append) => append.PreviousIndex > core.LastIndex;
 
-    /// <summary>Returns how many of the append's first entries may enter the log now. Their bodies are durable here, or come with the
-    /// append and fit in memory.</summary>
+    /// <summary>Returns how many of the append's first entries may enter the log now. Their bodies are durable here or deferred, or
+    /// come with the append and fit in memory.</summary>
     private int CanAppend(EntryMessage append)
     {
         long held = bodies.HeldBytes;

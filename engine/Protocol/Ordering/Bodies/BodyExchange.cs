@@ -10,7 +10,8 @@ namespace Aurigraph.Ordering.Bodies;
 /// <summary>Decides how bodies reach and leave a validator: checks them, has them written, requests missing ones after a grace period,
 /// serves requests of other nodes, credits origins, and drops bodies that nothing refers to.</summary>
 internal sealed class BodyExchange(
-    OrderingSettings settings, BodyTable bodies, BodyWrites writes, VirtualTime startedAt, Action<OrderingOutput> output)
+    OrderingSettings settings, BodyTable bodies, BodyWrites writes, DeferredBodies deferred, VirtualTime startedAt,
+    Action<OrderingOutput> output)
 {
     private static readonly Duration UnreferencedRetention = Duration.FromSeconds(30);
 
@@ -47,7 +48,7 @@ internal sealed class BodyExchange(
             held.IsVerified = true;
             output(new CheckSignatures(held));
         }
-        else if (settings.WritesBodies)
+        else if (settings.WritesBodies && !deferred.TryDefer(held))
         {
             writes.Add(held, now);
         }

@@ -28,6 +28,9 @@ internal sealed class BodyTable(IBodyMemory memory)
     /// <summary>Bytes of the bodies in memory.</summary>
     public long HeldBytes { get; private set; }
 
+    /// <summary>Bytes of the deferred bodies in memory.</summary>
+    public long DeferredBytes { get; private set; }
+
     /// <summary>How many bodies were dropped that may still be needed: invalid ones, ones without a reference, and ones that a restored
     /// state replaced.</summary>
     public long Losses { get; private set; }
@@ -77,6 +80,16 @@ internal sealed class BodyTable(IBodyMemory memory)
     /// with its entry.</summary>
     public bool IsReady(BatchId id) => _durable.Contains(id) || _held.GetValueOrDefault(id) is { IsReady: true };
 
+    /// <summary>Begins, advances or ends the deferral of a body.</summary>
+    public void SetDeferral(HeldBody held, Deferral deferral)
+    {
+        if (held.Deferral != Deferral.None)
+            DeferredBytes -= held.Reference.Bytes;
+        held.Deferral = deferral;
+        if (deferral != Deferral.None)
+            DeferredBytes += held.Reference.Bytes;
+    }
+
     /// <summary>Whether a body will not arrive unless it is pulled: its origin has already sent or skipped it.</summary>
     public bool NeedsPull(BatchId id) =>
         (id.Incarnation, id.Sequence).CompareTo(_nextPush[id.Origin]) < 0 ||
@@ -118,6 +131,7 @@ internal sealed class BodyTable(IBodyMemory memory)
         if (!_held.Remove(id, out HeldBody? held))
             return;
         held.IsReleased = true;
+        SetDeferral(held, Deferral.None);
         HeldBytes -= held.Reference.Bytes;
         memory.Release(held.Reference.Bytes);
         while (_arrivals.TryPeek(out HeldBody? oldest) && oldest.IsReleased)
@@ -151,7 +165,8 @@ internal sealed class BodyTable(IBodyMemory memory)
         {
             if (held.Arrived >= before)
                 break;
-            if (held.IsReleased || !held.IsReady || isNamed(held.Reference.Id))
+            bool isAtRest = held.IsReady && held.Deferral != Deferral.AwaitsSync;
+            if (held.IsReleased || !isAtRest || isNamed(held.Reference.Id))
                 continue;
             (dropped ??= []).Add(held.Reference.Id);
         }

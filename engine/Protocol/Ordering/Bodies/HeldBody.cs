@@ -24,6 +24,9 @@ public sealed class HeldBody
     /// durable.</summary>
     internal bool IsReady { get; set; }
 
+    /// <summary>Whether it is written with its entry. Only <see cref="BodyTable"/> sets this.</summary>
+    internal Deferral Deferral { get; set; }
+
     /// <summary>Whether this validator checks its signatures, or has checked them.</summary>
     internal bool IsVerified { get; set; }
 

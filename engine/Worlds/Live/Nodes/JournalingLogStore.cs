@@ -33,14 +33,15 @@ internal sealed class JournalingLogStore(ILogStore store, NodeId node, JournalPr
         store.RaiseIncarnation(incarnation, replyTo, completion);
 
     /// <inheritdoc/>
-    public void Append(DurableWrite write, IActorRef replyTo, object completion) => store.Append(write, replyTo, completion);
+    public void Append(DurableWrite write, IActorRef replyTo, object completion, params BatchBody[] bodies) =>
+        store.Append(write, _relay, new PendingBodies(bodies, replyTo, completion), bodies);
 
     /// <inheritdoc/>
     public void Compact(SnapshotMark upTo) => store.Compact(upTo);
 
     /// <inheritdoc/>
     public void AppendBody(BatchBody body, IActorRef replyTo, object completion) =>
-        store.AppendBody(body, _relay, new PendingBody(body.Reference, replyTo, completion));
+        store.AppendBody(body, _relay, new PendingBodies([body], replyTo, completion));
 
     /// <inheritdoc/>
     public void ReadBodies(
@@ -54,7 +55,7 @@ internal sealed class JournalingLogStore(ILogStore store, NodeId node, JournalPr
         store.DropBody(id);
     }
 
-    private sealed record PendingBody(BatchReference Reference, IActorRef ReplyTo, object Completion);
+    private sealed record PendingBodies(BatchBody[] Bodies, IActorRef ReplyTo, object Completion);
 
     /// <summary>Receives the completions of the store, writes them to the journal and passes them on.</summary>
     private sealed class Relay(IActorRefProvider provider, NodeId node, JournalProbe journal) : MinimalActorRef
@@ -65,8 +66,9 @@ internal sealed class JournalingLogStore(ILogStore store, NodeId node, JournalPr
 
         protected override void TellInternal(object message, IActorRef sender)
         {
-            var kept = (PendingBody)message;
-            journal.On(new BodyDurable(node, kept.Reference));
+            var kept = (PendingBodies)message;
+            foreach (BatchBody body in kept.Bodies)
+                journal.On(new BodyDurable(node, body.Reference));
             kept.ReplyTo.Tell(kept.Completion);
         }
     }

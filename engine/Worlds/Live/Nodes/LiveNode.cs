@@ -321,7 +321,10 @@ internal sealed partial class LiveNode : IAsyncDisposable
         RecoveredLog recovered = storage.Log.Recover();
         if (Id.Role == NodeRole.Validator)
         {
-            foreach (BatchReference reference in recovered.Bodies)
+            // A kill between a sync and its record leaves bodies that the journal does not know, with or without their entries.
+            IEnumerable<BatchReference> named = (recovered.State?.Entries ?? []).Where(entry => entry.Index > state.Applied)
+                .Select(entry => entry.Payload).OfType<BatchPayload>().Select(batch => batch.Reference);
+            foreach (BatchReference reference in recovered.Bodies.Concat(named.Where(storage.HasBody)))
                 probe.On(new BodyDurable(Id, reference));
         }
         // An empty disk does not show whether a node ran before. A validator reports that with a new disk generation.

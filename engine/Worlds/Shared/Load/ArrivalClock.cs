@@ -90,7 +90,9 @@ public sealed class ArrivalClock
         return (long)skipped;
     }
 
-    /// <summary>Does what <see cref="Next"/> does within a stage of constant rate. This loop runs once per transaction.</summary>
+    /// <summary>Does what <see cref="Next"/> does within a stage of constant rate. This loop runs once per transaction, for
+    /// seconds before the method has had enough calls to be optimised.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddAtSteadyRate(long limit, List<long> earlier)
     {
         double next = _next;

@@ -1,3 +1,5 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
 using Aurigraph.Units;
 
 namespace Aurigraph.Worlds.Recording;
@@ -21,9 +23,13 @@ internal static class DueTimes
         times[Before(times, window.Start)..Before(times, window.End)];
 
     /// <summary>Their sum.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static long Sum(ReadOnlySpan<long> times)
     {
-        long sum = 0;
+        Vector<long> sums = Vector<long>.Zero;
+        for (; times.Length >= Vector<long>.Count; times = times[Vector<long>.Count..])
+            sums += new Vector<long>(times);
+        long sum = Vector.Sum(sums);
         foreach (long time in times)
             sum += time;
         return sum;

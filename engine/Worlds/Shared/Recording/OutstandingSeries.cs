@@ -71,15 +71,13 @@ public sealed class OutstandingSeries
 
     private void Add(ReadOnlySpan<long> scheduled, long sign)
     {
-        if (scheduled.IsEmpty)
-            return;
-        if (scheduled[0] / Slice.Nanoseconds == scheduled[^1] / Slice.Nanoseconds)
+        while (!scheduled.IsEmpty)
         {
-            At(scheduled[0], sign * scheduled.Length);
-            return;
+            var sliceEnd = new VirtualTime(((scheduled[0] / Slice.Nanoseconds) + 1) * Slice.Nanoseconds);
+            int count = DueTimes.Before(scheduled, sliceEnd);
+            At(scheduled[0], sign * count);
+            scheduled = scheduled[count..];
         }
-        foreach (long time in scheduled)
-            At(time, sign);
     }
 
     private void At(long nanoseconds, long change)

@@ -24,7 +24,7 @@ public sealed class SafetyProbe(SafetyMonitor monitor) : INodeProbe
         switch (nodeEvent)
         {
             case Durable durable:
-                monitor.Durable(durable.Node, durable.Entries);
+                OnDurable(durable);
                 break;
             case LogAppended appended:
                 OnAppended(appended);
@@ -106,15 +106,24 @@ public sealed class SafetyProbe(SafetyMonitor monitor) : INodeProbe
         }
     }
 
+    private void OnDurable(Durable durable)
+    {
+        monitor.Durable(durable.Node, durable.Entries);
+        for (int i = 0; i < durable.Entries.Count; i++)
+        {
+            LogEntry entry = durable.Entries[i];
+            if (entry.Payload is BatchPayload { Body: null, Reference: { Id: var id } reference })
+                monitor.BatchNamed(durable.Node, entry.Term, entry.Index, id.Origin, id.Incarnation, id.Sequence, reference.TraceHash);
+        }
+    }
+
     private void OnAppended(LogAppended appended)
     {
         monitor.LogAppended(appended.Node, appended.Entries);
         for (int i = 0; i < appended.Entries.Count; i++)
         {
             LogEntry entry = appended.Entries[i];
-            if (entry.Payload is BatchPayload { Body: null, Reference: { Id: var id } reference })
-                monitor.BatchNamed(appended.Node, appended.Term, entry.Index, id.Origin, id.Incarnation, id.Sequence, reference.TraceHash);
-            else if (entry.Payload is ConfigurationChange)
+            if (entry.Payload is ConfigurationChange)
                 monitor.ChangeAppended(appended.Node, entry.Index);
         }
     }

@@ -8,20 +8,16 @@ internal sealed class ApplyClock
 {
     private long _busyNanoseconds;
     private VirtualTime _since = VirtualTime.Never;
-    private VirtualTime _until = VirtualTime.Never;
 
     /// <summary>Applying begins.</summary>
-    /// <param name="now">The current time.</param>
-    /// <param name="atMost">The longest time to count; null for no bound. Time beyond it is spent waiting for other work.</param>
-    public void Start(VirtualTime now, Duration? atMost = null) =>
-        (_since, _until) = (now, atMost is { } bound ? now + bound : VirtualTime.Never);
+    public void Start(VirtualTime now) => _since = now;
 
     /// <summary>Applying ends, or the node crashes.</summary>
     public void Stop(VirtualTime now)
     {
         if (_since == VirtualTime.Never)
             return;
-        _busyNanoseconds += (VirtualTime.Min(now, _until) - _since).Nanoseconds;
+        _busyNanoseconds += (now - _since).Nanoseconds;
         _since = VirtualTime.Never;
     }
 
@@ -30,5 +26,5 @@ internal sealed class ApplyClock
 
     /// <summary>Time spent applying up to an instant.</summary>
     public Duration BusyUntil(VirtualTime now) =>
-        new(_busyNanoseconds + (_since == VirtualTime.Never ? 0 : (VirtualTime.Min(now, _until) - _since).Nanoseconds));
+        new(_busyNanoseconds + (_since == VirtualTime.Never ? 0 : (now - _since).Nanoseconds));
 }

@@ -29,6 +29,9 @@ internal struct Core
     /// <summary>The hardware thread that the host granted; negative without a host.</summary>
     public int Thread;
 
+    /// <summary>How many further cores run equal slices as a gang with this one.</summary>
+    public int Others;
+
     /// <summary>Begins a slice: the rest of the work, or a quantum.</summary>
     /// <param name="slot">The slot of the work.</param>
     /// <param name="work">The work.</param>

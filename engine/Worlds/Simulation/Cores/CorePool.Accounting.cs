@@ -12,9 +12,9 @@ public sealed partial class CorePool
     public int Waiting => _waiting.Now;
 
     /// <summary>Cores in use.</summary>
-    public int Running => _cores.Length - _idleCount;
+    public int Running => _cores.Length - FreeCores;
 
-    /// <summary>Messages and jobs completed so far, including those without a cost.</summary>
+    /// <summary>Messages and jobs completed so far, including those without a cost. A gang counts once.</summary>
     public long Completed { get; private set; }
 
     /// <summary>Context switches charged so far.</summary>
@@ -28,7 +28,7 @@ public sealed partial class CorePool
         foreach (ref readonly Core core in _cores.AsSpan())
         {
             if (core.Work >= 0 && _table[core.Work].Node == node)
-                busy += (_kernel.Now - core.StartedAt).Nanoseconds;
+                busy += (_kernel.Now - core.StartedAt).Nanoseconds * (1 + core.Others);
         }
         return new Duration(busy);
     }
@@ -61,7 +61,7 @@ public sealed partial class CorePool
         foreach (ProcessThreads process in _processes)
             queued += process.Waiting;
         Conservation.Require("pieces of work", entered: _table.Added, done: Completed + _sharesDone, waiting: queued,
-            inService: Running + _table.Coreless, dropped: _table.Dropped);
+            inService: Running - _ganged + _table.Coreless, dropped: _table.Dropped);
         Conservation.RequireEqual("waiting pieces of work", Waiting, queued);
     }
 

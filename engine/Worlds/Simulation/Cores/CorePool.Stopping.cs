@@ -11,6 +11,7 @@ public sealed partial class CorePool
     /// <param name="node">Index of the node within the container, from 0.</param>
     public void Cancel(int node)
     {
+        Disband();
         ProcessThreads process = _nodes[node].Process;
         for (int i = 0; i < _ready.Length; i++)
         {
@@ -43,6 +44,7 @@ public sealed partial class CorePool
         if (paused.Pauses++ > 0)
             return;
         _pausedProcesses++;
+        Disband();
         for (int i = 0; i < _cores.Length; i++)
         {
             if (IsUnderWay(i) && _settings.ProcessOfNode[_table[_cores[i].Work].Node] == process)
@@ -120,6 +122,7 @@ public sealed partial class CorePool
     /// <summary>Interrupts the running work of a node, or all of it. It goes to the front of its queue.</summary>
     private void Interrupt(int? node = null)
     {
+        Disband();
         for (int i = _cores.Length - 1; i >= 0; i--)
         {
             if (!IsUnderWay(i) || (node is not null && _table[_cores[i].Work].Node != node))

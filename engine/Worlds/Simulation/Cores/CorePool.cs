@@ -70,7 +70,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     public int Cores => _cores.Length;
 
     /// <summary>Whether the pool has work that could run now on a free hardware thread.</summary>
-    internal bool WantsThread => _idleCount > 0 && ReadyCount > 0 && MayRun;
+    internal bool WantsThread => FreeCores > 0 && ReadyCount > 0 && MayRun;
 
     /// <summary>Core time received from the host, as used for fairness between containers (see <see cref="HostCores"/>).</summary>
     internal long Received { get; set; }
@@ -79,6 +79,9 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
     internal bool IsQueued { get; set; }
 
     private int ReadyCount => _waiting.Now == 0 ? 0 : _ready[0].Count + _ready[1].Count + _ready[2].Count;
+
+    /// <summary>The usual case: nothing waits or is paused, and the container has a free core of its own.</summary>
+    private bool StartsAtOnce => _waiting.Now == 0 && _pausedProcesses == 0 && FreeCores > 0 && _host is null && _quota is null;
 
     private bool MayRun => _quota is null || _quota.MayRun();
 
@@ -179,8 +182,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
 
     private void Enter(int slot)
     {
-        // The usual case: nothing waits or is paused, and the container has a free core of its own.
-        if (_waiting.Now == 0 && _pausedProcesses == 0 && _idleCount > 0 && _host is null && _quota is null)
+        if (StartsAtOnce)
         {
             Start(_idle[--_idleCount], slot);
             return;
@@ -259,10 +261,16 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
             ContextSwitches++;
         core.Begin(slot, ref work, _kernel.Now, _quantum, speed, isSwitch ? _settings.ContextSwitch.Nanoseconds : 0);
         _host?.OnStarted(this, core.Thread, work.Serial, core.Length);
-        _kernel.PostAfter(new Duration(core.Length), this, (core.Slice << CoreBits) | (uint)index);
+        PostEnd(index);
     }
 
-    private bool IsCrowded => _host is null ? ReadyCount > 0 && _idleCount == 0 : _host.IsCrowded(ReadyCount > 0);
+    private void PostEnd(int index)
+    {
+        ref Core core = ref _cores[index];
+        _kernel.PostAt(core.StartedAt + new Duration(core.Length), this, (core.Slice << CoreBits) | (uint)index);
+    }
+
+    private bool IsCrowded => _host is null ? ReadyCount > 0 && FreeCores == 0 : _host.IsCrowded(ReadyCount > 0);
 
     private bool RanOtherWork(int index, long serial) =>
         _host is null ? _cores[index].LastSerial != serial : _host.RanOtherWork(this, _cores[index].Thread, serial);
@@ -276,6 +284,8 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         ref Work work = ref _table[slot];
         _nodes[work.Node].Busy += (_kernel.Now - core.StartedAt).Nanoseconds;
         work.Remaining -= core.Paid;
+        if (core.Others > 0)
+            EndGang(ref core, work.Node);
         if (work.Remaining <= 0)
         {
             Finish(index, slot);

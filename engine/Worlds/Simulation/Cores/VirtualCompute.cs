@@ -10,7 +10,7 @@ namespace Aurigraph.Simulation.Cores;
 
 /// <summary>The compute port of one simulated node. It charges jobs to the container's cores according to the cost table. A job is split
 /// over as many cores as it allows, but into pieces of at least a fifth of a quantum, since smaller pieces would add events and change
-/// little. Before a batch is applied, the node waits for the accounts that the batch names.
+/// little.
 /// <para>With <see cref="Threads"/>, a short job runs on the node's loop. Any other wakes threads, and its completion wakes the
 /// loop.</para></summary>
 internal sealed class VirtualCompute(
@@ -27,12 +27,36 @@ internal sealed class VirtualCompute(
     public SimulatedDriver? Driver { get; init; }
 
     /// <inheritdoc/>
+    /// <remarks>A loop that is charged for more than a quantum at once would read no socket meanwhile. Costs that high describe a ledger
+    /// that hands such work to other threads. Work of a paused process must wait, which it does as a job.</remarks>
+    public bool IsShort(ComputeKind kind, long items, long bytes) =>
+        Threads is not null && kind is ComputeKind.Apply or ComputeKind.CloseBatch or ComputeKind.CheckDigest
+        && NodeCosts.IsShortJob(kind == ComputeKind.Apply, items, bytes) && !cores.IsPaused(node)
+        && CostOf(new ComputeJob(kind, items, bytes, 1)) <= costs.Quantum;
+
+    /// <inheritdoc/>
+    public void Charge(in ComputeJob job)
+    {
+        Duration cost = CostOf(job);
+        Threads!.Loop.Charge(Count(Threads.Meter, job, isOnLoop: true) + cost.Nanoseconds);
+        if (job.Kind != ComputeKind.Apply)
+            return;
+        apply.Add(cost);
+        state.Hold(job.Items);
+    }
+
+    /// <inheritdoc/>
     public void Run(in ComputeJob job, IActorRef replyTo, object completion)
     {
-        if (job.Kind == ComputeKind.Apply)
-            Apply(job, replyTo, completion);
+        if (IsShort(job.Kind, job.Items, job.Bytes))
+        {
+            Charge(job);
+            replyTo.Tell(completion);
+        }
         else
-            Execute(CostOf(job), job, replyTo, completion);
+        {
+            HandOver(job, replyTo, completion);
+        }
     }
 
     /// <summary>A job is done. The argument is 1 if it applied a batch.</summary>
@@ -43,33 +67,17 @@ internal sealed class VirtualCompute(
         Threads?.Loop.Charge(0);
     }
 
-    private void Apply(in ComputeJob job, IActorRef replyTo, object completion)
+    private void HandOver(in ComputeJob job, IActorRef replyTo, object completion)
     {
-        if (state.TakeUnfinished(job.Entry, job.Items) is { } lookup)
-            apply.Start(kernel.Now, lookup.Await(new AccountsReady(this, job, replyTo, completion), kernel.Now));
-        else
-            Execute(CostOf(job), job, replyTo, completion);
-    }
-
-    private void OnAccountsReady(in ComputeJob job, IActorRef replyTo, object completion)
-    {
-        apply.Stop(kernel.Now);
-        Execute(CostOf(job), job, replyTo, completion);
-    }
-
-    private void Execute(Duration cost, in ComputeJob job, IActorRef replyTo, object completion)
-    {
+        Duration cost = CostOf(job);
         bool applies = job.Kind == ComputeKind.Apply;
+        if (applies)
+            state.Hold(job.Items);
         if (Threads is { } threads)
         {
-            // Work of a paused process must wait, which it does as a job.
-            bool isOnLoop = IsShort(job) && !cores.IsPaused(node);
-            double constant = Count(threads.Meter, job, isOnLoop);
-            threads.Loop.Charge(constant + (isOnLoop ? cost.Nanoseconds : 0));
-            if (isOnLoop && applies)
-                apply.Add(cost);
+            threads.Loop.Charge(Count(threads.Meter, job, isOnLoop: false));
             long sleepers = Math.Min(Math.Min(job.Parallelism, job.Items), PoolOf(job, threads).Idle);
-            cost = isOnLoop ? Duration.Zero : cost + WorkMeter.Time(threads.HandOver(sleepers));
+            cost += WorkMeter.Time(threads.HandOver(sleepers));
         }
         if (cost == Duration.Zero && !cores.IsPaused(node))
         {
@@ -88,11 +96,6 @@ internal sealed class VirtualCompute(
 
     private static JobThreads PoolOf(in ComputeJob job, NodeThreads threads) =>
         job.IsAdmission ? threads.Pools.Admission : threads.Pools.Compute;
-
-    /// <summary>A loop that is charged for more than a quantum at once would read no socket meanwhile. Costs that high describe a ledger
-    /// that hands such work to other threads.</summary>
-    private bool IsShort(in ComputeJob job) => job.Kind is ComputeKind.Apply or ComputeKind.CloseBatch or ComputeKind.CheckDigest
-        && NodeCosts.IsShortJob(job.Kind == ComputeKind.Apply, job.Items, job.Bytes) && CostOf(job) <= costs.Quantum;
 
     /// <summary>Counts a job. Returns what the loop pays for its batch wherever the job runs, in nanoseconds.</summary>
     private double Count(WorkMeter meter, in ComputeJob job, bool isOnLoop)
@@ -116,7 +119,7 @@ internal sealed class VirtualCompute(
                 return meter.Cost(NodeCost.BatchConstant, 1, isOnLoop: true);
             case ComputeKind.Apply:
                 meter.Count(Operation.ApplyPerTransaction, job.Items, isOnLoop);
-                return meter.Cost(NodeCost.EntryConstant, 1, isOnLoop: true);
+                return meter.Cost(NodeCost.EntryConstant, job.Bodies, isOnLoop: true);
             default:
                 return 0;
         }
@@ -135,10 +138,5 @@ internal sealed class VirtualCompute(
             _ => throw new ArgumentOutOfRangeException(nameof(job), job.Kind, "No cost is known for this kind of job."),
         };
         return new Duration((long)Math.Round(nanoseconds));
-    }
-
-    private sealed class AccountsReady(VirtualCompute compute, ComputeJob job, IActorRef replyTo, object completion) : IKernelEvent
-    {
-        public void Fire(long argument) => compute.OnAccountsReady(job, replyTo, completion);
     }
 }

@@ -10,7 +10,7 @@ internal sealed partial class Connection
     private long _received;
     private bool _paysReceiveCost;
 
-    private void OnPieceAtIngress(long position)
+    private void OnPieceAtIngress(long position, bool hasPassed)
     {
         if (_receiverClosed || !TryLocate(position, out long number))
             return;
@@ -20,7 +20,7 @@ internal sealed partial class Connection
         if (_receiverClosed)
             return;
         _ingress!.Arrived = position;
-        _ingress.Lane.Offer(_ingress);
+        _ingress.Lane.Offer(_ingress, hasPassed ? _kernel.Now - _ingress.Lane.TimeFor(_messages[number].Size) : _kernel.Now);
     }
 
     /// <summary>Finds the message whose piece ends at a position. False when it was lost.</summary>
@@ -68,7 +68,10 @@ internal sealed partial class Connection
             return;
         }
         _ingress.Message++;
-        Post(finish, ConnectionEvent.MessageReceived, number);
+        if (finish > _kernel.Now)
+            Post(finish, ConnectionEvent.MessageReceived, number);
+        else
+            OnMessageReceived(number);
     }
 
     private void OnMessageArrived(long number)
@@ -88,7 +91,7 @@ internal sealed partial class Connection
     {
         if (_receiverClosed)
             return;
-        _received = number + 1;
+        _received = Math.Max(_received, number + 1);
         HandOverInOrder();
     }
 

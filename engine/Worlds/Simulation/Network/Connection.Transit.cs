@@ -8,6 +8,7 @@ internal sealed partial class Connection
 {
     private LeakyBucket _bucket;
     private VirtualTime _lastArrival;
+    private VirtualTime _lastAtIngress;
 
     /// <summary>The sender's NIC, or the local lane, serves a piece from <paramref name="start"/> to <paramref name="finish"/>.</summary>
     internal void EgressServed(long bytes, VirtualTime start, VirtualTime finish)
@@ -93,11 +94,22 @@ internal sealed partial class Connection
             return;
         ref MessageSlot slot = ref _messages[number];
         if (_ingress is not null)
-            Post(Later(first, last - _ingress.Lane.TimeFor(bytes)), ConnectionEvent.PieceAtIngress, position);
+            ApproachIngress(position, bytes, first, last, isWhole: bytes == slot.Size);
         else if (position == slot.End)
             Post(last, ConnectionEvent.MessageArrived, number);
         else
             CreditPiece(ref slot, bytes, last);
+    }
+
+    /// <summary>A short message gets one event, at its last byte. The NIC then books it in hindsight, and has usually been free.</summary>
+    private void ApproachIngress(long position, long bytes, VirtualTime first, VirtualTime last, bool isWhole)
+    {
+        Duration transfer = _ingress!.Lane.TimeFor(bytes);
+        VirtualTime begins = Later(first, last - transfer);
+        bool isShort = isWhole && transfer < _network.Resolution;
+        // Positions must reach the NIC in their order.
+        _lastAtIngress = VirtualTime.Max(_lastAtIngress, isShort ? begins + transfer : begins);
+        Post(_lastAtIngress, isShort ? ConnectionEvent.MessageAtIngress : ConnectionEvent.PieceAtIngress, position);
     }
 
     /// <summary>The later of two times, and not before now: a repaired piece may be known to arrive only after its first bytes

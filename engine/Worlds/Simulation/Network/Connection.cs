@@ -54,7 +54,11 @@ internal sealed partial class Connection : IKernelEvent
     internal SendBuffer Buffer { get; }
 
     /// <summary>Bytes that are queued, or sent and not credited.</summary>
-    internal long Undelivered => Buffer.Bytes + _window.Used;
+    internal long Undelivered()
+    {
+        _window.Collect(_kernel.Now);
+        return Buffer.Bytes + _window.Used;
+    }
 
     /// <summary>Messages that were sent and neither delivered nor lost, and their bytes.</summary>
     internal (long Messages, long Bytes) InTransit => (_messages.Count, _messages.Bytes);
@@ -86,14 +90,14 @@ internal sealed partial class Connection : IKernelEvent
             case ConnectionEvent.GateOpens:
                 OnGateOpens();
                 break;
-            case ConnectionEvent.CreditReturned:
-                _window.OnCreditReturned();
+            case ConnectionEvent.MessageAtIngress:
+                OnPieceAtIngress(value, hasPassed: true);
                 break;
             case ConnectionEvent.PieceAtLink:
                 OnPieceAtLink(value);
                 break;
             case ConnectionEvent.PieceAtIngress:
-                OnPieceAtIngress(value);
+                OnPieceAtIngress(value, hasPassed: false);
                 break;
             case ConnectionEvent.MessageArrived:
                 OnMessageArrived(value);

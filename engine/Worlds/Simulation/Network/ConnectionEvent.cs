@@ -10,8 +10,8 @@ internal enum ConnectionEvent
     /// <summary>Credits or the pace allow another piece.</summary>
     GateOpens = 1,
 
-    /// <summary>A credit that frees memory has returned.</summary>
-    CreditReturned = 2,
+    /// <summary>The last byte of a short message reaches the receiver's NIC. Value: the position after it.</summary>
+    MessageAtIngress = 2,
 
     /// <summary>A piece reaches the shared link. Value: the position after its last byte.</summary>
     PieceAtLink = 3,

@@ -1,4 +1,3 @@
-using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Network;
@@ -21,25 +20,24 @@ internal struct CreditQueue()
     private readonly ref Credit this[long number] => ref _credits[number & (_credits.Length - 1)];
 
     /// <summary>Adds a credit. It arrives no earlier than the credits before it.</summary>
-    internal VirtualTime Add(VirtualTime at, long bytes, NetworkMessage? released)
+    internal VirtualTime Add(VirtualTime at, long bytes)
     {
         if (_head != _tail)
             at = VirtualTime.Max(at, this[_tail - 1].At);
         if (_tail - _head == _credits.Length)
             Grow();
-        this[_tail++] = new Credit(at, bytes, released);
+        this[_tail++] = new Credit(at, bytes);
         Bytes += bytes;
         return at;
     }
 
     /// <summary>Removes the first credit if it has arrived by <paramref name="now"/>.</summary>
-    internal bool TryTake(VirtualTime now, out long bytes, out NetworkMessage? released)
+    internal bool TryTake(VirtualTime now, out long bytes)
     {
-        (bytes, released) = (0, null);
+        bytes = 0;
         if (_head == _tail || this[_head].At > now)
             return false;
-        (bytes, released) = (this[_head].Bytes, this[_head].Released);
-        this[_head++] = default;
+        bytes = this[_head++].Bytes;
         Bytes -= bytes;
         return true;
     }
@@ -65,5 +63,5 @@ internal struct CreditQueue()
         _credits = larger;
     }
 
-    private readonly record struct Credit(VirtualTime At, long Bytes, NetworkMessage? Released);
+    private readonly record struct Credit(VirtualTime At, long Bytes);
 }

@@ -10,9 +10,10 @@ namespace Aurigraph.Simulation.Network;
 /// chunk of a bulk message. A piece in progress is never interrupted. With Poisson arrivals of equal size, the lane is an M/D/1
 /// queue.</para>
 /// <para>An idle lane serves a piece at once, without an event. Only a lane with waiting pieces posts one, for the end of the current
-/// piece. An unlimited lane never makes anything wait.</para>
+/// piece. An unlimited lane never makes anything wait. A piece whose turn comes within the resolution is booked at once,
+/// so nothing can overtake it any more.</para>
 /// </summary>
-internal sealed class Lane(Kernel kernel, Bandwidth bandwidth) : IKernelEvent
+internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resolution) : IKernelEvent
 {
     private FlowQueue _control;
     private FlowQueue _bulk;
@@ -40,16 +41,19 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth) : IKernelEvent
     }
 
     /// <summary>Announces that a flow has a piece to send. An idle lane serves it at once, a busy one in turn.</summary>
-    internal void Offer(LaneFlow flow)
+    internal void Offer(LaneFlow flow) => Offer(flow, kernel.Now);
+
+    /// <summary>The same for a piece that has been ready since a time, at most its own transfer time ago.</summary>
+    internal void Offer(LaneFlow flow, VirtualTime since)
     {
         if (flow.IsListed)
             return;
         if (IsUnlimited)
             PassAll(flow);
-        else if (_wakePosted || _busyUntil > kernel.Now)
+        else if (_wakePosted || _busyUntil > kernel.Now + resolution)
             List(flow);
         else
-            Serve(flow);
+            Serve(flow, since);
     }
 
     /// <summary>The current piece has passed; the next one begins.</summary>
@@ -60,7 +64,7 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth) : IKernelEvent
             Append(again);
         _served = null;
         while (_served is null && _busyUntil <= kernel.Now && TryTakeNext() is { } flow)
-            Serve(flow);
+            Serve(flow, kernel.Now);
         if (_listed > 0)
             PostWake();
     }
@@ -74,13 +78,13 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth) : IKernelEvent
         }
     }
 
-    private void Serve(LaneFlow flow)
+    private void Serve(LaneFlow flow, VirtualTime since)
     {
         long bytes = flow.NextPiece();
         if (bytes == 0)
             return;
         Duration service = TimeFor(bytes);
-        VirtualTime start = kernel.Now;
+        var start = VirtualTime.Max(since, _busyUntil);
         _busyUntil = start + service;
         _busyNs += service.Nanoseconds;
         _bytes += bytes;

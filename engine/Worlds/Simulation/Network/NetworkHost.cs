@@ -7,12 +7,12 @@ namespace Aurigraph.Simulation.Network;
 /// its own.</summary>
 public sealed class NetworkHost
 {
-    internal NetworkHost(string id, Kernel kernel, Bandwidth nic, Bandwidth local)
+    internal NetworkHost(string id, Kernel kernel, Bandwidth nic, Bandwidth local, Duration resolution)
     {
         Id = id;
-        EgressLane = new Lane(kernel, nic);
-        IngressLane = new Lane(kernel, nic);
-        LocalLane = new Lane(kernel, local);
+        EgressLane = new Lane(kernel, nic, resolution);
+        IngressLane = new Lane(kernel, nic, resolution);
+        LocalLane = new Lane(kernel, local, resolution);
     }
 
     /// <summary>The host's name, for messages and reports.</summary>

@@ -1,14 +1,16 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Time;
+using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Network;
 
 /// <summary>The memory that the network uses for one incarnation of a node. A message queued for several peers is counted once, since a
 /// node keeps one copy for all of them.</summary>
-internal sealed class NetworkMemory(IMemoryPort port)
+internal sealed class NetworkMemory(Kernel kernel, IMemoryPort port) : IKernelEvent
 {
-    private readonly Dictionary<NetworkMessage, int> _holders = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<NetworkMessage, (int Peers, VirtualTime Until)> _holders = new(ReferenceEqualityComparer.Instance);
     private bool _isClosed;
 
     /// <summary>Bytes held now, for sending and receiving.</summary>
@@ -17,34 +19,42 @@ internal sealed class NetworkMemory(IMemoryPort port)
     /// <summary>Counts a message for one more peer. False when there is no memory for it.</summary>
     internal bool TryHold(NetworkMessage message, long size)
     {
-        ref int peers = ref CollectionsMarshal.GetValueRefOrNullRef(_holders, message);
-        if (!Unsafe.IsNullRef(ref peers))
+        ref (int Peers, VirtualTime Until) held = ref CollectionsMarshal.GetValueRefOrNullRef(_holders, message);
+        if (!Unsafe.IsNullRef(ref held))
         {
-            peers++;
+            held.Peers++;
             return true;
         }
         if (!TryTake(size))
             return false;
-        _holders.Add(message, 1);
+        _holders.Add(message, (1, kernel.Now));
         return true;
     }
 
-    /// <summary>One peer no longer needs a message.</summary>
-    internal void Release(NetworkMessage message)
+    /// <summary>One peer needs a message only until its acknowledgement arrives. The last acknowledgement frees the memory.</summary>
+    internal void Release(NetworkMessage message, VirtualTime acknowledged)
     {
         if (_isClosed)
             return;
         if (message is MessageBundle bundle)
         {
             foreach (NetworkMessage inner in bundle.Messages)
-                Release(inner);
+                Release(inner, acknowledged);
             return;
         }
-        if (--CollectionsMarshal.GetValueRefOrNullRef(_holders, message) > 0)
+        ref (int Peers, VirtualTime Until) held = ref CollectionsMarshal.GetValueRefOrNullRef(_holders, message);
+        held = (held.Peers - 1, VirtualTime.Max(held.Until, acknowledged));
+        if (held.Peers > 0)
             return;
+        if (held.Until > kernel.Now)
+            kernel.PostAt(held.Until, this, message.WireSize);
+        else
+            Return(message.WireSize);
         _holders.Remove(message);
-        Return(message.WireSize);
     }
+
+    /// <summary>The last acknowledgement of a message has arrived. The argument is its size.</summary>
+    void IKernelEvent.Fire(long argument) => Return(argument);
 
     /// <summary>Allocates bytes for a message that is being received. False when there is no memory.</summary>
     internal bool TryTake(long bytes)

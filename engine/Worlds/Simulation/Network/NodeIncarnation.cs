@@ -17,7 +17,7 @@ internal sealed class NodeIncarnation(
     internal INetworkReceiver Receiver { get; } = receiver;
 
     /// <summary>The memory that the network uses for this incarnation; null when memory is not counted.</summary>
-    internal NetworkMemory? Memory { get; } = memory is null ? null : new NetworkMemory(memory);
+    internal NetworkMemory? Memory { get; } = memory is null ? null : new NetworkMemory(network.Kernel, memory);
 
     /// <summary>Whether the incarnation has ended.</summary>
     internal bool IsClosed { get; private set; }
@@ -46,7 +46,7 @@ internal sealed class NodeIncarnation(
     }
 
     /// <inheritdoc/>
-    public long UndeliveredTo(NodeId peer) => _outgoing[peer].Bulk?.Undelivered ?? 0;
+    public long UndeliveredTo(NodeId peer) => _outgoing[peer].Bulk?.Undelivered() ?? 0;
 
     /// <summary>The peer died: closes its connections. The next message opens a new one.</summary>
     internal void ForgetPeer(NodeId peer)

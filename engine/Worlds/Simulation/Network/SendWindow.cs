@@ -13,8 +13,6 @@ internal sealed class SendWindow(
     private readonly Kernel _kernel = network.Kernel;
     private CreditQueue _credits = new();
     private long _waitingPiece;
-    private int _releasesReturning;
-    private bool _releasePosted;
     private bool _isClosed;
 
     /// <summary>Bytes that occupy the window: in transit, or credited with the credit on its way back.</summary>
@@ -37,37 +35,18 @@ internal sealed class SendWindow(
             Used -= bytes; // Nobody waits for the credit.
             return;
         }
-        _credits.Add(at, bytes, released);
+        VirtualTime arrives = _credits.Add(at, bytes);
         if (released is not null)
-        {
-            _releasesReturning++;
-            PostRelease();
-        }
+            sender.Memory!.Release(released, arrives);
         if (_waitingPiece > 0 && !connection.IsGatePosted)
             WaitFor(_waitingPiece);
-    }
-
-    /// <summary>A credit that frees memory has returned.</summary>
-    internal void OnCreditReturned()
-    {
-        _releasePosted = false;
-        if (_isClosed)
-            return;
-        Collect(_kernel.Now);
-        PostRelease();
     }
 
     /// <summary>Takes the credits that have returned by a time.</summary>
     internal void Collect(VirtualTime until)
     {
-        while (_credits.TryTake(until, out long bytes, out NetworkMessage? released))
-        {
+        while (_credits.TryTake(until, out long bytes))
             Used -= bytes;
-            if (released is null)
-                continue;
-            _releasesReturning--;
-            sender.Memory?.Release(released);
-        }
     }
 
     /// <summary>Tries again when there is room for a piece.</summary>
@@ -94,15 +73,5 @@ internal sealed class SendWindow(
     {
         _isClosed = true;
         StopWaiting();
-    }
-
-    /// <summary>The sender's memory must be freed when the acknowledgement arrives, not when the sender next checks its credits. Bulk
-    /// messages whose memory is counted therefore cost this additional event.</summary>
-    private void PostRelease()
-    {
-        if (_releasePosted || _releasesReturning == 0)
-            return;
-        _releasePosted = true;
-        connection.Post(VirtualTime.Max(_credits.FirstAt, _kernel.Now), ConnectionEvent.CreditReturned);
     }
 }

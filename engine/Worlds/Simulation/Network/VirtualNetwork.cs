@@ -52,6 +52,9 @@ public sealed partial class VirtualNetwork
     /// <summary>The links with their own bandwidth that have carried traffic, in order of first use.</summary>
     public IReadOnlyList<SharedLink> SharedLinks => _links;
 
+    /// <summary>Pieces may change places on a lane within this time, which saves events. Zero keeps the exact order.</summary>
+    public Duration Resolution { get; init; }
+
     internal Kernel Kernel { get; }
 
     internal MessageCosts Costs { get; }
@@ -73,7 +76,7 @@ public sealed partial class VirtualNetwork
     /// <param name="nic">Bandwidth of the NIC in each direction; null for that of the network model.</param>
     public NetworkHost AddHost(string id, Bandwidth? nic = null)
     {
-        var host = new NetworkHost(id, Kernel, nic ?? _model.Nic, _model.Local.Bandwidth);
+        var host = new NetworkHost(id, Kernel, nic ?? _model.Nic, _model.Local.Bandwidth, Resolution);
         _hosts.Add(host);
         return host;
     }

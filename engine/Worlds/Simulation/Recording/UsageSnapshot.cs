@@ -29,6 +29,6 @@ internal sealed record UsageSnapshot
         Containers = [.. world.Containers.Select(c => (c.Cores.Snapshot(), c.Network.Egress, c.Network.Ingress, c.Disk.Snapshot()))],
         Hosts = [.. world.Hosts.Select(h => (h.Cores.BusyTime(world.Kernel.Now), h.Network.Egress, h.Network.Ingress, h.Disk.Snapshot()))],
         Nodes = [.. world.Nodes.Select(n =>
-            (n.NetworkNode.EgressBytes, n.NetworkNode.IngressBytes, n.Apply.BusyUntil(world.Kernel.Now), n.Store))],
+            (n.NetworkNode.EgressBytes, n.NetworkNode.IngressBytes, n.ApplyTime, n.Store))],
     };
 }

@@ -7,22 +7,18 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Storage;
 
-/// <summary>Reads the accounts that a batch names, before the batch is applied. Reading starts as soon as the ledger knows of a batch, one
-/// batch after the other. The store's threads share the accounts of a batch; each thread uses a core and then waits for its block. The
-/// number of blocks that the cache lacks is the model's expected value, not a random draw, because a batch names hundreds of accounts.
-/// Fractions of a block carry over to the next batch.</summary>
-/// <param name="kernel">Provides time and events.</param>
+/// <summary>Reads the accounts that a group of batches names, before they are applied, one group after the other. The store's threads share
+/// the accounts of a group; each thread uses a core and then waits for its block. The number of blocks that the cache lacks is the model's
+/// expected value, not a random draw. Fractions of a block carry over to the next group.</summary>
 /// <param name="disk">The disk that holds the blocks.</param>
 /// <param name="cores">The cores that the threads run on.</param>
 /// <param name="node">Index of the node within the container, from 0.</param>
 /// <param name="onDisk">Index of the node among those that share the disk, from 0.</param>
 /// <param name="shape">Provides the costs of reads.</param>
 /// <param name="wakes">The node's threads, which pay for waking those of the store; null if that is free.</param>
-internal sealed class StateReader(
-    Kernel kernel, VirtualDisk disk, ICorePool cores, int node, int onDisk, StoreShape shape, NodeThreads? wakes = null)
+internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, int onDisk, StoreShape shape, NodeThreads? wakes = null)
 {
-    private readonly Queue<Lookup> _begun = new();
-    private LogIndex _last;
+    private Duration _busy;
     private double _owed;
 
     /// <summary>Transactions applied since the last durable checkpoint began. The node holds their accounts.</summary>
@@ -46,43 +42,26 @@ internal sealed class StateReader(
     /// <summary>Blocks read so far.</summary>
     public double Blocks { get; private set; }
 
-    /// <summary>Starts to read the accounts of a batch, unless that has already begun.</summary>
-    /// <param name="entry">The batch's log entry. Entries must come in order.</param>
-    /// <param name="transactions">The number of transactions in the batch.</param>
-    public void Begin(LogIndex entry, long transactions)
-    {
-        if (!ReadsAccounts || entry <= _last)
-            return;
-        _last = entry;
-        _begun.Enqueue(LookUp(entry, transactions));
-    }
+    /// <summary>How long the threads would have needed so far without queueing for disk and cores.</summary>
+    public Duration Busy => _busy - Ahead;
 
-    /// <summary>Takes the read of the batch that is applied next. Returns null if its accounts have been read.</summary>
-    public Lookup? TakeUnfinished(LogIndex entry, long transactions)
-    {
-        Begin(entry, transactions);
-        _held += transactions;
-        while (_begun.TryPeek(out Lookup? lookup) && lookup.Entry <= entry)
-        {
-            _begun.Dequeue();
-            if (lookup.Entry == entry && lookup.Parts > 0)
-                return lookup;
-        }
-        return null;
-    }
+    private Duration Ahead => _threadsFreeNs > disk.ClockOf(onDisk) ? disk.TimeUntil(onDisk, _threadsFreeNs) : Duration.Zero;
+
+    /// <summary>The node applies transactions, and so holds their accounts.</summary>
+    public void Hold(long transactions) => _held += transactions;
 
     /// <summary>A checkpoint with the changes of so many transactions is durable, so the node drops their accounts.</summary>
     public void Release(double transactions) => _held = Math.Max(0, _held - transactions);
 
     /// <summary>Forgets all reads, because the node restarted or its state was replaced.</summary>
-    public void Forget()
-    {
-        _begun.Clear();
-        _last = LogIndex.Zero;
-        (_threadsFreeNs, _held) = (0, 0);
-    }
+    public void Forget() => (_busy, _threadsFreeNs, _held) = (Busy, 0, 0);
 
-    private Lookup LookUp(LogIndex entry, long transactions)
+    /// <summary>Starts to read the accounts of a group.</summary>
+    /// <param name="transactions">The number of its transactions.</param>
+    /// <param name="batches">The number of its batches; at least 1.</param>
+    /// <param name="completion">Fires when the accounts are read, unless that takes no time.</param>
+    /// <returns>Whether it takes no time.</returns>
+    public bool LookUp(long transactions, int batches, IKernelEvent completion)
     {
         StoreModel model = shape.Model;
         shape.Applied(transactions);
@@ -95,12 +74,18 @@ internal sealed class StateReader(
         _owed -= blocks;
         Blocks += blocks;
         var cpu = new Duration((long)Math.Round((lookups * model.ReadCpuNs) + (blocks * model.MissCpuNs)));
+        if (wakes is not null && model.OffersCachedLookups && blocks == 0 && lookups <= StoreModel.CachedLookupsMax)
+        {
+            wakes.LookUpOnLoop(lookups, cpu);
+            return true;
+        }
         double threads = model.ReadAhead * model.Parallelism;
         // A slowed disk stretches the waits for blocks, but not the work on cores.
         double busyNs = Math.Round(((cpu.Nanoseconds * disk.SpeedOf(onDisk)) + (blocks * model.ReadLatencyNs)) / threads);
         double clockNs = disk.ClockOf(onDisk);
         _threadsFreeNs = Math.Max(_threadsFreeNs, clockNs) + busyNs;
-        var lookup = new Lookup(entry, kernel.Now + disk.TimeUntil(onDisk, _threadsFreeNs));
+        _busy += WorkMeter.Time(busyNs / disk.SpeedOf(onDisk));
+        var lookup = new Lookup(completion, wakes?.Loop);
         if (blocks > 0 && (model.ReadLatencyNs > 0 || !disk.IsFree))
         {
             lookup.Parts++;
@@ -109,7 +94,7 @@ internal sealed class StateReader(
         }
         if (wakes is not null)
         {
-            threads = Math.Clamp(Math.Floor(lookups / StoreModel.LookupsPerThread), 1, threads);
+            threads = Math.Min(StoreModel.LookupThreads((int)lookups, batches), threads);
             wakes.Charge(NodeCost.LookUpPerAccount, lookups);
             cpu += WorkMeter.Time(wakes.HandOver((long)threads));
         }
@@ -118,31 +103,21 @@ internal sealed class StateReader(
             lookup.Parts++;
             cores.SubmitJob(node, cpu, (int)Math.Max(1, threads), lookup);
         }
-        return lookup;
+        return lookup.Parts == 0;
     }
 
-    /// <summary>The read of one batch's accounts.</summary>
-    internal sealed class Lookup(LogIndex entry, VirtualTime due) : IKernelEvent
+    /// <summary>The read of one group's accounts. Its end wakes the node's loop.</summary>
+    private sealed class Lookup(IKernelEvent completion, NodeLoop? loop) : IKernelEvent
     {
-        private IKernelEvent? _waiting;
-
-        public LogIndex Entry { get; } = entry;
-
         /// <summary>Parts in progress: the read from disk and the work on cores.</summary>
         public int Parts { get; set; }
 
-        /// <summary>Sets the event to fire at the end. Returns how long the store's threads still need without queueing.</summary>
-        public Duration Await(IKernelEvent completion, VirtualTime now)
-        {
-            _waiting = completion;
-            return Duration.Max(Duration.Zero, due - now);
-        }
-
         public void Fire(long argument)
         {
-            Parts--;
-            if (Parts == 0)
-                _waiting?.Fire(0);
+            if (--Parts > 0)
+                return;
+            loop?.Charge(0);
+            completion.Fire(0);
         }
     }
 }

@@ -26,8 +26,8 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
     private readonly int _self = bodies.AddDisk();
     private readonly Pool<TellEvent> _tells = disk.Kernel.PoolOf<TellEvent>();
 
-    // Writes in progress, as Keep takes them. They complete in order.
-    private readonly Queue<object> _inProgress = new();
+    // Records in progress, as Keep takes them. They complete in order, and a write ends with its last record.
+    private readonly Queue<(object Record, bool IsLast)> _inProgress = new();
     private ProtocolState? _state;
     private bool _hasRun;
     private bool _isClosed;
@@ -105,12 +105,14 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
         }, replyTo, completion);
 
     /// <inheritdoc/>
-    public void Append(DurableWrite write, IActorRef replyTo, object completion)
+    public void Append(DurableWrite write, IActorRef replyTo, object completion, params BatchBody[] bodies)
     {
         long bytes = write.ProtocolState is null ? 0 : RecordHeader + StateSize;
         foreach (LogEntry entry in write.Entries)
             bytes += RecordHeader + WireFormat.EntryHeader + (entry.Payload?.Size ?? 0);
-        Write(bytes, write, replyTo, completion);
+        foreach (BatchBody body in bodies)
+            bytes += RecordBytesOf(body);
+        Write(bytes, write, replyTo, completion, bodies);
     }
 
     /// <summary>Accepts requests again when the node starts.</summary>
@@ -118,13 +120,13 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
 
     /// <summary>Ends the writes in progress when the node crashes. Ignores requests until <see cref="Open"/>: the node's actors may still
     /// handle messages of this instant, and a write after a lost one would leave a gap in the log.</summary>
-    /// <param name="torn">Decides how many of the first ones survive; null: none. Each is one record, of which a crash leaves all or
+    /// <param name="torn">Decides how many of their first records survive; null: none. A crash leaves all of a record or
     /// nothing.</param>
     public void Close(SeededGenerator? torn)
     {
         _isClosed = true;
         for (long left = torn?.NextInt64(_inProgress.Count + 1) ?? 0; left > 0; left--)
-            Keep(_inProgress.Dequeue());
+            Keep(_inProgress.Dequeue().Record);
         _inProgress.Clear();
     }
 
@@ -176,7 +178,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
 
     /// <inheritdoc/>
     public void AppendBody(BatchBody body, IActorRef replyTo, object completion) =>
-        Write(RecordHeader + WireFormat.Reference + body.Reference.Bytes, body.Reference, replyTo, completion);
+        Write(RecordBytesOf(body), body.Reference, replyTo, completion);
 
     /// <inheritdoc/>
     public void ReadBodies(IReadOnlyList<BatchReference> references, IActorRef replyTo, Func<IReadOnlyList<BatchBody>, object> completion)
@@ -206,7 +208,16 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
     }
 
     /// <summary>The oldest write in progress is durable.</summary>
-    void IKernelEvent.Fire(long argument) => Keep(_inProgress.Dequeue());
+    void IKernelEvent.Fire(long argument)
+    {
+        for (bool isLast = false; !isLast;)
+        {
+            (object record, isLast) = _inProgress.Dequeue();
+            Keep(record);
+        }
+    }
+
+    private static long RecordBytesOf(BatchBody body) => RecordHeader + WireFormat.Reference + body.Reference.Bytes;
 
     /// <summary>Lets a write take effect: a body, a write of the core, or an action for anything else.</summary>
     private void Keep(object written)
@@ -219,7 +230,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
             ((Action)written)();
     }
 
-    private void Write(long bytes, object written, IActorRef replyTo, object completion)
+    private void Write(long bytes, object written, IActorRef replyTo, object completion, ReadOnlySpan<BatchBody> ahead = default)
     {
         if (_isClosed)
             return;
@@ -228,7 +239,9 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
             DiskFailed?.Invoke();
             return;
         }
-        _inProgress.Enqueue(written);
+        foreach (BatchBody body in ahead)
+            _inProgress.Enqueue((body.Reference, false));
+        _inProgress.Enqueue((written, true));
         var durable = TellEvent.From(_tells, replyTo, completion, before: this);
         if (Writer is { } writer)
             writer.Write(bytes, durable);

@@ -22,6 +22,7 @@ internal sealed class VirtualStateStore : IStateStore
     private readonly Flushing? _flushing;
     private readonly ICorePool _cores;
     private readonly NodeThreads? _threads;
+    private readonly Pool<TellEvent> _tells;
     private LedgerState? _durable;
     private double _accountsRead;
     private double _flushed;
@@ -54,7 +55,8 @@ internal sealed class VirtualStateStore : IStateStore
         (_disk, _onDisk, _shape, IsDurable, _bytesPerTransaction) = (disk, onDisk, shape, isDurable, bytesPerTransaction);
         _compaction = new Compaction(disk, cores, node, onDisk, shape) { Shared = threads?.Pools.Merge };
         _flushing = threads is null ? null : new Flushing(threads, shape);
-        Reader = new StateReader(kernel, disk, cores, node, onDisk, shape, threads);
+        Reader = new StateReader(disk, cores, node, onDisk, shape, threads);
+        _tells = kernel.PoolOf<TellEvent>();
     }
 
     /// <inheritdoc/>
@@ -84,7 +86,8 @@ internal sealed class VirtualStateStore : IStateStore
     public LedgerState? Recover() => _durable;
 
     /// <inheritdoc/>
-    public void Prefetch(LogIndex entry, long transactions) => Reader.Begin(entry, transactions);
+    public bool LookUp(long transactions, int batches, IActorRef replyTo, object completion) =>
+        !Reader.ReadsAccounts || Reader.LookUp(transactions, batches, TellEvent.From(_tells, replyTo, completion));
 
     /// <summary>Not supported: simulated transactions have no content, so there are no balances.</summary>
     public void ReadAccounts(AccountBook accounts) => throw new NotSupportedException("The virtual world keeps no balances.");

@@ -9,10 +9,12 @@ namespace Aurigraph.Simulation.Threads;
 /// <param name="loops">The loop of each node of the container.</param>
 internal sealed class EventLoops(CorePool cores, IReadOnlyList<NodeLoop> loops) : ICorePool
 {
+    private readonly NodeLoop[] _loops = [.. loops];
+
     /// <inheritdoc/>
     /// <remarks>A loop takes messages of all classes in the order of their arrival.</remarks>
     public void Submit(CoreClass coreClass, int node, Duration cost, IKernelEvent completion, long argument = 0) =>
-        loops[node].Add(cost, completion, argument);
+        _loops[node].Add(cost, completion, argument);
 
     /// <inheritdoc/>
     public void SubmitJob(int node, Duration cost, int parallelism, IKernelEvent completion, long argument = 0) =>

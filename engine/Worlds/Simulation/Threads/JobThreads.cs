@@ -12,10 +12,13 @@ namespace Aurigraph.Simulation.Threads;
 /// </summary>
 /// <param name="cores">The cores of the container.</param>
 /// <param name="threads">The number of threads; at least 1.</param>
-internal sealed class JobThreads(CorePool cores, int threads) : IKernelEvent
+internal sealed class JobThreads(CorePool cores, int threads)
 {
-    private readonly Queue<Part> _waiting = new();
-    private readonly Part?[] _running = new Part?[threads];
+    private readonly int _threads = threads;
+    private readonly Queue<Job> _waiting = new();
+
+    // By node: the threads that work for it.
+    private int[] _busy = [];
 
     /// <summary>The number of threads without work.</summary>
     public int Idle { get; private set; } = threads;
@@ -23,11 +26,15 @@ internal sealed class JobThreads(CorePool cores, int threads) : IKernelEvent
     /// <summary>Queues a job. The parameters are those of <see cref="CorePool.SubmitJob"/>.</summary>
     public void Submit(int node, Duration cost, int parallelism, IKernelEvent completion, long argument)
     {
-        int parts = Math.Min(parallelism, _running.Length);
-        var part = new Part(node, cost / parts, parts == 1 ? completion : new Join(parts, completion), argument);
-        for (int i = 0; i < parts; i++)
-            _waiting.Enqueue(part);
-        Start();
+        if (node >= _busy.Length)
+            Array.Resize(ref _busy, node + 1);
+        int parts = Math.Min(parallelism, _threads);
+        var job = new Job(this, node, cost / parts, parts, completion, argument);
+        // Threads are idle only while nothing waits.
+        if (Idle > 0)
+            StartParts(job);
+        if (job.Unstarted > 0)
+            _waiting.Enqueue(job);
     }
 
     /// <summary>Drops the jobs of a node that has crashed. The cores must have dropped its work.</summary>
@@ -35,48 +42,52 @@ internal sealed class JobThreads(CorePool cores, int threads) : IKernelEvent
     {
         for (int left = _waiting.Count; left > 0; left--)
         {
-            if (_waiting.Dequeue() is var part && part.Node != node)
-                _waiting.Enqueue(part);
+            if (_waiting.Dequeue() is var job && job.Node != node)
+                _waiting.Enqueue(job);
         }
-        for (int thread = 0; thread < _running.Length; thread++)
+        if (node < _busy.Length)
+            Free(node, _busy[node]);
+    }
+
+    private void Free(int node, int count)
+    {
+        bool mayWait = Idle == 0;
+        _busy[node] -= count;
+        Idle += count;
+        while (mayWait && Idle > 0 && _waiting.TryPeek(out Job? next))
         {
-            if (_running[thread]?.Node == node)
-                (_running[thread], Idle) = (null, Idle + 1);
-        }
-        Start();
-    }
-
-    /// <summary>A thread has done its part.</summary>
-    public void Fire(long argument)
-    {
-        Part done = _running[argument]!.Value;
-        (_running[argument], Idle) = (null, Idle + 1);
-        Start();
-        done.Completion.Fire(done.Argument);
-    }
-
-    private void Start()
-    {
-        for (int thread = 0; Idle > 0 && _waiting.Count > 0; thread++)
-        {
-            if (_running[thread].HasValue)
-                continue;
-            Part part = _waiting.Dequeue();
-            (_running[thread], Idle) = (part, Idle - 1);
-            cores.SubmitJob(part.Node, part.Cost, 1, this, thread);
+            StartParts(next);
+            if (next.Unstarted == 0)
+                _waiting.Dequeue();
         }
     }
 
-    private readonly record struct Part(int Node, Duration Cost, IKernelEvent Completion, long Argument);
-
-    private sealed class Join(int parts, IKernelEvent completion) : IKernelEvent
+    private void StartParts(Job job)
     {
-        private int _left = parts;
+        int parts = Math.Min(Idle, job.Unstarted);
+        Idle -= parts;
+        job.Unstarted -= parts;
+        _busy[job.Node] += parts;
+        cores.SubmitParts(job.Node, job.PartCost, parts, job);
+    }
 
+    private sealed class Job(JobThreads owner, int node, Duration partCost, int parts, IKernelEvent completion, long passed) : IKernelEvent
+    {
+        private int _unfinished = parts;
+
+        public int Node => node;
+
+        public Duration PartCost => partCost;
+
+        public int Unstarted { get; set; } = parts;
+
+        /// <summary>This many parts are done.</summary>
         public void Fire(long argument)
         {
-            if (--_left == 0)
-                completion.Fire(argument);
+            owner.Free(node, (int)argument);
+            _unfinished -= (int)argument;
+            if (_unfinished == 0)
+                completion.Fire(passed);
         }
     }
 }

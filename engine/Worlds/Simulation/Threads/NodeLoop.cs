@@ -10,7 +10,7 @@ namespace Aurigraph.Simulation.Threads;
 /// <para>Model. The loop works in turns. A turn takes what waits, in order, up to a quantum of CPU time, and runs on one core. Its work
 /// completes together at its end. Longer work continues behind what waits, as a socket is read piece by piece. A loop without work sleeps.
 /// New work then waits for <see cref="NodeCost.WakeUpLatency"/>, and the turn costs a wake-up. So the busier a loop is, the less it pays
-/// for each message.</para>
+/// for each message. If its handlers leave less work than <see cref="Granularity.Resolution"/>, the next turn pays for that.</para>
 /// <para>The queue has no limit of its own: a connection, a writer and a job are in it at most once.</para>
 /// </summary>
 internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration quantum, WorkMeter meter, ProcessCode code)
@@ -19,6 +19,7 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
     private readonly Queue<Piece> _waiting = new();
     private readonly List<Piece> _turn = [];
     private readonly Duration _latency = WorkMeter.Time(meter.Costs.Of(NodeCost.WakeUpLatency));
+    private readonly long _debtMax = Granularity.Resolution(quantum).Nanoseconds;
     private VirtualTime _sleepsSince;
     private bool _isAwake;
     private double _owed;
@@ -42,7 +43,7 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
     public void Add(Duration cost, IKernelEvent completion, long argument = 0)
     {
         _waiting.Enqueue(new Piece(cost.Nanoseconds, completion, argument));
-        Wake();
+        Wake(atOnce: true);
     }
 
     /// <summary>Charges work that the node has already done in a handler. What it sends next waits for it.</summary>
@@ -50,7 +51,8 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
     public void Charge(double nanoseconds)
     {
         _owed += nanoseconds;
-        Wake();
+        if (_owed > _debtMax || kernel.Now != _sleepsSince)
+            Wake(atOnce: false);
     }
 
     /// <summary>Drops all work, because the node has crashed.</summary>
@@ -71,7 +73,9 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
             EndTurn();
     }
 
-    private void Wake()
+    /// <summary>Makes sure that a turn follows.</summary>
+    /// <param name="atOnce">Whether a loop that slept may begin before the handlers of this instant have run.</param>
+    private void Wake(bool atOnce)
     {
         if (_isAwake)
             return;
@@ -83,7 +87,10 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
         }
         _owed += meter.Cost(NodeCost.WakeUp, 1, isOnLoop: true)
             + meter.ColdCost(NodeCost.ColdWakeUp, code.Warmth.Run(kernel.Now), isOnLoop: true);
-        kernel.PostAfter(_latency, this, _life);
+        if (atOnce && _latency == Duration.Zero)
+            BeginTurn();
+        else
+            kernel.PostAfter(_latency, this, _life);
     }
 
     private void BeginTurn()
@@ -116,8 +123,8 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
         _turn.Clear();
         (_isAwake, _sleepsSince) = (false, kernel.Now);
         // Behind the handlers of this turn, so that the next one takes what they send.
-        if (_waiting.Count > 0 || _owed > 0)
-            Wake();
+        if (_waiting.Count > 0 || _owed > _debtMax)
+            Wake(atOnce: false);
     }
 
     private readonly record struct Piece(long Cost, IKernelEvent Completion, long Argument);

@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Storage;
+using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Threads;
 
@@ -16,6 +17,7 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
 {
     private readonly Warmth _jobs = new();
     private (double Messages, double Sent, double Bytes, double Applied) _seen;
+    private double _lookupsOnLoop;
 
     /// <summary>Index of the node within the container, from 0.</summary>
     public int Index => index;
@@ -47,6 +49,13 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     /// <summary>Charges work to the loop.</summary>
     public void Charge(NodeCost cost, double amount) => loop.Charge(Meter.Cost(cost, amount, isOnLoop: true));
 
+    /// <summary>Charges the loop for accounts that it takes from the cache itself.</summary>
+    public void LookUpOnLoop(double lookups, Duration cost)
+    {
+        _lookupsOnLoop += lookups;
+        loop.Charge(cost.Nanoseconds + Meter.Cost(NodeCost.LookUpPerAccount, lookups, isOnLoop: true));
+    }
+
     /// <summary>What the node has done since the last call: its messages, those of them that it sent, and the bytes that it
     /// allocated.</summary>
     public (double Messages, double Sent, double Allocated) TakeActivity()
@@ -67,7 +76,8 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     public WorkCounts Read(StoreUsage store)
     {
         CountMessages();
-        Meter.Set(Operation.StoreReadCpu, store.Lookups, isOnLoop: false);
+        Meter.Set(Operation.StoreReadCpu, _lookupsOnLoop, isOnLoop: true);
+        Meter.Set(Operation.StoreReadCpu, store.Lookups - _lookupsOnLoop, isOnLoop: false);
         Meter.Set(Operation.StoreMissCpu, store.Blocks, isOnLoop: false);
         Meter.Set(Operation.StoreMergePerByte, store.Merged, isOnLoop: false);
         return Meter.Read(cores.BusyTime(index));

@@ -42,6 +42,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly SimulatedDriver? _driver;
     private readonly ClientSocket? _socket;
     private readonly long _openMax;
+    private readonly ApplyClock _apply = new();
     private AdmissionGate? _admission;
     private IActorRef? _actor;
     private ClientGate? _gate;
@@ -122,8 +123,8 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long StoreDebt => _state.Debt;
 
-    /// <summary>Measures the time that the node spends applying.</summary>
-    public ApplyClock Apply { get; } = new();
+    /// <summary>The time that the node has spent applying, or looking up accounts if that is longer. The two overlap.</summary>
+    public Duration ApplyTime => Duration.Max(_apply.BusyUntil(_kernel.Now), _state.Reader.Busy);
 
     /// <summary>Whether the node is running.</summary>
     public bool IsUp => _actor is not null;
@@ -189,7 +190,7 @@ internal sealed class SimulatedNode : IOperationTarget
                 Container.Cores,
                 Index,
                 _experiment.Costs,
-                Apply,
+                _apply,
                 _state.Reader,
                 _settings.IsOrigin ? _settings.Validators.Except(_settings.Joining).Count(v => v != Id) : 0)
             {
@@ -223,7 +224,7 @@ internal sealed class SimulatedNode : IOperationTarget
         Container.Disk.Cancel(Container.OnDisk(Index));
         Container.Memory.Close(Index);
         _state.Close();
-        Apply.Stop(_kernel.Now);
+        _apply.Stop(_kernel.Now);
         _actors.System.Stop(_actor);
         _actor = null;
         _entry = null;

@@ -36,7 +36,10 @@ internal sealed class SimulatedWorld : IDisposable
             CompressPerByteNs = experiment.Costs.CompressPerByteNs,
             DecompressPerByteNs = experiment.Costs.DecompressPerByteNs,
         };
-        Network = new VirtualNetwork(Kernel, experiment.Network, seeds.Derive("network"), messageCosts);
+        Network = new VirtualNetwork(Kernel, experiment.Network, seeds.Derive("network"), messageCosts)
+        {
+            Resolution = Granularity.Resolution(experiment.Costs.Quantum),
+        };
         Recorder = new Recorder(
             new KernelClock(Kernel),
             Window,

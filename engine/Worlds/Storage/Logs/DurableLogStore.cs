@@ -101,9 +101,19 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         _writer.Enqueue(new QueuedWrite(() => _writes.WriteIncarnation(incarnation), RecordBytes, replyTo, completion));
 
     /// <inheritdoc/>
-    public void Append(DurableWrite write, IActorRef replyTo, object completion) =>
-        _writer.Enqueue(new QueuedWrite(
-            () => _writes.Write(write), RecordBytes + write.Entries.Sum(e => RecordBytes + e.Size), replyTo, completion));
+    public void Append(DurableWrite write, IActorRef replyTo, object completion, params BatchBody[] bodies)
+    {
+        long bytes = RecordBytes + write.Entries.Sum(e => RecordBytes + e.Size) + bodies.Sum(b => RecordBytes + b.Payload.Content.Length);
+        _writer.Enqueue(new QueuedWrite(Stage, bytes, replyTo, completion));
+
+        // The bodies come first, because recovery keeps only the records before an unfinished one.
+        void Stage()
+        {
+            foreach (BatchBody body in bodies)
+                _writes.Write(body);
+            _writes.Write(write);
+        }
+    }
 
     /// <inheritdoc/>
     public long FreeBytes => new DriveInfo(Path.GetFullPath(_folder)).AvailableFreeSpace;
@@ -132,6 +142,13 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
             }
         }
         _reader.Enqueue(() => replyTo.Tell(completion([.. found.Select(Read)]), ActorRefs.NoSender));
+    }
+
+    /// <summary>Whether the log holds the body of a batch, with or without an entry.</summary>
+    public bool HasBody(BatchReference batch)
+    {
+        lock (_gate)
+            return _contents.Find(batch.Id) is not null;
     }
 
     /// <summary>Completes queued writes and closes the files.</summary>

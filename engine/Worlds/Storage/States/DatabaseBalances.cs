@@ -25,6 +25,10 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     private BalanceMark _mark;
     private int _turn;
 
+    // Cached reads run on the node's loop, which may still be in a handler when the store closes.
+    private readonly Lock _cachedReads = new();
+    private bool _isClosed;
+
     /// <summary>Opens the balances in a database, and converts their layout if necessary.</summary>
     /// <param name="folder">Its folder, for errors.</param>
     /// <param name="database">The database.</param>
@@ -51,9 +55,9 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     public ulong Hash => _mark.Hash;
 
     /// <inheritdoc/>
-    public void Read(ReadOnlyMemory<long> accounts, Memory<long> balances, IActorRef replyTo, object completion)
+    public void Read(ReadOnlyMemory<long> accounts, Memory<long> balances, IActorRef replyTo, object completion, int batches = 1)
     {
-        int parts = Math.Clamp(accounts.Length / StoreModel.LookupsPerThread, 1, _readers.Length);
+        int parts = Math.Min(StoreModel.LookupThreads(accounts.Length, batches), _readers.Length);
         int left = parts;
         for (int part = 0; part < parts; part++)
         {
@@ -66,6 +70,24 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
                     replyTo.Tell(completion, ActorRefs.NoSender);
             });
         }
+    }
+
+    /// <inheritdoc/>
+    public bool TryReadCached(ReadOnlySpan<long> accounts, Span<long> balances)
+    {
+        using Lock.Scope open = _cachedReads.EnterScope();
+        if (_isClosed || accounts.Length > StoreModel.CachedLookupsMax)
+            return false;
+        Span<byte> key = stackalloc byte[AccountKey.Size];
+        for (int i = 0; i < accounts.Length; i++)
+        {
+            AccountKey.Write(key, _mark.Generation, accounts[i]);
+            if (_database.ReadCachedNumber(key, _accounts.InitialBalance) is not { } balance)
+                return false;
+            balances[i] = balance;
+        }
+        _counters.LookedUp(accounts.Length, new LookupCost(0, 0, 0));
+        return true;
     }
 
     /// <inheritdoc/>
@@ -91,6 +113,8 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     /// <summary>Ends the threads. The writer must have ended before.</summary>
     public void Dispose()
     {
+        lock (_cachedReads)
+            _isClosed = true;
         foreach (ReadThread reader in _readers)
             reader.Dispose();
         _imageReader.Dispose();

@@ -11,6 +11,10 @@ internal interface IKeyValueDatabase : IKeyValueReader
     /// <returns>What the lookups read from disk.</returns>
     LookupCost ReadNumbers(ReadOnlySpan<byte> keys, int keySize, Span<long> numbers, long absent);
 
+    /// <summary>Looks up one such number without ever waiting for the disk.</summary>
+    /// <returns>Null unless write buffers and cache answer it. Errors are left to <see cref="ReadNumbers"/>.</returns>
+    long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent) => null;
+
     /// <summary>Takes a snapshot of the database, which can be read while the database changes.</summary>
     IKeyValueImage TakeImage();
 

@@ -60,6 +60,9 @@ internal sealed class RocksDatabase : IKeyValueDatabase
         _reads.ReadNumbers(keys, keySize, numbers, absent);
 
     /// <inheritdoc/>
+    public long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent) => _reads.ReadCachedNumber(key, absent);
+
+    /// <inheritdoc/>
     public IKeyValueImage TakeImage() => new RocksReads(_folder, _database, isSnapshot: true);
 
     /// <inheritdoc/>

@@ -15,6 +15,9 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     /// <summary>The library's number for the count of blocks read from files.</summary>
     private const int BlocksRead = 2;
 
+    /// <summary>The library's number for reads that fail where they would need a file.</summary>
+    private const int CacheTier = 1;
+
     [ThreadStatic]
     private static nint _counts;
 
@@ -23,6 +26,7 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     private readonly nint _family;
     private readonly nint _snapshot;
     private readonly nint _options = RocksLibrary.CreateReadOptions();
+    private readonly nint _cachedOnly = RocksLibrary.CreateReadOptions();
     private bool _closed;
 
     /// <summary>Prepares reads.</summary>
@@ -33,6 +37,7 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     public RocksReads(string folder, nint database, bool isSnapshot)
     {
         (_folder, _database, _family) = (folder, database, RocksLibrary.DefaultFamily(database));
+        RocksLibrary.SetReadTier(_cachedOnly, CacheTier);
         if (!isSnapshot)
             return;
         _snapshot = RocksLibrary.CreateSnapshot(database);
@@ -78,6 +83,26 @@ internal sealed unsafe class RocksReads : IKeyValueImage
         }
     }
 
+    /// <inheritdoc cref="IKeyValueDatabase.ReadCachedNumber"/>
+    /// <remarks>Not for snapshots.</remarks>
+    public long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent)
+    {
+        ObjectDisposedException.ThrowIf(_closed, this);
+        nint pinned = RocksLibrary.Get(_database, _cachedOnly, key, (nuint)key.Length, out nint error);
+        if (error != 0)
+        {
+            RocksLibrary.Free(error);
+            return null;
+        }
+        if (pinned == 0)
+            return absent;
+        var value = new ReadOnlySpan<byte>(RocksLibrary.ValueOf(pinned, out nuint length), checked((int)length));
+        // No row is that short, so such an answer can only mean that the key may exist.
+        long? number = value.Length >= sizeof(long) ? BinaryPrimitives.ReadInt64LittleEndian(value) : null;
+        RocksLibrary.Unpin(pinned);
+        return number;
+    }
+
     /// <inheritdoc cref="IKeyValueDatabase.ReadNumbers"/>
     public LookupCost ReadNumbers(ReadOnlySpan<byte> keys, int keySize, Span<long> numbers, long absent)
     {
@@ -101,6 +126,7 @@ internal sealed unsafe class RocksReads : IKeyValueImage
             return;
         _closed = true;
         RocksLibrary.DestroyReadOptions(_options);
+        RocksLibrary.DestroyReadOptions(_cachedOnly);
         RocksLibrary.ReleaseFamily(_family);
         if (_snapshot != 0)
             RocksLibrary.ReleaseSnapshot(_database, _snapshot);
