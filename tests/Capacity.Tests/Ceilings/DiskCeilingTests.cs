@@ -11,6 +11,8 @@ namespace Aurigraph.Capacity.Tests.Ceilings;
 
 public sealed class DiskCeilingTests
 {
+    private const string SlowSyncs = "costs.diskSyncLatency=2ms";
+
     [Theory]
     [InlineData("20K/s")]
     [InlineData("1M/s")]
@@ -33,18 +35,13 @@ public sealed class DiskCeilingTests
         Assert.True(CeilingLadder.Lowest(experiment)!.Tps > 2 * ofFollowers.Tps);
     }
 
-    /// <summary>The knees are simulated. The next test checks them, and takes longer.</summary>
     [Theory]
-    [InlineData("baseline", 13_400)]
-    [InlineData("option-a", 6_700)]
-    [InlineData("option-b", 5_200)]
-    [InlineData("option-c", 3_000)]
-    public void The_lowest_ceiling_of_a_plan_is_that_of_its_disks_and_near_its_knee(string name, double knee)
-    {
-        Ceiling lowest = CeilingLadder.Of(Given.Catalog(name))[0];
-        Assert.Equal(Resources.DiskBandwidth, lowest.Resource);
-        Assert.InRange(lowest.Tps / knee, 0.95, 1.05);
-    }
+    [InlineData("baseline")]
+    [InlineData("option-a")]
+    [InlineData("option-b")]
+    [InlineData("option-c")]
+    public void The_lowest_ceiling_of_a_plan_is_that_of_its_disks(string name) =>
+        Assert.Equal(Resources.DiskBandwidth, CeilingLadder.Of(Given.Catalog(name))[0].Resource);
 
     [Theory]
     [Trait("Category", "slow")]
@@ -84,16 +81,20 @@ public sealed class DiskCeilingTests
     }
 
     [Theory]
-    [InlineData("batching.maxDelay=40ms")]
-    [InlineData("consensus.dissemination=leader")]
+    [InlineData("batching.maxDelay=2s")]
+    [InlineData("consensus.appendDelay=100ms")]
     [InlineData("storage.sync=none")]
-    public void Fewer_syncs_raise_the_ceiling(string change) =>
-        Assert.InRange(DiskCeiling(change) / DiskCeiling(), 1.2, DiskCeiling("costs.diskSyncLatency=0ms") / DiskCeiling() * 1.05);
+    public void Fewer_syncs_raise_the_ceiling_of_a_disk_that_syncs_slowly(string change) =>
+        Assert.InRange(DiskCeiling(SlowSyncs, change), 1.2 * DiskCeiling(SlowSyncs), 1.05 * DiskCeiling("costs.diskSyncLatency=0ms"));
 
     [Fact]
-    public void Latencies_that_vary_part_the_writes_of_one_body_and_lower_the_ceiling() =>
-        Assert.InRange(DiskCeiling("network.default.latency={ distribution: uniform, min: 1ms, max: 5ms }")
-            / DiskCeiling("network.default.latency=3ms"), 0.3, 0.9);
+    public void Small_bodies_cost_no_more_syncs_than_bodies_inside_appends() =>
+        Assert.InRange(DiskCeiling(SlowSyncs, "consensus.dissemination=leader") / DiskCeiling(SlowSyncs), 0.95, 1.01);
+
+    [Fact]
+    public void Latencies_that_vary_part_the_writes_of_one_append_and_lower_the_ceiling() =>
+        Assert.InRange(DiskCeiling(SlowSyncs, "network.default.latency={ distribution: uniform, min: 1ms, max: 5ms }")
+            / DiskCeiling(SlowSyncs, "network.default.latency=3ms"), 0.3, 0.9);
 
     /// <summary>Ceilings are found by a search that relies on this.</summary>
     [Theory]

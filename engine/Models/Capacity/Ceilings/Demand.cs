@@ -42,6 +42,9 @@ internal sealed class Demand
     /// <summary>Appends with entries per second, to each follower.</summary>
     public double Appends { get; set; }
 
+    /// <summary>Bodies per second that each validator writes apart from their entries.</summary>
+    public double BodyWrites { get; set; }
+
     /// <summary>Cores that the load driver keeps busy.</summary>
     public double DriverCores { get; set; }
 

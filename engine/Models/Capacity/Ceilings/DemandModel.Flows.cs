@@ -92,13 +92,16 @@ internal sealed partial class DemandModel
     private void Order(Demand demand, double batches)
     {
         double carried = ThroughLeader ? demand.Tps * _bytes : 0;
-        double delay = _experiment.Consensus.AppendDelay.Seconds;
+        // Proposals that arrive while an event loop sends an append to all followers share the next one.
+        double sending = _costs.Node.IsStated ? (_layout.ValidatorCount - 1) * _costs.MessageConstantNs / 1e9 : 0;
+        double delay = Math.Max(sending, _experiment.Consensus.AppendDelay.Seconds);
         double beats = 1 / (_experiment.Consensus.Heartbeat + (_experiment.Consensus.HeartbeatJitter / 2)).Seconds;
         double appends = demand.Appends = batches / (1 + (batches * delay));
+        demand.BodyWrites = ThroughLeader || demand.Tps * _bytes <= batches * Granularity.SmallBodyBytes ? 0 : batches;
         for (int c = 0; c < _containers.Count; c++)
         {
             double followers = _layout.Validators[c] - (c == _layout.Leader ? 1 : 0);
-            double answer = _layout.RoundTrip(_layout.Leader, c) + _layout.DiskOf(_layout.Machine[c]).SyncLatency.Seconds;
+            double answer = sending + _layout.RoundTrip(_layout.Leader, c) + _layout.DiskOf(_layout.Machine[c]).SyncLatency.Seconds;
             double news = appends * Math.Exp(-batches * answer);
             double entries = appends > 0 ? batches / appends : 0;
             Send(demand, _layout.Leading, _layout.Others(c), appends * followers,
@@ -107,7 +110,7 @@ internal sealed partial class DemandModel
             Send(demand, _layout.Leading, _layout.Others(c), (news + beats) * followers, WireSizes.Consensus);
             Log(demand, c, _layout.Validators[c] * ((batches * (WireSizes.RecordHeader + WireSizes.Entry)) + carried
                 + (appends * (WireSizes.RecordHeader + WireSizes.ProtocolState))));
-            Charge(demand, c, Work.Writing, _layout.Validators[c] * SyncsNs(c, appends + (ThroughLeader ? 0 : batches)));
+            Charge(demand, c, Work.Writing, _layout.Validators[c] * SyncsNs(c, appends + demand.BodyWrites));
         }
     }
 
@@ -177,9 +180,12 @@ internal sealed partial class DemandModel
         double blocks = applied * store.Blocks;
         demand.Blocks[machine] += blocks;
         demand.BlockSeconds[machine] += blocks * _layout.DiskOf(machine).SecondsPerRead(store.BlockBytes);
-        // A node asks for the blocks of one batch at once, and gets at most a chunk of them in one turn.
-        double requests = Math.Min(blocks, _containers[container].Nodes.Count * demand.Batches);
-        demand.ReadTurns[machine] += Math.Max(requests, blocks * store.BlockBytes / Granularity.DiskChunkBytes);
+        // A node asks for the blocks of a group at once, and gets at most a chunk of them in one turn. A busy disk makes groups full.
+        double spanned = demand.Tps * CommittedStream.GroupSpan.Seconds * _experiment.Live.Slowdown;
+        double group = Math.Max(batchTransactions, Math.Min(spanned, CommittedStream.GroupTransactionsMax));
+        double requests = Math.Min(blocks, applied / Math.Max(1, group));
+        double chunks = blocks * store.BlockBytes / Granularity.DiskChunkBytes;
+        demand.ReadTurns[machine] += Math.Max(requests, chunks + (requests / 2)); // The last chunk of a request is half full.
     }
 
     /// <summary>A whole checkpoint begins after its interval or its entries, but not before the last one is written. The nodes of a
@@ -213,7 +219,7 @@ internal sealed partial class DemandModel
             double entry = WireSizes.Entry + (full ? body : 0);
             NodeRole role = _containers[to].Role;
             double gather = (role == NodeRole.Slim ? _experiment.Observers.MaxDelay : CommittedStream.CollectTime * slowdown).Seconds;
-            double part = CommittedStream.Part(role, _experiment.Observers.MaxDelay, _observerWindow, slowdown).Bytes;
+            double part = CommittedStream.Part(role, _observerWindow).Bytes;
             double bundles = entry >= part ? batches : Math.Min(batches, (1 / (gather + (1 / batches))) + (batches * entry / part));
             (Party feeder, Party fed) = (_layout.Others(from), Layout.All(to));
             Send(demand, feeder, fed, bundles * subscribers, WireSizes.Stream + (batches / bundles * entry), follows: true);

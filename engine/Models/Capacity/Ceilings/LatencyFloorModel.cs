@@ -55,7 +55,7 @@ internal sealed class LatencyFloorModel
     }
 
     /// <summary>Seconds from an append to its response, including transfer of bodies and disk writes.</summary>
-    public double AppendRound() => Math.Max(1e-9, Followers().DefaultIfEmpty(OwnDisk(AppendBytes)).Max());
+    public double AppendRound() => Math.Max(1e-9, Followers().DefaultIfEmpty(OwnDisk(WrittenBytes)).Max());
 
     private double Digest => _costs.HashConstantNs + (_costs.HashPerByteNs * _body);
 
@@ -65,6 +65,11 @@ internal sealed class LatencyFloorModel
     private double Cost(NodeCost cost) => _costs.Node.Of(cost);
 
     private double AppendBytes => WireSizes.Entry + (_throughLeader ? _body : 0);
+
+    /// <summary>Whether a body is written together with its entry.</summary>
+    private bool SharesSync => _throughLeader || _body <= Granularity.SmallBodyBytes;
+
+    private double WrittenBytes => WireSizes.Entry + (SharesSync ? _body : 0);
 
     private double Admission()
     {
@@ -89,7 +94,7 @@ internal sealed class LatencyFloorModel
             : _layout.Containers.Select((_, c) => _layout.IsLocal(_origin.Container, c) ? 0 : _layout.Validators[c]).Sum();
         double push = Transfer(_layout.Machine[_origin.Container], copies, WireSizes.Push + _body)
             + Message(_origin.Container, _layout.Leader, WireSizes.Push + _body) + (Digest / 1e9);
-        return push + Verification() + (_throughLeader ? 0 : Disk(_layout.Leader, _body));
+        return push + Verification() + (SharesSync ? 0 : Disk(_layout.Leader, _body));
     }
 
     private double Verification()
@@ -105,7 +110,7 @@ internal sealed class LatencyFloorModel
     private double Ordering()
     {
         double gather = _experiment.Consensus.AppendDelay.Seconds;
-        double[] held = [.. Followers().Append(OwnDisk(AppendBytes)).Order()];
+        double[] held = [.. Followers().Append(OwnDisk(WrittenBytes)).Order()];
         return gather + held[_experiment.Consensus.Quorum.Size(held.Length) - 1];
     }
 
@@ -117,7 +122,7 @@ internal sealed class LatencyFloorModel
         {
             if (_layout.Validators[c] == 0)
                 continue;
-            double round = leaves + Message(_layout.Leader, c, WireSizes.Consensus + AppendBytes) + Disk(c, AppendBytes)
+            double round = leaves + Message(_layout.Leader, c, WireSizes.Consensus + AppendBytes) + Disk(c, WrittenBytes)
                 + Message(c, _layout.Leader, WireSizes.Consensus);
             for (int k = c == _layout.Leader ? 1 : 0; k < _layout.Validators[c]; k++)
                 yield return round;

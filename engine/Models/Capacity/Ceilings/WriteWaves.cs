@@ -4,8 +4,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Ceilings;
 
-/// <summary>Counts the writes to the logs on one disk. All its validators write each body and each append, but not at the same instant.
-/// The copies that reach the disk in time for the same sync are one wave.</summary>
+/// <summary>Counts the writes to the logs on one disk. All its validators write each append and each large body, but not at the same
+/// instant. The copies that reach the disk in time for the same sync are one wave.</summary>
 internal sealed class WriteWaves
 {
     private const int JitterSamples = 16;
@@ -48,7 +48,7 @@ internal sealed class WriteWaves
         double bytes = demand.Tps * OriginLoad.BytesPerTransaction(_experiment);
         if (_experiment.Batching.Policy == BatchingPolicy.Waiting)
             return Paced(demand, bytes);
-        double bodies = ThroughLeader ? 0 : demand.Batches;
+        double bodies = demand.BodyWrites;
         double waking = ColdWaking(bodies + demand.Appends);
         double appended = (demand.Batches * WireSizes.Entry) + (ThroughLeader ? bytes : 0);
         // The leader writes before it sends, so on its disk every append is split. Any disk may be the leader's.
@@ -62,7 +62,7 @@ internal sealed class WriteWaves
     private double Paced(Demand demand, double bytes)
     {
         double credits = (1 / _layout.CreditSeconds) + (4 * bytes / LoadWindows.OfBodies(_experiment).Bytes);
-        return (ThroughLeader ? 1 : 2) * Math.Min(demand.Batches, credits);
+        return (demand.BodyWrites > 0 ? 2 : 1) * Math.Min(demand.Batches, credits);
     }
 
     /// <summary>Seconds by which the first validator of a process is late: it finds the code cold, and warms it for the others. Each write
