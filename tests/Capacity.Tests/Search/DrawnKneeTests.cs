@@ -13,10 +13,13 @@ namespace Aurigraph.Capacity.Tests.Search;
 [Trait("Category", "slow")]
 public sealed class DrawnKneeTests(ITestOutputHelper output)
 {
+    private static readonly int First =
+        int.TryParse(Environment.GetEnvironmentVariable("AURIGRAPH_FIRST_CASE"), out int first) ? first : 0;
+
     private static readonly int Count =
         int.TryParse(Environment.GetEnvironmentVariable("AURIGRAPH_DRAWN_KNEES"), out int count) ? count : DrawnDesign.Kinds.Length;
 
-    public static TheoryData<int> Numbers => [.. Enumerable.Range(0, Count)];
+    public static TheoryData<int> Numbers => [.. Enumerable.Range(First, Count)];
 
     [Theory]
     [MemberData(nameof(Numbers))]
@@ -24,7 +27,8 @@ public sealed class DrawnKneeTests(ITestOutputHelper output)
     {
         var design = DrawnDesign.Of(number);
         Threshold[] level = [new("finality.p95 < limit", "finality.p95", "<", design.LimitMs)];
-        var search = new ScenarioSearch(new SimulatedRunner(), new CapacitySettings(level, 1), design.Experiment, new ProbeLog());
+        var log = new ProbeLog();
+        var search = new ScenarioSearch(new SimulatedRunner(), new CapacitySettings(level, 1), design.Experiment, log);
 
         Probe idle = (await search.IdleAsync(CancellationToken.None))!;
         FirstKnee found = await search.FirstAsync(ShortRuns.Of(design.Experiment, idle.Finality.P95!.Value), CancellationToken.None);
@@ -34,6 +38,8 @@ public sealed class DrawnKneeTests(ITestOutputHelper output)
         SteadyVerdict above = await PlainRunAsync(design.Experiment, level, 1.12 * knee);
         string story = $"{design.Kind}: knee {knee:0}, {found.FallbackReason ?? "measured"}; 95 %: {below.Reason}; 112 %: {above.Reason}";
         output.WriteLine(story);
+        foreach (Probe probe in log.Of(design.Experiment, design.Experiment.Seed))
+            output.WriteLine($"  {probe.Rate:0}/s for {probe.WindowSeconds:0.#} s: {probe.Outcome} {probe.Reason}");
         Assert.True(below.Outcome == SteadyOutcome.Sustained, story);
         Assert.True(above.Outcome != SteadyOutcome.Sustained, story);
     }

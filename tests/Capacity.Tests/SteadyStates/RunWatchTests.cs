@@ -19,8 +19,8 @@ public sealed class RunWatchTests
         Assert.Equal(2, End(EarlyEnd.Measured, seconds => tps * seconds));
 
     [Fact]
-    public void A_throughput_that_keeps_falling_is_watched_to_the_end() =>
-        Assert.Null(End(EarlyEnd.Measured, seconds => (1_000 * seconds) - (80 * seconds * seconds)));
+    public void A_throughput_that_keeps_falling_is_watched_to_the_end_of_the_window_and_not_drained() =>
+        Assert.Equal(5, End(EarlyEnd.Measured, seconds => (1_000 * seconds) - (80 * seconds * seconds)));
 
     [Fact]
     public void A_network_has_recovered_when_it_has_worked_for_twice_the_longest_election_timeout() =>

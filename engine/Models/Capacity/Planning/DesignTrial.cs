@@ -25,6 +25,8 @@ public sealed record DesignTrial(
     /// <summary>A backlog that grows by less than this share of the load need not have settled.</summary>
     private const double Slack = 0.002;
 
+    private const ulong SlowRecoverySeeds = 4;
+
     /// <summary>Whether the design reaches the target.</summary>
     public bool IsConfirmed => Failure is null;
 
@@ -93,19 +95,19 @@ public sealed record DesignTrial(
         IProbeRunner runner, SteadyRun whole, PlanTarget target, LossUnit unit, CancellationToken cancellation)
     {
         var recovery = Duration.FromSeconds(Math.Ceiling(4 + (6 * whole.Experiment.Consensus.ElectionTimeoutMax.Seconds)));
-        Task<LossTrial[]> Lose(IEnumerable<string> victims, Duration time, params ulong[] seeds) => Task.WhenAll(
-            from victim in victims
-            from offset in seeds
-            select LoseAsync(runner, whole with { Experiment = whole.Experiment with { Seed = whole.Experiment.Seed + offset } }, target,
-                victim, time, cancellation));
+        Task<LossTrial[]> Lose(IEnumerable<string> victims, Duration time, ulong seedOffset)
+        {
+            SteadyRun seeded = whole with { Experiment = whole.Experiment with { Seed = whole.Experiment.Seed + seedOffset } };
+            return Task.WhenAll(victims.Select(victim => LoseAsync(runner, seeded, target, victim, time, cancellation)));
+        }
         LossTrial[] first = await Lose(Victims(whole, unit), recovery, 0).ConfigureAwait(false);
         string[] slow = [.. first.Where(l => l.Failure is not null).Select(l => l.Lost)];
         if (slow.Length == 0 || first.Any(l => l.CommittedTps < LoadShares.CarriedByPlan * target.Tps && l.Failure is not null))
             return first;
-        LossTrial[] second =
-            [.. first.Where(l => l.Failure is null), .. await Lose(slow, recovery * 3L, 0).ConfigureAwait(false)];
-        return second.Any(l => l.Failure is not null) ? second
-            : [.. second, .. await Lose(slow, recovery * 3L, 1, 2, 3).ConfigureAwait(false)];
+        List<LossTrial> longer = [.. first.Where(l => l.Failure is null)];
+        for (ulong seedOffset = 0; seedOffset < SlowRecoverySeeds && longer.TrueForAll(l => l.Failure is null); seedOffset++)
+            longer.AddRange(await Lose(slow, recovery * 3L, seedOffset).ConfigureAwait(false));
+        return [.. longer];
     }
 
     /// <summary>The unit stays down.</summary>

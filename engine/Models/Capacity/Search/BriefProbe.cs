@@ -6,8 +6,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Search;
 
-/// <summary>Offers a load only until its throughput is known, and does not wait for what is still in flight. It sees an overload and late
-/// transactions, but nothing that develops slowly, such as a node that falls behind.</summary>
+/// <summary>Offers a load only until its throughput is known, and does not wait for what is still in flight. It sees an overload, late
+/// transactions and a node that clearly falls behind, but nothing that develops slowly, such as a buffer that fills.</summary>
 /// <param name="runner">Runs the simulations.</param>
 /// <param name="serviceLevel">The conditions. Only limits on finality count.</param>
 /// <param name="pace">How long warm-up and window must be.</param>
@@ -32,7 +32,7 @@ internal sealed class BriefProbe(IProbeRunner runner, IReadOnlyList<Threshold> s
         (RunResult result, SteadinessSeries series) = (run.Result, run.Result.Steadiness!);
         // A slope depends less than a count on where the ends of the window fall between two commits.
         double[] final = [.. series.Final.Skip(series.SamplesBefore(run.Experiment.Warmup) - 1).Select(n => (double)n)];
-        double throughput = Math.Max(0, BacklogTrend.Of(final, series.StepSeconds).Slope);
+        double throughput = Math.Max(0, Math.Min(BacklogTrend.Of(final, series.StepSeconds).Slope, OfSlowestNode(run, series)));
         (SteadyOutcome outcome, string reason) = Judge(result, throughput);
         double seconds = Math.Round((final.Length - 1) * series.StepSeconds, 1);
         var probe = new Probe(rate, seed, seconds, throughput, result.Finality, outcome == SteadyOutcome.Sustained, reason)
@@ -44,13 +44,25 @@ internal sealed class BriefProbe(IProbeRunner runner, IReadOnlyList<Threshold> s
         return new BriefAnswer(probe, IsTight(run, series));
     }
 
+    /// <summary>Finality waits only for the fastest nodes, but a knee needs all. Returns the transactions per second that the slowest
+    /// applies, counting only the growth of its lag that chance does not explain; infinite if there is none.</summary>
+    private static double OfSlowestNode(SteadyRun run, SteadinessSeries series)
+    {
+        int from = series.SamplesBefore(run.Experiment.Warmup);
+        double entriesPerSecond = run.Result.Consensus.CommittedEntries / ((series.Final.Count - from) * series.StepSeconds);
+        double lost = series.Lags.Select(lag => BacklogTrend.Of([.. lag.Entries.Skip(from - 1)], series.StepSeconds))
+            .Select(trend => trend.Low).DefaultIfEmpty().Max();
+        return lost > 0 && entriesPerSecond > 0 ? run.Result.Throughput.AdmittedTps * (1 - (lost / entriesPerSecond))
+            : double.PositiveInfinity;
+    }
+
     private (SteadyOutcome Outcome, string Reason) Judge(RunResult result, double throughput)
     {
         double offered = result.Throughput.OfferedTps;
         if (throughput < (1 - ShortfallMin) * offered)
         {
             return (SteadyOutcome.Overloaded,
-                FormattableString.Invariant($"of {offered:0} transactions per second, only {throughput:0} became final"));
+                FormattableString.Invariant($"of {offered:0} transactions per second, it kept up with {throughput:0}"));
         }
         foreach ((Threshold condition, ThresholdOutcome outcome) in serviceLevel.Zip(result.Thresholds))
         {

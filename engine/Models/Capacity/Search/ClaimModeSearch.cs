@@ -20,9 +20,8 @@ public static class ClaimModeSearch
         IProbeRunner runner, CapacitySettings settings, ScenarioCapacity scenario, double claimed, ProbeLog log,
         CancellationToken cancellation)
     {
-        IProbeRunner counted = runner.For(ProbePurpose.Claims);
-        LoadProbe probe = settings.IsThorough ? new(counted, settings.Conditions)
-            : LoadProbe.Short(counted, settings.Conditions, ShortRuns.Of(scenario.Experiment, 0));
+        // Each step is another design, of which nobody knows whether a short run shows its limit.
+        var probe = new LoadProbe(runner.For(ProbePurpose.Claims), settings.Conditions);
         List<ClaimModeAnswer> steps = [];
         foreach (ClaimModeStep step in ClaimMode.Ladder(scenario.Experiment))
         {

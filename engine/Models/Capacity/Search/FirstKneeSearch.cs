@@ -25,6 +25,12 @@ internal sealed class FirstKneeSearch(
     /// <summary>A load that is at most this factor above a measured knee must be known to fail.</summary>
     private const double BracketMax = 1.12;
 
+    /// <summary>A guess: random arrivals overflow a mempool now and then if its ceiling is within this factor of the throughput.</summary>
+    private const double OverflowFactor = 1.5;
+
+    /// <summary>Overflows come in clusters, and may refuse 0.1 % of a load. A window with fewer transactions can miss them all.</summary>
+    private const double OverflowTransactions = 50_000;
+
     private const string Collapses = "its throughput collapses under overload";
 
     private static readonly MildOverload Mild = new(1.06, 1.1);
@@ -62,6 +68,8 @@ internal sealed class FirstKneeSearch(
             .FindAsync(scenario, _seed, guess, lowest, highest, cancellation).ConfigureAwait(false);
         if (SlowLimits.Below(ceilings, brief.Middle) is { } slow)
             return await BisectAsync(guess, cancellation).ConfigureAwait(false) with { FallbackReason = TooSlow(slow) };
+        if (ceilings.Any(c => c.Resource == Resources.Mempool && c.Tps < OverflowFactor * brief.Middle))
+            return await BisectOverflowsAsync(brief, cancellation).ConfigureAwait(false);
         if (brief.Middle > 0)
             runner.Estimated(new EarlyKnee(scenario.Name, brief.Middle, KneeBasis.Simulated));
         FirstKnee found = brief.Measured is { } throughput
@@ -126,9 +134,21 @@ internal sealed class FirstKneeSearch(
             : new FirstKnee(new KneeBracket(sustained, above.Rate), _sustained);
     }
 
-    private async Task<FirstKnee> FallBackAsync(double guess, double? refused, string reason, CancellationToken cancellation)
+    private async Task<FirstKnee> BisectOverflowsAsync(KneeBracket brief, CancellationToken cancellation)
     {
-        var search = new KneeSearch(Probe(stopsEarly: true), log) { Refused = refused };
+        LoadProbe patient = Probe(stopsEarly: true) with { TransactionsMin = OverflowTransactions };
+        FirstKnee found = await FallBackAsync(patient, brief.Middle / Resolution, brief.Refused,
+            "only long runs show how often its mempool overflows", cancellation).ConfigureAwait(false);
+        return found with { Brief = brief.Middle };
+    }
+
+    private Task<FirstKnee> FallBackAsync(double guess, double? refused, string reason, CancellationToken cancellation) =>
+        FallBackAsync(Probe(stopsEarly: true), guess, refused, reason, cancellation);
+
+    private async Task<FirstKnee> FallBackAsync(
+        LoadProbe probe, double guess, double? refused, string reason, CancellationToken cancellation)
+    {
+        var search = new KneeSearch(probe, log) { Refused = refused };
         KneeBracket bracket = await search.FindAsync(scenario, _seed, guess, Resolution, Resolution, lowest, highest, cancellation)
             .ConfigureAwait(false);
         return new FirstKnee(bracket, _sustained) { FallbackReason = reason };

@@ -40,7 +40,8 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
 
     private Duration WindowMin { get; init; } = UsualWindowMin;
 
-    private double TransactionsMin { get; init; } = 2_000;
+    /// <summary>The first window holds this many transactions, if that takes at most a minute.</summary>
+    internal double TransactionsMin { get; init; } = 2_000;
 
     /// <summary>Returns a probe with a short warm-up, which does not wait for a queue to settle.</summary>
     internal static LoadProbe Short(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ShortRuns pace) =>

@@ -15,7 +15,7 @@ internal sealed class OverloadSearch(BriefProbe probe, ProbeLog log, MildOverloa
     private const double Resolution = 1.09;
     private const int ProbesMax = 20;
 
-    /// <summary>A throughput has collapsed if it is below this share of a load that was carried.</summary>
+    /// <summary>A guess: a throughput has collapsed if it is below this share of a load that was carried.</summary>
     private const double KeptShare = 0.93;
 
     /// <summary>Where finality is tight, this share of the throughput must be shown to meet its limit.</summary>
@@ -77,7 +77,7 @@ internal sealed class OverloadSearch(BriefProbe probe, ProbeLog log, MildOverloa
 }
 
 /// <summary>Loads that count as a mild overload, as multiples of the throughput. A wider range takes fewer runs to hit, but throughput
-/// often falls a little as an overload grows.</summary>
+/// often falls a little as an overload grows. All ranges are guesses, which the tests of drawn knees check.</summary>
 /// <param name="Aim">The load to aim at; more above 1 than chance can explain.</param>
 /// <param name="Max">The highest mild load.</param>
 internal sealed record MildOverload(double Aim, double Max);

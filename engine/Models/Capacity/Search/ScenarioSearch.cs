@@ -20,7 +20,7 @@ public sealed class ScenarioSearch
     private const double IdleRateMax = 1_000;
     private const double TotalIndexMin = 0.02;
 
-    /// <summary>Short runs may stand for variants if they found the scenario's own knee within this factor.</summary>
+    /// <summary>A guess: short runs may stand for variants if they found the scenario's own knee within this factor.</summary>
     private const double BriefErrorMax = 1.12;
 
     private readonly IProbeRunner _runner;

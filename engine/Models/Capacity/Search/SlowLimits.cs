@@ -5,8 +5,8 @@ namespace Aurigraph.Capacity.Search;
 /// <summary>Resources whose overload a short run does not show: commits go on, while a buffer fills or a node falls behind.</summary>
 internal static class SlowLimits
 {
-    /// <summary>A ceiling above this share of a throughput changes a knee by about as much as is resolved. That is common: the cores of a
-    /// business node are spent mostly on admitting, and a little on following the log.</summary>
+    /// <summary>A guess: a ceiling above this share of a throughput changes a knee by about as much as is resolved. That is common: the
+    /// cores of a business node are spent mostly on admitting, and a little on following the log.</summary>
     private const double NearShare = 0.96;
 
     /// <summary>Returns the lowest ceiling of such a resource if it is clearly below a throughput; otherwise null.</summary>

@@ -4,7 +4,7 @@ using Aurigraph.Measurement;
 namespace Aurigraph.Capacity.SteadyStates;
 
 /// <summary>Tells when a run has shown its throughput: it keeps up with its load, or it has committed at the same rate in both halves of
-/// the window so far. It looks after each eighth of the window, from the second on.</summary>
+/// the window so far. It looks after each eighth of the window, from the second on. An overload is never drained.</summary>
 /// <param name="experiment">An experiment with a steady load. An eighth of its window is a whole number of slices.</param>
 internal sealed class ThroughputWatch(ExperimentDefinition experiment)
 {
@@ -31,7 +31,8 @@ internal sealed class ThroughputWatch(ExperimentDefinition experiment)
         double throughput = Slope(_final);
         bool keepsUp = Math.Abs(Slope(_open)) < ShortfallMax * throughput;
         double drift = Slope(_final[..((slices / 2) + 1)]) - Slope(_final[(slices / 2)..]);
-        return keepsUp || Math.Abs(drift) < HalvesTolerance * throughput;
+        bool isOver = slices >= 2 * Reserve * _slicesPerLook;
+        return keepsUp || isOver || Math.Abs(drift) < HalvesTolerance * throughput;
     }
 
     private static double Slope(List<double> counts) => BacklogTrend.Of(counts, SteadinessSeries.SliceSeconds).Slope;
