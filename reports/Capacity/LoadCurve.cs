@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Wording;
 
@@ -6,7 +7,7 @@ namespace Aurigraph.Reports.Capacity;
 /// <summary>Finality against load of one scenario, from the probes of its search.</summary>
 /// <param name="Scenario">The scenario.</param>
 /// <param name="Points">Offered rate and finality, by rising rate. Each rate has one point, from the first seed that was tried at
-/// it.</param>
+/// it. An overload has infinite finality: what its probe measured tells only how soon that probe ended.</param>
 /// <param name="Knee">The knee and its finality; null without a knee.</param>
 internal sealed record LoadCurve(
     ScenarioView Scenario, IReadOnlyList<(double Rate, double Milliseconds)> Points, (double Rate, double Milliseconds)? Knee)
@@ -18,7 +19,7 @@ internal sealed record LoadCurve(
     /// <summary>The highest finality in the chart: five times the limit, or the highest value without a limit.</summary>
     public static double Ceiling(StudyView view, IReadOnlyList<LoadCurve> curves)
     {
-        double most = curves.SelectMany(c => c.Points).Select(p => p.Milliseconds).DefaultIfEmpty(1).Max();
+        double most = curves.SelectMany(c => c.Points).Select(p => p.Milliseconds).Where(double.IsFinite).DefaultIfEmpty(1).Max();
         return view.Level.LimitMs is { } limit ? 5 * limit : most;
     }
 
@@ -35,10 +36,15 @@ internal sealed record LoadCurve(
             return seeds.Count;
         }
         ServiceLevel level = view.Level;
+        double knee = scenario.Capacity.Knee?.Mid ?? 0;
+        double Finality(Probe probe) =>
+            probe.Outcome == SteadyOutcome.Overloaded ? double.PositiveInfinity : level.Value(probe.Finality)!.Value;
         List<(double Rate, double Milliseconds)> points = [.. scenario.Capacity.Probes
             .Where(p => p.Rate > 0 && double.IsFinite(p.Rate) && level.Value(p.Finality) is > 0)
+            // A short probe may disagree with the longer ones that decided the knee.
+            .Where(p => scenario.Capacity.Knee is null || p.IsSustained == (p.Rate <= knee))
             .GroupBy(p => p.Rate).OrderBy(g => g.Key)
-            .Select(g => (g.Key, level.Value(g.MinBy(p => Rank(p.Seed))!.Finality)!.Value))];
+            .Select(g => (g.Key, Finality(g.MinBy(p => Rank(p.Seed))!)))];
         LoadPoint? atKnee = scenario.Capacity.AtKnee;
         bool marked = scenario.Capacity.Knee is not null && atKnee is not null && level.Value(atKnee.Result.Finality) is > 0;
         return new LoadCurve(scenario, points, marked ? (scenario.Capacity.Knee!.Mid, level.Value(atKnee!.Result.Finality)!.Value) : null);

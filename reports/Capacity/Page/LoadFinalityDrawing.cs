@@ -95,7 +95,7 @@ internal static class LoadFinalityDrawing
             if (inside.Count > 0)
             {
                 (double beforeRate, double beforeMs) = inside[^1];
-                double share = Math.Log(most / beforeMs) / Math.Log(ms / beforeMs);
+                double share = double.IsFinite(ms) ? Math.Log(most / beforeMs) / Math.Log(ms / beforeMs) : 1;
                 inside.Add((beforeRate + share * (rate - beforeRate), most));
             }
             break;
