@@ -41,8 +41,8 @@ internal static class CapacityTables
 
     /// <summary>The early knees of the scenarios that a stopped study did not finish.</summary>
     public static ReportTable Unfinished(StudyView view) =>
-        new("unfinished", $"The study was stopped before it finished {NumberFormat.Plural(view.Study.Unfinished.Count, "scenario")}",
-        "Estimates without intervals; a calculated one is the lowest ceiling, and ignores the service level",
+        new("unfinished", $"The study was stopped with {NumberFormat.Plural(view.Study.Unfinished.Count, "scenario")} unfinished",
+        "Estimates without intervals, which may not meet the service level; a calculated one is the lowest ceiling",
         [new("Scenario", ColumnKind.Head), new("Estimated knee, TPS", ColumnKind.Strong), new("Basis")],
         [.. view.Study.Unfinished.Select(s => new[]
         {

@@ -26,7 +26,7 @@ internal sealed record CapacityVerdict(string Sentence, string Measurement, stri
         string[] beneath =
             [Misfits(view, subject), Limit(subject), DrawnWords.Binding(subject.Capacity.Drawn), Best(view), Outside(view), scope];
         return new CapacityVerdict((view.Study.Partial ? "Incomplete study: " : "") + Subject(view, subject),
-            DrawnWords.Measurement(subject.Capacity.Drawn) + DrawnWords.Doubt(subject.Capacity),
+            subject.Capacity.Knee is null ? "" : DrawnWords.Measurement(subject.Capacity.Drawn) + DrawnWords.Doubt(subject.Capacity),
             string.Join(' ', beneath.Where(s => s.Length > 0)));
     }
 

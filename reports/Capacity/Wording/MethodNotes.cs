@@ -43,6 +43,8 @@ internal static class MethodNotes
     {
         if (study.Seeds.Count == 0)
             return "no seed was recorded";
+        if (study.Scenarios.All(scenario => scenario.Knee is null))
+            return $"no knee was found with seed {study.Seeds[0]}";
         string first = study.IsThorough ? $"bracketed by closed forms, bisected to 0.75 % with seed {study.Seeds[0]}"
             : $"measured under a mild overload and confirmed below it, or bisected in doubt, to 3 % with seed {study.Seeds[0]}";
         string others = NumberFormat.WordInside(study.Seeds.Count - 1);

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity;
@@ -127,6 +128,15 @@ public class VerdictTests
     [Fact]
     public void Lines_never_break_between_a_number_and_its_unit() =>
         Assert.Equal("below 200\u00a0ms: ±\u00a010\u00a0%, 5 of 9 &lt; 1", Html.Prose("below 200 ms: ± 10 %, 5 of 9 < 1"));
+
+    [Fact]
+    public void Without_a_knee_no_measurement_is_advised()
+    {
+        DrawnCapacity? drawn = StudyView.Of(SampleStudies.Drawn(0), CapacityReportOptions.Default).Subject!.Capacity.Drawn;
+        ScenarioCapacity without = SampleStudies.Troubled.Scenarios[2] with { Drawn = drawn };
+
+        Assert.Empty(Of(SampleStudies.Troubled with { Scenarios = [without] }).Measurement);
+    }
 
     private static CapacityVerdict Of(CapacityStudy study) => CapacityVerdict.Of(StudyView.Of(study, CapacityReportOptions.Default));
 }
