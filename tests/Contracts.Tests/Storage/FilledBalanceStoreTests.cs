@@ -35,7 +35,9 @@ public sealed class FilledBalanceStoreTests : BalanceStoreContract, IDisposable
     public void A_cached_read_gives_the_right_balance_or_none_and_never_reads_the_disk()
     {
         var book = new AccountBook(Accounts);
-        for (int round = 1; round <= 3; round++)
+
+        // With a fourth file, a merge in the background could replace the blocks that were just read.
+        for (int round = 1; round <= 2; round++)
         {
             Checkpoint(round, book, [.. Enumerable.Range(0, 400 / round).Select(i => new Transfer(i * 3, 1_299 - i, round, 0))]);
             Restart(); // The changes go to a file of their own, and the cache is empty.

@@ -11,6 +11,7 @@ namespace Aurigraph.CommandLine.Tests.Live.Tracing;
 
 /// <summary>The export against a collector on loopback. It sends each second, and at once when it stops.</summary>
 [Trait("Category", "live")]
+[Collection(SerialCollection.Name)]
 public sealed class SpanExportTests : IDisposable
 {
     private static readonly NodeId Origin = NodeId.Business(1);
@@ -29,6 +30,7 @@ public sealed class SpanExportTests : IDisposable
         {
             origin.Add(Apply with { Name = BatchSpan.Root, Transaction = "abc" });
             slim.Add(Apply with { Index = new LogIndex(9) });
+            await RequestsAsync(2);
         }
 
         SentSpan[] spans = [.. _requests.SelectMany(r => r)];
