@@ -75,7 +75,7 @@ public sealed class MeasuredKneeTests
         FirstKnee found = await FirstAsync(new ScriptedRunner(_ => 0), Network);
 
         Assert.Null(found.Bracket.Sustained);
-        Assert.Equal("short runs carried no load", found.FallbackReason);
+        Assert.Equal("no short run passed", found.FallbackReason);
     }
 
     [Fact]

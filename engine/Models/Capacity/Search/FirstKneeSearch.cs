@@ -97,7 +97,7 @@ internal sealed class FirstKneeSearch(
     private string NoMildOverload(KneeBracket brief)
     {
         if (brief.Sustained is null)
-            return "short runs carried no load";
+            return "no short run passed";
         if (brief.Refused is null)
             return "no load overloaded it";
         bool isLate = log.Of(scenario, _seed).Any(p => p.Rate == brief.Refused && p.Outcome == SteadyOutcome.MissesServiceLevel);
