@@ -27,17 +27,22 @@ public static class IgnoredSettings
         new("safety.liveness", e => e.MustRecover, "a run that does not recover only warns"),
         new("storage.writeAmplification", e => e.Storage.WriteAmplification is not null, "the state store writes what it needs"),
         new("workload.client.failover", e => e.Workload.FailsOver && e.Faults.Count > 0, "the load driver stays with each node"),
+        new("workload.client.latency", e => e.Workload is { Protocol: not ClientProtocol.Driver, ClientLatency.Nanoseconds: > 0 },
+            "HTTP and gRPC are not delayed"),
     ];
 
     private static readonly Setting[] Simulated =
     [
-        new("live.certificates", e => e.Live.Certificates is not null, "encryption takes no CPU time"),
+        new("live.certificates", e => e.Live.Certificates is not null, "encryption between nodes takes no CPU time"),
         new("live.coreShare", e => e.Live.CoreShare < 1, "containers have all their cores"),
-        new("live.grpcPort", e => e.Live.Services.GrpcPort is not null, "serving gRPC takes no CPU time or memory"),
+        new("live.grpcPort", e => e.Live.Services.GrpcPort is not null && !e.Workload.Protocol.IsGrpc(),
+            "serving gRPC takes no CPU time or memory"),
         new("live.jaeger", e => e.Live.Services.Jaeger is not null, "spans cost the nodes no CPU time, memory or traffic"),
         new("live.postgres", e => e.Live.Services.Postgres is not null, "the export costs its node no CPU time, memory, reads or traffic"),
         new("live.redis", e => e.Live.Services.Redis is not null, "statuses cost the nodes no CPU time, memory or traffic"),
         new("storage.engine", e => e.Storage.Engine == StateEngine.LevelDb, "LevelDB has the costs of RocksDB"),
+        new("workload.client.protocol", e => e.Workload.Protocol != ClientProtocol.Driver && !e.Costs.Node.IsStated,
+            "without the costs of a running node, every protocol costs `requestPerTransaction`"),
     ];
 
     /// <summary>The keys that a live run may warn of.</summary>

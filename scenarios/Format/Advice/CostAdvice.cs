@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Scenarios.Building;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Units;
@@ -28,8 +29,23 @@ internal static class CostAdvice
         string? version = table.GetOr(CostKeys.Version, null);
         warnings.When(isOurs && version is not null && !ReleasesWithTheseCosts.Contains(version), "costs.other-release",
             $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");
+        Clients(experiment, table, warnings);
         warnings.When(!experiment.Costs.Node.IsStated && (experiment.StartsCold || experiment.Workload.ClientHost is not null),
             "costs.without-node", $"`runtime.start` and `workload.client.host` have no effect with the cost table {name}. "
             + (isOurs ? Remedy : "Remove them, or fit the table again with `aurigraph-sim calibrate --prometheus`."));
+    }
+
+    /// <summary>A short calibration writes the costs that it did not measure with their source in the reference table.</summary>
+    private static bool IsBorrowed(object? cost) => cost is IStated { Source: { } source }
+        && (source == ClientCostBuilder.Borrowed || source.StartsWith("reference: measured", StringComparison.Ordinal));
+
+    private static void Clients(ExperimentDefinition experiment, KeyValues table, WarningList warnings)
+    {
+        (string name, Workload workload) = (experiment.Costs.Name, experiment.Workload);
+        string[] borrowed = [.. ClientCosts.Of(workload.Protocol, workload.UsesTls).Select(ClientCostBuilder.KeyOf)
+            .Where(key => table.Has(key) && IsBorrowed(table.Value(key))).Select(key => key.Name)];
+        warnings.When(borrowed.Length > 0, "costs.protocol-guessed",
+            $"The cost table {name} lacks costs of `{workload.Protocol.Name()}`, so these are guesses from the reference table: "
+            + $"{string.Join(", ", borrowed)}. {Remedy}");
     }
 }

@@ -24,6 +24,8 @@ internal static class WorkloadBuilder
         Arrival = workload.Get(WorkloadKeys.Arrival).Scalar,
         ClientLatency = workload.Get(WorkloadKeys.Client).Get(WorkloadKeys.ClientLatency),
         ClientHost = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.ClientHost, null),
+        Protocol = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.Protocol, ClientProtocol.Driver),
+        UsesTls = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.ClientTls, false),
         FailsOver = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.Failover, false),
         SubmitTo = workload.Get(WorkloadKeys.SubmitTo).Role,
         ToLeader = workload.Get(WorkloadKeys.SubmitTo).ToLeader,

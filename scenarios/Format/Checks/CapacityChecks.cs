@@ -25,11 +25,25 @@ internal static class CapacityChecks
             || !root.TryGet(ScenarioKeys.Crypto, out KeyValues? crypto) || !crypto.TryGet(NodeKeys.Scheme, out SignatureScheme scheme))
             return;
         ByteCount signed = size + new CryptoSettings(scheme, VerifyAt.Ingress).SignatureSize;
+        if (workload.TryGet(WorkloadKeys.Client, out KeyValues? client))
+            Clients(client, signed, context);
         Holds(root.GetOr(ScenarioKeys.Batching, null), NodeKeys.BatchMaxBytes, signed, context);
         Holds(root.GetOr(ScenarioKeys.Mempool, null), NodeKeys.MempoolMaxBytes, signed, context);
         if (root.TryGet(ScenarioKeys.Batching, out KeyValues? batching) && batching.TryGet(NodeKeys.BatchWindow, out ByteCount? room)
             && room is { } bytes && bytes < signed)
             TooSmall(batching, NodeKeys.BatchWindow, signed, context);
+    }
+
+    private static void Clients(KeyValues client, ByteCount signed, ReadContext context)
+    {
+        ClientProtocol protocol = client.GetOr(WorkloadKeys.Protocol, ClientProtocol.Driver);
+        if (protocol == ClientProtocol.Driver && client.GetOr(WorkloadKeys.ClientTls, false) && context.Errors.Count == 0)
+            context.Errors.Add(client.At(WorkloadKeys.ClientTls), client.PathOf(WorkloadKeys.ClientTls),
+                "this key is for the public protocols; set `protocol`, or remove it: `live.certificates` encrypts the driver's own");
+        if (protocol != ClientProtocol.Driver && ClientTraffic.Fitting(protocol, signed.Bytes) == 0)
+            context.Errors.Add(client.At(WorkloadKeys.Protocol), client.PathOf(WorkloadKeys.Protocol),
+                $"a transaction of {signed} does not fit into a request of `{protocol.Name()}`, which has at most "
+                + $"{new ByteCount(ClientTraffic.MessageBytesMax)}; lower `workload.transactionSize`, or use `driver`");
     }
 
     private static void Scheme(KeyValues root, ReadContext context)

@@ -80,6 +80,13 @@ internal static class WorkloadKeys
     public static readonly Key<string> ClientHost = new("host", TextShape.Name,
         "`id` of the host whose cores the load driver shares with nodes in a simulation, as it does in `run --live`.")
         { DefaultNote = "none: clients run elsewhere" };
+    public static readonly Key<ClientProtocol> Protocol = new("protocol",
+        new ChoiceShape<ClientProtocol>([.. Enum.GetValues<ClientProtocol>().Select(protocol => (protocol.Name(), protocol))]),
+        "How clients submit. `http` and `grpc`: one request for each transaction, and one for its status. `grpc-batch`: a stream of " +
+        "batches. `driver`: the private protocol of the load driver.") { DefaultNote = "`driver`" };
+    public static readonly Key<bool> ClientTls = new("tls", new SwitchShape(),
+        "Whether clients of a public protocol use TLS. Live nodes then need `live.certificates`, and take no transactions in plain text.")
+        { DefaultNote = "`false`" };
     public static readonly Key<bool> Failover = new("failover", new SwitchShape(),
         "Whether the clients of a node that is down turn to the other admitting nodes at once, as behind a load balancer. " +
         "Otherwise their transactions are rejected.") { DefaultNote = "`false`" };
@@ -97,7 +104,7 @@ internal static class WorkloadKeys
         new EitherShape<string>(NoneAlone, new GroupShape("a retry", RetryAfter, RetryMax, RetryTimeout) { Flow = true }),
         "What clients do after a rejection or a time-out. A repeated transaction counts as a new one.") { Default = "none" };
     public static readonly Key<KeyValues> Client = new("client",
-        new GroupShape("the client group", ClientLatency, ClientHost, Failover) { Flow = true },
+        new GroupShape("the client group", ClientLatency, ClientHost, Failover, Protocol, ClientTls) { Flow = true },
         "Connection between clients and their node.") { Default = "{}" };
     public static readonly Key<SubmitTarget> SubmitTo = new("submitTo",
         new ChoiceShape<SubmitTarget>(("validator", new(NodeRole.Validator)), ("business", new(NodeRole.Business)),

@@ -71,6 +71,25 @@ driverPerSubmission: { value: 67.5us, uncertainty: 0.15, source: "measured: fitt
 driverPerBatch: { value: 48.5us, uncertainty: 0.34, source: "measured: fitted to live reference networks" }
 driverPerTransaction: { value: 131ns, uncertainty: 0.95, source: "measured: fitted to live reference networks" }
 emulationPerMessage: { value: 39.5us, uncertainty: 0.46, source: "measured: fitted to live reference networks" }
+httpPerTransaction: { value: 121us, uncertainty: 0.28, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+httpPerByte: { value: 4.79ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+grpcPerTransaction: { value: 94.3us, uncertainty: 0.28, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+grpcPerBatch: { value: 64.2us, uncertainty: 0.95, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+grpcPerByte: { value: 2.84ns, uncertainty: 0.94, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+requestWakeUp: { value: 77.7us, uncertainty: 0.95, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+coldRequest: { value: 317us, uncertainty: 0.95, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+uncompiledPerRequest: { value: 179us, uncertainty: 0.95, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+statusPerTransaction: { value: 0ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+tlsPerRequest: { value: 10us, uncertainty: 0.5, source: "guess: the order of magnitude" }
+tlsPerByte: { value: 1ns, uncertainty: 0.5, source: "guess: the order of magnitude" }
+gatewayPerRequest: { value: 45us, uncertainty: 0.5, source: "guess: one thread of HAProxy passed 11K submissions and as many questions a second" }
+gatewayPerByte: { value: 1.5ns, uncertainty: 0.5, source: "guess: the order of magnitude" }
+allocationPerHttp: { value: 6470B, uncertainty: 0.49, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+allocationPerGrpc: { value: 7920B, uncertainty: 0.49, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+driverPerHttp: { value: 93.3us, uncertainty: 0.35, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+driverPerGrpc: { value: 87.9us, uncertainty: 0.37, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+driverPerGrpcBatch: { value: 0ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; known only together with driverWakeUp; version 0.3.0, on a machine a third slower" }
+driverWakeUp: { value: 151us, uncertainty: 0.82, source: "measured: fitted to live reference networks; known only together with driverPerGrpcBatch; version 0.3.0, on a machine a third slower" }
 memoryPerProcess: { value: 52.1MB, uncertainty: 0.06, source: "measured: fitted to the peak memory of 41 containers of live runs" }
 memoryPerNode: { value: 2.45MB, uncertainty: 0.42, source: "measured: fitted to the peak memory of 41 containers of live runs" }
 memoryPerConnection: { value: 36.2KB, uncertainty: 0.95, source: "measured: fitted to the peak memory of 41 containers of live runs" }
@@ -78,3 +97,4 @@ memoryPerLogEntry: { value: 864B, uncertainty: 0.29, source: "measured: fitted t
 memoryPerQueuedTransaction: { value: 563B, uncertainty: 0.32, source: "measured: fitted to the peak memory of 41 containers of live runs" }
 memoryBodyGarbage: { value: 15.9MB, uncertainty: 0.24, source: "measured: fitted to the peak memory of 41 containers of live runs" }
 memoryLedgerGarbage: { value: 12.6MB, uncertainty: 0.43, source: "measured: fitted to the peak memory of 41 containers of live runs" }
+memoryPerStatus: { value: 759B, uncertainty: 0.36, source: "measured: fitted to the peak memory of 51 containers of live runs; version 0.3.0, on a machine a third slower" }

@@ -19,7 +19,11 @@ public sealed class CostKeyTests
     {
         var stated = CostTableFile.Reference.Costs.ToDictionary(cost => cost.Key, cost => cost.Value);
 
-        Assert.All(CostKey.All.Where(key => key != CostKey.VerifySignature), key => Assert.Equal(stated[key.Name], key.In(Table)));
+        // A scenario keeps only the costs of its own clients.
+        CostTable[] tables = [.. ((string[])["http", "grpc", "grpc-batch"]).Select(protocol => ScenarioReader.Read(
+            "million", ["costs=reference", $"workload.client={{protocol: {protocol}, tls: true}}"]).Experiment!.Costs)];
+
+        Assert.All(CostKey.All.Where(key => key != CostKey.VerifySignature), key => Assert.Equal(stated[key.Name], tables.Max(key.In)));
     }
 
     [Fact]

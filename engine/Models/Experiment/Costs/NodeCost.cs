@@ -102,6 +102,63 @@ public enum NodeCost
     /// <summary>An emulated network delays a message.</summary>
     EmulationPerMessage,
 
+    /// <summary>A node serves the two HTTP requests of a transaction.</summary>
+    HttpPerTransaction,
+
+    /// <summary>It reads a byte of that transaction.</summary>
+    HttpPerByte,
+
+    /// <summary>A node serves the two gRPC calls of a transaction.</summary>
+    GrpcPerTransaction,
+
+    /// <summary>A node takes a batch from a gRPC stream, and answers it.</summary>
+    GrpcPerBatch,
+
+    /// <summary>It reads a byte over gRPC.</summary>
+    GrpcPerByte,
+
+    /// <summary>The threads that serve clients wake.</summary>
+    RequestWakeUp,
+
+    /// <summary>They have slept for long.</summary>
+    ColdRequest,
+
+    /// <summary>Code that is not optimized yet serves the requests of a transaction.</summary>
+    UncompiledPerRequest,
+
+    /// <summary>The loop keeps the status of a transaction.</summary>
+    StatusPerTransaction,
+
+    /// <summary>A request and its reply pass through TLS.</summary>
+    TlsPerRequest,
+
+    /// <summary>A byte passes through TLS.</summary>
+    TlsPerByte,
+
+    /// <summary>The gateway passes on a request and its reply.</summary>
+    GatewayPerRequest,
+
+    /// <summary>It passes on a byte.</summary>
+    GatewayPerByte,
+
+    /// <summary>What the HTTP requests of a transaction allocate.</summary>
+    AllocationPerHttp,
+
+    /// <summary>What its gRPC calls allocate.</summary>
+    AllocationPerGrpc,
+
+    /// <summary>The load driver makes the HTTP requests of a transaction.</summary>
+    DriverPerHttp,
+
+    /// <summary>It makes its gRPC calls.</summary>
+    DriverPerGrpc,
+
+    /// <summary>It sends a batch over gRPC.</summary>
+    DriverPerGrpcBatch,
+
+    /// <summary>Its threads for HTTP and gRPC wake.</summary>
+    DriverWakeUp,
+
     /// <summary>A process holds its runtime and compiled code.</summary>
     MemoryPerProcess,
 
@@ -122,4 +179,7 @@ public enum NodeCost
 
     /// <summary>The ledgers of a process leave dead objects to the next full garbage collection.</summary>
     MemoryLedgerGarbage,
+
+    /// <summary>A node holds the status of a transaction.</summary>
+    MemoryPerStatus,
 }

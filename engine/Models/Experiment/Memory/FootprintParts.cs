@@ -16,13 +16,16 @@ public readonly record struct FootprintParts
     /// <summary>Transactions in the mempools of all nodes.</summary>
     public double QueuedTransactions { get; init; }
 
+    /// <summary>Statuses that all nodes keep for their clients.</summary>
+    public double Statuses { get; init; }
+
     /// <summary>How many nodes' worth of dead bodies wait for collection: from 0 to <see cref="Nodes"/>.</summary>
     public double BodyGarbage { get; init; }
 
     /// <summary>The share of the most garbage of ledgers that waits for collection, from 0 to 1.</summary>
     public double LedgerGarbage { get; init; }
 
-    /// <summary>Bytes of short-lived copies: of queued transactions, and of the checkpoints that are being written.</summary>
+    /// <summary>Bytes of copies: of transactions that are queued or have a status, and of the checkpoints that are being written.</summary>
     public double CopyBytes { get; init; }
 
     /// <summary>Bytes in the block cache, or of the balances if they are in memory.</summary>
@@ -37,6 +40,6 @@ public readonly record struct FootprintParts
 
     /// <summary>Bytes of the managed heap that the load adds to the accounts of the nodes, if nothing limits the heap.</summary>
     public double HeapBytes(NodeCosts costs) => (LogEntries * costs.Of(NodeCost.MemoryPerLogEntry))
-        + (QueuedTransactions * costs.Of(NodeCost.MemoryPerQueuedTransaction))
+        + (QueuedTransactions * costs.Of(NodeCost.MemoryPerQueuedTransaction)) + (Statuses * costs.Of(NodeCost.MemoryPerStatus))
         + (BodyGarbage * costs.Of(NodeCost.MemoryBodyGarbage)) + (LedgerGarbage * costs.Of(NodeCost.MemoryLedgerGarbage));
 }

@@ -50,6 +50,13 @@ public sealed record ProcessBudget
     /// <summary>Most transactions whose status a node remembers for HTTP clients.</summary>
     private const int RememberedMax = 100_000;
 
+    /// <summary>How long a node keeps a status after its transaction has settled, even beyond <see cref="RememberedSubmissions"/>. Such
+    /// statuses use the room of <see cref="OpenTransactions"/>, and give way to those.</summary>
+    public static Duration StatusRetention { get; } = Duration.FromSeconds(5);
+
+    /// <summary>Most statuses that an admitting node holds, those of open transactions included.</summary>
+    public long StatusesMax => RememberedSubmissions + OpenTransactions;
+
     /// <summary>The memory limit.</summary>
     public required ByteCount Limit { get; init; }
 

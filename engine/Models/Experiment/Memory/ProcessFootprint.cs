@@ -29,6 +29,9 @@ public sealed class ProcessFootprint
     private readonly bool _getsBodies;
     private readonly bool _keepsAccounts;
 
+    /// <summary>The share of all transactions whose status one node keeps.</summary>
+    private readonly double _statusShare;
+
     // Of one node: its write buffers together, and what one holds before it is flushed.
     private readonly double _buffersBytes;
     private readonly double _flushBytes;
@@ -51,6 +54,8 @@ public sealed class ProcessFootprint
         _transactionBytes = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
         _peers = PeersOf(experiment, container);
         _keepsAccounts = container.Role != NodeRole.Slim;
+        if (experiment.Workload.Protocol.Polls() && container.Role == experiment.Workload.SubmitTo)
+            _statusShare = experiment.Workload.ToLeader ? 1 : 1.0 / experiment.Deployment.Nodes(container.Role).Count();
         _getsBodies = _keepsAccounts || container.Follow == StreamContent.Full;
         double share = Budget.StoreShare * container.Processes / container.Nodes.Count;
         _buffersBytes = (container.WriteBuffer * container.WriteBuffers).Bytes * share;
@@ -78,15 +83,17 @@ public sealed class ProcessFootprint
         _promotedBytes += bodies * nodes / NodeCosts.CollectionBytes * bodies / Math.Max(1, load.Batches);
         (double checkpoint, double buffered) = Write(load);
         double queued = Math.Min(load.MempoolBytes / _transactionBytes, (double)Budget.OpenTransactions * nodes);
+        double statuses = nodes * Statuses(load);
         return new FootprintParts
         {
             Nodes = nodes,
             Connections = nodes * _peers,
             LogEntries = Math.Min(load.LogEntries, ((LogOverhang * Budget.RetainedEntries) + (_store.Whole?.LogEntries ?? 0)) * nodes),
             QueuedTransactions = queued,
+            Statuses = statuses,
             BodyGarbage = nodes * Filled(_promotedBytes / BodyGarbageBytes),
             LedgerGarbage = _keepsAccounts ? Filled(nodes * _transactions / LedgerGarbageTransactions) : 0,
-            CopyBytes = (queued * _transactionBytes) + (CheckpointCopies * checkpoint * nodes),
+            CopyBytes = ((queued + statuses) * _transactionBytes) + (CheckpointCopies * checkpoint * nodes),
             StateBytes = StateBytes(nodes),
             BufferBytes = nodes * buffered,
         };
@@ -130,6 +137,12 @@ public sealed class ProcessFootprint
         _bufferedBytes = most % _flushBytes;
         _flushedBytes += most - _bufferedBytes;
         return (checkpoint, load.FlushesWait ? _buffersBytes : Math.Min(most, _flushBytes));
+    }
+
+    private double Statuses(in ProcessLoad load)
+    {
+        double recent = _statusShare * load.Transactions / Math.Max(1e-9, load.Seconds) * ProcessBudget.StatusRetention.Seconds;
+        return Math.Min(_statusShare * _transactions, Math.Clamp(recent, Budget.RememberedSubmissions, Budget.StatusesMax));
     }
 
     private double StateBytes(int nodes)

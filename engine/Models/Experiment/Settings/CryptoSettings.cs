@@ -18,6 +18,17 @@ public sealed record CryptoSettings(SignatureScheme Scheme, VerifyAt Verify)
         SignatureScheme.MlDsa87 => 4_627,
         _ => throw new InvalidOperationException($"Unknown scheme {Scheme}."),
     });
+
+    /// <summary>What the check of one signature allocates. That depends on the library and not on the machine, so a test measures
+    /// it.</summary>
+    public ByteCount CheckAllocation => new(Scheme switch
+    {
+        SignatureScheme.EcdsaP256 => 1_400,
+        SignatureScheme.MlDsa44 => 66_000,
+        SignatureScheme.MlDsa65 => 106_000,
+        SignatureScheme.MlDsa87 => 181_000,
+        _ => 0,
+    });
 }
 
 /// <summary>Signature schemes.</summary>

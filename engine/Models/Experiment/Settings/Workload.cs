@@ -17,6 +17,12 @@ public sealed record Workload
     /// <summary>The host whose cores the load driver uses in a simulation; null if it runs elsewhere.</summary>
     public string? ClientHost { get; init; }
 
+    /// <summary>How clients submit.</summary>
+    public ClientProtocol Protocol { get; init; }
+
+    /// <summary>Whether clients of a public protocol use TLS.</summary>
+    public bool UsesTls { get; init; }
+
     /// <summary>Whether the clients of a node that is down turn to the other admitting nodes at once, as behind a load balancer.</summary>
     public bool FailsOver { get; init; }
 
