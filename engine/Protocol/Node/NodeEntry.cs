@@ -3,6 +3,7 @@ using Aurigraph.Node.Admission;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Consensus;
 using Aurigraph.Node.Events;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -49,6 +50,18 @@ public sealed class NodeEntry
     /// <summary>Requests an operation on the key-value store. The node must be a validator (see <see cref="NodeSettings.IsValidator"/>).
     /// The answer goes to <see cref="NodePorts.Clients"/>. A request that arrives before the node has started is lost.</summary>
     public void Operate(OperationRequest request) => _link.Replica.Tell(request);
+
+    /// <summary>Reads an account. The caller bounds how many requests wait.</summary>
+    /// <param name="account">An account that exists.</param>
+    /// <param name="answer">Called once, unless the node stops; with null if it has no balances now. Must not block.</param>
+    public void ReadAccount(long account, Action<AccountReading?> answer)
+    {
+        IActorRef ledger = _self.Role == NodeRole.Validator ? _link.Replica : _link.StreamSubscriber;
+        if (ledger.IsNobody())
+            answer(null);
+        else
+            ledger.Tell(new ReadAccount(account, answer));
+    }
 
     /// <summary>Requests a set of voters. The node must be a validator. Call this on all validators, including those that start
     /// later.</summary>

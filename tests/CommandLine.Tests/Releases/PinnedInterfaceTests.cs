@@ -85,7 +85,7 @@ public sealed class PinnedInterfaceTests
 
         public NodeResources ReadResources() => throw new NotSupportedException();
 
-        public Task<SubmissionOutcome> SubmitAsync(ReadOnlyMemory<byte> transaction, CancellationToken cancellation) =>
+        public Task<SubmissionOutcome> SubmitAsync(byte[] transaction, VirtualTime due, CancellationToken cancellation) =>
             throw new NotSupportedException();
 
         public TransactionStatus? Find(string id) => throw new NotSupportedException();

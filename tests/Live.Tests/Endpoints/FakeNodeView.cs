@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
+using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Tests.Endpoints;
@@ -11,6 +13,10 @@ internal sealed class FakeNodeView(NodeId id) : INodeView
     public static readonly DateTimeOffset Admission = new(2030, 1, 2, 3, 4, 5, TimeSpan.Zero);
 
     public NodeId Id => id;
+
+    public NodeEntrance? Entrance { get; set; }
+
+    public Action<long, Action<AccountReading?>>? Accounts { get; set; }
 
     public NodeIdentity Identity { get; set; } = new()
     {
@@ -77,9 +83,9 @@ internal sealed class FakeNodeView(NodeId id) : INodeView
 
     public NodeResources ReadResources() => Resources;
 
-    public Task<SubmissionOutcome> SubmitAsync(ReadOnlyMemory<byte> transaction, CancellationToken cancellation)
+    public Task<SubmissionOutcome> SubmitAsync(byte[] transaction, VirtualTime due, CancellationToken cancellation)
     {
-        Submitted.Enqueue(transaction.ToArray());
+        Submitted.Enqueue(transaction);
         return Submission(transaction, cancellation);
     }
 

@@ -159,7 +159,7 @@ public sealed class BalancesOnDiskTests
             if (!_backlog.LookAhead())
                 return;
             _backlog.Dequeue();
-            _balances.Apply(Batch(next));
+            _balances.Apply(new Execution(Batch(next), Size));
             _balances.CompleteEntry(new LogIndex(next));
             _book.Apply(_batches[next - 1], Size);
             _applied = next;

@@ -108,7 +108,7 @@ public sealed class OrderedNonceTests
         var body = new BatchBody(Given.Reference(Given.B1, 1, bytes: content.Length), new Payload(content.Length, content));
         var execution = new Execution(body, Transfer.MinSize);
         execution.SkipUsedNonces(book);
-        book.Apply(execution.New.Payload.Content.Span, Transfer.MinSize);
+        book.Apply(execution.Content.Span, Transfer.MinSize, execution.Failed);
         return execution;
     }
 }

@@ -58,7 +58,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         long bytes = taken * _settings.TransactionBytes;
         if (!ports.Memory.TryTake(MemoryAccount.Mempool, bytes))
         {
-            ports.Probe.On(new Rejected(settings.Self, RejectionReason.Memory, group, taken));
+            ports.Probe.On(new Rejected(settings.Self, RejectionReason.Memory, group.Take(taken), taken));
             return;
         }
         mempool.Take(taken);
@@ -76,7 +76,8 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
     {
         int taken = admitted.Count;
         long bytes = taken * _settings.TransactionBytes;
-        SignatureCheck? check = _settings.Signed && !admitted.Content.IsEmpty && ports.Signatures is { } verifier
+        bool verifies = _settings.Signed && !admitted.IsVerified;
+        SignatureCheck? check = verifies && !admitted.Content.IsEmpty && ports.Signatures is { } verifier
             ? new SignatureCheck(admitted.Content, (int)_settings.TransactionBytes, verifier)
             : null;
         // With a real signature check, transactions count as admitted only once they are found valid.
@@ -86,7 +87,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         {
             IsAdmission = true,
         };
-        if (!_settings.Signed)
+        if (!verifies)
             OnChecked(new SignaturesChecked(admitted, null, turn));
         else if (check is null && !_settings.HasSerialSection && _turns is null)
             ports.Compute.Run(job, batching, admitted); // Nothing is left to decide here.

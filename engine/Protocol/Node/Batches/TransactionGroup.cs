@@ -55,6 +55,9 @@ public sealed class TransactionGroup
     /// <summary>How often these transactions were submitted before; 0 for the first submission.</summary>
     public int Attempt { get; init; }
 
+    /// <summary>Whether an endpoint of this node has already found all signatures valid.</summary>
+    public bool IsVerified { get; set; }
+
     /// <summary>When the group was admitted: the end of its admission phase.</summary>
     public VirtualTime AdmittedAt { get; internal set; }
 
@@ -74,6 +77,7 @@ public sealed class TransactionGroup
         {
             AdmittedAt = AdmittedAt,
             Attempt = Attempt,
+            IsVerified = IsVerified,
         };
     }
 }

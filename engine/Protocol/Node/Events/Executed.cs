@@ -12,11 +12,11 @@ namespace Aurigraph.Node.Events;
 /// <param name="Repeated">How many were skipped because they had been executed before, or because their nonce is too old.</param>
 public sealed record Executed(NodeId Node, LogIndex Index, ReadOnlyMemory<byte> Content, int Size, int Repeated) : NodeEvent(Node)
 {
-    /// <summary>The batch with all its transactions; null unless nonces are ordered.</summary>
-    public BatchBody? Batch { get; init; }
+    /// <summary>The batch.</summary>
+    public BatchId Batch { get; init; }
 
-    /// <summary>The status of the nonce of each transaction in <see cref="Batch"/>; empty unless nonces are ordered.</summary>
-    public ReadOnlyMemory<NonceStatus> Nonces { get; init; }
+    /// <summary>The result of each of its transactions, skipped ones included; empty unless this node has admitted them.</summary>
+    public ReadOnlyMemory<TransferResult> Results { get; init; }
 
     /// <summary>All contracts after the batch; null if it deploys none.</summary>
     public ContractStore? Contracts { get; init; }

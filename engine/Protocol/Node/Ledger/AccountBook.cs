@@ -16,6 +16,9 @@ public sealed class AccountBook
     private readonly bool[] _changed;
     private readonly List<int> _changedPages = [];
 
+    // Keeps the compiler from dropping reads that only fill the cache.
+    private long _fetched;
+
     /// <summary>Creates accounts with the same initial balance.</summary>
     /// <param name="settings">Number of accounts and initial balance.</param>
     public AccountBook(AccountSettings settings)
@@ -55,6 +58,14 @@ public sealed class AccountBook
     /// <summary>Returns the balance of an account.</summary>
     /// <param name="account">The account number, from 0.</param>
     public long Balance(long account) => Balances[checked((int)account)];
+
+    /// <summary>Returns the balance and the highest nonce of an account, also while the book is frozen.</summary>
+    internal (long Balance, ulong? LastNonce) Read(long account)
+    {
+        long at = Settings.Count + (2 * account);
+        bool hasPaid = Settings.HasNonces && _words[at + 1] != 0;
+        return (_words[account], hasPaid ? (ulong)_words[at] : null);
+    }
 
     /// <summary>Checks the nonce of a transfer that is about to be executed, and marks it as used if it is new. Only with
     /// <see cref="AccountSettings.HasNonces"/>. The nonce of an unknown payer is always new: such a transfer has no effect.</summary>
@@ -97,13 +108,20 @@ public sealed class AccountBook
     /// <summary>Applies concatenated transactions.</summary>
     /// <param name="content">The bytes of the transactions.</param>
     /// <param name="size">Size of one transaction in bytes.</param>
+    /// <param name="failed">Receives the positions of those that had no effect.</param>
     /// <returns>Number of transactions that had an effect.</returns>
-    public int Apply(ReadOnlySpan<byte> content, int size)
+    public int Apply(ReadOnlySpan<byte> content, int size, ICollection<int>? failed = null)
     {
         int effective = 0;
         var transfers = new TransferReader(content, size);
-        while (transfers.TryRead(out Transfer transfer))
-            effective += Apply(transfer) ? 1 : 0;
+        for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
+        {
+            FetchBalances(transfers.NewBlock);
+            if (Apply(transfer))
+                effective++;
+            else
+                failed?.Add(i);
+        }
         return effective;
     }
 
@@ -148,6 +166,20 @@ public sealed class AccountBook
             throw new ArgumentException(
                 $"Page {page} with {bytes.Length} bytes does not fit {Settings.Count} accounts in {PageCount} pages.", nameof(page));
         Load((long)page * PageSize, MemoryMarshal.Cast<byte, long>(bytes));
+    }
+
+    /// <summary>Like <see cref="FetchBalances"/>, for the nonces of the payers.</summary>
+    internal void FetchNonces(ReadOnlySpan<Transfer> transfers)
+    {
+        foreach (ref readonly Transfer transfer in transfers)
+            _fetched += (ulong)transfer.From < (ulong)Settings.Count ? _words[Settings.Count + (2 * transfer.From)] : 0;
+    }
+
+    /// <summary>Millions of accounts miss the processor's caches. In a loop that only reads, it waits for many of them at once.</summary>
+    private void FetchBalances(ReadOnlySpan<Transfer> transfers)
+    {
+        foreach (ref readonly Transfer transfer in transfers)
+            _fetched += transfer.IsWithin(Settings) ? _words[transfer.From] ^ _words[transfer.To] : 0;
     }
 
     private void Set(long account, long balance)

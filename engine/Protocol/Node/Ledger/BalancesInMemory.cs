@@ -28,7 +28,14 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     public bool Fetch(ReadOnlySpan<BacklogEntry> entries, LookupGroup group) => true;
 
     /// <inheritdoc/>
-    public void Apply(BatchBody body) => accounts.Apply(body.Payload.Content.Span, transactionSize);
+    public void Apply(Execution execution) => accounts.Apply(execution.Content.Span, transactionSize, execution.Failed);
+
+    /// <inheritdoc/>
+    public void Read(ReadAccount request, LogIndex applied)
+    {
+        (long balance, ulong? lastNonce) = accounts.Read(request.Account);
+        request.Answer(new AccountReading(balance, lastNonce, applied));
+    }
 
     /// <inheritdoc/>
     public void CompleteEntry(LogIndex index)

@@ -45,13 +45,25 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
     }
 
     /// <inheritdoc/>
-    public void Apply(BatchBody body)
+    public void Apply(Execution execution)
     {
         BalanceLookup lookup = _lookups.Peek().Lookup;
         if (_taken != lookup.Serial)
             _working.Take(lookup);
         _taken = lookup.Serial;
-        _working.Apply(body.Payload.Content.Span, _size);
+        _working.Apply(execution.Content.Span, _size, execution.Failed);
+    }
+
+    /// <inheritdoc/>
+    public void Read(ReadAccount request, LogIndex applied)
+    {
+        if (_working.Find(request.Account) is { } balance)
+        {
+            request.Answer(new AccountReading(balance, LastNonce: null, applied));
+            return;
+        }
+        var fetched = new AccountFetched(request, this, applied);
+        store.Read(new[] { request.Account }, fetched.Balance, ledger, fetched);
     }
 
     /// <inheritdoc/>

@@ -17,11 +17,17 @@ internal sealed class Execution(BatchBody body, int size)
     /// <summary>The transactions to execute, concatenated; empty if they are not materialised.</summary>
     public ReadOnlyMemory<byte> Content { get; private set; } = body.Payload.Content;
 
-    /// <summary>The batch with only the transactions to execute.</summary>
-    public BatchBody New => Repeated == 0 ? Body : new BatchBody(Body.Reference, new Payload(Content.Length, Content));
-
     /// <summary>Number of transactions that are left out.</summary>
-    public int Repeated { get; private set; }
+    public int Repeated => Skipped.Count;
+
+    /// <summary>Their positions in <see cref="Body"/>, in ascending order.</summary>
+    public List<int> Skipped { get; } = [];
+
+    /// <summary>The positions in <see cref="Content"/> of those that had no effect, in ascending order.</summary>
+    public List<int> Failed { get; } = [];
+
+    /// <summary>The result of each transaction in <see cref="Body"/>; empty unless this node has admitted them.</summary>
+    public TransferResult[] Results { get; set; } = [];
 
     /// <summary>The status of the nonce of each transaction in <see cref="Body"/>; empty unless nonces are ordered.</summary>
     public ReadOnlyMemory<NonceStatus> Nonces { get; private set; }
@@ -51,7 +57,10 @@ internal sealed class Execution(BatchBody body, int size)
         var statuses = new NonceStatus[Content.Length / Size];
         var transfers = new TransferReader(Content.Span, Size);
         for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
+        {
+            accounts.FetchNonces(transfers.NewBlock);
             statuses[i] = accounts.UseNonce(transfer);
+        }
         Nonces = statuses;
         if (Array.Exists(statuses, s => s != NonceStatus.New))
             Skip(null, statuses);
@@ -71,7 +80,8 @@ internal sealed class Execution(BatchBody body, int size)
                 kept = all.ToArray();
                 length = at;
             }
-            Repeated += isNew ? 0 : 1;
+            if (!isNew)
+                Skipped.Add(at / Size);
             if (!isNew || kept is null)
                 continue;
             all.Slice(at, Size).CopyTo(kept.AsSpan(length));

@@ -20,7 +20,10 @@ internal interface ILedgerBalances
     bool Fetch(ReadOnlySpan<BacklogEntry> entries, LookupGroup group);
 
     /// <summary>Executes the transfers of the next batch. Its balances must be available.</summary>
-    void Apply(BatchBody body);
+    void Apply(Execution execution);
+
+    /// <summary>Answers a request at once, or has an <see cref="AccountFetched"/> sent to the ledger.</summary>
+    void Read(ReadAccount request, LogIndex applied);
 
     /// <summary>The ledger has finished with an entry, whether or not it had an effect.</summary>
     void CompleteEntry(LogIndex index);

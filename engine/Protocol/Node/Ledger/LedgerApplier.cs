@@ -17,13 +17,17 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private readonly LedgerCheckpoints _checkpoints = new(settings, ports, owner);
     private readonly Queue<LedgerReport> _reports = new();
 
-    // Reads wait for their index; captures wait until the balances match the book.
+    // Reads wait for their index; captures and accounts wait until the balances match the book.
     private readonly List<ReadValue> _reads = [];
     private readonly List<NodeId> _captureRequests = [];
+    private readonly Queue<ReadAccount> _accountReads = new();
 
     // A snapshot replaces both. The balances are null if the node keeps no accounts.
     private LedgerBook _book = LedgerBook.Of(settings, ports.State.Recover() ?? LedgerState.Empty);
     private ILedgerBalances? _balances;
+
+    // Only on a node that admits transactions. A snapshot replaces it, because an overtaken job may still use it.
+    private OutcomeFinder? _outcomes;
 
     // The first entry of the backlog while it waits for its body or its job; otherwise zero. A completion for another index was overtaken
     // by a snapshot.
@@ -49,8 +53,12 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     {
         if (settings.KeepsAccounts)
             _balances = OpenBalances();
+        _outcomes = NewOutcomes();
         Witness(_balances);
     }
+
+    private OutcomeFinder? NewOutcomes() =>
+        settings is { IsOrigin: true, KeepsAccounts: true } ? new OutcomeFinder(settings.Self, settings.Accounts!) : null;
 
     private ILedgerBalances OpenBalances()
     {
@@ -128,6 +136,14 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                 if (fetched.Index == _applying)
                     OnFetched(fetched.Body);
                 return true;
+            case ReadAccount request:
+                _accountReads.Enqueue(request);
+                ReadAccounts();
+                return true;
+            case AccountFetched read:
+                bool isCurrent = read.Source == _balances && !_restoring;
+                read.Request.Answer(isCurrent ? new AccountReading(read.Balance[0], LastNonce: null, read.Applied) : null);
+                return true;
             case LookupGroup group:
                 group.IsDone = true;
                 Work();
@@ -159,7 +175,19 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             CompleteExecution(applied.Index, execution);
         Finish(Backlog.Dequeue());
         SendState();
+        ReadAccounts();
         Work();
+    }
+
+    private void ReadAccounts()
+    {
+        while (!_computing && _accountReads.TryDequeue(out ReadAccount? request))
+        {
+            if (_restoring || _balances is null)
+                request.Answer(null);
+            else
+                _balances.Read(request, _book.Applied);
+        }
     }
 
     private void CompleteExecution(LogIndex index, Execution execution)
@@ -167,8 +195,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _book.Deploy(execution);
         ports.Probe.On(new Executed(settings.Self, index, execution.Content, execution.Size, execution.Repeated)
         {
-            Batch = execution.Nonces.IsEmpty ? null : execution.Body,
-            Nonces = execution.Nonces,
+            Batch = execution.Body.Reference.Id,
+            Results = execution.Results,
             Contracts = execution.Deployed.Length == 0 ? null : _book.Contracts,
         });
     }
@@ -241,7 +269,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         if (Prepare(body) is not { } execution)
             return;
         if (_balances is not null)
-            ApplyTo(_balances, execution);
+            ApplyTo(_balances, _outcomes, execution);
         CompleteExecution(index, execution);
     }
 
@@ -253,13 +281,14 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         if (_balances is not null && execution is not null)
         {
             _computing = true;
-            job = job with { Parallelism = 1, Work = Applying(_balances, execution) };
+            job = job with { Parallelism = 1, Work = Applying(_balances, _outcomes, execution) };
         }
         ports.Compute.Run(job, owner, new BatchApplied(entry.Index, execution));
     }
 
     // A lambda in the caller would allocate its closure on every call, also where there are no balances.
-    private static Action<int, int> Applying(ILedgerBalances balances, Execution execution) => (_, _) => ApplyTo(balances, execution);
+    private static Action<int, int> Applying(ILedgerBalances balances, OutcomeFinder? outcomes, Execution execution) =>
+        (_, _) => ApplyTo(balances, outcomes, execution);
 
     /// <summary>Returns null if there are neither transactions with content nor balances.</summary>
     private Execution? Prepare(BatchBody body)
@@ -274,11 +303,12 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     }
 
     /// <summary>Nonces are part of the accounts, so they change where the balances do: perhaps on another thread.</summary>
-    private static void ApplyTo(ILedgerBalances balances, Execution execution)
+    private static void ApplyTo(ILedgerBalances balances, OutcomeFinder? outcomes, Execution execution)
     {
         if (balances is BalancesInMemory { Accounts: { Settings.HasNonces: true } accounts })
             execution.SkipUsedNonces(accounts);
-        balances.Apply(execution.New);
+        balances.Apply(execution);
+        execution.Results = outcomes?.Follow(execution) ?? [];
         execution.FindDeployments(); // Here, the transactions are still in the processor's cache.
     }
 
@@ -393,6 +423,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _applying = LogIndex.Zero;
         Backlog.ForgetLookups();
         _computing = false;
+        _outcomes = NewOutcomes();
+        while (_accountReads.TryDequeue(out ReadAccount? request))
+            request.Answer(null);
         List<LogEntry> dropped = [];
         while (Backlog.TryPeek(out BacklogEntry next) && next.Entry.Index <= restore.State.Applied)
             dropped.Add(Backlog.Dequeue().Entry);

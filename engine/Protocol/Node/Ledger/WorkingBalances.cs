@@ -31,6 +31,9 @@ internal sealed class WorkingBalances(AccountSettings settings, ulong hash)
     /// <summary>Whether an account needs no look-up: it has changed, and stays in memory until any look-up started now is used.</summary>
     public bool Holds(long account) => _balances.TryGetValue(account, out CachedBalance held) && held.ChangedIn > _durable;
 
+    /// <summary>The balance of an account in memory; null if the store has its latest one.</summary>
+    public long? Find(long account) => _balances.TryGetValue(account, out CachedBalance held) ? held.Balance : null;
+
     /// <summary>Adds the looked-up balances of the batches that are applied next.</summary>
     public void Take(BalanceLookup lookup)
     {
@@ -44,13 +47,19 @@ internal sealed class WorkingBalances(AccountSettings settings, ulong hash)
     /// <summary>Applies transactions. Their accounts must be in memory.</summary>
     /// <param name="content">Concatenated transactions.</param>
     /// <param name="size">Size of one transaction in bytes.</param>
+    /// <param name="failed">Receives the positions of those that had no effect.</param>
     /// <returns>Number of transactions that had an effect.</returns>
-    public int Apply(ReadOnlySpan<byte> content, int size)
+    public int Apply(ReadOnlySpan<byte> content, int size, ICollection<int>? failed = null)
     {
         int effective = 0;
         var transfers = new TransferReader(content, size);
-        while (transfers.TryRead(out Transfer transfer))
-            effective += Apply(transfer) ? 1 : 0;
+        for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
+        {
+            if (Apply(transfer))
+                effective++;
+            else
+                failed?.Add(i);
+        }
         return effective;
     }
 

@@ -1,4 +1,6 @@
 using System.Net;
+using System.Security.Cryptography.X509Certificates;
+using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 
 namespace Aurigraph.Live.Endpoints;
@@ -6,8 +8,8 @@ namespace Aurigraph.Live.Endpoints;
 /// <summary>Address and limits of a node's HTTP endpoints. The defaults suit clients on the same machine.</summary>
 public sealed record EndpointSettings
 {
-    /// <summary>Address to listen on, loopback by default. There is no encryption, and everybody can read: put any other address behind
-    /// something that protects it.</summary>
+    /// <summary>Address to listen on, loopback by default. Everybody can read: put any other address behind something that protects
+    /// it.</summary>
     public IPAddress Address { get; init; } = IPAddress.Loopback;
 
     /// <summary>Port to listen on, 0 to 65,535. With 0 the system chooses a port; see <see cref="NodeEndpoints.Port"/>.</summary>
@@ -30,8 +32,18 @@ public sealed record EndpointSettings
     /// needed.</summary>
     public string? Token { get; init; }
 
+    /// <summary>The certificate, with its key, for clients that begin with TLS; null if there is no TLS.</summary>
+    public X509Certificate2? Certificate { get; init; }
+
+    /// <summary>Whether transactions are accepted only over TLS.</summary>
+    public bool RequiresTls { get; init; }
+
+    /// <summary>Whether finality counts from when a client says that a transaction was due. Only the load driver of a live run shares
+    /// the node's clock.</summary>
+    public bool TrustsDueTimes { get; init; }
+
     /// <summary>Maximum size of a request body in bytes, at least 1.</summary>
-    public int BodyBytesMax { get; init; } = 64_000;
+    public int BodyBytesMax { get; init; } = ClientTraffic.MessageBytesMax;
 
     /// <summary>Maximum size of all headers of a request in bytes, at least 1.</summary>
     public int HeaderBytesMax { get; init; } = 16_000;

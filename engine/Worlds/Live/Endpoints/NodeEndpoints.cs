@@ -87,6 +87,7 @@ public sealed class NodeEndpoints : IAsyncDisposable
         ConsensusEndpoints.Map(routes, context);
         StateEndpoint.Map(routes, context);
         TransactionEndpoints.Map(routes, context);
+        AccountEndpoint.Map(routes, context);
         ProtoEndpoint.Map(routes);
         ContractEndpoint.Map(routes, context);
         return routes;

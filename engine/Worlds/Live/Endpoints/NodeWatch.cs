@@ -49,9 +49,10 @@ internal sealed class NodeWatch : INodeProbe, IAsyncDisposable
     public EndpointSettings Complete(EndpointSettings settings)
     {
         int place = _experiment.Deployment.Nodes(_experiment.Workload.SubmitTo).ToList().IndexOf(_node);
+        int? anyPort = _experiment.Workload.Protocol.IsGrpc() ? 0 : null;
         return settings with
         {
-            GrpcPort = place < 0 ? null : _experiment.Live.Services.GrpcPort + place,
+            GrpcPort = place < 0 ? null : (_experiment.Live.Services.GrpcPort + place) ?? anyPort,
             Contracts = () => _node.Role == NodeRole.Slim ? null : _contracts,
             TraceOf = id => _tracer?.TraceOf(id),
         };

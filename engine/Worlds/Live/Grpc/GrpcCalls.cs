@@ -15,9 +15,6 @@ namespace Aurigraph.Live.Grpc;
 /// of ASP.NET Core without its host, which would react to signals.</summary>
 internal sealed class GrpcCalls : IDisposable
 {
-    /// <summary>A client that does not read must not hold up the stop of a node.</summary>
-    private static readonly TimeSpan EndPatience = TimeSpan.FromSeconds(1);
-
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly EndpointContext _node;
     private readonly ServiceProvider _services;
@@ -52,11 +49,12 @@ internal sealed class GrpcCalls : IDisposable
     public void Dispose() => _services.Dispose();
 
     /// <summary>Waits until the calls of a closing node have sent their status. A server that stops sooner can close a connection before
-    /// that, and the client then sees a broken connection instead of the reason.</summary>
+    /// that, and the client then sees a broken connection instead of the reason. A client that does not read must not hold up
+    /// the stop for long.</summary>
     private async Task EndedAsync()
     {
         if (Volatile.Read(ref _calls) > 0)
-            await _ended.Task.WaitAsync(EndPatience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await _ended.Task.WaitAsync(_node.Settings.CloseTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task InvokeAsync(HttpContext http)

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Node.Ledger;
 using Aurigraph.V11;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
@@ -51,11 +52,15 @@ internal static class GrpcMessages
             FinalizedAt = known.FinalizedAt?.ToTimestamp(),
             NonceStatus = known.NonceStatus ?? "",
             TraceId = known.TraceId ?? "",
+            Executed = known.Result == default ? null : Of(known.Result),
         };
         if (reply.ContractHash.Length == 0)
             (reply.ToAddress, reply.Amount) = ((ulong)known.Head.To, (ulong)known.Head.Amount);
         return reply;
     }
+
+    /// <summary>Describes what the ledger did.</summary>
+    public static Execution Of(TransferResult result) => new() { Outcome = (Outcome)result.Outcome, Earlier = (Earlier)result.Earlier };
 
     /// <summary>Describes a refusal within a stream.</summary>
     public static V11.Refusal Of(Refusal refusal) => new()
@@ -82,6 +87,8 @@ internal static class GrpcMessages
     {
         StatusCodes.Status400BadRequest or StatusCodes.Status422UnprocessableEntity => StatusCode.InvalidArgument,
         StatusCodes.Status401Unauthorized => StatusCode.Unauthenticated,
+        StatusCodes.Status403Forbidden => StatusCode.PermissionDenied,
+        StatusCodes.Status413PayloadTooLarge => StatusCode.ResourceExhausted,
         StatusCodes.Status404NotFound => StatusCode.NotFound,
         StatusCodes.Status421MisdirectedRequest => StatusCode.FailedPrecondition,
         StatusCodes.Status429TooManyRequests or StatusCodes.Status507InsufficientStorage => StatusCode.ResourceExhausted,

@@ -44,27 +44,25 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
         IAsyncStreamReader<SubmitRequest> requestStream, IServerStreamWriter<SubmitResult> responseStream, ServerCallContext context) =>
         AnswerAsync(context, async () =>
         {
-            HttpContext http = context.GetHttpContext();
-            node.Intake.RequirePermission(http);
-            using var ends = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken, node.Closing);
+            node.Intake.RequirePermission(context.GetHttpContext());
+            using ClientStream<SubmitRequest> requests = new(node, requestStream, context);
             Queue<Task<SubmitResult>> window = new();
             Task answered = Task.CompletedTask;
             try
             {
-                while (await ReadAsync(requestStream, ends.Token).ConfigureAwait(false))
+                while (await requests.ReadAsync().ConfigureAwait(false) is { } request)
                 {
-                    node.Gate.NoteActivity(http);
-                    Task<SubmitResult> deciding = ResultOfAsync(requestStream.Current, context);
-                    Task<SubmitResult> result = WriteInTurnAsync(answered, deciding, responseStream, ends);
+                    Task<SubmitResult> deciding = ResultOfAsync(request, context);
+                    Task<SubmitResult> result = WriteInTurnAsync(answered, deciding, responseStream, requests);
                     window.Enqueue(result);
                     answered = result;
                     // A node without room refuses at once. The stream then waits with its next request, not with this result.
                     if (deciding.IsCompletedSuccessfully && (await deciding.ConfigureAwait(false)).Refused is { } refused)
-                        await node.Intake.SlowDownAsync(refused.Reason, ends.Token).ConfigureAwait(false);
+                        await node.Intake.SlowDownAsync(refused.Reason, requests.Ends).ConfigureAwait(false);
                     if (window.Count < Window || (await window.Dequeue().ConfigureAwait(false)).Admitted is not { } oldest)
                         continue;
                     while (node.Intake.IsPending(oldest.Id))
-                        await Task.Delay(WindowCheck, node.Settings.Clock, ends.Token).ConfigureAwait(false);
+                        await Task.Delay(WindowCheck, node.Settings.Clock, requests.Ends).ConfigureAwait(false);
                 }
             }
             finally
@@ -75,44 +73,33 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
             return true;
         });
 
+    /// <inheritdoc/>
+    public override Task SubmitBatches(
+        IAsyncStreamReader<Batch> requestStream, IServerStreamWriter<BatchResults> responseStream, ServerCallContext context) =>
+        AnswerAsync(context, async () =>
+        {
+            node.Intake.RequirePermission(context.GetHttpContext());
+            await context.WriteResponseHeadersAsync([]).ConfigureAwait(false); // The client learns that its token is good.
+            using ClientStream<Batch> batches = new(node, requestStream, context);
+            await new BatchCall(node, batches).RunAsync(responseStream, context.CancellationToken).ConfigureAwait(false);
+            return true;
+        });
+
     /// <summary>Writes a result after the one before it. A failure ends the stream, and passes to all later results.</summary>
     private static async Task<SubmitResult> WriteInTurnAsync(
-        Task before, Task<SubmitResult> deciding, IServerStreamWriter<SubmitResult> results, CancellationTokenSource ends)
+        Task before, Task<SubmitResult> deciding, IServerStreamWriter<SubmitResult> results, ClientStream<SubmitRequest> requests)
     {
         try
         {
             await before.ConfigureAwait(false);
             SubmitResult result = await deciding.ConfigureAwait(false);
-            await results.WriteAsync(result, ends.Token).ConfigureAwait(false);
+            await results.WriteAsync(result, CancellationToken.None).ConfigureAwait(false);
             return result;
         }
         catch
         {
-            await ends.CancelAsync().ConfigureAwait(false);
+            await requests.EndAsync().ConfigureAwait(false);
             throw;
-        }
-    }
-
-    /// <summary>A silent stream must end: it takes the place of a call.</summary>
-    private async Task<bool> ReadAsync(IAsyncStreamReader<SubmitRequest> requests, CancellationToken cancellation)
-    {
-        TimeSpan patience = node.Settings.KeepAliveTimeout;
-        using CancellationTokenSource silence = new(patience, node.Settings.Clock);
-        using var ends = CancellationTokenSource.CreateLinkedTokenSource(silence.Token, cancellation);
-        try
-        {
-            return await requests.MoveNext(ends.Token).ConfigureAwait(false);
-        }
-        catch (OperationCanceledException) when (silence.IsCancellationRequested)
-        {
-            node.Refusals.Add(RefusalKind.Silence);
-            throw new RequestRefusedException(new Refusal(StatusCodes.Status408RequestTimeout,
-                $"the stream has been silent for {patience.TotalSeconds:0.###} s", "open a new stream when there is more to send"));
-        }
-        catch (InvalidProtocolBufferException)
-        {
-            node.Refusals.Add(RefusalKind.Garbage);
-            throw TransactionBytes.Wrong(null, "the message cannot be read", "a SubmitRequest of transactions.proto");
         }
     }
 

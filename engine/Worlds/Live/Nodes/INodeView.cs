@@ -1,6 +1,8 @@
+using Aurigraph.Live.Intake;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
@@ -28,11 +30,18 @@ public interface INodeView
     /// <summary>The validators that vote, as far as this node has applied the log; null unless it is a validator that knows them.</summary>
     IReadOnlyList<NodeId>? Voters => null;
 
+    /// <summary>Takes whole batches, of which no status is kept; null if the node admits no transactions.</summary>
+    NodeEntrance? Entrance => null;
+
+    /// <summary>Reads an account as <see cref="Aurigraph.Node.NodeEntry.ReadAccount"/> does; null if the node keeps none.</summary>
+    Action<long, Action<AccountReading?>>? Accounts => null;
+
     /// <summary>Submits a transaction of an HTTP client. It is verified, admitted, batched and ordered like any other.</summary>
     /// <param name="transaction">The whole transaction, including the signature.</param>
+    /// <param name="due">The instant from which its finality counts.</param>
     /// <param name="cancellation">Cancels waiting for the check of the signature.</param>
     /// <returns>The ID of the transaction for <see cref="Find"/>, or why it was rejected.</returns>
-    Task<SubmissionOutcome> SubmitAsync(ReadOnlyMemory<byte> transaction, CancellationToken cancellation);
+    Task<SubmissionOutcome> SubmitAsync(byte[] transaction, VirtualTime due, CancellationToken cancellation);
 
     /// <summary>Returns the status of a transaction that was submitted here; null if it is unknown, or no longer remembered. The last
     /// 100,000 are remembered, or fewer where memory is short.</summary>
@@ -208,4 +217,7 @@ public sealed record TransactionStatus(
     /// <summary>With ordered nonces, once this node has applied the batch: NEW if the transaction was executed, USED or TOO_OLD if it was
     /// skipped. Otherwise null.</summary>
     public string? NonceStatus { get; init; }
+
+    /// <summary>What the ledger did with it, once this node has applied the batch.</summary>
+    public TransferResult Result { get; init; }
 }

@@ -3,6 +3,7 @@ using Akka.Actor;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Archives;
 using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Intake;
 using Aurigraph.Live.Journal;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Memory;
@@ -175,8 +176,9 @@ internal sealed partial class LiveNode : IAsyncDisposable
         _opened.OnClosing(system.Terminate);
         EventLoop loop = NodeActorSystem.LoopOf(system);
         _pause = new LoopPause(loop);
-        NonceReports? nonces = settings is { IsOrigin: true, KeepsAccounts: true, Accounts.HasNonces: true } ? new NonceReports(Id) : null;
-        INodeProbe probe = new ProbeChain(nonces is null ? meter : new ProbeChain(meter, nonces), new SubmitterProbe());
+        INodeProbe probe = new ProbeChain(meter, new SubmitterProbe());
+        if (settings.IsOrigin)
+            probe = new ProbeChain(probe, new OutcomeReports(Id, Executes(settings) ? _shared.Budget.StatusesMax : 0));
         if (feed is not null)
             probe = new ProbeChain(probe, feed);
         VoterWatch? voters = settings.IsValidator ? new VoterWatch(state, storage.Log) : null;
@@ -206,13 +208,14 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Signatures = _shared.Verifier,
             Witness = history,
         });
+        NodeEntrance? entrance = settings.IsOrigin ? new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null) : null;
         var arrivals = new NodeArrivals(_log) { Archives = feed is null ? null : new ArchiveExchange(experiment, Id, feed, _log) };
         arrivals.Bind(history.Before(entry.Receiver), meter);
         var agreement = new NetworkAgreement(
             experiment, Id, _options.DataFolder(Id), () => storage.Log.DiskGeneration, entry, history, _log);
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, arrivals,
-            settings.IsOrigin ? new ClientSessions(Submit, (int)settings.Origin.TransactionBytes, _log) { Gate = gate } : null);
+            entrance is null ? null : new ClientSessions(entrance.Submit, (int)settings.Origin.TransactionBytes, _log) { Gate = gate });
         if (arrivals.Archives is { } archives)
             _opened.Add(archives).Start(new ArchiveLanes(network, _port), Break);
         if (settings is { IsValidator: true, MayGrow: true })
@@ -224,34 +227,31 @@ internal sealed partial class LiveNode : IAsyncDisposable
         var counters = new NodeCounters(meter, memory, network, storage, _shared.Membership.View, Id, _options.Nodes.Count);
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
-        HttpSubmissions? submissions = settings.IsOrigin
-            ? new HttpSubmissions(Submit, _shared.Verifier, _shared.Budget.RememberedSubmissions, TimeProvider.System, nonces)
-            {
-                Shared = services.Statuses,
-                Gate = gate,
-            }
-            : null;
-        _opened.Add(services).Start(feed, submissions, agreement.Ledger);
+        SingleSubmissions? submissions =
+            entrance is null ? null : new SingleSubmissions(entrance, StatusesOf(settings, services), _shared.Verifier, loop.PostAt);
+        _opened.Add(services).Start(feed, submissions?.Statuses, agreement.Ledger);
         var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id))
         {
             Services = services,
             Archive = feed,
             Members = voters,
+            Entrance = entrance,
+            Accounts = Executes(settings) ? entry.ReadAccount : null,
         };
         await OpenEndpointsAsync(view, addresses, credentials, watch).ConfigureAwait(false);
         _meter = meter;
         _log.Inform($"is up; peers and drivers use port {addresses.Peers(Id).Port}, and HTTP uses {addresses.Http(Id).Port}");
-
-        void Submit(TransactionGroup group)
-        {
-            if (gate.Admit(group, MonotonicClock.Instance.Now) is not { } admitted)
-                return;
-            if (history.Obstacle is null)
-                entry.Submit(admitted);
-            else
-                gate.On(new Rejected(Id, RejectionReason.Unreachable, admitted, admitted.Count));
-        }
     }
+
+    private static bool Executes(NodeSettings settings) =>
+        settings.KeepsAccounts && (settings.IsValidator || settings.Follow != StreamContent.None);
+
+    private StatusTable StatusesOf(NodeSettings settings, NodeServices services) =>
+        new(_shared.Budget.RememberedSubmissions, _shared.Budget.StatusesMax, TimeProvider.System)
+        {
+            Shared = services.Statuses,
+            OrdersNonces = settings.Accounts is { HasNonces: true },
+        };
 
     /// <summary>A node with another history stops its process only if it is alone there: the others may be a healthy majority.</summary>
     private HistoryGuard OpenHistory(NodeStorage storage, NodeStorageSettings stored, LedgerState state, NodeMeter meter)
@@ -299,6 +299,9 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Address = IPAddress.Parse(_options.Experiment.Live.Listen),
             Port = addresses.Http(Id).Port,
             Token = credentials.Token,
+            Certificate = credentials.Certificates?.Own,
+            RequiresTls = _options.Experiment.Workload.UsesTls,
+            TrustsDueTimes = _options.JournalFolder is not null,
             SubmissionTimeout = EndpointSettings.UsualSubmissionTimeout * _options.Experiment.Live.Slowdown,
             OtlpEndpoint = _options.OtlpEndpoint,
             Failed = problem => _log.Fail($"an endpoint failed: {problem}"),

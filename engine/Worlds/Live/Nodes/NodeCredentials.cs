@@ -43,7 +43,9 @@ internal sealed class NodeCredentials : IDisposable
     /// <inheritdoc/>
     public void Dispose() => Certificates?.Dispose();
 
-    private static string TokenOf(string path)
+    /// <summary>Reads the token from its file.</summary>
+    /// <exception cref="ClusterSecretException">The file cannot be read, or holds no token.</exception>
+    public static string TokenOf(string path)
     {
         string expected = $"expected one line of at least {TokenLengthMin} visible ASCII characters, such as the output of "
             + "`openssl rand -hex 32`.";

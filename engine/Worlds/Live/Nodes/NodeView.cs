@@ -1,12 +1,14 @@
+using Aurigraph.Live.Intake;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Nodes;
 
 /// <summary>Gives the HTTP endpoints access to a running node.</summary>
-internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, NodeId node, HttpSubmissions? submissions, string dataFolder)
+internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, NodeId node, SingleSubmissions? submissions, string dataFolder)
     : INodeView
 {
     /// <summary>The node's use of PostgreSQL and Redis.</summary>
@@ -20,6 +22,12 @@ internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, Nod
 
     /// <inheritdoc/>
     public NodeId Id => node;
+
+    /// <inheritdoc/>
+    public NodeEntrance? Entrance { get; init; }
+
+    /// <inheritdoc/>
+    public Action<long, Action<AccountReading?>>? Accounts { get; init; }
 
     /// <inheritdoc/>
     public IReadOnlyList<NodeId>? Voters => Members?.Voters;
@@ -37,11 +45,11 @@ internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, Nod
     public NodeResources ReadResources() => NodeResources.Read(dataFolder);
 
     /// <inheritdoc/>
-    public Task<SubmissionOutcome> SubmitAsync(ReadOnlyMemory<byte> transaction, CancellationToken cancellation) =>
-        Services.OnceSharedAsync(submissions?.Submit(transaction) ?? new SubmissionOutcome(null, "unreachable"));
+    public Task<SubmissionOutcome> SubmitAsync(byte[] transaction, VirtualTime due, CancellationToken cancellation) =>
+        Services.OnceSharedAsync(submissions?.Submit(transaction, due) ?? new SubmissionOutcome(null, "unreachable"));
 
     /// <inheritdoc/>
-    public TransactionStatus? Find(string id) => submissions?.Find(id);
+    public TransactionStatus? Find(string id) => submissions?.Statuses.Find(id);
 
     /// <inheritdoc/>
     public Task<StatusLookup> LookUpAsync(string id, CancellationToken cancellation) =>

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
+using Aurigraph.Live.Intake;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Statuses;
@@ -41,7 +42,7 @@ internal sealed class NodeServices : IAsyncDisposable
     /// <param name="archive">The node's archive; null if it keeps none.</param>
     /// <param name="submissions">The transactions of its clients; null if it admits none.</param>
     /// <param name="ledger">Completes with the number of the node's ledger.</param>
-    public void Start(ArchiveFeed? archive, HttpSubmissions? submissions, Task<long> ledger)
+    public void Start(ArchiveFeed? archive, StatusTable? submissions, Task<long> ledger)
     {
         if (_export is { } export && archive is not null)
             _running.Add(new BackgroundWork(stop => export.RunAsync(archive, _rules, stop)));

@@ -1,14 +1,17 @@
 using System.Buffers.Text;
 using System.Globalization;
 using System.Security.Cryptography;
+using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Statuses;
 
 /// <summary>A status as a value in Redis: rank, node, ticks of admission, ticks of finality or 0, nonce status or a dash, and the
-/// transaction in Base64, separated by spaces.</summary>
+/// transaction in Base64, separated by spaces. A result follows the node, as in <c>business-1/nonce-used/other</c>: nodes of 0.2.0
+/// accept no further field, and do not read that one of a final status.</summary>
 internal static class StatusText
 {
     /// <summary>Writes each value that is ahead of the stored one, and returns what the last key then holds. The last argument is the
@@ -44,16 +47,19 @@ internal static class StatusText
         {
             "PENDING" => 0,
             "REJECTED" => 1,
-            _ => status.NonceStatus is null ? 2 : status.NonceStatus == "NEW" ? 4 : 3,
+            _ when status.Result.IsSkipped || status.NonceStatus is "USED" or "TOO_OLD" => 3,
+            _ => status.NonceStatus is null && status.Result == default ? 2 : 4,
         };
-        return string.Create(CultureInfo.InvariantCulture, $"{rank} {node} {status.AdmittedAt.UtcTicks} "
+        (TransferOutcome outcome, EarlierTransfer earlier) = status.Result;
+        string result = outcome == TransferOutcome.Unknown ? "" : $"/{OutcomeWords.Of(outcome)}/{OutcomeWords.Of(earlier)}";
+        return string.Create(CultureInfo.InvariantCulture, $"{rank} {node}{result} {status.AdmittedAt.UtcTicks} "
             + $"{status.FinalizedAt?.UtcTicks ?? 0} {status.NonceStatus ?? "-"} {Convert.ToBase64String(status.Bytes.Span)}");
     }
 
     /// <summary>Reads a value; null if it is not the status of the transaction with this ID.</summary>
     public static TransactionStatus? Read(string id, string text)
     {
-        if (text.Split(' ') is not [[>= '0' and <= '4' and var rank], _, var admitted, var final, var nonce, var content]
+        if (text.Split(' ') is not [[>= '0' and <= '4' and var rank], var node, var admitted, var final, var nonce, var content]
             || TimeOf(admitted) is not { } admittedAt || TimeOf(final) is not { } finalAt
             || nonce is not ("-" or "NEW" or "USED" or "TOO_OLD") || !Base64.IsValid(content))
             return null;
@@ -64,6 +70,7 @@ internal static class StatusText
         return new TransactionStatus(id, status, admittedAt, finalAt.UtcTicks > 0 ? finalAt : null, bytes)
         {
             NonceStatus = nonce == "-" ? null : nonce,
+            Result = node.Split('/') is [_, var outcome, var earlier] ? OutcomeWords.Read(outcome, earlier) : default,
         };
     }
 

@@ -1,5 +1,6 @@
 using Aurigraph.Consensus.Log;
 using Aurigraph.Live.Endpoints.Transactions;
+using Aurigraph.Live.Intake;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
@@ -114,11 +115,14 @@ internal sealed class BatchTracer(NodeId node, Action<BatchSpan> add)
         add(new BatchSpan("admit", reference, submitted, first.AdmittedAt));
         add(new BatchSpan("batch", reference, first.AdmittedAt, batch.ClosedAt));
 
-        // Transactions of HTTP and gRPC come alone. Drivers do not ask for traces.
+        // Only transactions that came alone have a status, which names the trace.
         string trace = BatchTrace.Of(reference).TraceId;
-        foreach (TransactionGroup group in batch.Groups.Where(g => g.Count == 1).Take(TransactionsPerBatchMax))
+        int size = first.Content.Length / first.Count;
+        IEnumerable<ReadOnlyMemory<byte>> alone = batch.Groups.Where(g => g.Count == 1 || g.Submitter is GatheredGroup)
+            .SelectMany(g => Enumerable.Range(0, g.Count).Select(i => g.Content.Slice(i * size, size)));
+        foreach (ReadOnlyMemory<byte> transaction in alone.Take(TransactionsPerBatchMax))
         {
-            string id = TransactionIntake.IdOf(group.Content.Span);
+            string id = TransactionIntake.IdOf(transaction.Span);
             lock (_gate)
                 _traces.Set(id, trace);
         }

@@ -50,13 +50,21 @@ public sealed class AdmissionGate(NodeId node, long most, Duration horizon, INod
     /// <returns>How many are worth the work, from 0 to <paramref name="count"/>.</returns>
     public int Grant(int count, long promised, VirtualTime now)
     {
-        int granted;
-        lock (_gate)
-            granted = (int)Math.Max(0, _limit.Allow(Math.Min(promised + count, MempoolRoom), now) - promised);
+        int granted = Allow(count, promised, now);
         if (granted < count)
-            probe.On(Rejected.Due(node, RejectionReason.Overloaded, count - granted, now));
+            Refuse(count - granted, RejectionReason.Overloaded, now);
         return granted;
     }
+
+    /// <summary>Like <see cref="Grant"/>, for a client that is made to wait with the others. It rejects nothing.</summary>
+    public int Allow(int count, long promised, VirtualTime now)
+    {
+        lock (_gate)
+            return (int)Math.Max(0, _limit.Allow(Math.Min(promised + count, MempoolRoom), now) - promised);
+    }
+
+    /// <summary>Rejects at least one transaction that has not passed <see cref="Admit"/>.</summary>
+    public void Refuse(int count, RejectionReason reason, VirtualTime now) => probe.On(Rejected.Due(node, reason, count, now));
 
     /// <summary>Returns the first transactions of a submission that the node may get, or null for none. The others have been rejected as
     /// overloaded.</summary>
@@ -72,7 +80,11 @@ public sealed class AdmissionGate(NodeId node, long most, Duration horizon, INod
             return null;
         // A copy, because a part would keep the bytes of the whole submission in memory.
         TransactionGroup part = group.Take(taken);
-        return new TransactionGroup(part.Scheduled.ToArray(), part.Content.ToArray(), group.Submitter) { Attempt = group.Attempt };
+        return new TransactionGroup(part.Scheduled.ToArray(), part.Content.ToArray(), group.Submitter)
+        {
+            Attempt = group.Attempt,
+            IsVerified = group.IsVerified,
+        };
     }
 
     /// <inheritdoc/>

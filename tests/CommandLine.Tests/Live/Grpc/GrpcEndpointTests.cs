@@ -255,6 +255,25 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task A_node_that_stops_still_answers_what_it_has_read()
+    {
+        TaskCompletionSource<SubmissionOutcome> shared = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _view.Submission = (_, _) => shared.Task;
+        await StartAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.FromMinutes(2), CloseTimeout = TimeSpan.FromMinutes(2) });
+        using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
+        await stream.RequestStream.WriteAsync(Transfer(1));
+        await UntilAsync(() => Task.FromResult(!_view.Submitted.IsEmpty));
+
+        Task stopping = _node!.DisposeAsync().AsTask();
+        shared.SetResult(new SubmissionOutcome("an ID", null));
+
+        Assert.True(await stream.ResponseStream.MoveNext());
+        Assert.Equal("an ID", stream.ResponseStream.Current.Admitted.Id);
+        await FailsAsync(StatusCode.Unavailable, stream.ResponseStream.MoveNext());
+        await stopping;
+    }
+
+    [Fact]
     public async Task A_silent_stream_is_ended()
     {
         await StartAsync(new EndpointSettings { KeepAliveTimeout = TimeSpan.FromSeconds(2) });

@@ -1,5 +1,5 @@
 using Aurigraph.Live.Endpoints.Transactions;
-using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Intake;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -16,13 +16,14 @@ public sealed class OverloadedDoorTests : INodeProbe, ITransactionVerifier
     public void A_transaction_without_room_is_not_verified_and_displaces_no_status()
     {
         var gate = new AdmissionGate(NodeId.Business(1), 1, Duration.FromSeconds(1_000), this);
-        var door = new HttpSubmissions(group => gate.Admit(group, VirtualTime.Zero), this, 1, TimeProvider.System) { Gate = gate };
+        var entrance = new NodeEntrance(NodeId.Business(1), gate, _ => { }, () => true);
+        var door = new SingleSubmissions(entrance, new StatusTable(1, 1, TimeProvider.System), this, (_, _) => { });
         (byte[] first, byte[] second) = (new byte[64], new byte[65]);
-        string id = door.Submit(first).Id!;
+        string id = door.Submit(first, default).Id!;
 
-        Assert.Equal("overloaded", door.Submit(second).Rejection);
-        Assert.Equal(id, door.Submit(first).Id);
-        Assert.Equal(("PENDING", 1, 1), (door.Find(id)?.Status, _verified, _rejected));
+        Assert.Equal("overloaded", door.Submit(second, default).Rejection);
+        Assert.Equal(id, door.Submit(first, default).Id);
+        Assert.Equal(("PENDING", 1, 1), (door.Statuses.Find(id)?.Status, _verified, _rejected));
     }
 
     [Fact]

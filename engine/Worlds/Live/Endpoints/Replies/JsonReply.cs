@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
@@ -10,23 +11,31 @@ namespace Aurigraph.Live.Endpoints.Replies;
 internal static class JsonReply
 {
     private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly ThreadLocal<ArrayBufferWriter<byte>> Buffers = new(() => new ArrayBufferWriter<byte>());
 
     /// <summary>Sends a reply that must not be cached.</summary>
-    public static async Task SendAsync(HttpContext http, int status, JsonObject body)
+    public static Task SendAsync(HttpContext http, int status, JsonObject body) =>
+        SendAsync(http, status, body, static (writer, value) => value.WriteTo(writer));
+
+    /// <summary>The same without a tree of objects, for replies that are sent for each transaction.</summary>
+    public static async Task SendAsync<T>(HttpContext http, int status, T body, Action<Utf8JsonWriter, T> write)
     {
-        using MemoryStream buffer = new();
+        ArrayBufferWriter<byte> buffer = Buffers.Value!;
+        buffer.ResetWrittenCount();
         using (Utf8JsonWriter writer = new(buffer, Options))
-            body.WriteTo(writer);
+            write(writer, body);
         http.Response.StatusCode = status;
         http.Response.ContentType = "application/json; charset=utf-8";
-        http.Response.ContentLength = buffer.Length;
+        http.Response.ContentLength = buffer.WrittenCount;
         http.Response.Headers.CacheControl = "no-store";
-        await http.Response.Body.WriteAsync(buffer.GetBuffer().AsMemory(0, (int)buffer.Length), http.RequestAborted).ConfigureAwait(false);
+
+        // A copy, because the thread needs its buffer back at the first wait.
+        await http.Response.Body.WriteAsync(buffer.WrittenSpan.ToArray(), http.RequestAborted).ConfigureAwait(false);
     }
 
     /// <summary>Formats a time for replies: UTC with milliseconds.</summary>
     public static string Text(DateTimeOffset time) =>
-        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture);
+        string.Create(CultureInfo.InvariantCulture, $"{time.UtcDateTime:s}.{time.Millisecond:D3}Z");
 
     /// <summary>Rounds a number to three decimals.</summary>
     public static double Rounded(double value) => Math.Round(value, 3);

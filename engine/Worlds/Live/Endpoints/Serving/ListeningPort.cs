@@ -16,6 +16,9 @@ internal sealed class ListeningPort : IAsyncDisposable
     /// <summary>What a stream of HTTP/2 may send ahead, in bytes: the least that the protocol starts with.</summary>
     private const int StreamWindowBytes = 65_535;
 
+    /// <summary>Calls at a time on one connection of HTTP/2. Clients hold further ones back.</summary>
+    private const int CallsPerConnection = 100;
+
     private readonly KestrelServer _server;
     private readonly TimeSpan _closeTimeout;
 
@@ -30,9 +33,12 @@ internal sealed class ListeningPort : IAsyncDisposable
     public static async Task<ListeningPort> OpenAsync(
         EndpointContext context, int port, bool isGrpc, RequestDelegate handler, CancellationToken cancellation)
     {
+        // A request is served on the thread of the pool that reads it. Each further thread would cost a wake-up, and waiting
+        // without a buffer a second system call.
+        SocketTransportOptions sockets = new() { UnsafePreferInlineScheduling = true, WaitForDataBeforeAllocatingBuffer = false };
         KestrelServer server = new(
             Options.Create(Bounded(context, port, isGrpc)),
-            new SocketTransportFactory(Options.Create(new SocketTransportOptions()), NullLoggerFactory.Instance),
+            new SocketTransportFactory(Options.Create(sockets), NullLoggerFactory.Instance),
             new BadRequestLog(context.Refusals));
         try
         {
@@ -59,7 +65,7 @@ internal sealed class ListeningPort : IAsyncDisposable
     private static KestrelServerOptions Bounded(EndpointContext context, int port, bool isGrpc)
     {
         EndpointSettings settings = context.Settings;
-        KestrelServerOptions server = new() { AddServerHeader = false };
+        KestrelServerOptions server = new() { AddServerHeader = false, AllowAlternateSchemes = settings.Certificate is not null };
         server.Limits.MaxConcurrentUpgradedConnections = 0;
         server.Limits.MaxRequestBodySize = isGrpc ? null : settings.BodyBytesMax; // gRPC limits each message itself.
         server.Limits.MaxRequestBufferSize = Math.Max(settings.BodyBytesMax, settings.HeaderBytesMax);
@@ -68,13 +74,17 @@ internal sealed class ListeningPort : IAsyncDisposable
         server.Limits.MaxRequestHeaderCount = settings.HeadersMax;
         server.Limits.RequestHeadersTimeout = settings.HeaderTimeout;
         server.Limits.KeepAliveTimeout = settings.KeepAliveTimeout;
-        // The connection's window exceeds a stream's, so that a stream that is held back does not stop the other calls.
+        // The connection's window covers all its streams, so those that are held back do not stop the other calls. Half of it may have
+        // been read and not yet given back.
+        server.Limits.Http2.MaxStreamsPerConnection = CallsPerConnection;
         server.Limits.Http2.InitialStreamWindowSize = StreamWindowBytes;
-        server.Limits.Http2.InitialConnectionWindowSize = 16 * StreamWindowBytes;
+        server.Limits.Http2.InitialConnectionWindowSize = 2 * CallsPerConnection * StreamWindowBytes;
         server.Listen(settings.Address, port, listen =>
         {
             listen.Protocols = isGrpc ? HttpProtocols.Http2 : HttpProtocols.Http1;
             listen.Use(context.Gate.Before);
+            if (settings.Certificate is { } certificate)
+                listen.Use(new OptionalTls(certificate, isGrpc, context).Before);
         });
         return server;
     }

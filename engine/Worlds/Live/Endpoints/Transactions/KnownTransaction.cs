@@ -18,6 +18,9 @@ internal sealed record KnownTransaction(string Id, string Status, ReadOnlyMemory
     /// <summary>NEW, USED or TOO_OLD.</summary>
     public string? NonceStatus { get; init; }
 
+    /// <summary>What the ledger did with it.</summary>
+    public TransferResult Result { get; init; }
+
     /// <summary>The ID of its trace, as 32 hex digits.</summary>
     public string? TraceId { get; init; }
 

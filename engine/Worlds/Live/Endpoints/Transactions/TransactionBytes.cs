@@ -17,15 +17,20 @@ internal static class TransactionBytes
         if (transaction.Length != size)
             throw Wrong("raw", $"it has {transaction.Length} bytes",
                 $"{size} bytes: {identity.TransactionSize} of the transaction, {identity.SignatureSize} of its signature");
+        return FaultOf(transaction, identity) is { } fault ? throw Wrong("raw", fault.Error, fault.Expected) : transaction;
+    }
+
+    /// <summary>Says what is wrong with a transaction of the right size, and throws nothing. Null if only its signature is left to
+    /// check.</summary>
+    public static (string Error, string Expected)? FaultOf(ReadOnlySpan<byte> transaction, NodeIdentity identity)
+    {
         var transfer = Transfer.Read(transaction);
         bool deploys = ContractDeployment.IsMarked(transaction);
         if ((ulong)transfer.From >= (ulong)identity.Accounts || (!deploys && (ulong)transfer.To >= (ulong)identity.Accounts))
-            throw Wrong("raw", "an account is out of range", $"accounts from 0 to {identity.Accounts - 1}");
-        if (deploys && ContractDeployment.CodeOf(transaction.AsSpan(0, identity.TransactionSize)).IsEmpty)
-            throw Wrong("raw", "the length or the digest of the code is wrong", "a deployment as docs/reference/api.md describes it");
-        if (!deploys && transfer.Amount < 0)
-            throw Wrong("raw", "the amount is negative", "an amount of 0 or more");
-        return transaction;
+            return ("an account is out of range", $"accounts from 0 to {identity.Accounts - 1}");
+        if (deploys && ContractDeployment.CodeOf(transaction[..identity.TransactionSize]).IsEmpty)
+            return ("the length or the digest of the code is wrong", "a deployment as docs/reference/api.md describes it");
+        return !deploys && transfer.Amount < 0 ? ("the amount is negative", "an amount of 0 or more") : null;
     }
 
     /// <summary>Assembles a transfer.</summary>

@@ -37,7 +37,7 @@ internal sealed class TransactionEndpoints(EndpointContext context)
             throw;
         }
         http.Response.Headers.Location = $"{Path}/{admitted.Id}";
-        await JsonReply.SendAsync(http, StatusCodes.Status202Accepted, TransactionReply.Of(admitted)).ConfigureAwait(false);
+        await JsonReply.SendAsync(http, StatusCodes.Status202Accepted, admitted, TransactionReply.Write).ConfigureAwait(false);
     }
 
     private static void AddHeaders(IHeaderDictionary headers, Refusal refusal, byte[] transaction)
@@ -54,7 +54,7 @@ internal sealed class TransactionEndpoints(EndpointContext context)
     {
         string id = (string)http.Request.RouteValues["id"]!;
         KnownTransaction known = await context.Intake.FindAsync(id, http.RequestAborted).ConfigureAwait(false);
-        await JsonReply.SendAsync(http, StatusCodes.Status200OK, TransactionReply.Of(known)).ConfigureAwait(false);
+        await JsonReply.SendAsync(http, StatusCodes.Status200OK, known, TransactionReply.Write).ConfigureAwait(false);
     }
 
     private static async Task<byte[]> ReadAsync(HttpContext http, NodeIdentity identity)

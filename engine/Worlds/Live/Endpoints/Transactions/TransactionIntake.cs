@@ -1,11 +1,14 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Endpoints.Telemetry;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Time;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
@@ -20,6 +23,9 @@ internal sealed class TransactionIntake(EndpointContext context)
     /// <summary>The HTTP path of transactions.</summary>
     public const string Path = "/api/v11/transactions";
 
+    /// <summary>The header in which the load driver of a live run says when a transaction was due.</summary>
+    public const string DueHeader = "aurigraph-due";
+
     private const int IdLength = 32;
 
     private readonly RejectionPace _pace = new(context.Settings.Clock);
@@ -32,20 +38,23 @@ internal sealed class TransactionIntake(EndpointContext context)
     {
         if (!context.View.Identity.Admits)
             throw new RequestRefusedException(NotAdmitting(context.View.Identity));
+        if (context.Settings.RequiresTls && !OptionalTls.Protects(http))
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status403Forbidden,
+                "this node accepts transactions only over TLS", "the same port with https, and the authority of `live.certificates`"));
         if (!IsAuthorized(http.Request))
             throw new RequestRefusedException(new Refusal(StatusCodes.Status401Unauthorized,
                 "this node accepts transactions only with its token", "the header Authorization: Bearer TOKEN"));
     }
 
     /// <summary>Submits a transaction that <see cref="TransactionBytes"/> has checked.</summary>
-    public async Task<KnownTransaction> SubmitAsync(byte[] transaction, HttpContext http)
+    public async ValueTask<KnownTransaction> SubmitAsync(byte[] transaction, HttpContext http)
     {
         if (ContractDeployment.IsMarked(transaction))
             RequireDeployable(ContractDeployment.CodeOf(transaction));
         using Activity? span = context.Traces.Begin(http.Request);
-        string id = IdOf(transaction);
-        SubmissionOutcome outcome = await OfferAsync(transaction, id, http).ConfigureAwait(false);
-        SubmissionTraces.End(span, id, outcome.Rejection);
+        SubmissionOutcome outcome = await OfferAsync(transaction, http).ConfigureAwait(false);
+        if (span is not null)
+            SubmissionTraces.End(span, IdOf(transaction), outcome.Rejection);
         if (outcome.Rejection is { } reason)
             throw new RequestRefusedException(RejectionReplies.Of(reason));
         string admitted = outcome.Id ?? throw new InvariantException("A transaction was admitted without an ID.");
@@ -78,6 +87,7 @@ internal sealed class TransactionIntake(EndpointContext context)
         {
             FinalizedAt = status.FinalizedAt,
             NonceStatus = status.NonceStatus,
+            Result = status.Result,
             TraceId = context.Settings.TraceOf(id),
         };
     }
@@ -105,22 +115,25 @@ internal sealed class TransactionIntake(EndpointContext context)
         SHA256.HashData(Encoding.UTF8.GetBytes(request.Headers.Authorization.ToString())),
         SHA256.HashData(Encoding.UTF8.GetBytes($"Bearer {token}")));
 
-    private async Task<SubmissionOutcome> OfferAsync(byte[] transaction, string id, HttpContext http)
+    private VirtualTime DueOf(HttpRequest request) =>
+        context.Settings.TrustsDueTimes && long.TryParse(request.Headers[DueHeader], CultureInfo.InvariantCulture, out long due)
+            ? new VirtualTime(Math.Clamp(due, 0, MonotonicClock.Instance.Now.Nanoseconds))
+            : MonotonicClock.Instance.Now;
+
+    private async ValueTask<SubmissionOutcome> OfferAsync(byte[] transaction, HttpContext http)
     {
-        CancellationToken aborted = http.RequestAborted;
-        using CancellationTokenSource timeout = new(context.Settings.SubmissionTimeout, context.Settings.Clock);
-        using var ends = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, aborted);
         var held = GatedConnection.Of(http);
         held?.Hold();
         try
         {
-            return await context.View.SubmitAsync(transaction, ends.Token).WaitAsync(ends.Token).ConfigureAwait(false);
+            return await context.View.SubmitAsync(transaction, DueOf(http.Request), http.RequestAborted)
+                .WaitAsync(context.Settings.SubmissionTimeout, context.Settings.Clock, http.RequestAborted).ConfigureAwait(false);
         }
-        catch (OperationCanceledException) when (timeout.IsCancellationRequested && !aborted.IsCancellationRequested)
+        catch (TimeoutException)
         {
             throw new RequestRefusedException(new Refusal(StatusCodes.Status504GatewayTimeout,
                 "the node neither admitted nor rejected the transaction in time",
-                $"it may still have been admitted: check {Path}/{id} before you send another one", Reason: "timeout"));
+                $"it may still have been admitted: check {Path}/{IdOf(transaction)} before you send another one", Reason: "timeout"));
         }
         finally
         {

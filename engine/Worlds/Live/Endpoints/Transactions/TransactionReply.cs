@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
-using System.Text.Json.Nodes;
+using System.Text.Json;
 using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Intake;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
 
@@ -8,27 +9,36 @@ namespace Aurigraph.Live.Endpoints.Transactions;
 internal static class TransactionReply
 {
     /// <summary>Describes a transaction with its current status.</summary>
-    public static JsonObject Of(KnownTransaction known)
+    public static void Write(Utf8JsonWriter reply, KnownTransaction known)
     {
         string? contract = known.ContractHash;
-        JsonObject reply = new()
-        {
-            ["id"] = known.Id,
-            ["txHash"] = Convert.ToHexStringLower(SHA256.HashData(known.Bytes.Span)),
-            ["status"] = known.Status,
-            ["transactionType"] = contract is null ? SubmissionBody.TransferType : SubmissionBody.DeploymentType,
-            ["fromAddress"] = known.Head.From.ToString(),
-        };
+        reply.WriteStartObject();
+        reply.WriteString("id"u8, known.Id);
+        reply.WriteString("txHash"u8, Convert.ToHexStringLower(SHA256.HashData(known.Bytes.Span)));
+        reply.WriteString("status"u8, known.Status);
+        reply.WriteString("transactionType"u8, contract is null ? SubmissionBody.TransferType : SubmissionBody.DeploymentType);
+        reply.WriteString("fromAddress"u8, known.Head.From.ToString());
         if (contract is null)
         {
-            reply["toAddress"] = known.Head.To.ToString();
-            reply["amount"] = known.Head.Amount;
+            reply.WriteString("toAddress"u8, known.Head.To.ToString());
+            reply.WriteNumber("amount"u8, known.Head.Amount);
         }
-        return reply.WithKnown("contractHash", contract).WithKnown("nonce", known.Head.Nonce.ToString())
-            .WithKnown("createdAt", known.AdmittedAt is { } admitted ? JsonReply.Text(admitted) : null)
-            .WithKnown("nonceStatus", known.NonceStatus)
-            .WithKnown("finalizedAt", known.FinalizedAt is { } final ? JsonReply.Text(final) : null)
-            .WithMeasured("finalityTimeMs", (known.FinalizedAt - known.AdmittedAt)?.TotalMilliseconds)
-            .WithKnown("traceId", known.TraceId);
+        WriteKnown(reply, "contractHash"u8, contract);
+        reply.WriteString("nonce"u8, known.Head.Nonce.ToString());
+        WriteKnown(reply, "createdAt"u8, known.AdmittedAt is { } admitted ? JsonReply.Text(admitted) : null);
+        WriteKnown(reply, "nonceStatus"u8, known.NonceStatus);
+        WriteKnown(reply, "outcome"u8, OutcomeWords.Of(known.Result.Outcome));
+        WriteKnown(reply, "earlier"u8, OutcomeWords.Of(known.Result.Earlier));
+        WriteKnown(reply, "finalizedAt"u8, known.FinalizedAt is { } final ? JsonReply.Text(final) : null);
+        if (known.FinalizedAt - known.AdmittedAt is { } finality)
+            reply.WriteNumber("finalityTimeMs"u8, JsonReply.Rounded(finality.TotalMilliseconds));
+        WriteKnown(reply, "traceId"u8, known.TraceId);
+        reply.WriteEndObject();
+    }
+
+    private static void WriteKnown(Utf8JsonWriter reply, ReadOnlySpan<byte> name, string? value)
+    {
+        if (value is not null)
+            reply.WriteString(name, value);
     }
 }

@@ -1,0 +1,73 @@
+using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Live.Endpoints.Transactions;
+using Aurigraph.Live.Network;
+using Google.Protobuf;
+using Grpc.Core;
+using Microsoft.AspNetCore.Http;
+
+namespace Aurigraph.Live.Grpc;
+
+/// <summary>Reads the requests of a stream until the client ends it, falls silent or goes away, or the node stops.</summary>
+/// <typeparam name="T">The type of the requests.</typeparam>
+internal sealed class ClientStream<T> : IDisposable
+    where T : class
+{
+    private readonly EndpointContext _node;
+    private readonly IAsyncStreamReader<T> _requests;
+    private readonly HttpContext _http;
+    private readonly CancellationTokenSource _silence;
+    private readonly CancellationTokenSource _ends;
+
+    public ClientStream(EndpointContext node, IAsyncStreamReader<T> requests, ServerCallContext call)
+    {
+        (_node, _requests, _http) = (node, requests, call.GetHttpContext());
+        _silence = new CancellationTokenSource(Timeout.InfiniteTimeSpan, node.Settings.Clock);
+        _ends = CancellationTokenSource.CreateLinkedTokenSource(_silence.Token, call.CancellationToken, node.Closing);
+    }
+
+    /// <summary>Cancelled when reading ends early. Results must not be written with it: the library would reset the stream, and the client
+    /// would lose them.</summary>
+    public CancellationToken Ends => _ends.Token;
+
+    /// <summary>Ends reading.</summary>
+    public Task EndAsync() => _ends.CancelAsync();
+
+    /// <summary>Returns the next request; null after the last. A silent stream must end: it takes the place of a call.</summary>
+    /// <exception cref="RequestRefusedException">The client is silent, or its message cannot be read.</exception>
+    public async ValueTask<T?> ReadAsync()
+    {
+        TimeSpan patience = _node.Settings.KeepAliveTimeout;
+        _silence.CancelAfter(patience);
+        try
+        {
+            bool hasNext = await _requests.MoveNext(Ends).ConfigureAwait(false);
+            _silence.CancelAfter(Timeout.InfiniteTimeSpan);
+            _node.Gate.NoteActivity(_http);
+            return hasNext ? _requests.Current : null;
+        }
+        catch (OperationCanceledException) when (_silence.IsCancellationRequested)
+        {
+            _node.Refusals.Add(RefusalKind.Silence);
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status408RequestTimeout,
+                $"the stream has been silent for {patience.TotalSeconds:0.###} s", "open a new stream when there is more to send"));
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.ResourceExhausted)
+        {
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status413PayloadTooLarge,
+                "the message is too large", $"at most {_node.Settings.BodyBytesMax} bytes in each"));
+        }
+        catch (Exception e) when (e is InvalidProtocolBufferException or RpcException { StatusCode: StatusCode.Internal })
+        {
+            _node.Refusals.Add(RefusalKind.Garbage);
+            throw TransactionBytes.Wrong(null, "the message cannot be read", $"a whole {typeof(T).Name} of transactions.proto");
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        _ends.Dispose();
+        _silence.Dispose();
+    }
+}

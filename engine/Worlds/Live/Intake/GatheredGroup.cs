@@ -1,0 +1,80 @@
+using Aurigraph.Node.Batches;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Ports;
+
+namespace Aurigraph.Live.Intake;
+
+/// <summary>Transactions that arrived alone and reach the node together. They share one array, and are forgotten together.</summary>
+internal sealed class GatheredGroup : IOutcomeReader
+{
+    private readonly byte[] _content;
+    private readonly int _size;
+    private int _open;
+
+    /// <summary>Takes over the bytes of some transactions: at least one, all of the same size, with valid signatures.</summary>
+    public GatheredGroup(StatusTable table, TrackedTransaction[] members)
+    {
+        (Table, Members, _open, _size) = (table, members, members.Length, members[0].Bytes.Length);
+        _content = GC.AllocateUninitializedArray<byte>(members.Length * _size);
+        for (int i = 0; i < members.Length; i++)
+        {
+            members[i].Bytes.CopyTo(_content.AsMemory(i * _size));
+            members[i].MoveTo(this, i);
+        }
+    }
+
+    public StatusTable Table { get; }
+
+    public TrackedTransaction[] Members { get; }
+
+    /// <summary>When the last one became final or was rejected; null until then.</summary>
+    public DateTime? SettledAt { get; private set; }
+
+    public ReadOnlyMemory<byte> BytesAt(int place) => _content.AsMemory(place * _size, _size);
+
+    /// <summary>The transactions for the node. Due times serve only statistics, so they need not stay with their transactions.</summary>
+    public TransactionGroup ToSubmit()
+    {
+        long[] due = Array.ConvertAll(Members, member => member.Due.Nanoseconds);
+        Array.Sort(due);
+        return new TransactionGroup(due, _content, this) { IsVerified = true };
+    }
+
+    /// <inheritdoc/>
+    public void OnFinal(int first, int count)
+    {
+        DateTime now = Table.Now;
+        foreach (TrackedTransaction member in Members.AsSpan(first, count))
+            member.OnFinal(now);
+        Settle(first, count, now);
+    }
+
+    /// <inheritdoc/>
+    public void OnRejected(int first, int count, RejectionReason reason)
+    {
+        foreach (TrackedTransaction member in Members.AsSpan(first, count))
+            member.OnRejected();
+        Settle(first, count, Table.Now);
+    }
+
+    /// <inheritdoc/>
+    public void OnExecuted(int first, int count, ReadOnlySpan<TransferResult> results)
+    {
+        for (int i = 0; i < results.Length; i++)
+            Members[first + i].OnExecuted(results[i]);
+        Share(first, results.Length);
+    }
+
+    private void Settle(int first, int count, DateTime now)
+    {
+        _open -= count;
+        SettledAt = _open == 0 ? now : null;
+        Share(first, count);
+    }
+
+    private void Share(int first, int count)
+    {
+        foreach (TrackedTransaction member in Members.AsSpan(first, count))
+            Table.Shared?.Share(member);
+    }
+}

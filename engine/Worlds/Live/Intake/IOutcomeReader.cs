@@ -1,0 +1,14 @@
+using Aurigraph.Live.Nodes;
+using Aurigraph.Node.Ledger;
+
+namespace Aurigraph.Live.Intake;
+
+/// <summary>A submitter that also wants to know what the ledger did with its transactions.</summary>
+internal interface IOutcomeReader : ISubmitter
+{
+    /// <summary>Follows each <see cref="ISubmitter.OnFinal"/> once, with the same transactions. Must not block.</summary>
+    /// <param name="first">Index of the first one among those submitted together.</param>
+    /// <param name="count">Number of transactions.</param>
+    /// <param name="results">One for each; empty if this node will not learn them.</param>
+    void OnExecuted(int first, int count, ReadOnlySpan<TransferResult> results);
+}

@@ -1,0 +1,161 @@
+using System.Threading.Channels;
+using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Intake;
+using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Tests.Endpoints;
+using Aurigraph.Node.Batches;
+using Aurigraph.Node.Events;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Units;
+using Aurigraph.V11;
+using Aurigraph.Worlds.Load;
+using Google.Protobuf;
+using Grpc.Core;
+using Call = Grpc.Core.AsyncDuplexStreamingCall<Aurigraph.V11.Batch, Aurigraph.V11.BatchResults>;
+
+namespace Aurigraph.CommandLine.Tests.Live.Grpc;
+
+/// <summary><c>SubmitBatches</c> of a node with room for three transactions, whose fate the test decides.</summary>
+public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
+{
+    private const int Size = 40;
+    private const long NoAccount = 1_000;
+    private static readonly NodeId Self = NodeId.Business(1);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    private readonly AdmissionGate _gate = new(Self, 3, Duration.FromSeconds(1_000), new SubmitterProbe());
+    private readonly Channel<TransactionGroup> _submitted = Channel.CreateUnbounded<TransactionGroup>();
+    private NodeEndpoints? _node;
+    private GrpcClient? _client;
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public Task DisposeAsync() => _node!.DisposeAsync().AsTask();
+
+    public void Dispose() => _client?.Dispose();
+
+    [Fact]
+    public async Task Each_transfer_of_a_partly_invalid_batch_gets_its_own_answer()
+    {
+        using Call call = await OpenAsync();
+        await SendAllAsync(call, new Batch(), Of(1, NoAccount, NoAccount, 2, 3));
+        await FinishNextAsync(TransferOutcome.Applied);
+        await FinishNextAsync(TransferOutcome.Uncovered, TransferOutcome.Applied);
+
+        Assert.Equal(
+            ["1:0+1 Applied", "1:0+1 final", "1:1+2 an account is out of range", "1:3+1 Uncovered", "1:3+2 final", "1:4+1 Applied", "OK"],
+            (await ReadAllAsync(call)).Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_batch_that_is_cut_short_is_refused_whole_and_the_stream_goes_on()
+    {
+        using Call call = await OpenAsync();
+        await SendAllAsync(call, new Batch { Transactions = ByteString.CopyFrom(Of(1, 2).Transactions.Span[..^1]) }, Of(3));
+        await FinishNextAsync();
+
+        Assert.Equal(["0:0+2 the batch has 79 bytes", "1:0+1 final", "1:0+1 Unspecified", "OK"], await ReadAllAsync(call));
+    }
+
+    [Fact]
+    public async Task A_batch_that_is_too_large_ends_the_stream_after_the_results_of_earlier_ones()
+    {
+        using Call call = await OpenAsync();
+        await SendAllAsync(call, Of(1), Of(new long[1_601]));
+        await FinishNextAsync(TransferOutcome.Applied);
+
+        Assert.Equal(["0:0+1 Applied", "0:0+1 final", "1:0+0 the message is too large", "ResourceExhausted"],
+            (await ReadAllAsync(call)).Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task Transfers_without_room_wait_for_it()
+    {
+        using Call call = await OpenAsync();
+        await SendAllAsync(call, Of(1, 2, 3, 4, 5));
+        await FinishNextAsync();
+        await FinishNextAsync();
+
+        Assert.Equal(["0:0+3 final", "0:0+3 Unspecified", "0:3+2 final", "0:3+2 Unspecified", "OK"], await ReadAllAsync(call));
+    }
+
+    [Fact]
+    public async Task Transfers_that_find_no_room_in_time_are_refused_and_a_stop_is_never_taken_for_success()
+    {
+        using Call call = await OpenAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.Zero });
+        await SendAllAsync(call, Of(1, 2, 3, 4, 5));
+
+        Assert.True(await call.ResponseStream.MoveNext());
+        Assert.Equal("0:3+2 the node holds as many transactions as it may", TextOf(call.ResponseStream.Current.Results.Single()));
+        await _node!.DisposeAsync();
+        Assert.Equal(["Unavailable"], await ReadAllAsync(call));
+    }
+
+    [Fact]
+    public async Task A_stream_needs_the_token()
+    {
+        using Call call = await OpenAsync(new EndpointSettings { Token = "0123456789abcdef" });
+
+        Assert.Equal(["Unauthenticated"], await ReadAllAsync(call));
+    }
+
+    [Fact]
+    public async Task Streams_that_are_held_back_do_not_stop_other_calls_of_their_connection()
+    {
+        using Call first = await OpenAsync();
+        Call[] held = [.. Enumerable.Range(0, 40).Select(_ => _client!.Calls.SubmitBatches(deadline: GrpcClient.Deadline))];
+        foreach (Call call in held)
+            await SendAllAsync(call, Of(new long[4]), Of(new long[1_500]));
+
+        Transaction admitted = await _client!.Calls.SubmitAsync(GrpcClient.Transfer(1), deadline: GrpcClient.Deadline);
+
+        Assert.Equal(TransactionState.Pending, admitted.Status);
+        Array.ForEach(held, call => call.Dispose());
+    }
+
+    private static Batch Of(params long[] payers)
+    {
+        byte[] content = new byte[payers.Length * Size];
+        for (int i = 0; i < payers.Length; i++)
+            new Node.Transactions.Transfer(payers[i], 8, 1, (ulong)i).Write(content.AsSpan(i * Size, Size));
+        return new Batch { Transactions = ByteString.CopyFrom(content) };
+    }
+
+    private static async Task SendAllAsync(Call call, params Batch[] batches)
+    {
+        foreach (Batch batch in batches)
+            await call.RequestStream.WriteAsync(batch);
+        await call.RequestStream.CompleteAsync();
+    }
+
+    private static string TextOf(BatchResult result) => $"{result.Batch}:{result.First}+{result.Count} "
+        + (result.Finalized ? "final" : result.Refused?.Error ?? result.Executed.Outcome.ToString());
+
+    /// <summary>All results, and last the status of the call.</summary>
+    private static async Task<List<string>> ReadAllAsync(Call call)
+    {
+        List<string> read = [];
+        Exception? failure = await Record.ExceptionAsync(async () =>
+        {
+            await foreach (BatchResults results in call.ResponseStream.ReadAllAsync())
+                read.AddRange(results.Results.Select(TextOf));
+        });
+        return [.. read, failure is null ? "OK" : Assert.IsType<RpcException>(failure).StatusCode.ToString()];
+    }
+
+    private async Task<Call> OpenAsync(EndpointSettings? settings = null)
+    {
+        FakeNodeView view = new(Self) { Entrance = new NodeEntrance(Self, _gate, group => _submitted.Writer.TryWrite(group), () => true) };
+        settings ??= new EndpointSettings { SubmissionTimeout = Patience };
+        _node = await NodeEndpoints.StartAsync(view, settings with { GrpcPort = 0, HeaderTimeout = Patience, CloseTimeout = Patience });
+        _client = new GrpcClient(_node.GrpcPort!.Value);
+        return _client.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
+    }
+
+    private async Task FinishNextAsync(params TransferOutcome[] outcomes)
+    {
+        TransactionGroup group = await _submitted.Reader.ReadAsync().AsTask().WaitAsync(Patience);
+        _gate.On(new BatchFinal(Self, new OriginBatch([group], group.Count, group.Content.Length), default));
+        ((IOutcomeReader)group.Submitter!).OnExecuted(0, group.Count, Array.ConvertAll(outcomes, outcome => new TransferResult(outcome)));
+    }
+}
