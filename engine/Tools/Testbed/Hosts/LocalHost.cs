@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Live.Journal;
 using Aurigraph.Live.Load;
+using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Time;
@@ -126,7 +127,15 @@ public sealed class LocalHost : IRunHost
         _journal = new MappedJournal(_folder.DriverJournalOf(null));
         _driver = new LoadDriver(_experiment, _options.Digest, admitting.ToDictionary(n => n, addresses.Peers),
             new JournalProbe(MonotonicClock.Instance, _journal), 0, _options.Log, own);
-        await _driver.ConnectAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            await _driver.ConnectAsync(cancellation).ConfigureAwait(false);
+        }
+        catch (ConnectionException refused)
+        {
+            throw new LiveRunException($"the load driver cannot connect: {refused.Message}", refused);
+        }
+
         // Signing is cheaper than checking. So this is time enough for a load that nodes carry on cores which they share with the driver.
         var patience = Duration.Max(Duration.FromSeconds(5), _experiment.LoadTime / 2);
         _driver.Prepare(PreparedTransactions((double)own.Length / admitting.Length), patience);

@@ -31,6 +31,8 @@ public static class LiveSupport
         if (experiment.Workload.Closed is not null)
             yield return "workload.arrival: clients that wait for answers (`closed`) are not supported yet in live runs; " +
                 "use `poisson` or `constant`";
+        if (experiment.Workload.UsesTls && experiment.Live.Certificates is null)
+            yield return "workload.client.tls: nodes need a certificate for that; set `live.certificates`, or remove the key";
         if (experiment.Workload.ToLeader)
             yield return "workload.submitTo: `leader` is not supported yet in live runs; use `validator`";
         if (experiment.Batching.Policy == BatchingPolicy.Waiting)

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Live.Load.Channels;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
@@ -74,8 +75,8 @@ public sealed class LoadDriver : IAsyncDisposable
             var source = new TransferSource(experiment, Keys, (driver * 1024) + (uint)i + 1, lane);
             Sources.Add(source);
             _origins.Add(new OriginDriver(
-                origins[i], LiveNode.EndPointOf(targets[origins[i]]), clock, source, options, journal, Acknowledged,
-                LatenessMax * experiment.Live.Slowdown, log));
+                origins[i], ChannelTo(origins[i], targets[origins[i]], experiment, options), clock, source, options.MaxFrame, journal,
+                Acknowledged, LatenessMax * experiment.Live.Slowdown, log));
         }
     }
 
@@ -210,5 +211,15 @@ public sealed class LoadDriver : IAsyncDisposable
             await origin.DisposeAsync().ConfigureAwait(false);
         Keys?.Dispose();
         Security?.Dispose();
+    }
+
+    /// <summary>A node's HTTP port follows its port for drivers.</summary>
+    private OpenChannel ChannelTo(NodeId node, NodeAddress target, ExperimentDefinition experiment, ClientOptions options)
+    {
+        if (experiment.Workload.Protocol == ClientProtocol.Driver)
+            return DriverChannel.To(node, LiveNode.EndPointOf(target), options);
+        string? token = experiment.Live.Token is { } file ? NodeCredentials.TokenOf(file) : null;
+        NodeAddress http = target with { Port = Math.Min(target.Port + 1, ushort.MaxValue) };
+        return new PublicEndpoint(experiment, node, http, token, experiment.Workload.UsesTls ? Security : null).OpenAsync;
     }
 }

@@ -31,13 +31,14 @@ internal sealed class LoadSchedule(ArrivalClock clock, VirtualTime start, Virtua
     /// <summary>Returns the due times of the next transactions that are due, in nanoseconds; perhaps none.</summary>
     /// <param name="now">The current time.</param>
     /// <param name="most">The largest number to return; positive.</param>
-    public long[] Take(VirtualTime now, int most)
+    /// <param name="messages">How many messages the group will take. The pause is that many times as long.</param>
+    public long[] Take(VirtualTime now, int most, long messages = 1)
     {
         LeaveOutUntil(now - latenessMax);
         _due.Clear();
         for (; !HasEnded && _due.Count < most && NextDue <= now.Nanoseconds; _next = clock.Next())
             _due.Add(NextDue);
-        _pauseEnds = _due.Count < most ? now + Granularity.SubmissionPause : now;
+        _pauseEnds = _due.Count < most ? now + (Granularity.SubmissionPause * messages) : now;
         return [.. _due];
     }
 

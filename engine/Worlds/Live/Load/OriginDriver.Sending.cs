@@ -1,5 +1,5 @@
 using Aurigraph.Experiment;
-using Aurigraph.Live.Network;
+using Aurigraph.Live.Load.Channels;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
@@ -22,17 +22,19 @@ internal sealed partial class OriginDriver
                 continue;
             VirtualTime now = MonotonicClock.Instance.Now;
             bool asksFirst, awaitsGrants;
+            int room;
             lock (_gate)
             {
-                asksFirst = _offers.AsksFirst(now) && _connection?.Version >= ClientFrames.VersionWithOffers;
+                asksFirst = _offers.AsksFirst(now) && _connection is { TakesOffers: true };
+                room = _connection?.Room ?? int.MaxValue;
                 awaitsGrants = !_offers.IsEmpty;
             }
             if (schedule.NextAt == VirtualTime.Never && !awaitsGrants)
                 break;
             if (schedule.NextAt > now)
                 PreciseSleep.Until(VirtualTime.Min(schedule.NextAt, now + (awaitsGrants ? Granularity.SubmissionPause : SleepMax)));
-            else if (schedule.Take(now, asksFirst ? ClientFrames.MaxTransactions : _openMax) is { Length: > 0 } due)
-                Send(due, asksFirst);
+            else if (TakeDue(schedule, now, asksFirst) is { Length: > 0 } due)
+                Send(due, room, asksFirst);
             Interlocked.Exchange(ref _unsent, schedule.Unsent);
         }
         if (!_stop.IsCancellationRequested)
@@ -45,12 +47,46 @@ internal sealed partial class OriginDriver
         }
     }
 
+    /// <summary>Offer, grant and submission are three messages. Offers are that much rarer than plain submissions, so that they cost an
+    /// overloaded node no more than the model charges.</summary>
+    private long[] TakeDue(LoadSchedule schedule, VirtualTime now, bool asksFirst) =>
+        asksFirst ? schedule.Take(now, ClientFrames.MaxTransactions, messages: 3) : schedule.Take(now, _openMax);
+
     private bool IsOver(VirtualTime deadline) => _stop.IsCancellationRequested || MonotonicClock.Instance.Now >= deadline;
 
-    /// <summary>Submits or offers transactions that are due. From here on they count as submitted, so each gets an outcome.</summary>
+    /// <summary>Submits or offers transactions that are due. A node that does not take what waits for it is overloaded, so those beyond the
+    /// room of the channel count as rejected.</summary>
+    private void Send(long[] scheduled, int room, bool asksFirst)
+    {
+        if (room > 0)
+            Send(room < scheduled.Length ? scheduled[..room] : scheduled, asksFirst);
+        if (room >= scheduled.Length)
+            return;
+        Count(scheduled[room..]);
+        lock (_gate)
+        {
+            Interlocked.Add(ref _openCount, scheduled.Length - room);
+            Withdraw(scheduled.Length - room);
+        }
+    }
+
     private void Send(long[] scheduled, bool asksFirst)
     {
-        (Submission? submission, byte[] frame) = asksFirst ? (null, ClientFrames.WriteCount(scheduled.Length)) : Make(scheduled);
+        (Submission? submission, byte[] frame) = asksFirst ? (null, []) : Make(scheduled);
+        TransactionGroup group = Count(scheduled);
+        lock (_gate)
+        {
+            Interlocked.Add(ref _openCount, scheduled.Length);
+            if (submission is null ? TryOffer(scheduled) : TrySubmit(submission, frame))
+                return;
+            CountRefused(RejectionReason.Unreachable, scheduled.Length);
+        }
+        _journal?.On(new Rejected(_node, RejectionReason.Unreachable, group, scheduled.Length));
+    }
+
+    /// <summary>From here on, transactions count as submitted, so each must get an outcome.</summary>
+    private TransactionGroup Count(long[] scheduled)
+    {
         var group = new TransactionGroup(scheduled);
         _journal?.On(new Submitted(_node, group));
         Interlocked.Add(ref _submitted, scheduled.Length);
@@ -58,21 +94,15 @@ internal sealed partial class OriginDriver
         if (late > _lateness)
             Interlocked.Exchange(ref _lateness, late);
         lock (_gate)
-        {
             _figures.OnSubmitted(scheduled);
-            Interlocked.Add(ref _openCount, scheduled.Length);
-            if (submission is null ? TryOffer(scheduled, frame) : TrySubmit(submission, frame))
-                return;
-            CountRefused(RejectionReason.Unreachable, scheduled.Length);
-        }
-        _journal?.On(new Rejected(_node, RejectionReason.Unreachable, group, scheduled.Length));
+        return group;
     }
 
     /// <summary>Submits the next granted transactions. The node counts on them, so they wait for room in the buffer.</summary>
     /// <returns>Whether there were any.</returns>
     private bool SubmitGranted(VirtualTime deadline)
     {
-        ClientConnection? granting;
+        ISubmissionChannel? granting;
         long[] scheduled;
         lock (_gate)
             (granting, scheduled) = (_connection, _offers.TakeGranted(_openMax));
@@ -96,7 +126,8 @@ internal sealed partial class OriginDriver
         }
     }
 
-    private void OnGrant(int count)
+    /// <inheritdoc/>
+    public void OnGrant(int count)
     {
         lock (_gate)
         {
@@ -106,10 +137,9 @@ internal sealed partial class OriginDriver
         }
     }
 
-    private bool TryOffer(long[] scheduled, byte[] frame)
+    private bool TryOffer(long[] scheduled)
     {
-        if (_connection is not { Version: >= ClientFrames.VersionWithOffers } connection
-            || connection.Send(ClientFrames.Offer, frame) != SendResult.Accepted)
+        if (_connection?.TryOffer(scheduled.Length) != true)
             return false;
         _offers.OnOffered(scheduled);
         return true;
@@ -117,7 +147,7 @@ internal sealed partial class OriginDriver
 
     private bool TrySubmit(Submission submission, byte[] frame)
     {
-        if (_connection?.Send(ClientFrames.Submit, frame) != SendResult.Accepted)
+        if (_connection?.TrySubmit(submission, frame) != true)
             return false;
         _open.Add(submission.Number, submission);
         return true;

@@ -1,5 +1,5 @@
-using System.Net;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Load.Channels;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Time;
 using Aurigraph.Live.Transactions;
@@ -13,15 +13,14 @@ namespace Aurigraph.Live.Load;
 /// <summary>Submits the load of one node, on its own thread. Each time the thread wakes, it submits all due transactions together, or
 /// <see cref="Offers"/> them while the node is overloaded. Transactions that are due while the node is unreachable count as rejected. The
 /// driver reconnects until it is stopped.</summary>
-internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
+internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(100);
 
     private readonly NodeId _node;
-    private readonly EndPoint _address;
+    private readonly OpenChannel _connect;
     private readonly ArrivalClock _clock;
     private readonly TransferSource _source;
-    private readonly ClientOptions _options;
     private readonly JournalProbe? _journal;
     private readonly Acknowledgements _acknowledged;
     private readonly int _openMax;
@@ -33,7 +32,7 @@ internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
     private readonly OriginFigures _figures = new();
     private readonly CancellationTokenSource _stop = new();
     private ReadOnlyMemory<byte> _prepared;
-    private ClientConnection? _connection;
+    private ISubmissionChannel? _connection;
     private Task _reconnecting = Task.CompletedTask;
     private Thread? _thread;
     private long _number;
@@ -46,14 +45,13 @@ internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
     private bool _hasEnded;
 
     public OriginDriver(
-        NodeId node, EndPoint address, ArrivalClock clock, TransferSource source, ClientOptions options,
+        NodeId node, OpenChannel connect, ArrivalClock clock, TransferSource source, ByteCount frameMax,
         JournalProbe? journal, Acknowledgements acknowledged, Duration latenessMax, Action<string> log)
     {
         (_latenessMax, _offers) = (latenessMax, new Offers(asksFor: latenessMax));
-        (_node, _address, _clock, _source, _options, _journal, _acknowledged, _log) =
-            (node, address, clock, source, options, journal, acknowledged, log);
+        (_node, _connect, _clock, _source, _journal, _acknowledged, _log) = (node, connect, clock, source, journal, acknowledged, log);
         _nonce = source.FirstNonce;
-        _openMax = Math.Min(Granularity.SubmissionMax, ClientFrames.TransactionsIn(source.Size, options.MaxFrame));
+        _openMax = Math.Min(Granularity.SubmissionMax, ClientFrames.TransactionsIn(source.Size, frameMax));
     }
 
     /// <summary>Transactions submitted so far.</summary>
@@ -72,16 +70,19 @@ internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
     public long Unsent => Interlocked.Read(ref _unsent);
 
     /// <summary>Makes the first connection. Later ones follow by themselves.</summary>
-    public async Task ConnectAsync(CancellationToken cancellation) =>
-        await ClientConnection.ConnectAsync(_address, _node, _options, this, cancellation).ConfigureAwait(false);
+    public Task ConnectAsync(CancellationToken cancellation) => _connect(this, cancellation);
 
     /// <summary>Creates transactions in advance: so many, or those that are ready at an instant.</summary>
     public void Prepare(int count, VirtualTime until)
     {
         byte[] prepared = GC.AllocateUninitializedArray<byte>(count * _source.Size);
         int length = 0;
-        for (; length < prepared.Length && MonotonicClock.Instance.Now < until; length += _source.Size)
-            _source.Write(prepared.AsSpan(length, _source.Size));
+        while (length < prepared.Length && MonotonicClock.Instance.Now < until)
+        {
+            int step = Math.Min(prepared.Length - length, _openMax * _source.Size);
+            _source.WriteOnAllCores(prepared.AsMemory(length, step));
+            length += step;
+        }
         _prepared = prepared.AsMemory(0, length);
     }
 
@@ -120,13 +121,11 @@ internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
     {
         Stop();
         await _reconnecting.ConfigureAwait(false);
-        ClientConnection? connection;
+        ISubmissionChannel? connection;
         lock (_gate)
             connection = _connection;
-        if (connection is null)
-            return;
-        connection.Dispose();
-        await connection.Completion.ConfigureAwait(false);
+        if (connection is not null)
+            await connection.DisposeAsync().ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -137,43 +136,32 @@ internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public void Opened(ClientConnection connection)
+    public void Opened(ISubmissionChannel channel)
     {
         lock (_gate)
-            _connection = connection;
+            _connection = channel;
     }
 
     /// <inheritdoc/>
-    public void Arrived(ClientConnection connection, in ClientFrame frame)
+    public void Forget(long number)
     {
-        if (frame.Type == ClientFrames.Grant)
+        lock (_gate)
         {
-            OnGrant(ClientFrames.ReadCount(frame.Payload.Span));
-            frame.Delivered();
-            return;
+            if (!_open.TryGetValue(number, out Submission? submission))
+                return;
+            if (--submission.Open <= 0)
+                _open.Remove(number);
+            Interlocked.Decrement(ref _openCount);
         }
-        RejectionReason? rejected = frame.Type == ClientFrames.Rejected ? ClientFrames.Reason(frame.Payload.Span[0]) : null;
-        ReadOnlySpan<byte> ranges = rejected is null ? frame.Payload.Span : frame.Payload.Span[1..];
-        for (; ranges.Length >= ClientFrames.RangeSize; ranges = ranges[ClientFrames.RangeSize..])
-        {
-            (long number, int first, int count) = ClientFrames.ReadRange(ranges);
-            Settle(number, first, count, rejected);
-        }
-        frame.Delivered();
-    }
-
-    /// <inheritdoc/>
-    public void Drained(ClientConnection connection)
-    {
     }
 
     /// <summary>The connection ended, and the answers to open submissions are lost. The audit finds out whether those transactions are in
     /// the log.</summary>
-    public void Closed(ClientConnection connection, string? why)
+    public void Closed(ISubmissionChannel channel, string? why)
     {
         lock (_gate)
         {
-            if (_connection != connection)
+            if (_connection != channel)
                 return;
             _connection = null;
             _open.Clear();
@@ -193,7 +181,7 @@ internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
             try
             {
                 await Task.Delay(RetryAfter, _stop.Token).ConfigureAwait(false);
-                await ClientConnection.ConnectAsync(_address, _node, _options, this, _stop.Token).ConfigureAwait(false);
+                await _connect(this, _stop.Token).ConfigureAwait(false);
                 return;
             }
             catch (ConnectionException)
@@ -207,7 +195,8 @@ internal sealed partial class OriginDriver : IClientArrivals, IAsyncDisposable
         }
     }
 
-    private void Settle(long number, int first, int count, RejectionReason? rejected)
+    /// <inheritdoc/>
+    public void Settle(long number, int first, int count, RejectionReason? rejected)
     {
         lock (_gate)
         {

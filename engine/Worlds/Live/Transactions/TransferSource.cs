@@ -63,6 +63,18 @@ public sealed class TransferSource
             WriteOne(bytes.Slice(at, Size));
     }
 
+    /// <summary>Like <see cref="Write"/>, but signs on all cores. For use before the load begins.</summary>
+    public void WriteOnAllCores(Memory<byte> bytes)
+    {
+        for (int at = 0; at < bytes.Length; at += Size)
+            Draw().Write(bytes.Span.Slice(at, Size));
+        Parallel.For(0, bytes.Length / Size, i =>
+        {
+            Span<byte> transaction = bytes.Span.Slice(i * Size, Size);
+            _keys?.Sign(Transfer.Read(transaction).From, transaction);
+        });
+    }
+
     /// <summary>Draws the transfers that this source has made once more, with their nonces or serial numbers.</summary>
     internal IEnumerable<(ulong Serial, Transfer Transfer)> Again()
     {

@@ -1,0 +1,105 @@
+using System.Net.Http;
+using System.Net.Http.Headers;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Network;
+using Aurigraph.Node.Ports;
+using Aurigraph.Units;
+using Grpc.Core;
+using Grpc.Net.Client;
+
+namespace Aurigraph.Live.Load.Channels;
+
+/// <summary>Where a node serves a public protocol, and what its clients must bring.</summary>
+/// <param name="experiment">The scenario.</param>
+/// <param name="node">The node.</param>
+/// <param name="http">Its HTTP port. The node says there which port it has for gRPC.</param>
+/// <param name="token">The token of the network; null for none.</param>
+/// <param name="security">Checks the node's certificate; null without TLS.</param>
+internal sealed class PublicEndpoint(
+    ExperimentDefinition experiment, NodeId node, NodeAddress http, string? token, NetworkSecurity? security)
+{
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
+
+    public ExperimentDefinition Experiment => experiment;
+
+    /// <summary>The size of a transaction with its signature, in bytes.</summary>
+    public int Size { get; } = (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+
+    /// <summary>Whether an exception says that the node cannot be reached, or does not answer as a node does.</summary>
+    public static bool IsFailure(Exception problem) => problem
+        is HttpRequestException or RpcException or IOException or JsonException or OperationCanceledException or ConnectionException;
+
+    /// <summary>Says in a few words what has failed.</summary>
+    public static string CauseOf(Exception failure) =>
+        failure is RpcException { InnerException: null } call ? call.Status.Detail : failure.GetBaseException().Message;
+
+    /// <summary>Reads the <c>reason</c> of a refusal; null if the transaction itself was not judged.</summary>
+    public static RejectionReason? ReasonOf(string? word) => Enum.TryParse(word, ignoreCase: true, out RejectionReason read) ? read : null;
+
+    /// <inheritdoc cref="OpenChannel"/>
+    public async Task OpenAsync(IChannelEvents events, CancellationToken cancellation)
+    {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        patience.CancelAfter(ConnectTimeout);
+        try
+        {
+            int port = await FindPortAsync(patience.Token).ConfigureAwait(false);
+            PublicChannel channel = experiment.Workload.Protocol switch
+            {
+                ClientProtocol.Http => new PollingChannel(this, events, new HttpCalls(Client(port))),
+                ClientProtocol.Grpc => new PollingChannel(this, events, new UnaryCalls(Grpc(port))),
+                _ => new BatchChannel(this, events, Grpc(port)),
+            };
+            await channel.OpenAsync(patience.Token).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (IsFailure(failure))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            throw new ConnectionException(RefusalKind.Silence,
+                $"{node} at {UriOf(http.Port)} takes no transactions over {experiment.Workload.Protocol.Name()} ({CauseOf(failure)}); "
+                + "start it with this scenario, or correct its address", failure);
+        }
+    }
+
+    private async Task<int> FindPortAsync(CancellationToken cancellation)
+    {
+        using HttpClient client = Client(http.Port);
+        string text = await client.GetStringAsync(new Uri("/api/v11/info", UriKind.Relative), cancellation).ConfigureAwait(false);
+        var info = JsonNode.Parse(text) as JsonObject;
+        if (info?["network"] is not JsonObject network || $"{network["node_id"]}" != node.ToString()
+            || $"{network["network_id"]}" != experiment.Live.Cluster)
+            throw new HttpRequestException("another node or program answers there");
+        if ((int?)info["transactions"]?["transaction_bytes"] + (int?)info["transactions"]?["signature_bytes"] != Size)
+            throw new HttpRequestException("its transactions have another size");
+        return !experiment.Workload.Protocol.IsGrpc() ? http.Port
+            : (int?)network["ports"]?["grpc"] ?? throw new HttpRequestException("it serves no gRPC");
+    }
+
+    private Uri UriOf(int port) => new UriBuilder(security is null ? Uri.UriSchemeHttp : Uri.UriSchemeHttps, http.Host, port).Uri;
+
+    private GrpcChannel Grpc(int port) =>
+        GrpcChannel.ForAddress(UriOf(port), new GrpcChannelOptions { HttpClient = Client(port), DisposeHttpClient = true });
+
+    private HttpClient Client(int port)
+    {
+        SocketsHttpHandler handler = new()
+        {
+            UseProxy = false,
+            UseCookies = false,
+            AllowAutoRedirect = false,
+            ActivityHeadersPropagator = null,
+            EnableMultipleHttp2Connections = true,
+        };
+        if (security is not null)
+        {
+            handler.SslOptions.RemoteCertificateValidationCallback =
+                (_, shown, _, _) => security.ErrorOf(shown as X509Certificate2, node) is null;
+        }
+        HttpClient client = new(handler) { BaseAddress = UriOf(port), Timeout = Timeout.InfiniteTimeSpan };
+        client.DefaultRequestHeaders.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
+        return client;
+    }
+}
