@@ -16,8 +16,8 @@ public static class ModelOmissions
             + "uses more than it reserves.",
         "Network: compression has a fixed ratio for any content; TCP congestion is limited to the Mathis bound, and switches have "
             + "no queues.",
-        "Clients: rejected or unanswered transactions are retried only if the scenario says so; client traffic uses no NIC "
-            + "bandwidth, and no CPU time except for signatures.",
+        "Clients: rejected or unanswered transactions are retried only if the scenario says so; they keep their connections and "
+            + "ask once for a status, which flatters; the load driver's own protocol uses no NIC bandwidth.",
         "Costs: the reference table was measured on a small virtual machine and contains guesses, which its file marks; nothing was "
             + "measured on the target.",
         "Snapshots: a snapshot has the size of all accounts, even of those that do not exist yet.",

@@ -20,6 +20,7 @@ public static class ResultCompletion
         RunResult rated = result with
         {
             Slowdown = experiment.Live.Slowdown,
+            ClientProtocol = experiment.Workload.Protocol.Name(),
             Software = experiment.Costs.Software,
             FailedCheck = experiment.Costs.FailedCheck,
             Consensus = result.Consensus with { ElectionsPerHour = rate },

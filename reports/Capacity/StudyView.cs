@@ -46,7 +46,7 @@ internal sealed class StudyView
         Study.Scenarios.Select(s => s.Experiment).Concat(Study.Unfinished.Select(s => s.Experiment));
 
     /// <summary>The caveats of all scenarios.</summary>
-    public Caveats Caveats => Caveats.Of(Experiments);
+    public Caveats Caveats => Caveats.Of(Experiments).WithClients(Experiments);
 
     public IReadOnlyList<ScenarioView> WithKnee => [.. Scenarios.Where(s => s.Capacity.Knee is not null)];
 

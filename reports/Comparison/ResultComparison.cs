@@ -200,7 +200,8 @@ public sealed class ResultComparison
 
     private static string Bottleneck(JsonObject document)
     {
-        if (document["bottleneck"] is not JsonObject bottleneck || ResultFile.Text(bottleneck["resource"]) is not { } resource)
+        if (document["bottleneck"] is not JsonObject bottleneck
+            || ResultFile.Text(bottleneck["part"] ?? bottleneck["resource"]) is not { } resource)
             return NumberFormat.Nothing;
         string where = ResultFile.Text(bottleneck["where"]) is { Length: > 0 } place ? $" of {place}" : "";
         return MetricLookup.Number(bottleneck["utilisation"]) is { } busy

@@ -74,7 +74,10 @@ public sealed record Shortfall(string Word, string Cause)
             return early is not null && longest == standstills[0] ? early : new("no quorum", cause);
         JsonNode? busiest = summary["bottleneck"];
         var bottleneck = new Bottleneck(
-            (string?)busiest?["resource"] ?? "", (string?)busiest?["where"] ?? "", Number(busiest?["utilisation"]));
+            (string?)busiest?["resource"] ?? "", (string?)busiest?["where"] ?? "", Number(busiest?["utilisation"]))
+        {
+            Part = (string?)busiest?["part"],
+        };
         bool isFull = bottleneck is { Utilisation: >= LoadShares.Saturated, Resource: not ("none" or "") };
         return cause switch
         {

@@ -71,6 +71,12 @@ public sealed class Caveats
         return new Caveats(costs, [.. all.SelectMany(part => part._others).Distinct()]);
     }
 
+    /// <summary>These, and how the clients of some scenarios submit. Costs of other software include its own protocol.</summary>
+    public Caveats WithClients(params IEnumerable<ExperimentDefinition> scenarios) => scenarios
+        .Where(scenario => scenario.Costs is { Node.IsStated: true, Software: null })
+        .Select(scenario => new Caveat("clients", ClientWords.Of(scenario.Workload))).Distinct()
+        .Aggregate(this, (all, next) => all.With(next));
+
     /// <summary>These and one more.</summary>
     public Caveats With(Caveat caveat) => new(_costs, [.. _others, caveat]);
 

@@ -49,6 +49,7 @@ internal static class PageLists
         [
             new(isLive ? "Measured" : "Projected", Software(result)),
             new(result.Cluster.Count > 0 ? "First host" : "Machine", string.Join(", ", parts.Where(part => part.Length > 0))),
+            new("Clients", result.Software is null ? ClientWords.Of(experiment.Workload) : ""),
             new("Version", result.Version),
             new("Run", Speed(result)),
             new("Cost table", isLive ? "" : Costs(experiment.Costs)),

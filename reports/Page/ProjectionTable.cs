@@ -95,5 +95,5 @@ internal static class ProjectionTable
         [figure.Metric, text(figure.Projected), text(figure.Low), text(figure.High), text(figure.Measured), ErrorText(figure)];
 
     private static string Place(Bottleneck bottleneck) =>
-        string.Create(CultureInfo.InvariantCulture, $"{bottleneck.Resource} of {bottleneck.Where}, {100 * bottleneck.Utilisation:0} %");
+        string.Create(CultureInfo.InvariantCulture, $"{bottleneck.Name} of {bottleneck.Where}, {100 * bottleneck.Utilisation:0} %");
 }

@@ -98,7 +98,7 @@ public static class DesignWords
     /// <summary>What the run without faults showed.</summary>
     internal static string Simulation(DesignTrial? trial) => trial is not { Result: var run } ? "not simulated"
         : $"{(trial.IsConfirmed ? "confirmed" : "not confirmed")}: {NumberFormat.Count(run.Throughput.CommittedTps)}/s committed, "
-            + $"finality p95 {NumberFormat.Milliseconds(run.Finality.P95)}, busiest {run.Bottleneck.Resource} {run.Bottleneck.Where} at "
+            + $"finality p95 {NumberFormat.Milliseconds(run.Finality.P95)}, busiest {run.Bottleneck.Name} {run.Bottleneck.Where} at "
             + NumberFormat.Percent(run.Bottleneck.Utilisation) + (trial.Failure is { } failure ? $"; {failure}" : "");
 
     /// <summary>Why a simulation failed, and what it found full. Full write buffers stop applying and leave all hardware idle, so the
@@ -107,7 +107,7 @@ public static class DesignWords
     {
         (Bottleneck busiest, double stallMs) = (trial.Decisive.Bottleneck, trial.Decisive.Storage.StallMs ?? 0);
         return $"{trial.Failure}; " + (stallMs > 0 ? $"applying waited {NumberFormat.Elapsed(stallMs)} for checkpoints; " : "")
-            + $"the busiest was {busiest.Resource} of {busiest.Where}, {NumberFormat.Percent(busiest.Utilisation)}";
+            + $"the busiest was {busiest.Name} of {busiest.Where}, {NumberFormat.Percent(busiest.Utilisation)}";
     }
 
     /// <summary>By how much simulations confirm less than the ceilings allow, and why; empty if they do not.</summary>

@@ -136,6 +136,7 @@ public static class PlanDocument
         ["bottleneck"] = new JsonObject
         {
             ["resource"] = one.Result.Bottleneck.Resource,
+            ["part"] = one.Result.Bottleneck.Part,
             ["where"] = one.Result.Bottleneck.Where,
             ["utilisation"] = one.Result.Bottleneck.Utilisation,
         },

@@ -28,7 +28,7 @@ public static class PlanReport
     public static Report Of(PlanAnswer answer, string target)
     {
         string demands = target + DesignWords.Demands(answer.Rules);
-        return new Report("plan", DesignWords.Headline(answer), Caveats.Of(answer.Scenario))
+        return new Report("plan", DesignWords.Headline(answer), Caveats.Of(answer.Scenario).WithClients(answer.Scenario))
         {
             Title = $"Designs for {answer.Scenario.Name}",
             Subjects = [new(answer.Scenario.Name), new(demands)],

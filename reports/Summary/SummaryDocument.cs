@@ -91,6 +91,7 @@ public static class SummaryDocument
                 ["restarts"] = result.Health.Restarts,
                 ["startupMs"] = Number(result.Health.StartupMs),
             },
+            ["clientProtocol"] = result.ClientProtocol,
             ["bottleneck"] = Of(result.Bottleneck),
             ["standstills"] = List(result.Standstills, s => new JsonObject { ["startMs"] = Number(s.StartMs), ["endMs"] = Number(s.EndMs),
                 ["cause"] = Reports.Text.StandstillCause.Of(result, s) }),
@@ -155,6 +156,7 @@ public static class SummaryDocument
         ["resource"] = bottleneck.Resource,
         ["where"] = bottleneck.Where,
         ["utilisation"] = Number(bottleneck.Utilisation),
+        ["part"] = bottleneck.Part,
     };
 
     private static JsonObject Of(ProjectedFigure figure, string kind) => new()

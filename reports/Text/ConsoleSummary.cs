@@ -35,7 +35,7 @@ internal static class ConsoleSummary
 
     private static IEnumerable<Fact> Figures(RunResult result)
     {
-        yield return new Fact("committed", Committed(result.Throughput));
+        yield return new Fact("committed", $"{Committed(result.Throughput)}; protocol {result.ClientProtocol}");
         yield return new Fact("finality", Finality(result));
         yield return new Fact("bottleneck", Busiest(result));
         yield return Safety(result.Safety);
@@ -88,7 +88,7 @@ internal static class ConsoleSummary
 
     private static string Busiest(RunResult result)
     {
-        (string resource, string where) = (result.Bottleneck.Resource, result.Bottleneck.Where);
+        (string resource, string where) = (result.Bottleneck.Name, result.Bottleneck.Where);
         if (resource is "none" or "")
             return "none";
         string busiest = $"{resource}{(where.Length > 0 ? " of " + where : "")}, {NumberFormat.Percent(result.Bottleneck.Utilisation)}";

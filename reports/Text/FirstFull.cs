@@ -45,7 +45,7 @@ internal static class FirstFull
             .ThenByDescending(f => f.Resource == bottleneck.Resource).First();
         string when = first < 1 ? "within the first second" : $"after {NumberFormat.Seconds(first)}";
         string sentence = $"The first resource to fill up was {Name(named)}, {when}";
-        if (named.Resource == bottleneck.Resource)
+        if (named.Resource == bottleneck.Name)
         {
             return IsAt(named, result) || !isSaturated ? $"{sentence}."
                 : $"{sentence}; over the whole window, that of {bottleneck.Where} was the busiest.";

@@ -47,6 +47,7 @@ internal static class LossCause
         string where = b.Where.Length > 0 ? " of " + b.Where : "";
         return b.Resource switch
         {
+            _ when b.Part is { } part => $"the {part.Replace('-', ' ')}{where} is {share} busy",
             "cpu" => $"the cores{where} are {share} busy",
             "apply" => $"the apply lane{where} is {share} busy",
             "egress" => $"the NIC{where} is {share} busy sending",

@@ -18,6 +18,9 @@ public sealed record RunResult
     /// <summary>The factor by which the run was a slowed scale model; 1 at full speed. Figures are as measured.</summary>
     public double Slowdown { get; init; } = 1;
 
+    /// <summary>How clients submitted, as in <c>workload.client.protocol</c>.</summary>
+    public string ClientProtocol { get; init; } = "driver";
+
     /// <summary>The other software that the cost table describes; null for this project's node.</summary>
     public string? Software { get; init; }
 
@@ -406,7 +409,15 @@ public sealed record HealthFigures(double PassRate, int Restarts, double? Startu
 /// <param name="Resource">cpu, apply, egress, ingress, disk, memory, window or none.</param>
 /// <param name="Where">The node or container that has it.</param>
 /// <param name="Utilisation">0 to 1.</param>
-public sealed record Bottleneck(string Resource, string Where, double Utilisation);
+public sealed record Bottleneck(string Resource, string Where, double Utilisation)
+{
+    /// <summary>The part of the resource, if not all of it is meant: event-loop, log-writer, archive-writer or gateway of cpu, and link
+    /// of egress. Threads and gateway have the names of their ceilings.</summary>
+    public string? Part { get; init; }
+
+    /// <summary>What reports call it.</summary>
+    public string Name => Part ?? Resource;
+}
 
 /// <summary>A warning for the reader.</summary>
 /// <param name="Code">Stable name of the warning.</param>

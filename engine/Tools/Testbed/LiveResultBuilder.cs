@@ -43,7 +43,7 @@ internal sealed class LiveResultBuilder(
             Warnings: [.. facts.Warnings, .. Notes()],
             Resources: Resources(),
             Faults: [.. facts.Faults.Select(f => f with { EndMs = Math.Min(f.EndMs, run.End.Milliseconds) })],
-            OtherResources: [.. hosts.All.GroupBy(h => h.Machine.Hardware).Select(h => MachineCores([.. h]))]));
+            OtherResources: [.. hosts.All.GroupBy(h => h.Machine.Hardware).Select(h => MachineCores([.. h])), .. Loops()]));
     }
 
     private StorageFigures Storage(double stallMs)
@@ -168,6 +168,12 @@ internal sealed class LiveResultBuilder(
     private static MemoryByAccount Sum(MemoryByAccount[] parts) => new(
         parts.Sum(p => p.Mempool), parts.Sum(p => p.Bodies), parts.Sum(p => p.Log), parts.Sum(p => p.StateCache),
         parts.Sum(p => p.WriteBuffer), parts.Sum(p => p.Network), parts.Sum(p => p.Runtime));
+
+    /// <summary>The CPU time of each event loop. Unlike that of a simulation, it includes wake-ups.</summary>
+    private IEnumerable<Bottleneck> Loops() =>
+        from node in run.Usage
+        let busy = (double)node.Value.Between(_window.Start, _window.End).Runtime.LoopNanoseconds
+        select new Bottleneck("cpu", node.Key.ToString(), Math.Min(1, busy / _window.Length.Nanoseconds)) { Part = "event-loop" };
 
     /// <summary>The cores that the nodes and load drivers of one machine share.</summary>
     private Bottleneck MachineCores(IRunHost[] shared) => new("cpu", shared switch

@@ -16,7 +16,7 @@ public class SummaryDocumentTests
         [
             "schema", "scenario", "seed", "mode", "version", "commit", "partial", "environment", "traceHash", "wall", "throughput",
             "finality", "intervals", "phases",
-            "batches", "consensus", "nodes", "containers", "storage", "health", "bottleneck", "standstills", "misfits",
+            "batches", "consensus", "nodes", "containers", "storage", "health", "clientProtocol", "bottleneck", "standstills", "misfits",
             "warnings", "safety", "thresholds",
         ];
 
@@ -37,7 +37,7 @@ public class SummaryDocumentTests
         "elections electionsPerHour leaderChanges finalTerm voters committedEntries leaderlessMs standstillMs longestStandstillMs commitToQuorumMs")]
     [InlineData("storage", "cacheHitRatio readsPerTransaction writeAmplification stallMs writtenBytesPerSecond stateBytes archiveBytes")]
     [InlineData("health", "passRate restarts startupMs")]
-    [InlineData("bottleneck", "resource where utilisation")]
+    [InlineData("bottleneck", "resource where utilisation part")]
     [InlineData("safety", "checked violations")]
     public void Each_part_has_the_documented_fields(string part, string fields) =>
         Assert.Equal(fields.Split(' '), ((JsonObject)Document[part]!).Select(field => field.Key));

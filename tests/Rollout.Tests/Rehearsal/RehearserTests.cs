@@ -68,7 +68,7 @@ public sealed class RehearserTests
 
         RehearsalResult result = new Rehearser(scenario, new AlteredTarget(o => o), _ => { }, new CancellationToken(true)).Run(null);
 
-        Assert.Equal("doubt", Assert.Single(result.Caveats.All).Name);
+        Assert.Equal(["doubt", "clients"], result.Caveats.All.Select(caveat => caveat.Name));
         Assert.Contains("\"failedCheck\": \"off\"", RehearsalDocument.Text(result), StringComparison.Ordinal);
     }
 

@@ -26,6 +26,7 @@ internal sealed partial class DemandModel
             if (IsSigned)
                 Compute(demand, origin.Container, Work.Verification, origin.Groups, origin.Rate / origin.Groups * _costs.VerifySignatureNs,
                     _containers[origin.Container].WholeCores);
+            demand.Allocated[origin.Container] += origin.Rate * _experiment.Crypto.CheckAllocation.Bytes;
             double size = origin.BatchTransactions;
             ForBatch(demand, self, Work.Batching, origin.Batches, size, _costs.BatchPerTransactionNs * size, follows: false);
             ForBatch(demand, self, Work.Hashing, origin.Batches, size, Digest(size * _bytes), follows: false);
@@ -74,6 +75,7 @@ internal sealed partial class DemandModel
             VerifyAt.EveryContainer => (double)validators / _containers[container].Nodes.Count,
             _ => 0,
         };
+        demand.Allocated[container] += batches * checks * transactions * _experiment.Crypto.CheckAllocation.Bytes;
         Compute(demand, container, Work.Verification, batches * checks, transactions * _costs.VerifySignatureNs,
             _containers[container].WholeCores);
         if (!ThroughLeader)

@@ -22,9 +22,12 @@ internal sealed partial class DemandModel
             double before = self == _layout.Leading ? demand.Loops[self.Loop] : 0;
             OnLoop(demand, self, Work.Requests,
                 (origin.Groups * Cost(NodeCost.Submission)) + (origin.Rate * _bytes * _costs.MessagePerByteNs));
+            if (_traffic is not null)
+                Serve(demand, _traffic, origin, self);
             OnLoop(demand, self, Work.Batching, origin.Batches * Cost(NodeCost.BatchConstant));
             loops[self.Container] += demand.Loops[self.Loop] - before;
-            events[self.Container] += origin.Groups * (IsSigned ? 2 : 1) / _containers[self.Container].Nodes.Count;
+            bool checksLater = IsSigned && _traffic is not { Polls: true };
+            events[self.Container] += origin.Groups * (checksLater ? 2 : 1) / _containers[self.Container].Nodes.Count;
             demand.Allocated[self.Container] +=
                 (origin.Groups * Cost(NodeCost.AllocationPerMessage)) + (origin.Rate * _bytes * Cost(NodeCost.AllocationPerByte));
         }
@@ -35,6 +38,22 @@ internal sealed partial class DemandModel
             Charge(demand, c, Work.Idling,
                 (_containers[c].Processes * Cost(NodeCost.IdlePerProcess)) + (_containers[c].Nodes.Count * Cost(NodeCost.IdlePerNode)));
         }
+    }
+
+    /// <summary>The requests of an origin's clients, in a public protocol.</summary>
+    private void Serve(Demand demand, ClientTraffic traffic, OriginLoad origin, Party self)
+    {
+        (Container container, double group) = (_containers[origin.Container], origin.Rate / origin.Groups);
+        double Price(NodeCost cost, double amount) => Cost(cost) * amount;
+        Compute(demand, origin.Container, Work.Requests, origin.Groups, traffic.ServingNs(group, Price),
+            traffic.Polls ? container.WholeCores : 1);
+        OnLoop(demand, self, Work.Requests, traffic.Polls ? Price(NodeCost.StatusPerTransaction, origin.Rate) : 0);
+        demand.Allocated[origin.Container] += origin.Groups * traffic.Allocated(group, Price);
+        demand.DriverCores += origin.Groups * traffic.DrivingNs(group, Price) / 1e9;
+        if (!traffic.PassesNicOf(container))
+            return;
+        demand.Ingress[_layout.Machine[origin.Container]] += origin.Groups * traffic.BytesIn(group);
+        demand.Egress[_layout.Machine[origin.Container]] += origin.Groups * traffic.BytesOut(group);
     }
 
     /// <summary>Only an event that finds its loop asleep wakes it. A loop does not sleep while it works or waits for a core, so wake-ups

@@ -20,12 +20,14 @@ internal sealed partial class DemandModel
     private readonly double _bodyWindow;
     private readonly ByteCount _observerWindow;
     private readonly double _emulationNs;
+    private readonly ClientTraffic? _traffic;
 
     public DemandModel(Layout layout)
     {
         _layout = layout;
         _experiment = layout.Experiment;
         _costs = _experiment.Costs;
+        _traffic = ClientTraffic.Of(_experiment);
         _containers = layout.Containers;
         _bytes = OriginLoad.BytesPerTransaction(_experiment);
         _quantum = _costs.Quantum.Nanoseconds;

@@ -36,6 +36,7 @@ public static class Relaxation
                 costs, factor, NodeCost.CheckpointConstant, NodeCost.CheckpointCopyPerByte, NodeCost.WritePerByte, NodeCost.SyncCpu) },
             Resources.Checkpoints => experiment with { Costs =
                 Cheaper(costs, factor, NodeCost.CheckpointConstant, NodeCost.CheckpointPerByte, NodeCost.StoreWritePerAccount) },
+            Resources.Gateway => experiment with { Costs = Cheaper(costs, factor, NodeCost.GatewayPerRequest, NodeCost.GatewayPerByte) },
             Resources.AdmissionCpu => Cores(experiment, factor, c => c.Role == experiment.Workload.SubmitTo),
             Resources.ValidatorCpu => Cores(experiment, factor, c => c.Role == NodeRole.Validator),
             Resources.BusinessCpu => Cores(experiment, factor, c => c.Role == NodeRole.Business),
@@ -118,7 +119,7 @@ public static class Relaxation
 
     private static CostTable FasterLoop(CostTable costs, double factor) =>
         Cheaper(costs, factor, NodeCost.Submission, NodeCost.BatchConstant, NodeCost.EntryConstant, NodeCost.Collection,
-            NodeCost.LookUpPerAccount, NodeCost.CheckpointCopyPerByte) with
+            NodeCost.LookUpPerAccount, NodeCost.CheckpointCopyPerByte, NodeCost.StatusPerTransaction) with
         {
             MessageConstantNs = costs.MessageConstantNs / factor,
             MessagePerByteNs = costs.MessagePerByteNs / factor,

@@ -52,6 +52,8 @@ internal sealed partial class ResourceList
             yield return Pool(Resources.Quota, limited, withFollowing: true, "CPU quota");
         for (int h = 0; h < _experiment.Deployment.Hosts.Count; h++)
             yield return HostCores(h);
+        if (ClientTraffic.Of(_experiment) is { GatewayCores: { } reserved } traffic)
+            yield return Gateway(traffic, reserved);
         yield return Applying();
         yield return StoreReads();
         yield return Merging();
@@ -63,6 +65,16 @@ internal sealed partial class ResourceList
         if (_experiment.Storage.Engine != StateEngine.Memory)
             yield return _experiment.Storage.WritesWholeCheckpoints ? WholeCheckpoints() : Checkpoints();
     }
+
+    private static ResourceModel Gateway(ClientTraffic traffic, double cores) => new()
+    {
+        Resource = Resources.Gateway,
+        Law = "cores of the gateway",
+        Keys = ["deployment.infrastructure[].cores", "workload.client.protocol"],
+        Use = d => traffic.GatewayLoad(d.Tps) / cores,
+        Where = _ => ClientTraffic.GatewayName,
+        Formula = d => $"{Figures.Cores(cores)} / {Figures.Time(traffic.GatewayLoad(d.Tps) / d.Tps)} per transaction",
+    };
 
     private ResourceModel Verification(int[] containers) => new()
     {

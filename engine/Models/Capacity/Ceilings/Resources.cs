@@ -111,12 +111,15 @@ public static class Resources
     /// <summary>Throughput of one connection with packet loss.</summary>
     public const string TcpLoss = "tcp-loss";
 
+    /// <summary>The cores that the scenario reserves for the gateway.</summary>
+    public const string Gateway = "gateway";
+
     /// <summary>All names, in the order in which equal ceilings are listed.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
         Memory, VerificationCpu, AdmissionCpu, SerialSection, ValidatorCpu, BusinessCpu, SlimCpu, Quota, HostCpu, EventLoop, Apply,
         LeaderEgress, LeaderIngress, OriginEgress, ValidatorIngress, StreamEgress, StreamIngress, HostEgress, HostIngress,
         LocalLane, RegionLink, DiskBandwidth, StreamDisk, StoreReads, StoreMerging, InFlightCap, Mempool, BodyWindow, Window,
-        AppendWindow, Uncommitted, TcpLoss, Checkpoints, LogWriter, ArchiveWriter, StreamLoop,
+        AppendWindow, Uncommitted, TcpLoss, Checkpoints, LogWriter, ArchiveWriter, StreamLoop, Gateway,
     ];
 }

@@ -201,6 +201,8 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Always("workload.submitTo", outline.SubmitTo);
         swarm.Sometimes("workload.imbalance.zipf", 1, 4);
         swarm.Sometimes("workload.client.latency", "1ms", "20ms");
+        if (outline.TransactionBytes <= ClientTraffic.MessageBytesMax / 2)
+            swarm.Sometimes("workload.client.protocol", "http", "grpc", "grpc-batch");
         if (swarm.Chance("failover", 0.5))
             swarm.Always("workload.client.failover", true, true, false);
         int factor = swarm.Pick("burst", 2, 5);

@@ -55,5 +55,5 @@ public static class GrowthCriterion
         Shortfall.Of(result) is { Word: not Shortfall.NodesLag } shortfall ? $" ({shortfall.Cause})" : "";
 
     private static string Busiest(Bottleneck busiest) => busiest.Utilisation < QueueingUtilisation ? ""
-        : $" (busiest: {busiest.Resource} of {busiest.Where}, {NumberFormat.Percent(busiest.Utilisation)})";
+        : $" (busiest: {busiest.Name} of {busiest.Where}, {NumberFormat.Percent(busiest.Utilisation)})";
 }

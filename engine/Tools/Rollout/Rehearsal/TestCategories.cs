@@ -93,7 +93,7 @@ public static class TestCategories
             $"memory {NumberFormat.Percent(full)}")
             .Asks(share >= CommittedShareMin, $"below {NumberFormat.Percent(CommittedShareMin)} of the offered load" +
                 (result.Bottleneck.Resource is "none" or ""
-                    ? "" : $", {result.Bottleneck.Resource} of {result.Bottleneck.Where} is the bottleneck"))
+                    ? "" : $", {result.Bottleneck.Name} of {result.Bottleneck.Where} is the bottleneck"))
             .Asks(result.Finality.Count > 0, "nothing submitted in the window became final")
             .Asks(result.Finality.P95 is not > FinalityP95Max, $"p95 above {FinalityP95Max:0} ms")
             .Asks(result.Finality.P99 is not > FinalityP99Max, $"p99 above {FinalityP99Max:0} ms")

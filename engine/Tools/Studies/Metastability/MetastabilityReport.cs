@@ -20,7 +20,8 @@ public static class MetastabilityReport
             : "can stay overloaded by retries after a disturbance";
         string rule = $"Clients wait {retry.Timeout} and try again up to {Counted.Of(retry.Max, "time")}. {RetryStorm.GoodShare:P0} of "
             + $"them must be answered in time again {NumberFormat.Span(result.Within.Seconds)} after the disturbance.";
-        return new Report("metastability study", $"{scenario.Name} {outcome}, at the planned load.", Caveats.Of(scenario))
+        return new Report("metastability study", $"{scenario.Name} {outcome}, at the planned load.",
+            Caveats.Of(scenario).WithClients(scenario))
         {
             Lead = [Prose.Beneath(rule)],
             Body = Body(result),

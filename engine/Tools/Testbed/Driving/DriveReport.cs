@@ -23,7 +23,7 @@ public static class DriveReport
         ExperimentDefinition experiment = order.Experiment;
         string verdict = $"{ScaleModelText.Lead(experiment.Live.Slowdown)}{experiment.Name}: {NumberFormat.Short(figures.AcknowledgedTps)} "
             + $"of {NumberFormat.Short(figures.OfferedTps)} TPS acknowledged over {figures.WindowSeconds:0.#} s";
-        return new Report("driver", partial ? $"{verdict} (cancelled)" : verdict, Caveats.OfLive(experiment))
+        return new Report("driver", partial ? $"{verdict} (cancelled)" : verdict, Caveats.OfLive(experiment).WithClients(experiment))
         {
             Body =
             [

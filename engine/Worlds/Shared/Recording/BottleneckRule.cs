@@ -8,6 +8,7 @@ internal static class BottleneckRule
 {
     private const double WindowBlockedMin = 0.5;
     private const double Idle = 0.01;
+    private const double Full = 0.97;
 
     /// <summary>The bottleneck; "none" if no resource is busy.</summary>
     /// <param name="containers">All containers.</param>
@@ -19,7 +20,9 @@ internal static class BottleneckRule
     {
         if (containers.MaxBy(c => c.MemoryKills) is { MemoryKills: > 0 } killed)
             return MemoryOf(killed);
-        Bottleneck busiest = resources.MaxBy(r => r.Utilisation) ?? new Bottleneck("none", "", 0);
+        // A thread on saturated cores, or before a saturated disk, is busy because of those.
+        Bottleneck busiest = resources.MaxBy(r => (r is { Part: null, Utilisation: >= Full }, r.Utilisation))
+            ?? new Bottleneck("none", "", 0);
         if (busiest.Utilisation >= LoadShares.Saturated)
             return busiest;
         if (windows.MaxBy(w => w.Utilisation) is { } window && window.Utilisation > Math.Max(WindowBlockedMin, busiest.Utilisation))

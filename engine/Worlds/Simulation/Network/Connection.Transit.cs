@@ -27,7 +27,10 @@ internal sealed partial class Connection
             _from.Node.EgressBytes += bytes;
         VirtualTime last = finish;
         if (!_path.ConnectionLimit.IsUnlimited)
+        {
             last = VirtualTime.Max(finish, _bucket.LastByteAt(start, bytes, _path.ConnectionLimit, _path.LimitEnds));
+            _path.Limited += Duration.Min(last - start, _path.ConnectionLimit.TimeFor(new ByteCount(bytes)));
+        }
         long position = _egress.Served;
         if (position == slot.End)
         {

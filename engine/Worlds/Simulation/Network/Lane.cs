@@ -17,7 +17,7 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
 {
     private FlowQueue _control;
     private FlowQueue _bulk;
-    private LaneFlow? _served;
+    private Flow? _served;
     private int _listed;
     private bool _wakePosted;
     private VirtualTime _busyUntil;
@@ -41,10 +41,10 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
     }
 
     /// <summary>Announces that a flow has a piece to send. An idle lane serves it at once, a busy one in turn.</summary>
-    internal void Offer(LaneFlow flow) => Offer(flow, kernel.Now);
+    internal void Offer(Flow flow) => Offer(flow, kernel.Now);
 
     /// <summary>The same for a piece that has been ready since a time, at most its own transfer time ago.</summary>
-    internal void Offer(LaneFlow flow, VirtualTime since)
+    internal void Offer(Flow flow, VirtualTime since)
     {
         if (flow.IsListed)
             return;
@@ -69,7 +69,7 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
             PostWake();
     }
 
-    private void PassAll(LaneFlow flow)
+    private void PassAll(Flow flow)
     {
         for (long bytes = flow.NextPiece(); bytes > 0; bytes = flow.NextPiece())
         {
@@ -78,7 +78,7 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
         }
     }
 
-    private void Serve(LaneFlow flow, VirtualTime since)
+    private void Serve(Flow flow, VirtualTime since)
     {
         long bytes = flow.NextPiece();
         if (bytes == 0)
@@ -97,13 +97,13 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
         PostWake();
     }
 
-    private void List(LaneFlow flow)
+    private void List(Flow flow)
     {
         Append(flow);
         PostWake();
     }
 
-    private void Append(LaneFlow flow)
+    private void Append(Flow flow)
     {
         flow.IsListed = true;
         _listed++;
@@ -113,9 +113,9 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
             _bulk.Append(flow);
     }
 
-    private LaneFlow? TryTakeNext()
+    private Flow? TryTakeNext()
     {
-        LaneFlow? flow = _control.TryTake() ?? _bulk.TryTake();
+        Flow? flow = _control.TryTake() ?? _bulk.TryTake();
         if (flow is null)
             return null;
         flow.IsListed = false;
@@ -134,10 +134,10 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
     /// <summary>A FIFO queue of flows, linked through the flows themselves.</summary>
     private struct FlowQueue
     {
-        private LaneFlow? _first;
-        private LaneFlow? _last;
+        private Flow? _first;
+        private Flow? _last;
 
-        internal void Append(LaneFlow flow)
+        internal void Append(Flow flow)
         {
             if (_last is null)
                 _first = flow;
@@ -146,9 +146,9 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
             _last = flow;
         }
 
-        internal LaneFlow? TryTake()
+        internal Flow? TryTake()
         {
-            LaneFlow? flow = _first;
+            Flow? flow = _first;
             if (flow is null)
                 return null;
             _first = flow.Next;

@@ -5,14 +5,8 @@ namespace Aurigraph.Simulation.Network;
 
 /// <summary>The position of one connection in one lane. The bytes of a connection are numbered from 0 over its whole life, so no queue of
 /// pieces is needed: the bytes between <see cref="Served"/> and <see cref="Arrived"/> wait.</summary>
-internal sealed class LaneFlow(Connection connection, LaneStage stage, Lane lane, TrafficClass trafficClass)
+internal sealed class LaneFlow(Connection connection, LaneStage stage, Lane lane, TrafficClass trafficClass) : Flow(lane, trafficClass)
 {
-    /// <summary>The lane that serves the flow.</summary>
-    internal Lane Lane { get; } = lane;
-
-    /// <summary>The class, which determines the queue of the lane.</summary>
-    internal TrafficClass Class { get; } = trafficClass;
-
     /// <summary>The number of the message that is served now or next.</summary>
     internal long Message { get; set; }
 
@@ -22,22 +16,14 @@ internal sealed class LaneFlow(Connection connection, LaneStage stage, Lane lane
     /// <summary>Bytes up to this position have been served or skipped as lost.</summary>
     internal long Served { get; set; }
 
-    /// <summary>Whether the flow is in a queue of its lane.</summary>
-    internal bool IsListed { get; set; }
-
-    /// <summary>The next flow in that queue.</summary>
-    internal LaneFlow? Next { get; set; }
-
-    /// <summary>The size of the next piece; 0 when there is none or it must wait.</summary>
-    internal long NextPiece() => stage switch
+    internal override long NextPiece() => stage switch
     {
         LaneStage.Egress => connection.NextEgressPiece(),
         LaneStage.Link => connection.NextLinkPiece(),
         _ => connection.NextIngressPiece(),
     };
 
-    /// <summary>Tells the connection that the lane serves a piece from <paramref name="start"/> to <paramref name="finish"/>.</summary>
-    internal void PieceServed(long bytes, VirtualTime start, VirtualTime finish)
+    internal override void PieceServed(long bytes, VirtualTime start, VirtualTime finish)
     {
         switch (stage)
         {

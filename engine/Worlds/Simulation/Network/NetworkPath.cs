@@ -61,6 +61,9 @@ internal sealed class NetworkPath
     /// <summary>The throughput limit of one connection at the current loss and round-trip time.</summary>
     internal Bandwidth ConnectionLimit { get; private set; } = Bandwidth.Unlimited;
 
+    /// <summary>The time that traffic has taken at that limit so far.</summary>
+    internal Duration Limited { get; set; }
+
     /// <summary>When the fault ends that sets <see cref="ConnectionLimit"/>; never without one.</summary>
     internal VirtualTime LimitEnds { get; private set; } = VirtualTime.Never;
 

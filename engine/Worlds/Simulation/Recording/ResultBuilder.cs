@@ -34,7 +34,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             Warnings: new RunWarnings(world, containers, operations).All(),
             Resources: world.Resources.Series(),
             Faults: world.Faults.Spans(_end),
-            OtherResources: ApplyLanes(containers)));
+            OtherResources: [.. ApplyLanes(containers), .. world.Usage.Parts]));
         return result with
         {
             FinalityCorrected = _recorder.Transactions.FinalityCorrected(world.Experiment.Workload, _end)?.ToDistribution(),

@@ -1,3 +1,4 @@
+using Aurigraph.Measurement;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Disk;
 using Aurigraph.Simulation.Network;
@@ -13,6 +14,8 @@ internal sealed class UsageRecorder : IKernelEvent
     private readonly SimulatedWorld _world;
     private UsageSnapshot? _start;
     private UsageSnapshot? _end;
+    private PartUsage? _partsAtStart;
+    private PartUsage? _partsAtEnd;
 
     public UsageRecorder(SimulatedWorld world)
     {
@@ -27,12 +30,15 @@ internal sealed class UsageRecorder : IKernelEvent
     /// <summary>The counters at the end of the window; the current ones if it has not ended.</summary>
     public UsageSnapshot End => _end ?? UsageSnapshot.Of(_world);
 
+    /// <summary>The utilisation of single threads, links and the gateway in the window.</summary>
+    public IEnumerable<Bottleneck> Parts => _partsAtStart is null ? [] : (_partsAtEnd ?? new PartUsage(_world)).Since(_partsAtStart);
+
     /// <inheritdoc/>
     public void Fire(long argument)
     {
         if (argument == 0)
-            _start = UsageSnapshot.Of(_world);
+            (_start, _partsAtStart) = (UsageSnapshot.Of(_world), new PartUsage(_world));
         else
-            _end = UsageSnapshot.Of(_world);
+            (_end, _partsAtEnd) = (UsageSnapshot.Of(_world), new PartUsage(_world));
     }
 }

@@ -36,6 +36,9 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
     /// <summary>The CPU time that was charged since the last turn began, and that the next one pays at once.</summary>
     public double OwedNanoseconds => _owed;
 
+    /// <summary>The CPU time of its turns so far, without wake-ups, which a saturated loop does not pay.</summary>
+    public double WorkNanoseconds { get; private set; }
+
     /// <summary>Queues work whose effect waits for it.</summary>
     /// <param name="cost">CPU time; not negative.</param>
     /// <param name="completion">Fires at the end of the turn that completes the work.</param>
@@ -85,8 +88,10 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
             kernel.Post(this, _life); // The work follows from the last turn, so the loop has not slept.
             return;
         }
-        _owed += meter.Cost(NodeCost.WakeUp, 1, isOnLoop: true)
+        double waking = meter.Cost(NodeCost.WakeUp, 1, isOnLoop: true)
             + meter.ColdCost(NodeCost.ColdWakeUp, code.Warmth.Run(kernel.Now), isOnLoop: true);
+        _owed += waking;
+        WorkNanoseconds -= waking;
         if (atOnce && _latency == Duration.Zero)
             BeginTurn();
         else
@@ -110,6 +115,7 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
         }
         if (code.Uncompiled > 0)
             cost += (long)meter.Cost(NodeCost.UncompiledPerMessage, _turn.Count * code.Uncompiled, isOnLoop: true);
+        WorkNanoseconds += cost;
         cores.Submit(CoreClass.Handler, node, new Duration(cost), this, _life + 1);
     }
 

@@ -18,6 +18,7 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     private readonly Warmth _jobs = new();
     private (double Messages, double Sent, double Bytes, double Applied) _seen;
     private double _lookupsOnLoop;
+    private double _allocatedSeen;
 
     /// <summary>Index of the node within the container, from 0.</summary>
     public int Index => index;
@@ -36,6 +37,12 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
 
     /// <summary>Whether the node runs.</summary>
     public bool IsUp { get; set; }
+
+    /// <summary>What the check of a signature allocates, in bytes.</summary>
+    public double CheckBytes { get; init; }
+
+    /// <summary>Whether a core has no job, so that new work finds its threads asleep.</summary>
+    public bool HasIdleCore => cores.Cores > cores.JobsBeside(index);
 
     /// <summary>Counts the threads that work must wake, and returns their cost in nanoseconds. Threads that still have a job take the
     /// next without sleeping.</summary>
@@ -63,12 +70,14 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
         CountMessages();
         (double Messages, double Sent, double Bytes, double Applied) before = _seen;
         _seen = (Meter.Messages, network.Counts.SentMessages, network.Counts.ReceivedBytes + Meter.SubmittedBytes, Meter.Applied);
+        double allocated = Meter.AllocatedBytes + (Meter.Verified * CheckBytes) - _allocatedSeen;
+        _allocatedSeen += allocated;
         return (
             _seen.Messages - before.Messages,
             _seen.Sent - before.Sent,
             Meter.Cost(NodeCost.AllocationPerMessage, _seen.Messages - before.Messages)
                 + Meter.Cost(NodeCost.AllocationPerByte, _seen.Bytes - before.Bytes)
-                + Meter.Cost(NodeCost.AllocationPerTransaction, _seen.Applied - before.Applied));
+                + Meter.Cost(NodeCost.AllocationPerTransaction, _seen.Applied - before.Applied) + allocated);
     }
 
     /// <summary>The work so far.</summary>

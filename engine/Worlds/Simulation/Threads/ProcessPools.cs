@@ -13,6 +13,9 @@ internal sealed class ProcessPools(CorePool cores, int compute)
     /// <summary>They check the signatures of submissions.</summary>
     public JobThreads Admission { get; } = new(cores, compute);
 
+    /// <summary>They serve HTTP and gRPC.</summary>
+    public JobThreads Requests { get; } = new(cores, compute);
+
     /// <summary>RocksDB has one thread that flushes for all stores of a process.</summary>
     public JobThreads Flush { get; } = new(cores, 1);
 
@@ -24,6 +27,7 @@ internal sealed class ProcessPools(CorePool cores, int compute)
     {
         Compute.Drop(node);
         Admission.Drop(node);
+        Requests.Drop(node);
         Flush.Drop(node);
         Merge.Drop(node);
     }

@@ -6,7 +6,9 @@ using Aurigraph.Units;
 namespace Aurigraph.Simulation.Threads;
 
 /// <summary>The load driver on a host that it shares with nodes. It competes for the cores as a container does, with one thread. Its
-/// submissions are late only by their own cost, so a driver that is late for lack of a core is not modelled.</summary>
+/// submissions are late only by their own cost, so a driver that is late for lack of a core is not modelled.
+/// <para>Requests in a public protocol cost it about as much as the node. They have a thread for each core, and wait for
+/// them.</para></summary>
 internal sealed class SimulatedDriver : IKernelEvent
 {
     private const long Tick = 0;
@@ -18,14 +20,16 @@ internal sealed class SimulatedDriver : IKernelEvent
     private readonly Kernel _kernel;
     private readonly CorePool _cores;
     private readonly WorkMeter _meter;
+    private readonly JobThreads _requests;
     private double _owed;
     private bool _isWorking;
 
     /// <summary>Starts the driver.</summary>
-    public SimulatedDriver(Kernel kernel, HostCores host, CostTable costs)
+    public SimulatedDriver(Kernel kernel, HostCores host, CostTable costs, int threads = 1)
     {
         (_kernel, _meter) = (kernel, new WorkMeter(costs.Node));
-        _cores = new CorePool(kernel, new CorePoolSettings { Cores = 1, Quantum = costs.Quantum, ProcessOfNode = [0] }, host);
+        _cores = new CorePool(kernel, new CorePoolSettings { Cores = threads, Quantum = costs.Quantum, ProcessOfNode = [0] }, host);
+        _requests = new JobThreads(_cores, threads);
         kernel.PostAfter(Period, this, Tick);
     }
 
@@ -35,6 +39,14 @@ internal sealed class SimulatedDriver : IKernelEvent
     /// <summary>The driver submits transactions.</summary>
     public void OnSubmitted(int transactions) =>
         Charge(_meter.Cost(NodeCost.DriverPerSubmission, 1) + _meter.Cost(NodeCost.DriverPerTransaction, transactions));
+
+    /// <summary>The driver makes the requests for some transactions. The completion fires when it has.</summary>
+    public void Send(ClientTraffic traffic, int transactions, double wakeUps, IKernelEvent completion)
+    {
+        double cost = traffic.DrivingNs(transactions, (of, amount) => _meter.Cost(of, amount))
+            + _meter.Cost(NodeCost.DriverWakeUp, wakeUps);
+        _requests.Submit(0, WorkMeter.Time(Math.Max(1, cost)), parallelism: 1, completion, 0);
+    }
 
     /// <summary>A node has closed a batch, whose answer the driver will read.</summary>
     public void OnBatch() => Charge(_meter.Cost(NodeCost.DriverPerBatch, 1));

@@ -29,6 +29,12 @@ internal sealed class WorkMeter(NodeCosts costs, SeededGenerator? scatter = null
     /// <summary>Bytes that clients have submitted.</summary>
     public double SubmittedBytes { get; set; }
 
+    /// <summary>Bytes allocated for the requests of clients.</summary>
+    public double AllocatedBytes { get; set; }
+
+    /// <summary>Signatures checked.</summary>
+    public double Verified => Total(FirstJob + (int)Operation.VerifySignature);
+
     /// <summary>Counts work and returns its CPU time in nanoseconds.</summary>
     public double Cost(NodeCost cost, double amount, bool isOnLoop = false)
     {

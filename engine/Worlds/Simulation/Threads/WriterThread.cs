@@ -44,6 +44,9 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
         Told,
     }
 
+    /// <summary>The bytes that it has made durable so far.</summary>
+    public long WrittenBytes { get; private set; }
+
     /// <summary>Creates the thread of a log, whose writes are synced.</summary>
     public static WriterThread OfLog(CorePool cores, int node, NodeLoop loop, VirtualDisk disk, int onDisk) =>
         new(disk.Kernel, cores, node, loop, (bytes, completion, argument) => disk.Write(onDisk, bytes, completion, argument));
@@ -89,6 +92,7 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
             case Step.Durable:
                 _budget.OnWritten(_group.Bytes, kernel.Now - _groupBegan);
                 _written.Enqueue(_group.Writes);
+                WrittenBytes += _group.Bytes;
                 loop.Add(Duration.Zero, this, Argument(Step.Told));
                 TakeGroup();
                 break;

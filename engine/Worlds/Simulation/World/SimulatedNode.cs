@@ -11,6 +11,7 @@ using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Cores;
+using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Load.Operations;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Recording;
@@ -41,6 +42,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly NodeThreads? _threads;
     private readonly SimulatedDriver? _driver;
     private readonly ClientSocket? _socket;
+    private ClientPath? _path;
     private readonly long _openMax;
     private readonly ApplyClock _apply = new();
     private AdmissionGate? _admission;
@@ -64,6 +66,7 @@ internal sealed class SimulatedNode : IOperationTarget
         if (_threads is not null && settings.IsOrigin)
         {
             _socket = new ClientSocket(_threads.Loop, _experiment.Costs.MessagePerByteNs, settings.Origin.TransactionBytes, Admit);
+            _path = parts.Traffic is null ? null : new ClientPath(parts, container, _threads, group => Receive(group));
             _openMax = _experiment.ModelsProcessMemory
                 ? parts.BudgetOf(container.Definition).OpenTransactions : settings.Origin.MempoolTransactions;
         }
@@ -152,6 +155,10 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>The node's work so far; null if the cost table does not describe this project's node.</summary>
     public WorkCounts? Work => _threads?.Read(Store);
 
+    /// <summary>What its single threads have done so far; null if the cost table does not describe them.</summary>
+    public (double LoopNanoseconds, long WrittenBytes, Duration Paused)? ThreadUse =>
+        _threads is null ? null : (_threads.Loop.WorkNanoseconds, _threads.Writer.WrittenBytes, Runtime.Paused);
+
     private ProcessRuntime Runtime => Container.Runtimes[Container.Cores.ProcessOf(Index)];
 
     /// <summary>Starts a new incarnation from the durable stores.</summary>
@@ -230,6 +237,7 @@ internal sealed class SimulatedNode : IOperationTarget
         _entry = null;
         _recorder.On(new NodeDied(Id));
         _socket?.Flush();
+        _path?.Flush();
     }
 
     /// <summary>Empties the disk while the node is down. The node then starts with a new disk generation and no memory of earlier
@@ -293,16 +301,37 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Submits transactions of clients to the node. If it is down, they are rejected.</summary>
     public void Submit(TransactionGroup group)
     {
-        int sent = group.Count;
-        if (_socket is not null && IsUp)
-            sent = _socket.Receive(group, _admission!.Room);
-        else
-            Admit(group);
+        int sent = _path is not null && IsUp ? Send(group, _path) : Receive(group);
         _driver?.OnSubmitted(sent);
     }
 
     /// <summary>The load is over.</summary>
-    public void EndLoad() => _socket?.EndLoad();
+    public void EndLoad()
+    {
+        _socket?.EndLoad();
+        _path?.Flush();
+        _path = null;
+    }
+
+    /// <summary>Sends the transactions for which clients and node have room, and returns their number.</summary>
+    private int Send(TransactionGroup group, ClientPath path)
+    {
+        int sent = _admission!.Allow(Math.Min(group.Count, path.Room), path.Waiting, _kernel.Now);
+        if (sent > 0)
+            path.Send(group.Take(sent));
+        if (sent < group.Count)
+            Refuse(sent == 0 ? group : group.Split(sent).Tail, RejectionReason.Overloaded);
+        return sent;
+    }
+
+    /// <summary>Passes transactions to the node's loop, and returns how many the client sends.</summary>
+    private int Receive(TransactionGroup group)
+    {
+        if (_socket is not null && IsUp)
+            return _socket.Receive(group, _admission!.Room);
+        Admit(group);
+        return group.Count;
+    }
 
     /// <summary>Returns how many transactions of a submission the node got.</summary>
     private int Admit(TransactionGroup group)
@@ -319,11 +348,11 @@ internal sealed class SimulatedNode : IOperationTarget
         return admitted.Count;
     }
 
-    /// <summary>Rejects transactions of clients that found no leader, or a node that is down.</summary>
-    public void Refuse(TransactionGroup group)
+    /// <summary>Rejects transactions that do not reach the node, by default because it is down or there is no leader.</summary>
+    public void Refuse(TransactionGroup group, RejectionReason reason = RejectionReason.Unreachable)
     {
         _recorder.On(new Submitted(Id, group));
-        _recorder.On(new Rejected(Id, RejectionReason.Unreachable, group, group.Count));
+        _recorder.On(new Rejected(Id, reason, group, group.Count));
     }
 
     private NodeThreads CreateThreads()
@@ -332,7 +361,11 @@ internal sealed class SimulatedNode : IOperationTarget
         WriterThread writer = Id.Role == NodeRole.Slim
             ? WriterThread.OfArchive(cores, Index, loop, Container.Disk, Container.OnDisk(Index))
             : WriterThread.OfLog(cores, Index, loop, Container.Disk, Container.OnDisk(Index));
-        var threads = new NodeThreads(cores, Index, loop, writer, NetworkNode) { Pools = Runtime.Pools };
+        var threads = new NodeThreads(cores, Index, loop, writer, NetworkNode)
+        {
+            Pools = Runtime.Pools,
+            CheckBytes = _experiment.Crypto.CheckAllocation.Bytes,
+        };
         Runtime.Add(threads);
         return threads;
     }

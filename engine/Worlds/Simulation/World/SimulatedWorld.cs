@@ -51,8 +51,10 @@ internal sealed class SimulatedWorld : IDisposable
             AppendDelay = experiment.Consensus.AppendDelay,
         };
         Hosts = [.. experiment.Deployment.Hosts.Select(h => new SimulatedHost(Kernel, h, experiment, Network))];
+        var traffic = ClientTraffic.Of(experiment);
+        Gateway = traffic?.GatewayCores is { } cores ? new SimulatedGateway(Kernel, cores) : null;
         if (experiment.Costs.Node.IsStated && Hosts.FirstOrDefault(h => h.Definition.Id == experiment.Workload.ClientHost) is { } shared)
-            _driver = new SimulatedDriver(Kernel, shared.Cores, experiment.Costs);
+            _driver = new SimulatedDriver(Kernel, shared.Cores, experiment.Costs, traffic is null ? 1 : shared.Definition.Cores);
         Containers = BuildContainers();
         Nodes = _byId.Values();
         Usage = new UsageRecorder(this);
@@ -121,6 +123,9 @@ internal sealed class SimulatedWorld : IDisposable
     /// <summary>Injects the scheduled faults.</summary>
     public FaultDriver Faults { get; }
 
+    /// <summary>The gateway; null if clients pass none whose cores are stated.</summary>
+    public SimulatedGateway? Gateway { get; }
+
     /// <summary>The clients that submit transactions.</summary>
     public TransactionLoad Load { get; private set; } = null!;
 
@@ -154,7 +159,11 @@ internal sealed class SimulatedWorld : IDisposable
 
     private List<SimulatedContainer> BuildContainers()
     {
-        var parts = new WorldParts(Kernel, _actors, Network, Experiment, Recorder, () => Operations) { Driver = _driver };
+        var parts = new WorldParts(Kernel, _actors, Network, Experiment, Recorder, () => Operations)
+        {
+            Driver = _driver,
+            Gateway = Gateway,
+        };
         var settings = new NodeSettingsBuilder(Experiment);
         var containers = new List<SimulatedContainer>();
         var hosts = Hosts.ToDictionary(h => h.Definition.Id, StringComparer.Ordinal);

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Actors;
+using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Storage;
@@ -27,6 +28,12 @@ internal sealed record WorldParts(
 
     /// <summary>The load driver, if it shares a host with nodes.</summary>
     public SimulatedDriver? Driver { get; init; }
+
+    /// <summary>What clients cost; null unless they use a public protocol.</summary>
+    public ClientTraffic? Traffic { get; } = ClientTraffic.Of(Experiment);
+
+    /// <summary>The gateway of those clients, if the scenario states its cores.</summary>
+    public SimulatedGateway? Gateway { get; init; }
 
     /// <summary>The bodies on the disks of validators.</summary>
     public StoredBodies Bodies { get; } = new();
