@@ -24,6 +24,10 @@ public static class RolloutFiles
     {
         ArgumentNullException.ThrowIfNull(experiment);
         ArgumentNullException.ThrowIfNull(resolvedYaml);
+        if (experiment.Workload.UsesTls)
+            throw new RolloutException("workload.client.tls: a rollout has no certificates, so its nodes would refuse every transaction. "
+                + "Remove the key, and end TLS in front of the gateway.");
+        experiment = AddressPlan.WithClientPorts(experiment);
         IReadOnlyList<PlannedAddress> addresses = AddressPlan.WithGrpc(experiment);
         var servers = new ServicePlan(experiment);
         passwords ??= servers.Passwords.ToDictionary(p => p.Service, _ => ServicePasswords.Draw(), StringComparer.Ordinal);

@@ -36,7 +36,7 @@ internal static class RolloutGuide
             text.Append(HostGuide.Text(hosts, Targets(experiment, hosts[0].AllNodes)));
         text.Append(CredentialsGuide.Text(experiment, hosts)).Append(ServiceGuide.Text(servers, hosts.Count > 0));
         Files(text);
-        Needs(text, deployment);
+        Needs(text, experiment);
         Notes(text, experiment);
         return text.ToString();
     }
@@ -94,8 +94,9 @@ internal static class RolloutGuide
         """.ReplaceLineEndings("\n"));
     }
 
-    private static void Needs(StringBuilder text, Deployment deployment)
+    private static void Needs(StringBuilder text, ExperimentDefinition experiment)
     {
+        Deployment deployment = experiment.Deployment;
         text.Append("## What the hosts need\n\n")
             .Append("| host | containers | core limits | cores available | memory before load | memory limits | memory available |\n")
             .Append("| --- | ---: | ---: | ---: | ---: | ---: | ---: |\n");
@@ -109,7 +110,7 @@ internal static class RolloutGuide
                 .Append($"| {NumberFormat.Megabytes(need.FixedMemory.Bytes)} | {NumberFormat.Megabytes(need.MemoryLimits.Bytes)} ")
                 .Append($"| {(need.Memory is { } memory ? NumberFormat.Megabytes(memory.Bytes) : "not stated")} |\n");
         }
-        (double infrastructureCores, ByteCount infrastructureMemory) = InfrastructureServices.Needs(deployment);
+        (double infrastructureCores, ByteCount infrastructureMemory) = InfrastructureServices.Needs(experiment);
         text.Append(FormattableString.Invariant($"\nPrometheus, Grafana and HAProxy may use another {infrastructureCores:0.##} cores "))
             .Append($"and {NumberFormat.Megabytes(infrastructureMemory.Bytes)}. ")
             .Append("The available amounts do not include what the scenario reserves for infrastructure.\n\n");
@@ -125,7 +126,8 @@ internal static class RolloutGuide
         bool hasAddresses = deployment.Hosts.Any(h => h.Address is not null);
         if (hasAddresses)
             text.Append("This is about the docker-compose.yml beside this file. The files in hosts/ pin cores and use the real hosts.\n\n");
-        int cores = deployment.Containers.Max(c => c.WholeCores);
+        double gateway = InfrastructureServices.Limits(experiment, ClientTraffic.GatewayName).Cores;
+        int cores = Math.Max(deployment.Containers.Max(c => c.WholeCores), (int)Math.Ceiling(gateway));
         text.Append("- CPU limits are quotas. The container engine rejects a quota above the number of cores of the machine, ")
             .Append(FormattableString.Invariant($"so the machine needs at least {cores}.\n"));
         if (deployment.Containers.Any(c => c.CpuLimit == CpuLimit.Pinned))
@@ -141,7 +143,7 @@ internal static class RolloutGuide
         if (!hasAddresses)
             text.Append("- For a Compose file, systemd units and start scripts per host, give each host an address with the key ")
                 .Append("`deployment.hosts[].address`, and each container its `host`.\n");
-        (double Cores, ByteCount Memory) grafana = InfrastructureServices.Limits(deployment, "grafana");
+        (double Cores, ByteCount Memory) grafana = InfrastructureServices.Limits(experiment, "grafana");
         if (deployment.Infrastructure.Any(r => r.Name == "grafana" && (r.Cores < grafana.Cores || r.Memory < grafana.Memory)))
             text.Append("- Grafana may use more than is reserved for it, because it needs at least a core and 512 MB.\n");
         List<Reservation> absent = [.. deployment.Infrastructure.Where(r => !InfrastructureServices.IsStarted(deployment, r))];

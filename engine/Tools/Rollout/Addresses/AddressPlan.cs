@@ -12,6 +12,7 @@ public static class AddressPlan
     public static int BasePort => LiveSettings.Default.BasePort;
 
     private const int PortMax = 65_535;
+    private const int UsualGrpcPort = 9_500;
 
     /// <summary>Addresses of all nodes, container by container.</summary>
     /// <exception cref="RolloutException">There are more nodes than ports.</exception>
@@ -27,7 +28,17 @@ public static class AddressPlan
         return [.. nodes.Select((n, i) => new PlannedAddress(n.Node, n.Container, BasePort + (i * PlannedAddress.PortsPerNode)))];
     }
 
-    /// <summary>The same, with the gRPC ports of the admitting nodes if the experiment has gRPC.</summary>
+    /// <summary>Gives an experiment whose clients need gRPC a first port for it, unless it has one: the gateway must know it.</summary>
+    internal static ExperimentDefinition WithClientPorts(ExperimentDefinition experiment)
+    {
+        LiveSettings live = experiment.Live;
+        if (!experiment.Workload.Protocol.IsGrpc() || live.Services.GrpcPort is not null)
+            return experiment;
+        int first = Math.Max(UsualGrpcPort, Of(experiment.Deployment)[^1].HttpPort + 1);
+        return experiment with { Live = live with { Services = live.Services with { GrpcPort = first } } };
+    }
+
+    /// <summary>Addresses of all nodes, with the gRPC ports of the admitting nodes if the experiment has gRPC.</summary>
     /// <exception cref="RolloutException">There are more nodes than ports, or the rollout needs a gRPC port for something else.</exception>
     internal static IReadOnlyList<PlannedAddress> WithGrpc(ExperimentDefinition experiment)
     {

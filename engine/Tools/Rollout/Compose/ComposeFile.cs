@@ -36,7 +36,7 @@ internal sealed record ComposeFile(
             file.Services.Add(container.Id,
                 NodeContainers.OnBridge(container, [.. addresses.Where(a => a.Host == container.Id)], servers, admits));
         }
-        file.Add(InfrastructureServices.OnBridge(deployment, hasGrpc: experiment.Live.Services.GrpcPort is not null));
+        file.Add(InfrastructureServices.OnBridge(experiment));
         file.Add(servers.Started.Select(service => (service.Name, ServiceContainers.OnBridge(servers, service))));
         return YamlText.ForCompose(file,
         [
@@ -52,7 +52,7 @@ internal sealed record ComposeFile(
         ComposeFile file = new($"aurigraph-{host.Experiment.Name}-{host.Id}", [], SecretFiles.Sources(host.Passwords));
         file.Add(host.Containers.Select(placed => (placed.Container.Id, NodeContainers.OnHost(host, placed))));
         if (host.HasMonitoring)
-            file.Add(InfrastructureServices.OnHost(host.Experiment.Deployment));
+            file.Add(InfrastructureServices.OnHost(host.Experiment));
         file.Add(host.Started.Select(service => (service.Name, ServiceContainers.OnHost(host.Servers, service, host.Address))));
         return YamlText.ForCompose(file, $"The containers of {host.Id} at {host.Address}. Start them there with: bash start.sh compose");
     }

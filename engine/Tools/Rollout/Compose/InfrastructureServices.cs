@@ -38,22 +38,22 @@ internal static class InfrastructureServices
         || StartedService.Of(deployment).Any(s => s.Name == reservation.Name && s.Host == reservation.Host);
 
     /// <summary>The limits of the three services together.</summary>
-    public static (double Cores, ByteCount Memory) Needs(Deployment deployment) =>
-        (Known.Sum(s => Limits(deployment, s.Name).Cores), new ByteCount(Known.Sum(s => Limits(deployment, s.Name).Memory.Bytes)));
+    public static (double Cores, ByteCount Memory) Needs(ExperimentDefinition experiment) =>
+        (Known.Sum(s => Limits(experiment, s.Name).Cores), new ByteCount(Known.Sum(s => Limits(experiment, s.Name).Memory.Bytes)));
 
     /// <summary>The services of the combined file, by name.</summary>
-    public static IEnumerable<(string Name, ServiceDefinition Service)> OnBridge(Deployment deployment, bool hasGrpc)
+    public static IEnumerable<(string Name, ServiceDefinition Service)> OnBridge(ExperimentDefinition experiment)
     {
         string[] retention = ["--storage.tsdb.retention.time=15d", "--storage.tsdb.retention.size=8GB"];
-        int[] grpc = hasGrpc ? [GatewayPorts.Grpc] : [];
-        return Limited(deployment,
+        int[] grpc = experiment.Live.Services.GrpcPort is not null ? [GatewayPorts.Grpc] : [];
+        return Limited(experiment,
             ("prometheus", Prometheus(retention).OnBridge([(GatewayPorts.Prometheus, 9_090)])),
             ("grafana", Grafana().OnBridge([(GatewayPorts.Grafana, 3_000)])),
             ("haproxy", Haproxy().OnBridge([GatewayPorts.Http, GatewayPorts.Clients, GatewayPorts.Statistics, .. grpc])));
     }
 
     /// <summary>The services in the file of a host, by name. They listen on loopback.</summary>
-    public static IEnumerable<(string Name, ServiceDefinition Service)> OnHost(Deployment deployment) => Limited(deployment,
+    public static IEnumerable<(string Name, ServiceDefinition Service)> OnHost(ExperimentDefinition experiment) => Limited(experiment,
         ("prometheus", Prometheus(SystemdUnits.PrometheusOptions).OnHostNetwork()),
         ("grafana", Grafana(("GF_SERVER_HTTP_ADDR", HostFiles.Loopback), ("GF_SERVER_HTTP_PORT", $"{GatewayPorts.Grafana}"))
             .OnHostNetwork()),
@@ -61,22 +61,35 @@ internal static class InfrastructureServices
 
     /// <summary>The limits of a service: those of its reservation, or else its defaults. The defaults of Grafana are the minimum that its
     /// makers state, so it never gets less.</summary>
-    public static (double Cores, ByteCount Memory) Limits(Deployment deployment, string name)
+    public static (double Cores, ByteCount Memory) Limits(ExperimentDefinition experiment, string name)
     {
         (_, double cores, ByteCount memory) = Known.First(s => s.Name == name);
-        if (deployment.Infrastructure.FirstOrDefault(r => r.Name == name && r.Cores > 0 && r.Memory.Bytes > 0) is not { } reserved)
-            return (cores, memory);
+        Reservation? reserved =
+            experiment.Deployment.Infrastructure.FirstOrDefault(r => r.Name == name && r.Cores > 0 && r.Memory.Bytes > 0);
+        if (reserved is null)
+            return (name == ClientTraffic.GatewayName ? Math.Max(cores, GatewayCores(experiment)) : cores, memory);
         return name == "grafana"
             ? (Math.Max(cores, reserved.Cores), new ByteCount(Math.Max(memory.Bytes, reserved.Memory.Bytes)))
             : (reserved.Cores, reserved.Memory);
     }
 
+    /// <summary>Twice what the highest load keeps busy: the gateway's costs are rough, and a quota that is nearly used delays
+    /// requests.</summary>
+    private static double GatewayCores(ExperimentDefinition experiment)
+    {
+        Workload workload = experiment.Workload;
+        double peak = workload.PeakRate * (workload.Burst?.Factor ?? 1);
+        if (workload.Trace is { } trace && trace.Average() is > 0 and double mean)
+            peak *= trace.Max() / mean;
+        return Math.Ceiling(2 * (ClientTraffic.Of(experiment)?.GatewayLoad(peak) ?? 0));
+    }
+
     private static IEnumerable<(string Name, ServiceDefinition Service)> Limited(
-        Deployment deployment, params (string Name, ServiceDefinition Service)[] services)
+        ExperimentDefinition experiment, params (string Name, ServiceDefinition Service)[] services)
     {
         foreach ((string name, ServiceDefinition service) in services)
         {
-            (double cores, ByteCount memory) = Limits(deployment, name);
+            (double cores, ByteCount memory) = Limits(experiment, name);
             yield return (name, service.Limited(cores, memory));
         }
     }

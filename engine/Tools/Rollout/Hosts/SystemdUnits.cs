@@ -67,7 +67,7 @@ internal static class SystemdUnits
     private static string Credential(HostPlan host, string path) => $"LoadCredential={path}:{host.InstalledFolder}/{path}";
 
     private static (string, string) Service(HostPlan host, string program, string arguments) =>
-        Unit(host, program, $"{program} {arguments}", InfrastructureServices.Limits(host.Experiment.Deployment, program), []);
+        Unit(host, program, $"{program} {arguments}", InfrastructureServices.Limits(host.Experiment, program), []);
 
     private static (string, string) Unit(
         HostPlan host, string id, string command, (double Cores, ByteCount Memory) limits, List<string> settings)
