@@ -33,7 +33,7 @@ public class CalibrationTests
     {
         ExperimentDefinition plain = Read("alone");
         Assert.Equal(
-            ["signed", "full", "cached", "missed", "wide", "distant"],
+            ["signed", "full", "cached", "missed", "wide", "distant", "requests", "http", "grpc", "stream", "bulk"],
             ReferenceNetwork.All.Where(n => !n.IsNeededFor(plain)).Select(n => n.Name));
     }
 

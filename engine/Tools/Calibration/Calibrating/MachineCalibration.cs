@@ -44,7 +44,8 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> runs = runner.Run(networks);
         display.Say("Fitting the costs.");
         var fit = ReferenceCosts.Of([.. runs.Select(r => ReferenceRun.Of(r.Experiment, r.Seen))], runner.Costs, cancellation);
-        return Of(timed, fit, yield, runner.Disturbed);
+        double busiest = runs.Max(r => r.Seen.Result.Containers.Sum(c => c.CpuUtilisation * c.Cores)) / Environment.ProcessorCount;
+        return Of(timed, fit, new SiblingEffect(yield, busiest), runner.Disturbed);
     }
 
     /// <summary>Runs a full calibration, or a short one with those reference networks that have the costs of an experiment.</summary>
@@ -80,7 +81,8 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         };
     }
 
-    private static MachineCalibration Of(CalibrationResult timed, ReferenceCosts fit, double yield, IReadOnlyList<string> disturbed)
+    private static MachineCalibration Of(
+        CalibrationResult timed, ReferenceCosts fit, SiblingEffect siblings, IReadOnlyList<string> disturbed)
     {
         double error = fit.Residuals.Average(residual => Math.Abs(residual.Share));
         (string Name, double Share) worst = fit.Residuals.MaxBy(residual => Math.Abs(residual.Share));
@@ -88,9 +90,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         [
             $"The costs explain {fit.Residuals.Count} CPU times of the reference networks within {Percent(error)} on average; "
                 + $"worst: {worst.Name}, {Percent(Math.Abs(worst.Share))}.",
-            $"With all cores busy, each has {Percent(yield)} of its speed alone: " + (yield < SiblingThreads.SharedBelow
-                ? "they are threads that share cores. The fitted costs include that, so leave `smtYield` at 1 for this machine."
-                : "they are separate cores."),
+            siblings.Note,
         ];
         if (fit.Unsettled.Count > 0)
             notes.Add("The networks cannot separate these costs from others, so only the sums are reliable: "
@@ -105,7 +105,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
                 + $"{string.Join(", ", disturbed)}. {Again}");
         if (error > NoisyError)
             warnings.Add($"The machine was too noisy: the reference networks disagree by {Percent(error)} on average. {Again}");
-        return new MachineCalibration(Combined(timed, fit.Costs), notes, warnings);
+        return new MachineCalibration(siblings.AddTo(Combined(timed, fit.Costs)), notes, warnings);
     }
 
     private static string TableOf(CalibrationResult timed) => CalibratedTable.Text(

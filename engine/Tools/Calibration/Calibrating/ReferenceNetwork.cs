@@ -29,6 +29,11 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("missed", (1, 1), 1, 2_500, 60) { IsOnDisk = true, Accounts = 500_000, CacheMB = 4, WriteBufferMB = 4 },
         new("wide", (2, 8), 10, 20, 150) { Slim = 9, IsOnDisk = true, HeartbeatMs = 500, Accounts = 50_000 },
         new("distant", (1, 3), 1, 500, 8) { IsEmulated = true },
+        new("requests", (1, 1), 1, 250, 20) { Protocol = ClientProtocol.Http, Size = 4_000, Accounts = 10_000 },
+        new("http", (1, 1), 1, 25_000, 30) { Protocol = ClientProtocol.Http, Accounts = 10_000 },
+        new("grpc", (1, 1), 1, 25_000, 30) { Protocol = ClientProtocol.Grpc, Accounts = 10_000 },
+        new("stream", (1, 1), 1, 2_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 10_000 },
+        new("bulk", (1, 1), 1, 300_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 1_000_000, IsWhole = true },
     ];
 
     private int Slim { get; init; }
@@ -51,9 +56,14 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
 
     private bool IsEmulated { get; init; }
 
+    private bool IsWhole { get; init; }
+
+    private ClientProtocol Protocol { get; init; }
+
     /// <summary>Whether it measures only costs that an experiment can have.</summary>
     public bool IsNeededFor(ExperimentDefinition experiment) => (!IsSigned || experiment.Crypto.Scheme != SignatureScheme.None)
-        && (!IsOnDisk || experiment.Storage.IsOnDisk) && (!IsEmulated || experiment.Live.EmulateNetwork);
+        && (!IsOnDisk || experiment.Storage.IsOnDisk) && (!IsEmulated || experiment.Live.EmulateNetwork)
+        && (Protocol == ClientProtocol.Driver || experiment.Workload.Protocol != ClientProtocol.Driver);
 
     /// <summary>The scenario on a machine, without its costs.</summary>
     /// <param name="cores">Cores of the machine.</param>
@@ -62,12 +72,14 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         string Containers(string role, int count, int nodes) => FormattableString.Invariant(
             $"{{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores}, memory: 1GB, host: here, cpuLimit: quota }}");
         string slim = Slim > 0 ? $", {Containers("slim", 1, Slim)}" : "";
+        int warmup = Protocol.Polls() ? 12 : 7; // The web server takes some seconds more to compile.
+        string whole = IsWhole ? ", checkpointInterval: 3s, nonces: ordered" : "";
         string latency = IsEmulated ? "2ms" : "10us";
         return FormattableString.Invariant($$"""
             schema: aurigraph.sim/1
             name: {{Name}}
-            warmup: 10s
-            duration: 8s
+            warmup: {{warmup}}s
+            duration: 6s
             drain: 3s
             deployment:
               hosts: [ { id: here, cores: {{cores}}, memory: 8GB } ]
@@ -78,12 +90,12 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
             consensus: { electionTimeout: 2s, heartbeat: {{HeartbeatMs}}ms }
             batching: { maxDelay: {{BatchMs}}ms, maxTransactions: {{BatchMax}} }
             runtime: { start: cold }
-            storage: { state: {{(IsOnDisk ? "disk" : "memory")}}, cache: {{CacheMB}}MB, writeBuffer: {{WriteBufferMB}}MB }
+            storage: { state: {{(IsOnDisk ? "disk" : "memory")}}, cache: {{CacheMB}}MB, writeBuffer: {{WriteBufferMB}}MB{{whole}} }
             crypto: { scheme: {{(IsSigned ? "ed25519" : "none")}} }
             workload:
               transactionSize: {{Size}}B
               accounts: { count: {{Accounts}} }
-              client: { host: here }
+              client: { host: here, protocol: {{Protocol.Name()}} }
               stages: [ { rate: {{Rate}}/s, for: rest } ]
 
             """);

@@ -18,7 +18,8 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     private const double ScaledTpsMin = 100;
 
     /// <summary>Costs whose counts follow the time or the offered load, whatever is committed.</summary>
-    private static readonly CostKey[] OfTheLoad = [NodeCost.IdlePerProcess, NodeCost.IdlePerNode, NodeCost.Submission];
+    private static readonly CostKey[] OfTheLoad =
+        [NodeCost.IdlePerProcess, NodeCost.IdlePerNode, NodeCost.Submission, NodeCost.DriverIdle, NodeCost.DriverPerSubmission];
 
     /// <summary>Whether the live nodes or the simulated ones fell behind.</summary>
     public bool IsOverloaded => Live.CommittedTps > ScaledTpsMin
@@ -26,7 +27,7 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
 
     /// <summary>The CPU time of the load driver.</summary>
     public Observation Driver =>
-        Cpu("the load driver", Counted.Driver, Live.DriverCores * Live.Experiment.Duration.Nanoseconds, processes: 1);
+        Cpu("the load driver", AsCommitted(Counted.Driver), Live.DriverCores * Live.Experiment.Duration.Nanoseconds, processes: 1);
 
     /// <summary>The bytes that the nodes of each role allocated.</summary>
     public IEnumerable<Observation> Allocation => Roles.Select(AllocationOf);

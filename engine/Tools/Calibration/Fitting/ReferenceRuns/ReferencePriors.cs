@@ -14,7 +14,9 @@ internal static class ReferencePriors
         (NodeCost.IdlePerProcess, 10e6), (NodeCost.IdlePerNode, 1e6), (NodeCost.WarmUpCpu, 1e9), (NodeCost.CompileCpu, 1e9),
         (NodeCost.EmulationPerMessage, 50e3), (NodeCost.ColdHandOver, 300e3), (NodeCost.ColdSync, 100e3),
         (NodeCost.UncompiledPerMessage, 50e3), (NodeCost.LookUpPerAccount, 1e3), (NodeCost.CheckpointCopyPerByte, 1),
-        (NodeCost.FlushPerByte, 5));
+        (NodeCost.FlushPerByte, 5), (NodeCost.HttpPerTransaction, 70e3), (NodeCost.HttpPerByte, 5), (NodeCost.GrpcPerTransaction, 70e3),
+        (NodeCost.GrpcPerBatch, 40e3), (NodeCost.GrpcPerByte, 1.5), (NodeCost.RequestWakeUp, 60e3), (NodeCost.ColdRequest, 400e3),
+        (NodeCost.StatusPerTransaction, 1e3), (NodeCost.UncompiledPerRequest, 300e3));
 
     /// <summary>Costs that are also timed in a loop, which no node can beat, with a guess of how many times more a node may pay.</summary>
     private static readonly (CostKey Cost, double Times)[] InLoops =
@@ -26,17 +28,19 @@ internal static class ReferencePriors
     /// <summary>CPU times of the load driver, in nanoseconds.</summary>
     public static IReadOnlyList<NormalPrior> Driver { get; } = Rough(
         (NodeCost.DriverIdle, 20e6), (NodeCost.DriverPerSubmission, 50e3), (NodeCost.DriverPerBatch, 100e3),
-        (NodeCost.DriverPerTransaction, 1e3));
+        (NodeCost.DriverPerTransaction, 1e3), (NodeCost.DriverPerHttp, 70e3), (NodeCost.DriverPerGrpc, 70e3),
+        (NodeCost.DriverPerGrpcBatch, 60e3), (NodeCost.DriverWakeUp, 100e3));
 
     /// <summary>Sizes of allocations, in bytes.</summary>
     public static IReadOnlyList<NormalPrior> Allocation { get; } = Rough(
-        (NodeCost.AllocationPerMessage, 1e3), (NodeCost.AllocationPerByte, 1), (NodeCost.AllocationPerTransaction, 100));
+        (NodeCost.AllocationPerMessage, 1e3), (NodeCost.AllocationPerByte, 1), (NodeCost.AllocationPerTransaction, 100),
+        (NodeCost.AllocationPerHttp, 8e3), (NodeCost.AllocationPerGrpc, 8e3));
 
     /// <summary>Sizes of what a process holds, in bytes.</summary>
     public static IReadOnlyList<NormalPrior> Memory { get; } = Rough(
         (NodeCost.MemoryPerProcess, 50e6), (NodeCost.MemoryPerNode, 2e6), (NodeCost.MemoryPerConnection, 50e3),
         (NodeCost.MemoryPerLogEntry, 450), (NodeCost.MemoryPerQueuedTransaction, 500), (NodeCost.MemoryBodyGarbage, 10e6),
-        (NodeCost.MemoryLedgerGarbage, 10e6));
+        (NodeCost.MemoryLedgerGarbage, 10e6), (NodeCost.MemoryPerStatus, 400));
 
     /// <summary>CPU times of nodes, in nanoseconds.</summary>
     /// <param name="timed">The costs as they were timed in loops, with that of Ed25519 signatures.</param>
