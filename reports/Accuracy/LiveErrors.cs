@@ -36,6 +36,9 @@ internal sealed class LiveErrors(AccuracyResult result)
             yield return Coverage("The shipped 90 % intervals", _metrics.Select(Shipped), "this program has none for these metrics");
             yield return Coverage("Leave-one-out intervals of this validation set", _metrics.Select(m => m.LeavingOneOut()),
                 $"a metric needs {ErrorFactors.RatiosMin + 1} rows");
+            foreach (IGrouping<string, PredictedRow> protocol in result.Rows.Where(r => r.Row.Protocol is not null)
+                .GroupBy(r => r.Row.Protocol!, StringComparer.Ordinal).OrderBy(rows => rows.Key, StringComparer.Ordinal))
+                yield return $"Mean errors over {protocol.Key}: {string.Join(", ", MetricError.Of([.. protocol]).Select(Brief))}.";
             MeasuredRow[] overloads =
                 [.. result.Rows.Select(r => r.Row).Where(r => r.IsDrawn && r.Metric == LedgerMetric.Throughput.Path)];
             if (overloads.Length > 0)
@@ -59,6 +62,9 @@ internal sealed class LiveErrors(AccuracyResult result)
         ["leaveOneOut"] = Json(m.LeavingOneOut()),
     })];
 
+    private static string Brief(MetricError error) =>
+        $"{error.Metric.Key} {AccuracyWords.Plain(error.MeanAbsolute)} ({error.Errors.Count})";
+
     private static JsonObject? Json(IntervalCoverage? coverage) => coverage is null ? null
         : new JsonObject { ["inside"] = coverage.Inside, ["rows"] = coverage.Rows, ["medianSpan"] = coverage.MedianSpan };
 
@@ -70,7 +76,7 @@ internal sealed class LiveErrors(AccuracyResult result)
         : $"{intervals} hold {NumberFormat.Percent((double)all.Inside / all.Rows)} of {NumberFormat.Plural(all.Rows, "measurement")}; "
             + FormattableString.Invariant($"the median one spans a factor of {all.MedianSpan:0.00}.");
 
-    private IntervalCoverage? Shipped(MetricError error) => error.Within(result.Shipped.FactorsOf(error.Metric));
+    private IntervalCoverage? Shipped(MetricError error) => error.Within(result.Shipped.ErrorOf(error.Metric));
 
     /// <summary>For each design that ran twice, the difference relative to the mean of both runs.</summary>
     private double[] Differences(MetricError error) =>

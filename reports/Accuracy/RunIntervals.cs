@@ -23,15 +23,17 @@ public static class RunIntervals
         // Under overload, finality is the length of a queue, and the ledger has no such rows.
         bool isCarried = RunJudgement.IsCarried(result);
         IEnumerable<ModelInterval> Of(LedgerMetric metric, double? projected) =>
-            projected is > 0 and double value && ledger.FactorsOf(metric) is { } factors
+            projected is > 0 and double value
+            && ledger.ErrorOf(metric)?.FactorsAt(FinalityWork.ShareOf(metric, result, experiment)) is { } factors
                 ? [new ModelInterval(metric.Key, value, value * factors.Low, value * factors.High)] : [];
+        ModelInterval[] median = [.. Of(LedgerMetric.P50, isCarried ? result.Finality.P50 : null)];
         double cores = result.Containers.Sum(c => c.Cores);
         return result with
         {
             ModelIntervals =
             [
-                .. Of(LedgerMetric.P50, isCarried ? result.Finality.P50 : null),
-                .. Of(LedgerMetric.P95, isCarried ? result.Finality.P95 : null),
+                .. median,
+                .. Of(LedgerMetric.P95, isCarried ? result.Finality.P95 : null).Select(tail => median.Aggregate(tail, NotBelow)),
                 .. Of(LedgerMetric.Cpu, result.Containers.Sum(c => c.CpuUtilisation * c.Cores))
                     .Select(i => i with { Low = Math.Min(i.Low, cores), High = Math.Min(i.High, cores) }),
                 .. Of(LedgerMetric.Memory, result.Containers.Sum(c => c.MemoryPeak)),
@@ -53,6 +55,9 @@ public static class RunIntervals
         "90 % intervals from the errors of projections without a pilot, on small designs without faults and a calibrated machine",
         [new("Figure", ColumnKind.Head), new("Projected", ColumnKind.Number), new("90 % interval", ColumnKind.Strong)],
         [.. result.ModelIntervals.Select(i => new[] { Name(i), Figure(i, i.Projected), Range(i) })]);
+
+    private static ModelInterval NotBelow(ModelInterval tail, ModelInterval median) =>
+        tail with { Low = Math.Max(tail.Low, median.Low), High = Math.Max(tail.High, median.High) };
 
     private static string Short(ModelInterval interval) => interval.Figure == LedgerMetric.Cpu.Key ? "CPU" : interval.Figure;
 

@@ -15,14 +15,16 @@ internal static class MeasurementColumns
     public const string ReadingError = "readingError";
     public const string Source = "source";
     public const string Note = "note";
+    public const string Work = "work";
+    public const string Protocol = "protocol";
 
     /// <summary>Required columns.</summary>
     public static readonly IReadOnlyList<string> Required = [Row, Scenario, Metric, Measured, Unit, Use, Source];
 
     /// <summary>Columns with numbers.</summary>
-    public static readonly IReadOnlyList<string> Numbers = [Measured, Projected, Repeated, ReadingError];
+    public static readonly IReadOnlyList<string> Numbers = [Measured, Projected, Repeated, ReadingError, Work];
 
     /// <summary>All columns, in their usual order.</summary>
     public static readonly IReadOnlyList<string> All =
-        [Row, Scenario, Set, Metric, Measured, Unit, Use, ReadingError, Source, Note, Projected, Repeated];
+        [Row, Scenario, Set, Metric, Measured, Unit, Use, ReadingError, Source, Note, Projected, Repeated, Work, Protocol];
 }

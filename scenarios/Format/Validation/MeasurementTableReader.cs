@@ -88,6 +88,7 @@ internal sealed class MeasurementTableReader
         CheckNames(id, scenario, source);
         RowUse use = Use(Cell(MeasurementColumns.Use));
         double? readingError = Index(MeasurementColumns.ReadingError) < 0 ? null : Share(Cell(MeasurementColumns.ReadingError));
+        double? work = Index(MeasurementColumns.Work) < 0 ? null : Work(Cell(MeasurementColumns.Work));
         (double measured, MetricUnit unit) = Figure(Cell(MeasurementColumns.Metric), Cell(MeasurementColumns.Measured),
             Cell(MeasurementColumns.Unit),
             scenario.Text == MeasurementRow.Elections);
@@ -109,6 +110,8 @@ internal sealed class MeasurementTableReader
             IsDrawn = Index(MeasurementColumns.Projected) >= 0,
             Projected = projected,
             Repeated = repeated,
+            WorkShare = work,
+            Protocol = Optional(MeasurementColumns.Protocol) is { Length: > 0 } protocol ? protocol : null,
             Use = use,
             ReadingError = readingError,
             Source = source.Text,
@@ -144,6 +147,15 @@ internal sealed class MeasurementTableReader
         Add(cell, MeasurementColumns.Use, $"`{Yaml.ScalarNode.Shorten(cell.Text)}` was found where one of " +
             $"{NearestName.List(Uses.Select(u => u.Word))} was expected{NearestName.Hint(cell.Text, Uses.Select(u => u.Word))}");
         return default;
+    }
+
+    private double? Work(Cell cell)
+    {
+        if (cell.Text.Length == 0)
+            return null;
+        if (MetricFigure.Read(MetricUnit.Ratio, _numbers.Plain(cell), out double share) is not null || share is <= 0 or > 1)
+            Add(cell, MeasurementColumns.Work, $"`{cell.Text}` is no share of finality; write one above 0 and at most 1, or nothing");
+        return share;
     }
 
     private double? Share(Cell cell)

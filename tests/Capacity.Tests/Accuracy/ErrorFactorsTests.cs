@@ -34,7 +34,7 @@ public sealed class ErrorFactorsTests
     {
         var error = new MetricError(LedgerMetric.Cpu, [0.01, -0.01, 0.02, 1]);
 
-        Assert.Equal(4, error.Within(error.Factors)!.Inside);
+        Assert.Equal(4, error.Within(error)!.Inside);
         Assert.Equal(3, error.LeavingOneOut()!.Inside);
     }
 
@@ -44,7 +44,7 @@ public sealed class ErrorFactorsTests
         var error = new MetricError(LedgerMetric.P95, [0.01, -0.01, 0.02, -1]);
 
         Assert.Equal(-1, error.Worst);
-        Assert.Equal(3, error.Within(error.Factors)!.Inside);
+        Assert.Equal(3, error.Within(error)!.Inside);
     }
 
     [Fact]

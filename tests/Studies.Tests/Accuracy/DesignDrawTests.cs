@@ -9,11 +9,12 @@ public sealed class DesignDrawTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public void Eight_designs_cover_the_ranges(ulong seed)
+    public void Ten_designs_cover_the_ranges(ulong seed)
     {
-        DrawnDesign[] designs = [.. Enumerable.Range(1, 8).Select(number => DesignDraw.Of(seed, number))];
+        DrawnDesign[] designs = [.. Enumerable.Range(1, 10).Select(number => DesignDraw.Of(seed, number))];
 
-        Assert.Equal([4, 8], designs.Where(d => d.IsOverloaded).Select(d => d.Number));
+        Assert.Equal([4, 5, 9, 10], designs.Where(d => d.IsOverloaded).Select(d => d.Number));
+        Assert.Equal(4, designs.Where(d => d.IsOverloaded).DistinctBy(d => d.Protocol).Count());
         Assert.Equal([1, 3, 4, 5, 7], designs.Select(d => d.Validators).Distinct().Order());
         Assert.Contains(designs, d => d.LoadShare < 0.003);
         Assert.Contains(designs, d => d.LoadShare is > 0.23 and <= 0.7);
@@ -33,7 +34,7 @@ public sealed class DesignDrawTests
     [InlineData(1, 4)]
     [InlineData(64, 256)]
     public void Designs_are_valid_scenarios_on_small_and_large_machines(int cores, long gigabytes) =>
-        Assert.All(Enumerable.Range(1, 8), number => Assert.Empty(ScenarioReader.ReadText(
+        Assert.All(Enumerable.Range(1, 20), number => Assert.Empty(ScenarioReader.ReadText(
             DesignDraw.Of(1, number).Yaml(new LedgerMachine(cores, gigabytes * 1_000_000_000, ""), 100)
                 .Replace(LedgerFolder.CostsName, "reference", StringComparison.Ordinal), "design.yaml").Errors));
 }

@@ -33,6 +33,12 @@ public sealed record MeasuredRow
     /// <summary>What a second live run measured; null if there was none.</summary>
     public double? Repeated { get; init; }
 
+    /// <summary>The share of the projected finality that costs decide, above 0 and at most 1; null if it is not stated.</summary>
+    public double? WorkShare { get; init; }
+
+    /// <summary>How the clients submitted; null if it is not stated.</summary>
+    public string? Protocol { get; init; }
+
     /// <summary>The rows that its error is averaged with: those of its table, and for drawn designs only those of its metric.</summary>
     public string Series => IsDrawn ? $"{Table}:{Metric}" : Table;
 

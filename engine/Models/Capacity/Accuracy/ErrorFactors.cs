@@ -36,6 +36,9 @@ public sealed record ErrorFactors(double Low, double High)
         return new ErrorFactors(Math.Exp(mean - half), Math.Exp(mean + half));
     }
 
+    /// <summary>The interval of a figure of which this error changes only a share, above 0 and at most 1.</summary>
+    public ErrorFactors OnShare(double share) => share >= 1 ? this : new(1 + (share * (Low - 1)), 1 + (share * (High - 1)));
+
     /// <summary>Whether a ratio of measured to projected is inside.</summary>
     public bool Holds(double ratio) => ratio >= Low && ratio <= High;
 

@@ -19,7 +19,10 @@ public sealed record ErrorLedger(int Designs, IReadOnlyList<MetricError> Metrics
         experiment.Costs is { Node.IsStated: true, Software: null } ? Shipped : null;
 
     /// <summary>The interval of a metric; null if it has too few rows.</summary>
-    public ErrorFactors? FactorsOf(LedgerMetric metric) => Metrics.FirstOrDefault(m => m.Metric == metric)?.Factors;
+    public ErrorFactors? FactorsOf(LedgerMetric metric) => ErrorOf(metric)?.Factors;
+
+    /// <summary>The errors of a metric; null if it has no rows.</summary>
+    public MetricError? ErrorOf(LedgerMetric metric) => Metrics.FirstOrDefault(m => m.Metric == metric);
 
     /// <summary>Names what is far outside the validated range when a design commits a rate; null if nothing is.</summary>
     public string? Outside(ExperimentDefinition design, double tps) => Range?.Outside(DesignSize.Of(design, tps));

@@ -18,7 +18,7 @@ public static class ErrorLedgerFile
         ["schema"] = "aurigraph.sim/errors/1",
         ["designs"] = ledger.Designs,
         ["range"] = ledger.Range is { } range ? new JsonObject { ["least"] = Of(range.Least), ["most"] = Of(range.Most) } : null,
-        ["metrics"] = new JsonArray([.. ledger.Metrics.Select(m => Of(new MetricError(m.Metric, [.. m.Errors.Select(Rounded)])))]),
+        ["metrics"] = new JsonArray([.. ledger.Metrics.Select(m => Of(m with { Errors = [.. m.Errors.Select(Rounded)] }))]),
     });
 
     /// <summary>Reads a text that <see cref="Text"/> wrote.</summary>
@@ -28,7 +28,8 @@ public static class ErrorLedgerFile
         return new ErrorLedger((int)file["designs"]!,
             [.. file["metrics"]!.AsArray().Select(m => new MetricError(
                 LedgerMetric.All.Single(known => known.Path == (string)m!["metric"]!),
-                [.. m!["errors"]!.AsArray().Select(e => (double)e!)]))],
+                [.. m!["errors"]!.AsArray().Select(e => (double)e!)],
+                m["workShares"]?.AsArray().Select(share => (double)share!).ToList()))],
             file["range"] is { } range ? new ValidatedRange(Size(range["least"]!), Size(range["most"]!)) : null);
     }
 
@@ -38,16 +39,24 @@ public static class ErrorLedgerFile
         return Read(reader.ReadToEnd());
     }
 
-    private static JsonObject Of(MetricError error) => new()
+    private static JsonObject Of(MetricError error)
     {
-        ["metric"] = error.Metric.Path,
-        ["meanAbsolute"] = Rounded(error.MeanAbsolute),
-        ["bias"] = Rounded(error.Bias),
-        ["worst"] = error.Worst,
-        ["measuredOverProjected"] =
-            error.Factors is { } factors ? new JsonObject { ["p5"] = Rounded(factors.Low), ["p95"] = Rounded(factors.High) } : null,
-        ["errors"] = new JsonArray([.. error.Errors.Select(e => JsonValue.Create(e))]),
-    };
+        JsonObject metric = new()
+        {
+            ["metric"] = error.Metric.Path,
+            ["meanAbsolute"] = Rounded(error.MeanAbsolute),
+            ["bias"] = Rounded(error.Bias),
+            ["worst"] = error.Worst,
+            ["measuredOverProjected"] = Of((error with { Shares = null }).Factors),
+            ["errors"] = new JsonArray([.. error.Errors.Select(e => JsonValue.Create(e))]),
+        };
+        if (error.Shares is { } shares)
+            metric["workShares"] = new JsonArray([.. shares.Select(share => JsonValue.Create(share))]);
+        return metric;
+    }
+
+    private static JsonObject? Of(ErrorFactors? factors) =>
+        factors is null ? null : new JsonObject { ["p5"] = Rounded(factors.Low), ["p95"] = Rounded(factors.High) };
 
     private static JsonObject Of(DesignSize size) =>
         new() { ["nodes"] = size.Nodes, ["tps"] = Rounded(size.Tps), ["transactionsPerBatch"] = Rounded(size.BatchTransactions) };

@@ -5,10 +5,14 @@ namespace Aurigraph.Capacity.Accuracy;
 /// <summary>The errors of the projections of one metric, over the designs of a ledger of live runs.</summary>
 /// <param name="Metric">The metric.</param>
 /// <param name="Errors">(projected - measured) / measured of each row that counts; at least one. -1 if nothing was projected.</param>
-public sealed record MetricError(LedgerMetric Metric, IReadOnlyList<double> Errors)
+/// <param name="Shares">The <see cref="FinalityWork"/> of each row; null if the error acts on the whole figure.</param>
+public sealed record MetricError(LedgerMetric Metric, IReadOnlyList<double> Errors, IReadOnlyList<double>? Shares = null)
 {
-    /// <summary>The interval for a further design; null if there are too few rows.</summary>
-    public ErrorFactors? Factors { get; } = FactorsOf(Errors);
+    /// <summary>Chance alone can shorten a percentile by more than all its work, and such a ratio has no logarithm.</summary>
+    private const double WorkRatioMin = 0.25;
+
+    /// <summary>The interval for a further design, or with <see cref="Shares"/> for its work; null if there are too few rows.</summary>
+    public ErrorFactors? Factors => FactorsWithout(row: -1);
 
     /// <summary>Mean of the absolute errors.</summary>
     public double MeanAbsolute => Errors.Average(Math.Abs);
@@ -22,19 +26,35 @@ public sealed record MetricError(LedgerMetric Metric, IReadOnlyList<double> Erro
     /// <summary>The errors of the held-out rows of drawn designs, by metric. Metrics without such rows are left out.</summary>
     public static IReadOnlyList<MetricError> Of(IReadOnlyList<PredictedRow> rows) =>
     [
-        .. LedgerMetric.All.Select(metric => new MetricError(metric,
-                [.. rows.Where(r => r.Row is { IsDrawn: true, Use: RowUse.HeldOut } && r.Row.Metric == metric.Path).Select(r => r.Error)]))
-            .Where(e => e.Errors.Count > 0),
+        .. from metric in LedgerMetric.All
+           let own = rows.Where(r => r.Row is { IsDrawn: true, Use: RowUse.HeldOut } && r.Row.Metric == metric.Path).ToList()
+           let shares = own.Select(r => r.Row.WorkShare).OfType<double>().ToList()
+           where own.Count > 0
+           select new MetricError(metric, [.. own.Select(r => r.Error)], shares.Count == own.Count ? shares : null),
     ];
 
-    /// <summary>How the measurements lie in a given interval; null without one.</summary>
-    public IntervalCoverage? Within(ErrorFactors? factors) => IntervalCoverage.Of([.. Errors.Select(e => (Ratio(e), factors))]);
+    /// <summary>The interval of measured / projected for a design with a <see cref="FinalityWork"/>; null if there are too few rows, or
+    /// the interval needs that share and the design has none.</summary>
+    public ErrorFactors? FactorsAt(double? share)
+    {
+        if (Shares is null)
+            return Factors;
+        return share is { } known ? Factors?.OnShare(known) : null;
+    }
+
+    /// <summary>How the measurements lie in the intervals from other errors; null without any.</summary>
+    public IntervalCoverage? Within(MetricError? others) =>
+        IntervalCoverage.Of([.. Errors.Select((e, row) => (Ratio(e), others?.FactorsAt(Shares?[row])))]);
 
     /// <summary>How each measurement lies in the interval of all the others; null if there are too few.</summary>
     public IntervalCoverage? LeavingOneOut() =>
-        IntervalCoverage.Of([.. Errors.Select((e, left) => (Ratio(e), FactorsOf(Errors.Where((_, i) => i != left))))]);
+        IntervalCoverage.Of([.. Errors.Select((e, left) => (Ratio(e), FactorsWithout(left)?.OnShare(Shares?[left] ?? 1)))]);
 
     private static double Ratio(double error) => 1 / (1 + error);
 
-    private static ErrorFactors? FactorsOf(IEnumerable<double> errors) => ErrorFactors.Of(errors.Select(Ratio).Where(double.IsFinite));
+    private double RatioOfWork(double error, int row) =>
+        Shares is null ? Ratio(error) : Math.Max(WorkRatioMin, 1 + ((Ratio(error) - 1) / Shares[row]));
+
+    private ErrorFactors? FactorsWithout(int row) =>
+        ErrorFactors.Of(Errors.Select(RatioOfWork).Where((ratio, i) => i != row && double.IsFinite(ratio)));
 }

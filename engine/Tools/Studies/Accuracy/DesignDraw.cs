@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Accuracy;
@@ -11,8 +12,11 @@ public sealed class DesignDraw
 
     private const double ShareMin = 0.001;
     private const double OverloadShare = 2;
-    private const int OverloadEvery = 4;
     private const int Strata = 6;
+
+    // In each round, the designs with an overload follow the others.
+    private const int Carried = 3;
+    private const int Overloaded = 2;
 
     /// <summary>More validators always share a process, so that a design fits a small machine.</summary>
     private const int ValidatorProcessesMax = 5;
@@ -27,15 +31,18 @@ public sealed class DesignDraw
     /// <param name="number">Its place in the ledger, from 1.</param>
     public static DrawnDesign Of(ulong seed, int number)
     {
-        bool isOverloaded = number % OverloadEvery == 0;
-        int overloads = number / OverloadEvery;
-        return new DesignDraw(new SeededGenerator(seed).Derive(isOverloaded ? "overloaded designs" : "designs"),
-            (isOverloaded ? overloads : number - overloads) - 1).Design(number, isOverloaded);
+        (int round, int place) = Math.DivRem(number - 1, Carried + Overloaded);
+        bool isOverloaded = place >= Carried;
+        int turn = isOverloaded ? (round * Overloaded) + place - Carried : (round * Carried) + place;
+        return new DesignDraw(new SeededGenerator(seed).Derive(isOverloaded ? "overloaded designs" : "designs"), turn)
+            .Design(number, isOverloaded);
     }
 
     private DrawnDesign Design(int number, bool isOverloaded)
     {
         int validators = Deal("validators", [1, 3, 3, 4, 5, 7]);
+        bool isOnDisk = Deal("state", [true, false]);
+        bool isWhole = !isOnDisk && Deal("checkpoints", [true, false]);
         return new DrawnDesign
         {
             Number = number,
@@ -48,8 +55,14 @@ public sealed class DesignDraw
             // The driver could not offer an overload of large transactions.
             TransactionBytes = isOverloaded ? Deal("size", [128, 250]) : Deal("size", [128, 250, 600, 1500]),
             IsSigned = Deal("signatures", [true, false]),
-            IsOnDisk = Deal("state", [true, false]),
-            Accounts = Deal("accounts", [30_000, 100_000, 300_000]),
+            // The driver signs with ML-DSA more slowly than nodes check, so it could not overload them.
+            IsPostQuantum = !isOverloaded && Deal("scheme", [true, false, false]),
+            Protocol = Deal("protocol", Enum.GetValues<ClientProtocol>()),
+            IsThroughLeader = Deal("dissemination", [true, false]),
+            BusinessCores = Deal<double?>("quota", [null, null, null, null, 0.7]),
+            IsOnDisk = isOnDisk,
+            HasWholeCheckpoints = isWhole,
+            Accounts = isWhole ? Deal("many accounts", [1_000_000, 2_000_000]) : Deal("accounts", [30_000, 100_000, 300_000]),
             CacheMb = Deal("cache", [8, 32]),
             WriteBufferMb = Deal("write buffer", [8, 16, 64]),
             LatencyMs = isOverloaded ? 0 : Deal("latency", [0, 0, 0, 0, 2, 5]),

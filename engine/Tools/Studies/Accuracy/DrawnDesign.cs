@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using static System.FormattableString;
 
 namespace Aurigraph.Studies.Accuracy;
@@ -29,8 +30,23 @@ public sealed record DrawnDesign
     /// <summary>Size of a transaction without its signature.</summary>
     public required int TransactionBytes { get; init; }
 
-    /// <summary>Whether transactions are signed with Ed25519.</summary>
+    /// <summary>Whether transactions are signed.</summary>
     public required bool IsSigned { get; init; }
+
+    /// <summary>Whether signatures are those of ML-DSA-44 instead of Ed25519.</summary>
+    public bool IsPostQuantum { get; init; }
+
+    /// <summary>How clients submit.</summary>
+    public ClientProtocol Protocol { get; init; }
+
+    /// <summary>Whether bodies pass through the leader.</summary>
+    public bool IsThroughLeader { get; init; }
+
+    /// <summary>Whether balances in memory are written as whole checkpoints, with ordered nonces.</summary>
+    public bool HasWholeCheckpoints { get; init; }
+
+    /// <summary>The CPU quota of the business nodes, in cores; null for all of the machine.</summary>
+    public double? BusinessCores { get; init; }
 
     /// <summary>Whether the state is on disk; otherwise it is in memory.</summary>
     public required bool IsOnDisk { get; init; }
@@ -61,11 +77,13 @@ public sealed record DrawnDesign
     /// <param name="tps">Offered transactions per second.</param>
     public string Yaml(LedgerMachine machine, long tps)
     {
-        string Containers(string role, int count, int nodes) => nodes == 0 ? "" : Invariant(
-            $"\n    - {{ role: {role}, count: {count}, nodes: {nodes}, cores: {machine.Cores}, ")
+        string Containers(string role, int count, int nodes, double? cores = null) => nodes == 0 ? "" : Invariant(
+            $"\n    - {{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores ?? machine.Cores}, ")
             + "memory: 1GB, host: here, cpuLimit: quota }";
         string containers = (SharesProcess ? Containers("validator", 1, Validators) : Containers("validator", Validators, 1))
-            + Containers("business", 1, Business) + Containers("slim", 1, Slim);
+            + Containers("business", 1, Business, BusinessCores) + Containers("slim", 1, Slim);
+        string whole = HasWholeCheckpoints ? ", checkpointInterval: 4s, nonces: ordered" : "";
+        string scheme = IsPostQuantum ? "ml-dsa-44" : "ed25519";
         string latency = LatencyMs == 0 ? "10us" : Invariant($"{LatencyMs}ms");
         return Invariant($$"""
             schema: aurigraph.sim/1
@@ -78,14 +96,14 @@ public sealed record DrawnDesign
               hosts: [ { id: here, cores: {{machine.Cores}}, memory: {{machine.MemoryBytes / 1_000_000}}MB } ]
               containers:{{containers}}
             network: { nic: 25Gbps, default: { latency: {{latency}} }, local: { latency: {{latency}}, bandwidth: 25Gbps } }
-            consensus: { electionTimeout: 2s, heartbeat: {{HeartbeatMs}}ms }
+            consensus: { electionTimeout: 2s, heartbeat: {{HeartbeatMs}}ms, dissemination: {{(IsThroughLeader ? "leader" : "parallel")}} }
             batching: { maxDelay: {{BatchDelayMs}}ms }
-            storage: { state: {{(IsOnDisk ? "disk" : "memory")}}, cache: {{CacheMb}}MB, writeBuffer: {{WriteBufferMb}}MB }
-            crypto: { scheme: {{(IsSigned ? "ed25519" : "none")}} }
+            storage: { state: {{(IsOnDisk ? "disk" : "memory")}}, cache: {{CacheMb}}MB, writeBuffer: {{WriteBufferMb}}MB{{whole}} }
+            crypto: { scheme: {{(IsSigned ? scheme : "none")}} }
             costs: {{LedgerFolder.CostsName}}
             runtime: { start: cold }
             workload:
-              client: { host: here }
+              client: { host: here, protocol: {{Protocol.Name()}} }
               transactionSize: {{TransactionBytes}}B
               accounts: { count: {{Accounts}} }
               stages: [ { rate: {{tps}}/s, for: rest } ]

@@ -11,8 +11,9 @@ public sealed record LedgerMachine(int Cores, long MemoryBytes, string Source)
     // Guesses of what the load driver can make for each core, well below what it reached on two. Signed transactions are prepared before
     // a run, and every validator writes all bytes to the one disk.
     private const long SignedPerCore = 25_000;
-    private const long UnsignedPerCore = 50_000;
-    private const long BytesPerCore = 12_500_000;
+    private const long PostQuantumPerCore = 150;
+    private const long UnsignedPerCore = 250_000;
+    private const long BytesPerCore = 50_000_000;
 
     /// <summary>The driver is one process, so further cores are not counted on.</summary>
     private const int DriverCoresMax = 8;
@@ -23,5 +24,12 @@ public sealed record LedgerMachine(int Cores, long MemoryBytes, string Source)
 
     /// <summary>The highest rate that a design is offered, transactions per second.</summary>
     public long DriverTpsMax(DrawnDesign design) => Math.Min(Cores, DriverCoresMax)
-        * Math.Min(design.IsSigned ? SignedPerCore : UnsignedPerCore, BytesPerCore / design.TransactionBytes);
+        * Math.Min(MadePerCore(design), BytesPerCore / design.TransactionBytes);
+
+    private static long MadePerCore(DrawnDesign design) => design switch
+    {
+        { IsSigned: false } => UnsignedPerCore,
+        { IsPostQuantum: true } => PostQuantumPerCore,
+        _ => SignedPerCore,
+    };
 }

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Accuracy;
+using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Reports.Thresholds;
@@ -48,10 +49,12 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
             (LoadedScenario scenario, RunResult projected, RunResult measured) = Compare(design, tps);
             LedgerMetric[] metrics = design.IsOverloaded ? [LedgerMetric.Cpu, LedgerMetric.Memory, LedgerMetric.Throughput]
                 : [LedgerMetric.P50, LedgerMetric.P95, LedgerMetric.Cpu, LedgerMetric.Memory];
-            MeasuredRow[] rows = [.. metrics.Select(m => Row(design, m, projected, measured))];
+            MeasuredRow[] rows = [.. metrics.Select(m =>
+                Row(design, m, projected, measured) with { WorkShare = FinalityWork.ShareOf(m, projected, scenario.Experiment) })];
             _rows.AddRange(rows);
             folder.Save(_rows);
-            say($"{design.Name} at {NumberFormat.Short(measured.Throughput.OfferedTps)} TPS: " + string.Join(", ",
+            string load = $"{NumberFormat.Short(measured.Throughput.OfferedTps)} TPS";
+            say($"{design.Name} at {load} over {design.Protocol.Name()}: " + string.Join(", ",
                 rows.Zip(metrics, (row, m) => $"{m.Key} {NumberFormat.Change(new PredictedRow(row, row.Projected).Error)}")));
             if (!repeats)
                 return;
@@ -140,6 +143,7 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
             Projected = Figure(projected, metric),
             Use = saysNothing ? RowUse.Compared : RowUse.HeldOut,
             Source = machine.Source,
+            Protocol = design.Protocol.Name(),
             Note = ((saysNothing ? "all that the driver can offer was committed" : design.IsOverloaded ? "overload" : "")
                 + (IsDisturbed(measured) ? " (the machine was busy)" : "")).TrimStart(),
         };
