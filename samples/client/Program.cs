@@ -1,4 +1,5 @@
 // Sends three batches to a node, and prints what becomes of them. For a network with `crypto.scheme: none`.
+// They ask for more than account 1 has, so the last transfers are final but uncovered.
 // Arguments: the gRPC address of an admitting node, and the token if it has one.
 using System.Buffers.Binary;
 using Aurigraph.V11;
@@ -31,7 +32,7 @@ static async Task SendAsync(IClientStreamWriter<Batch> batches)
     {
         byte[] transfers = new byte[PerBatch * TransactionBytes];
         for (int i = 0; i < PerBatch; i++)
-            Write(transfers.AsSpan(i * TransactionBytes), payer: 7, payee: 8, amount: 2_000, nonce++);
+            Write(transfers.AsSpan(i * TransactionBytes), payer: 1, payee: 2, amount: 2_000, nonce++);
         await batches.WriteAsync(new Batch { Transactions = ByteString.CopyFrom(transfers) });
     }
     await batches.CompleteAsync();

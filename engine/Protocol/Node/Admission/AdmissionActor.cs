@@ -121,7 +121,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
             if (valid)
             {
                 ports.Probe.On(new Admitted(settings.Self, part.Count));
-                Forward(part);
+                Forward(part == done.Group ? part : part.Detached());
             }
             else
             {

@@ -67,6 +67,14 @@ public sealed class TransactionGroup
     /// <summary>Returns the first transactions of the group.</summary>
     public TransactionGroup Take(int count) => count == Count ? this : Part(0, count);
 
+    /// <summary>Returns the group with a copy of its bytes. A part would keep those of the whole submission in memory.</summary>
+    public TransactionGroup Detached() => new(_scheduled, _first, Content.ToArray(), Submitter)
+    {
+        AdmittedAt = AdmittedAt,
+        Attempt = Attempt,
+        IsVerified = IsVerified,
+    };
+
     /// <summary>Returns a part of the group.</summary>
     /// <param name="from">Position of the first transaction, from 0.</param>
     /// <param name="count">Number of transactions; at least 1.</param>

@@ -56,7 +56,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
             return;
         node.Closing.ThrowIfCancellationRequested();
         throw new RequestRefusedException(new Refusal(StatusCodes.Status504GatewayTimeout, "some transfers have no result yet",
-            "they may still become final: send them again with the same nonces", Reason: "timeout"));
+            "they may still become final, so sending them again is safe only with ordered nonces", Reason: "timeout"));
     }
 
     private static Refusal Wrong(string error, string expected) => new(StatusCodes.Status400BadRequest, error, expected, "transactions");
@@ -122,14 +122,19 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         long[] due = DueTimes(batch, first, count);
         long began = clock.GetTimestamp();
         int room;
-        while ((room = _entrance.RoomFor(count)) == 0 && clock.GetElapsedTime(began) < node.Settings.SubmissionTimeout)
-            await Task.Delay(Recheck, clock, batches.Ends).ConfigureAwait(false);
+        while ((room = _entrance.Reserve(count)) == 0 && clock.GetElapsedTime(began) < node.Settings.SubmissionTimeout
+            && !batches.Ends.IsCancellationRequested)
+            await Task.Delay(Recheck, clock, CancellationToken.None).ConfigureAwait(false);
 
         int taken = room == 0 ? count : room;
         ReadOnlyMemory<byte> content = batch.Transactions.Memory.Slice(first * Size, taken * Size);
         if (content.Length < batch.Transactions.Length)
             (due, content) = (due[..taken], content.ToArray()); // A part would keep the whole batch in memory.
-        _entrance.Submit(new TransactionGroup(due, content, _answers.Expect(number, first, taken)));
+        var group = new TransactionGroup(due, content, _answers.Expect(number, first, taken));
+        if (room > 0)
+            _entrance.SubmitReserved(group);
+        else
+            _entrance.Submit(group);
         return taken;
     }
 

@@ -16,28 +16,36 @@ public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<Transac
 {
     private static VirtualTime Now => MonotonicClock.Instance.Now;
 
-    /// <summary>Returns how many of some transactions would find room now, from 0 to <paramref name="count"/>.</summary>
-    public int RoomFor(int count) => gate.Allow(count, promised: 0, Now);
+    /// <inheritdoc cref="AdmissionGate.Reserve"/>
+    public int Reserve(int count) => gate.Reserve(count, Now);
 
-    /// <summary>Decides about one transaction before it costs any work.</summary>
-    /// <param name="promised">Transactions that got a yes here, and are not submitted yet.</param>
-    /// <returns>Why it is rejected; null if it may be submitted.</returns>
-    public RejectionReason? Decide(long promised)
+    /// <summary>Takes room for one transaction before it costs any work.</summary>
+    /// <returns>Why it is rejected instead; null if it has room.</returns>
+    public RejectionReason? ReserveOne()
     {
-        if (isServing())
-            return gate.Grant(1, promised, Now) == 0 ? RejectionReason.Overloaded : null;
-        gate.Refuse(1, RejectionReason.Unreachable, Now);
-        return RejectionReason.Unreachable;
+        RejectionReason reason = isServing() ? RejectionReason.Overloaded : RejectionReason.Unreachable;
+        if (reason == RejectionReason.Overloaded && Reserve(1) == 1)
+            return null;
+        gate.Refuse(1, reason, Now);
+        return reason;
     }
+
+    /// <summary>Gives back the room of one transaction that is not submitted after all.</summary>
+    public void ReleaseOne() => gate.Release(1);
 
     /// <summary>Submits transactions. Their submitter hears of those that are rejected, perhaps before this returns.</summary>
     public void Submit(TransactionGroup group)
     {
-        if (gate.Admit(group, Now) is not { } admitted)
-            return;
+        if (gate.Admit(group, Now) is { } admitted)
+            SubmitReserved(admitted);
+    }
+
+    /// <summary>The same for transactions that already have their room.</summary>
+    public void SubmitReserved(TransactionGroup group)
+    {
         if (isServing())
-            submit(admitted);
+            submit(group);
         else
-            gate.On(new Rejected(node, RejectionReason.Unreachable, admitted, admitted.Count));
+            gate.On(new Rejected(node, RejectionReason.Unreachable, group, group.Count));
     }
 }

@@ -19,11 +19,10 @@ namespace Aurigraph.Live.Intake;
 internal sealed class SingleSubmissions(
     NodeEntrance entrance, StatusTable statuses, ITransactionVerifier? verifier, Action<VirtualTime, IRunnable> runOnLoop) : IRunnable
 {
+    // Each has its room in the node, which bounds the queue.
     private readonly ConcurrentQueue<TrackedTransaction> _arrived = new();
-
-    // Transactions that have room but have not passed the gate yet. The gate counts them, and so bounds the queue.
-    private long _promised;
     private int _isScheduled;
+    private bool _isSweepDue;
 
     public StatusTable Statuses => statuses;
 
@@ -39,17 +38,15 @@ internal sealed class SingleSubmissions(
         if (statuses.UnderWay(key) is { } known)
             return new SubmissionOutcome(known.Id, null);
 
-        RejectionReason? rejection = entrance.Decide(promised: Interlocked.Increment(ref _promised) - 1);
-        if (rejection is null && verifier?.Verify(transaction) == false)
-            rejection = RejectionReason.Invalid;
+        if (entrance.ReserveOne() is { } reason)
+            return new SubmissionOutcome(null, reason.ToString().ToLowerInvariant());
+        bool isValid = verifier?.Verify(transaction) ?? true;
         var arrived = new TrackedTransaction(key, transaction, due, statuses.Now);
-        if (rejection is null && statuses.TryAdd(arrived))
+        if (isValid && statuses.TryAdd(arrived))
             Enqueue(arrived);
         else
-            Interlocked.Decrement(ref _promised);
-        return rejection is { } reason
-            ? new SubmissionOutcome(null, reason.ToString().ToLowerInvariant())
-            : new SubmissionOutcome(arrived.Id, null);
+            entrance.ReleaseOne();
+        return isValid ? new SubmissionOutcome(arrived.Id, null) : new SubmissionOutcome(null, "invalid");
     }
 
     /// <summary>Submits what has arrived. Only for the node's loop.</summary>
@@ -69,8 +66,8 @@ internal sealed class SingleSubmissions(
 
         var group = new GatheredGroup(statuses, [.. members]);
         statuses.Keep(group);
-        entrance.Submit(group.ToSubmit());
-        Interlocked.Add(ref _promised, -members.Count);
+        Sweep();
+        entrance.SubmitReserved(group.ToSubmit());
         Duration pause = members.Count < Granularity.SubmissionMax ? Granularity.SubmissionPause : Duration.Zero;
         runOnLoop(MonotonicClock.Instance.Now + pause, this);
     }
@@ -88,5 +85,18 @@ internal sealed class SingleSubmissions(
     {
         if (Interlocked.Exchange(ref _isScheduled, 1) == 0)
             runOnLoop(MonotonicClock.Instance.Now, this);
+    }
+
+    /// <summary>Statuses must make room for batches also if no further single transaction arrives.</summary>
+    private void Sweep()
+    {
+        if (!statuses.ForgetExpired() || _isSweepDue)
+            return;
+        _isSweepDue = true;
+        runOnLoop(MonotonicClock.Instance.Now + ProcessBudget.StatusRetention, new ActionRunnable(() =>
+        {
+            _isSweepDue = false;
+            Sweep();
+        }));
     }
 }

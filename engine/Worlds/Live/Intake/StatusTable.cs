@@ -41,18 +41,26 @@ internal sealed class StatusTable(int least, long most, TimeProvider time)
     /// <summary>Returns all remembered transactions.</summary>
     public IReadOnlyList<IStatusSource> Remembered() => [.. _byKey.Select(pair => pair.Value)];
 
-    /// <summary>Notes the newest group, and forgets those whose time is up. Only for the node's loop.</summary>
+    /// <summary>Notes the newest group. Only for the node's loop.</summary>
     public void Keep(GatheredGroup group)
     {
         _groups.Enqueue(group);
         _count += group.Members.Length;
+    }
+
+    /// <summary>Forgets the groups whose time is up. Only for the node's loop.</summary>
+    /// <returns>Whether the time of others will be up later.</returns>
+    public bool ForgetExpired()
+    {
         DateTime expired = Now - ProcessBudget.StatusRetention.ToTimeSpan();
-        while (_groups.TryPeek(out GatheredGroup? oldest) && _count - oldest.Members.Length >= least
-            && (oldest.SettledAt <= expired || _count > most))
+        while (_groups.TryPeek(out GatheredGroup? oldest) && _count - oldest.Members.Length >= least)
         {
+            if (!(oldest.SettledAt <= expired) && _count <= most)
+                return true;
             _count -= _groups.Dequeue().Members.Length;
             foreach (TrackedTransaction member in oldest.Members)
                 _byKey.TryRemove(KeyValuePair.Create(member.Key, member));
         }
+        return false;
     }
 }

@@ -15,6 +15,9 @@ namespace Aurigraph.Live.Load;
 /// driver reconnects until it is stopped.</summary>
 internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
 {
+    /// <summary>Enough to fill the cores, and few enough to notice the deadline with the slowest scheme.</summary>
+    private const int PreparedAtOnce = 256;
+
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(100);
 
     private readonly NodeId _node;
@@ -79,7 +82,7 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
         int length = 0;
         while (length < prepared.Length && MonotonicClock.Instance.Now < until)
         {
-            int step = Math.Min(prepared.Length - length, _openMax * _source.Size);
+            int step = Math.Min(prepared.Length - length, PreparedAtOnce * _source.Size);
             _source.WriteOnAllCores(prepared.AsMemory(length, step));
             length += step;
         }

@@ -194,7 +194,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         };
         var memory = new CountedMemory(
             new ByteCount(Math.Max(1, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count));
-        var entry = new NodeEntry(settings, new NodePorts
+        var entry = new NodeEntry(BehindGate(settings), new NodePorts
         {
             Network = _port,
             Log = journal is null ? storage.Log : new JournalingLogStore(storage.Log, Id, journal, ((ExtendedActorSystem)system).Provider),
@@ -242,6 +242,11 @@ internal sealed partial class LiveNode : IAsyncDisposable
         _meter = meter;
         _log.Inform($"is up; peers and drivers use port {addresses.Peers(Id).Port}, and HTTP uses {addresses.Http(Id).Port}");
     }
+
+    /// <summary>The gate keeps the limits of the mempool, and frees room a moment before the actors do. They must not refuse what it
+    /// has let in meanwhile.</summary>
+    private static NodeSettings BehindGate(NodeSettings settings) =>
+        settings with { Origin = settings.Origin with { MempoolTransactions = int.MaxValue, MempoolBytes = new ByteCount(long.MaxValue) } };
 
     private static bool Executes(NodeSettings settings) =>
         settings.KeepsAccounts && (settings.IsValidator || settings.Follow != StreamContent.None);

@@ -16,7 +16,8 @@ internal static class StatusText
 {
     /// <summary>Writes each value that is ahead of the stored one, and returns what the last key then holds. The last argument is the
     /// lifetime in seconds.
-    /// <para>A final status gives way only to one that says more. A rejected transaction may be submitted again, so among the others a
+    /// <para>A final status gives way only to one that says more, or that says that a later copy was paid.
+    /// A rejected transaction may be submitted again, so among the others a
     /// node's later admission wins, and a rejection never replaces what another node has pending. Times of two nodes are never
     /// compared.</para></summary>
     public const string Merge = """
@@ -27,6 +28,7 @@ internal static class StatusText
           local oldRank, oldNode, oldAt = string.match(kept or '', '^(%d) (%S+) (%d+) ')
           local isAhead
           if not oldRank then isAhead = true
+            elseif rank == '4' and string.find(node, '/applied/') and string.find(oldNode, '/uncovered/') then isAhead = true
           elseif tonumber(rank) >= 2 or tonumber(oldRank) >= 2 or (node == oldNode and at == oldAt) then
             isAhead = tonumber(rank) > tonumber(oldRank)
           elseif node == oldNode then isAhead = tonumber(at) > tonumber(oldAt)

@@ -63,28 +63,34 @@ public sealed class AdmissionGate(NodeId node, long most, Duration horizon, INod
             return (int)Math.Max(0, _limit.Allow(Math.Min(promised + count, MempoolRoom), now) - promised);
     }
 
-    /// <summary>Rejects at least one transaction that has not passed <see cref="Admit"/>.</summary>
+    /// <summary>Takes room for as many of some transactions as fit, and rejects nothing. The caller gives those to the node without
+    /// <see cref="Admit"/>, or calls <see cref="Release"/>.</summary>
+    /// <returns>How many fit, from 0 to <paramref name="count"/>.</returns>
+    public int Reserve(int count, VirtualTime now)
+    {
+        lock (_gate)
+            return _limit.Take((int)Math.Min(count, MempoolRoom), now);
+    }
+
+    /// <summary>Gives back the room of transactions that will not become final.</summary>
+    public void Release(int count)
+    {
+        lock (_gate)
+            _limit.OnRejected(count);
+    }
+
+    /// <summary>Rejects at least one transaction that has taken no room.</summary>
     public void Refuse(int count, RejectionReason reason, VirtualTime now) => probe.On(Rejected.Due(node, reason, count, now));
 
     /// <summary>Returns the first transactions of a submission that the node may get, or null for none. The others have been rejected as
     /// overloaded.</summary>
     public TransactionGroup? Admit(TransactionGroup group, VirtualTime now)
     {
-        int taken;
-        lock (_gate)
-            taken = _limit.Take((int)Math.Min(group.Count, MempoolRoom), now);
+        int taken = Reserve(group.Count, now);
         if (taken == group.Count)
             return group;
         probe.On(new Rejected(node, RejectionReason.Overloaded, group, group.Count - taken));
-        if (taken == 0)
-            return null;
-        // A copy, because a part would keep the bytes of the whole submission in memory.
-        TransactionGroup part = group.Take(taken);
-        return new TransactionGroup(part.Scheduled.ToArray(), part.Content.ToArray(), group.Submitter)
-        {
-            Attempt = group.Attempt,
-            IsVerified = group.IsVerified,
-        };
+        return taken == 0 ? null : group.Take(taken).Detached();
     }
 
     /// <inheritdoc/>
@@ -97,8 +103,7 @@ public sealed class AdmissionGate(NodeId node, long most, Duration horizon, INod
         }
         else if (nodeEvent is Rejected rejected)
         {
-            lock (_gate)
-                _limit.OnRejected(rejected.Transactions);
+            Release(rejected.Transactions);
         }
         probe.On(nodeEvent);
     }

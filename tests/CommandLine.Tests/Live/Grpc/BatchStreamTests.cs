@@ -92,6 +92,19 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Streams_that_compete_for_room_are_never_refused()
+    {
+        using Call first = await OpenAsync();
+        Call[] calls = [.. Enumerable.Range(0, 8).Select(_ => _client!.Calls.SubmitBatches(deadline: GrpcClient.Deadline))];
+        await Task.WhenAll(calls.Select(call => SendAllAsync(call, Of(new long[30]))));
+        for (int groups = 0; groups < 80; groups++)
+            await FinishNextAsync();
+
+        Assert.All(await Task.WhenAll(calls.Select(ReadAllAsync)),
+            read => Assert.Equal(10, read.Count(text => text.EndsWith("+3 final", StringComparison.Ordinal))));
+    }
+
+    [Fact]
     public async Task A_stream_needs_the_token()
     {
         using Call call = await OpenAsync(new EndpointSettings { Token = "0123456789abcdef" });

@@ -34,6 +34,7 @@ internal sealed class OptionalTls(X509Certificate2 certificate, bool isGrpc, End
         await using SslStream tls = new(new DuplexStream(plain));
         using (CancellationTokenSource patience = new(context.Settings.KeepAliveTimeout, context.Settings.Clock))
         {
+            await using CancellationTokenRegistration onStop = context.Closing.Register(patience.Cancel);
             try
             {
                 if (await BeginsHandshakeAsync(plain.Input, patience.Token).ConfigureAwait(false))
