@@ -1,4 +1,4 @@
-# A projection: nobody has run this design at full speed. It is the cheapest design that this command confirms with the reference costs:
+# A projection: nobody has run this design at full speed. Its hardware is what this command finds with the reference costs:
 #   aurigraph-sim plan option-b --target "1M/s, finality.p95 < 200ms" --survive container --fix "deployment.containers[*].follow" \
 #     --set storage.state=memory --set storage.checkpointInterval=5s --set storage.nonces=ordered
 # It holds only for the workload below, which Option B's source leaves open. Each validator writes its log on one thread, which limits the
@@ -33,7 +33,7 @@ workload:
     - { rate: 1M/s, for: rest }
   accounts: { count: 1M }
   transactionSize: 250B
-  client: { failover: true }
+  client: { protocol: grpc-batch, failover: true }
 
 crypto: { scheme: ed25519, verify: ingress }
 storage: { state: memory, checkpointInterval: 5s, nonces: ordered, writeBuffers: 1 }

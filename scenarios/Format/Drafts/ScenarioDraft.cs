@@ -77,6 +77,7 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
 
             workload:{{submitTo}}
               transactionSize: 250B # without signature
+              client: { protocol: grpc-batch }  # how your clients submit; http and grpc cost far more at high rates
               stages:
                 - { rate: {{Rate:0.##}}/s, for: rest }
 

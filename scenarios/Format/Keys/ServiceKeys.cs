@@ -24,7 +24,7 @@ internal static class ServiceKeys
     public static readonly Key<int> GrpcPort = new("grpcPort", Quantities.Integer.Between(1_024, 60_000),
         "gRPC port of the first node that admits transactions. The other such nodes get the following ports.")
     {
-        DefaultNote = "none: no gRPC",
+        DefaultNote = "none: any free port if the clients use gRPC",
     };
 
     public static readonly IReadOnlyList<Key> All = [Postgres, Redis, Jaeger, GrpcPort];

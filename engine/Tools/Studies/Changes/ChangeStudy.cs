@@ -78,7 +78,7 @@ public sealed class ChangeStudy
         ILookup<string, TriedRun> byId = jobs.Zip(runs).ToLookup(r => r.First.Id, r => r.Second);
         TriedChange[] changes = [.. _difference.Changes.Select(c =>
             new TriedChange(c.Keys, c.Needs, c.From, c.To, [.. byId[IdOf(c.Needs)]], [.. byId[IdOf(After(c))]]))];
-        var caveats = Caveats.Of(_a.Experiment, _b.Experiment).WithClients(_a.Experiment, _b.Experiment);
+        Caveats caveats = Caveats.Of(_a.Experiment, _b.Experiment).WithClients(_a.Experiment, _b.Experiment);
         return (new ChangeAttribution(_a.File, _b.File, _seeds, [.. byId[first]], [.. byId[last]], changes) { Caveats = caveats },
             ResultComparison.Of(End(_a.File, first), End(_b.File, last)));
 
