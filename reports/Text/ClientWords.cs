@@ -12,8 +12,8 @@ internal static class ClientWords
         return workload.Protocol switch
         {
             ClientProtocol.Driver => "Clients use the load driver's private protocol. Real ones cost more: set workload.client.protocol.",
-            ClientProtocol.GrpcBatch => $"{named}, with one stream to each node.",
-            _ => $"{named}, and ask once for each status.",
+            ClientProtocol.GrpcBatch => $"{named}: streams of batches.",
+            _ => $"{named}, and ask once for each status. Live runs have committed as little as a third of such a projection.",
         };
     }
 }

@@ -7,18 +7,17 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms }
-batching: { maxDelay: 38ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 20ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here }
-  transactionSize: 1500B
+  client: { host: here, protocol: grpc-batch }
+  transactionSize: 600B
   accounts: { count: 300000 }
-  stages: [ { rate: 35/s, for: rest } ]
-live: { emulateNetwork: true }
+  stages: [ { rate: 1078/s, for: rest } ]

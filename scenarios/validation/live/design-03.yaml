@@ -8,17 +8,16 @@ deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
     - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms }
-batching: { maxDelay: 7ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 31ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here }
-  transactionSize: 600B
+  client: { host: here, protocol: driver }
+  transactionSize: 1500B
   accounts: { count: 100000 }
-  stages: [ { rate: 9370/s, for: rest } ]
+  stages: [ { rate: 517/s, for: rest } ]

@@ -7,17 +7,18 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms }
-batching: { maxDelay: 8ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
-crypto: { scheme: ed25519 }
+network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 10ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here }
-  transactionSize: 250B
+  client: { host: here, protocol: http }
+  transactionSize: 600B
   accounts: { count: 300000 }
-  stages: [ { rate: 132/s, for: rest } ]
+  stages: [ { rate: 178/s, for: rest } ]
+live: { emulateNetwork: true }

@@ -7,17 +7,18 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms }
-batching: { maxDelay: 6ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
-crypto: { scheme: none }
+    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 21ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here }
-  transactionSize: 600B
-  accounts: { count: 100000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  client: { host: here, protocol: grpc }
+  transactionSize: 128B
+  accounts: { count: 300000 }
+  stages: [ { rate: 30/s, for: rest } ]
+live: { emulateNetwork: true }

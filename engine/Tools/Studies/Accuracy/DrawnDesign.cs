@@ -79,7 +79,7 @@ public sealed record DrawnDesign
     {
         string Containers(string role, int count, int nodes, double? cores = null) => nodes == 0 ? "" : Invariant(
             $"\n    - {{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores ?? machine.Cores}, ")
-            + "memory: 1GB, host: here, cpuLimit: quota }";
+            + $"memory: {(HasWholeCheckpoints && nodes > 5 ? "2GB" : "1GB")}, host: here, cpuLimit: quota }}";
         string containers = (SharesProcess ? Containers("validator", 1, Validators) : Containers("validator", Validators, 1))
             + Containers("business", 1, Business, BusinessCores) + Containers("slim", 1, Slim);
         string whole = HasWholeCheckpoints ? ", checkpointInterval: 4s, nonces: ordered" : "";

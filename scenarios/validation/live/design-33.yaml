@@ -1,0 +1,25 @@
+schema: aurigraph.sim/1
+name: design-33
+seed: 33
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 7ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
+crypto: { scheme: ed25519 }
+costs: costs.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here, protocol: http }
+  transactionSize: 250B
+  accounts: { count: 30000 }
+  stages: [ { rate: 20/s, for: rest } ]
+live: { emulateNetwork: true }
