@@ -13,9 +13,9 @@ public static class ServiceChecks
 {
     /// <summary>It includes loading and compiling the client library, which takes seconds on a busy machine. A closed port is refused at
     /// once.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    /// <summary>Asks PostgreSQL, Redis and Jaeger at once whether they can serve a new ledger. Takes about 20 s at most.</summary>
+    /// <summary>Asks PostgreSQL, Redis and Jaeger at once whether they can serve a new ledger. Takes about 10 s at most.</summary>
     /// <param name="experiment">The scenario.</param>
     /// <param name="services">The services to ask.</param>
     /// <param name="nodes">The nodes on this machine. A service that none of them uses is not asked.</param>
