@@ -42,4 +42,25 @@ public class WorkQueueTests
         Assert.Equal(7, work);
         Assert.False(await Task.Run(() => queue.TryTake(out _)).WaitAsync(TimeSpan.FromSeconds(20)));
     }
+
+    [Fact]
+    public async Task Work_that_is_added_together_reaches_as_many_threads()
+    {
+        WorkQueue<int> queue = new();
+        using Barrier together = new(5);
+        Task[] threads = [.. Enumerable.Range(0, 4).Select(_ => Task.Factory.StartNew(() =>
+        {
+            while (queue.TryTake(out int _))
+                together.SignalAndWait();
+        }, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default))];
+
+        for (int round = 0; round < 100; round++)
+        {
+            queue.Add(1, 2, 3, 4);
+            Assert.True(together.SignalAndWait(TimeSpan.FromMinutes(1)));
+        }
+
+        queue.Complete();
+        await Task.WhenAll(threads);
+    }
 }

@@ -44,8 +44,7 @@ public sealed class ThreadedCompute : IComputePort, IDisposable
         var shared = new Job(work, parts, replyTo, completion);
         if (job.IsAdmission && Interlocked.Exchange(ref _hasAdmissionThreads, 1) == 0)
             StartThreads(_admissionParts, "compute in");
-        for (int i = 0; i < parts; i++)
-            (job.IsAdmission ? _admissionParts : _parts).Add(new Part(shared, i));
+        (job.IsAdmission ? _admissionParts : _parts).Add([.. Enumerable.Range(0, parts).Select(number => new Part(shared, number))]);
     }
 
     /// <inheritdoc/>

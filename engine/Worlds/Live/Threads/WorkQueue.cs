@@ -12,19 +12,24 @@ internal sealed class WorkQueue<T>
     private readonly Semaphore _wakeUps = new(0, int.MaxValue);
     private readonly Queue<T> _queue = new();
     private int _sleeping;
+    private int _passedOn;
     private bool _completed;
 
     /// <summary>Adds an item. After <see cref="Complete"/> it is dropped.</summary>
-    public void Add(T work)
+    /// <remarks>The caller wakes at most one thread, which wakes the others. An event loop would pay for each.</remarks>
+    public void Add(params ReadOnlySpan<T> work)
     {
         lock (_gate)
         {
             if (_completed)
                 return;
-            _queue.Enqueue(work);
-            if (_sleeping == 0)
+            foreach (T one in work)
+                _queue.Enqueue(one);
+            int woken = Math.Min(_sleeping, work.Length);
+            if (woken == 0)
                 return;
-            _sleeping--;
+            _sleeping -= woken;
+            Interlocked.Add(ref _passedOn, woken - 1);
         }
         // Outside the lock: the woken thread often takes over this core at once, and would then wait for the lock.
         _wakeUps.Release();
@@ -43,6 +48,8 @@ internal sealed class WorkQueue<T>
                 _sleeping++;
             }
             _wakeUps.WaitOne();
+            if (Interlocked.Exchange(ref _passedOn, 0) is > 0 and int others)
+                _wakeUps.Release(others);
         }
     }
 
