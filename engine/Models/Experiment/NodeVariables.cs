@@ -12,8 +12,9 @@ public static class NodeVariables
         new("DOTNET_TieredPGO", "0"),
         // Hot means 1,000 calls: with the default of 30, seven processes on two cores compile for half a minute.
         new("DOTNET_TC_CallCountThreshold", "3E8"),
-        // Count calls only after 100 ms without new methods, so that code which runs only at the start is not counted.
-        new("DOTNET_TC_CallCountingDelayMs", "64"),
+        // Count calls at once. A delay starts again with each new method and holds up the compiler, so a node that starts under load
+        // would run at a third of its speed for twenty seconds.
+        new("DOTNET_TC_CallCountingDelayMs", "0"),
         // Do not map pages of compiled code twice: compiling takes a tenth less time, and profilers can resolve names.
         new("DOTNET_EnableWriteXorExecute", "0"),
         // No threads for debuggers, and none of their files left behind after a kill.
