@@ -72,7 +72,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         string Containers(string role, int count, int nodes) => FormattableString.Invariant(
             $"{{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores}, memory: 1GB, host: here, cpuLimit: quota }}");
         string slim = Slim > 0 ? $", {Containers("slim", 1, Slim)}" : "";
-        int warmup = Protocol.Polls() ? 12 : 7; // The web server takes some seconds more to compile.
+        int warmup = Protocol.Polls() ? 15 : 7; // The web server takes some seconds more to compile.
         string whole = IsWhole ? ", checkpointInterval: 3s, nonces: ordered" : "";
         string latency = IsEmulated ? "2ms" : "10us";
         return FormattableString.Invariant($$"""

@@ -34,9 +34,14 @@ public sealed class DesignDraw
         (int round, int place) = Math.DivRem(number - 1, Carried + Overloaded);
         bool isOverloaded = place >= Carried;
         int turn = isOverloaded ? (round * Overloaded) + place - Carried : (round * Carried) + place;
-        return new DesignDraw(new SeededGenerator(seed).Derive(isOverloaded ? "overloaded designs" : "designs"), turn)
-            .Design(number, isOverloaded);
+        DesignDraw draw = new(new SeededGenerator(seed).Derive(isOverloaded ? "overloaded designs" : "designs"), turn);
+        DrawnDesign design = draw.Design(number, isOverloaded);
+        return isOverloaded && !design.Protocol.Polls() && draw.Deal("speed", [true, false, false]) ? Fastest(design) : design;
     }
+
+    /// <summary>The highest rates need all of these at once, which separate decks would hardly ever deal.</summary>
+    private static DrawnDesign Fastest(DrawnDesign design) =>
+        design with { IsSigned = false, IsOnDisk = false, HasWholeCheckpoints = true, Accounts = 1_000_000, BusinessCores = null };
 
     private DrawnDesign Design(int number, bool isOverloaded)
     {

@@ -72,6 +72,15 @@ public sealed record DrawnDesign
     /// <summary>Whether it is offered more than it can commit.</summary>
     public bool IsOverloaded => LoadShare > 1;
 
+    /// <summary>On full cores the compiler gets only its share, and the web server has much to compile. The highest throughput is that
+    /// of compiled code.</summary>
+    private int WarmupSeconds => (IsOverloaded, Protocol.Polls()) switch
+    {
+        (true, true) => 25,
+        (true, false) => 14,
+        _ => 10,
+    };
+
     /// <summary>The text of its scenario file.</summary>
     /// <param name="machine">The machine that runs it.</param>
     /// <param name="tps">Offered transactions per second.</param>
@@ -89,7 +98,7 @@ public sealed record DrawnDesign
             schema: aurigraph.sim/1
             name: {{Name}}
             seed: {{Number}}
-            warmup: 10s
+            warmup: {{WarmupSeconds}}s
             duration: 8s
             drain: 3s
             deployment:
