@@ -1,23 +1,23 @@
 schema: aurigraph.sim/1
 name: design-20
 seed: 20
-warmup: 10s
+warmup: 14s
 duration: 8s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 34ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+batching: { maxDelay: 21ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
+  client: { host: here, protocol: grpc-batch }
   transactionSize: 250B
-  accounts: { count: 30000 }
-  stages: [ { rate: 16635/s, for: rest } ]
+  accounts: { count: 2000000 }
+  stages: [ { rate: 400000/s, for: rest } ]

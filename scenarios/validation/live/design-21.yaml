@@ -7,18 +7,17 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 21ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
-crypto: { scheme: ed25519 }
+batching: { maxDelay: 16ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here, protocol: grpc }
-  transactionSize: 128B
-  accounts: { count: 300000 }
-  stages: [ { rate: 30/s, for: rest } ]
-live: { emulateNetwork: true }
+  transactionSize: 250B
+  accounts: { count: 100000 }
+  stages: [ { rate: 2106/s, for: rest } ]

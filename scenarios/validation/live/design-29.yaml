@@ -1,23 +1,23 @@
 schema: aurigraph.sim/1
 name: design-29
 seed: 29
-warmup: 10s
+warmup: 25s
 duration: 8s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 12ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
-crypto: { scheme: ed25519 }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 6ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
-  transactionSize: 128B
-  accounts: { count: 300000 }
-  stages: [ { rate: 7494/s, for: rest } ]
+  client: { host: here, protocol: http }
+  transactionSize: 250B
+  accounts: { count: 30000 }
+  stages: [ { rate: 18017/s, for: rest } ]

@@ -1,24 +1,24 @@
 schema: aurigraph.sim/1
 name: design-30
 seed: 30
-warmup: 10s
+warmup: 25s
 duration: 8s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 7ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
-crypto: { scheme: none }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 42ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here, protocol: grpc }
-  transactionSize: 250B
+  transactionSize: 128B
   accounts: { count: 100000 }
-  stages: [ { rate: 13267/s, for: rest } ]
+  stages: [ { rate: 15924/s, for: rest } ]

@@ -78,4 +78,14 @@ public sealed class ErrorFactorsTests
             + "1,001 per batch (validated: 1 per batch to 500 per batch)",
             range.Outside(new DesignSize(51, 10, 1_001)));
     }
+
+    [Fact]
+    public void The_bias_of_single_requests_does_not_widen_the_interval_of_batches()
+    {
+        double[] errors = [.. Enumerable.Range(0, 14).Select(row => (row < 7 ? 1 : 0) + (0.01 * row))];
+        var error = new MetricError(LedgerMetric.Throughput, errors) { Singles = [.. errors.Select(e => e >= 1)] };
+
+        Assert.InRange(error.For(singles: true).Factors!.High, 0.45, 0.55);
+        Assert.InRange(error.For(singles: false).Factors!.Low, 0.85, 0.95);
+    }
 }

@@ -45,8 +45,10 @@ public sealed record ErrorFactors(double Low, double High)
     /// <summary>The factor of a draw, from the log-normal distribution with these percentiles. It is the same for all scenarios of a
     /// study, because they share the model.</summary>
     /// <param name="draw">Index of the draw, from 0.</param>
-    public double OfDraw(int draw) =>
-        Median * Math.Pow(Span, Normal.InvCDF(0, 1, (0.5 + (draw * GoldenStep)) % 1) / Normal.InvCDF(0, 1, Upper) / 2);
+    public double OfDraw(int draw) => Quantile((0.5 + (draw * GoldenStep)) % 1);
+
+    /// <summary>The factor that a share of all designs stays below; the share is between 0 and 1.</summary>
+    public double Quantile(double share) => Median * Math.Pow(Span, Normal.InvCDF(0, 1, share) / Normal.InvCDF(0, 1, Upper) / 2);
 
     /// <summary>Adds this error to the 90 % interval of an independent uncertainty. On each side, the logarithmic distances from the
     /// middle add in squares, which is exact if both are log-normal. The result contains the given interval.</summary>

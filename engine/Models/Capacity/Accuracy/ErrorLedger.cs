@@ -13,10 +13,10 @@ public sealed record ErrorLedger(int Designs, IReadOnlyList<MetricError> Metrics
     /// <summary>The ledger of scenarios/validation/live, which the program contains.</summary>
     public static ErrorLedger Shipped => Embedded.Value;
 
-    /// <summary>The shipped ledger if it applies to an experiment, otherwise null. It was measured with this project's node, so it says
+    /// <summary>The shipped ledger for an experiment's kind of clients, or null. It was measured with this project's node, so it says
     /// nothing about cost tables that describe other software.</summary>
-    public static ErrorLedger? For(ExperimentDefinition experiment) =>
-        experiment.Costs is { Node.IsStated: true, Software: null } ? Shipped : null;
+    public static ErrorLedger? For(ExperimentDefinition experiment) => experiment.Costs is { Node.IsStated: true, Software: null }
+        ? Shipped with { Metrics = [.. Shipped.Metrics.Select(metric => metric.For(experiment.Workload.Protocol.Polls()))] } : null;
 
     /// <summary>The interval of a metric; null if it has too few rows.</summary>
     public ErrorFactors? FactorsOf(LedgerMetric metric) => ErrorOf(metric)?.Factors;

@@ -29,7 +29,10 @@ public static class ErrorLedgerFile
             [.. file["metrics"]!.AsArray().Select(m => new MetricError(
                 LedgerMetric.All.Single(known => known.Path == (string)m!["metric"]!),
                 [.. m!["errors"]!.AsArray().Select(e => (double)e!)],
-                m["workShares"]?.AsArray().Select(share => (double)share!).ToList()))],
+                m["workShares"]?.AsArray().Select(share => (double)share!).ToList())
+            {
+                Singles = m["singles"]?.AsArray().Select(single => (bool)single!).ToList(),
+            })],
             file["range"] is { } range ? new ValidatedRange(Size(range["least"]!), Size(range["most"]!)) : null);
     }
 
@@ -52,6 +55,8 @@ public static class ErrorLedgerFile
         };
         if (error.Shares is { } shares)
             metric["workShares"] = new JsonArray([.. shares.Select(share => JsonValue.Create(share))]);
+        if (error.Singles is { } singles)
+            metric["singles"] = new JsonArray([.. singles.Select(single => JsonValue.Create(single))]);
         return metric;
     }
 

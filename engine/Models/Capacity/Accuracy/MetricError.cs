@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Measurement.Accuracy;
 
 namespace Aurigraph.Capacity.Accuracy;
@@ -11,8 +12,13 @@ public sealed record MetricError(LedgerMetric Metric, IReadOnlyList<double> Erro
     /// <summary>Chance alone can shorten a percentile by more than all its work, and such a ratio has no logarithm.</summary>
     private const double WorkRatioMin = 0.25;
 
+    private const int AlikeMin = 6;
+
+    /// <summary>Whether the clients of each row sent single requests; null if the metric is not told apart by that.</summary>
+    public IReadOnlyList<bool>? Singles { get; init; }
+
     /// <summary>The interval for a further design, or with <see cref="Shares"/> for its work; null if there are too few rows.</summary>
-    public ErrorFactors? Factors => FactorsWithout(row: -1);
+    public ErrorFactors? Factors => ErrorFactors.Of(Errors.Select(RatioOfWork).Where(double.IsFinite));
 
     /// <summary>Mean of the absolute errors.</summary>
     public double MeanAbsolute => Errors.Average(Math.Abs);
@@ -30,8 +36,19 @@ public sealed record MetricError(LedgerMetric Metric, IReadOnlyList<double> Erro
            let own = rows.Where(r => r.Row is { IsDrawn: true, Use: RowUse.HeldOut } && r.Row.Metric == metric.Path).ToList()
            let shares = own.Select(r => r.Row.WorkShare).OfType<double>().ToList()
            where own.Count > 0
-           select new MetricError(metric, [.. own.Select(r => r.Error)], shares.Count == own.Count ? shares : null),
+           select new MetricError(metric, [.. own.Select(r => r.Error)], shares.Count == own.Count ? shares : null)
+           {
+               Singles = metric == LedgerMetric.Throughput ? [.. own.Select(r => IsSingle(r.Row.Protocol))] : null,
+           },
     ];
+
+    /// <summary>The errors of the rows with one kind of clients, or of all rows if too few have it. The highest throughput of single
+    /// requests has a bias which that of batches does not share.</summary>
+    public MetricError For(bool? singles)
+    {
+        double[] alike = [.. Errors.Where((_, row) => singles is not null && Singles?[row] == singles)];
+        return alike.Length >= AlikeMin ? new MetricError(Metric, alike) : this;
+    }
 
     /// <summary>The interval of measured / projected for a design with a <see cref="FinalityWork"/>; null if there are too few rows, or
     /// the interval needs that share and the design has none.</summary>
@@ -44,17 +61,22 @@ public sealed record MetricError(LedgerMetric Metric, IReadOnlyList<double> Erro
 
     /// <summary>How the measurements lie in the intervals from other errors; null without any.</summary>
     public IntervalCoverage? Within(MetricError? others) =>
-        IntervalCoverage.Of([.. Errors.Select((e, row) => (Ratio(e), others?.FactorsAt(Shares?[row])))]);
+        IntervalCoverage.Of([.. Errors.Select((e, row) => (Ratio(e), others?.For(Singles?[row]).FactorsAt(Shares?[row])))]);
 
     /// <summary>How each measurement lies in the interval of all the others; null if there are too few.</summary>
     public IntervalCoverage? LeavingOneOut() =>
-        IntervalCoverage.Of([.. Errors.Select((e, left) => (Ratio(e), FactorsWithout(left)?.OnShare(Shares?[left] ?? 1)))]);
+        IntervalCoverage.Of([.. Errors.Select((e, left) => (Ratio(e), Without(left).For(Singles?[left]).FactorsAt(Shares?[left])))]);
+
+    private static bool IsSingle(string? protocol) => Enum.GetValues<ClientProtocol>().Any(p => p.Polls() && p.Name() == protocol);
 
     private static double Ratio(double error) => 1 / (1 + error);
 
     private double RatioOfWork(double error, int row) =>
         Shares is null ? Ratio(error) : Math.Max(WorkRatioMin, 1 + ((Ratio(error) - 1) / Shares[row]));
 
-    private ErrorFactors? FactorsWithout(int row) =>
-        ErrorFactors.Of(Errors.Select(RatioOfWork).Where((ratio, i) => i != row && double.IsFinite(ratio)));
+    private MetricError Without(int row)
+    {
+        List<T>? Others<T>(IReadOnlyList<T>? rows) => rows?.Where((_, i) => i != row).ToList();
+        return this with { Errors = Others(Errors)!, Shares = Others(Shares), Singles = Others(Singles) };
+    }
 }
