@@ -1,18 +1,16 @@
-# A projection: nobody has run this design at full speed. Its hardware is what this command finds with the reference costs:
-#   aurigraph-sim plan option-b --target "1M/s, finality.p95 < 200ms" --survive container --fix "deployment.containers[*].follow" \
-#     --set storage.state=memory --set storage.checkpointInterval=5s --set storage.nonces=ordered
-# It holds only for the workload below, which Option B's source leaves open. Each validator writes its log on one thread, which limits the
-# design to 1.12M transactions a second; larger transactions or signatures lower that limit.
+# A projection: nobody has run this design at full speed. It has no margin, and no room for its archives; million-aws has both.
+# It holds only for the workload below, which Option B's source leaves open. Followers send the committed stream on one thread each, and
+# after a loss one follower could not send it to all five nodes. So there are four validators.
 schema: aurigraph.sim/1
 name: million
-description: A projected design for 1.0M transactions a second, 8 nodes, that survives the loss of any one container
+description: A projected design for 1.0M transactions a second, 9 nodes, that survives the loss of any one container
 warmup: 3s
 duration: 10s
 drain: 10s
 
 deployment:
   containers:
-    - { role: validator, count: 3, cores: 4, memory: 512MB }
+    - { role: validator, count: 4, cores: 4, memory: 512MB }
     - { role: business, count: 3, cores: 49, memory: 1024MB }
     - { role: slim, count: 2, cores: 2, memory: 256MB, storage: { writeBuffer: 32MB } }
 

@@ -28,7 +28,7 @@ public sealed class RunVerdictTests
         """;
 
     private const string Overload = "deployment.containers[1].cores=0.1";
-    private const string SlowSlimNode = "deployment.containers[2].cores=0.01";
+    private const string SlowSlimNode = "deployment.containers[2]={ role: slim, nodes: 2, cores: 0.01, memory: 1GB }";
 
     [Fact]
     public void A_healthy_run_has_no_shortfall_no_warning_about_it_and_no_next_command()

@@ -1,4 +1,5 @@
 # CPU time of each operation on one core, and speed of the disk. Written by `aurigraph-sim calibrate` on an idle machine. docs/guide/calibration.md describes each cost.
+# The two costs per byte of messages and writes are not fitted but read from threads at high rates, where alone they matter.
 # Costs whose source begins with `guess` could not be measured. The disk belongs to a virtual machine, and its host caches it, so scenarios
 # for other machines must state the speed of their disks.
 name: reference
@@ -7,7 +8,7 @@ machine: "2 cores, AMD EPYC, Debian GNU/Linux 12 (bookworm), .NET 10.0.12"
 version: "0.2.0"
 kernel: { sha256PerByte: 0.568ns, copyPerByte: 0.0233ns, lookup: 8.86ns, verifyEd25519: 55.1us }
 messageConstant: { value: 13.4us, uncertainty: 0.53, source: "measured: fitted to live reference networks" }
-messagePerByte: { value: 0.215ns, uncertainty: 0.95, source: "measured: fitted to live reference networks" }
+messagePerByte: { value: 0.45ns, uncertainty: 0.4, source: "measured: CPU time of event loops with batches of 1 MB, by the copies that each sends" }
 compressPerByte: { value: 4ns, uncertainty: 0.5, source: "guess: the lower bound that Snappy's authors give, 250 MB/s on one core; data that does not compress is passed over faster" }
 decompressPerByte: { value: 2ns, uncertainty: 0.5, source: "guess: their lower bound, too, 500 MB/s" }
 verifySignature:
@@ -49,7 +50,7 @@ coldHandOver: { value: 457us, uncertainty: 0.57, source: "measured: fitted to li
 lookUpPerAccount: { value: 1.27us, uncertainty: 0.63, source: "measured: fitted to live reference networks" }
 syncCpu: { value: 75.6us, uncertainty: 0.16, source: "measured: fitted to live reference networks" }
 coldSync: { value: 81us, uncertainty: 0.83, source: "measured: fitted to live reference networks" }
-writePerByte: { value: 2.3ns, uncertainty: 0.48, source: "measured: fitted to live reference networks" }
+writePerByte: { value: 0.85ns, uncertainty: 0.4, source: "measured: CPU time of log and archive writers with batches of 1 MB" }
 diskSyncSpread: 0.17
 checkpointConstant: { value: 332us, uncertainty: 0.95, source: "measured: fitted to live reference networks" }
 checkpointPerByte: { value: 6.66ns, uncertainty: 0.3, source: "measured: fitted to live reference networks" }

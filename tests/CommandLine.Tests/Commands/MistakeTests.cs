@@ -69,7 +69,7 @@ public sealed class MistakeTests : IDisposable
     public async Task Folders_that_were_given_to_run_can_be_compared_and_shares_change_by_points()
     {
         (await _folder.RunAsync("run", "small.yaml", "--out", "before")).Exits(0);
-        (await _folder.RunAsync("run", "small.yaml", "--out", "after", "--set", "costs.diskSyncLatency=1ms")).Exits(0);
+        (await _folder.RunAsync("run", "small.yaml", "--out", "after", "--set", "costs.diskSyncLatency=3ms")).Exits(0);
         string output = (await _folder.RunAsync("compare", "before/", "after", "--fail-on", "lost rises 1")).Exits(0).Output;
         Assert.StartsWith("From before to after:", output, StringComparison.Ordinal);
         Assert.Matches(@"bottleneck.utilisation .* \+[0-9.]+ points", output);
