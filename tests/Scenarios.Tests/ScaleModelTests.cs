@@ -25,7 +25,7 @@ public sealed class ScaleModelTests
           links: [ { from: validator-1, to: business-1, latency: { distribution: lognormal, median: 4ms, sigma: 0.1 } } ]
           messageBatching: { maxDelay: 1ms }
         consensus: { heartbeatJitter: 1ms, appendDelay: 1ms }
-        storage: { state: memory, checkpointInterval: 10s }
+        storage: { state: memory, checkpointInterval: 10s, retention: 1m }
         runtime: { startup: 1s, pauses: { every: 2s, length: 1ms } }
         workload:
           client: { latency: 1ms }

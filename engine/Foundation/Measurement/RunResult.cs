@@ -151,6 +151,9 @@ public sealed record RunResult
     /// <summary>The disks that were full, the earliest first; empty if none was.</summary>
     public IReadOnlyList<FullDisk> FullDisks { get; init; } = [];
 
+    /// <summary>Null in a live run, and if all containers are in one zone.</summary>
+    public BorderTraffic? Traffic { get; init; }
+
     /// <summary>Containers that cannot run because their fixed memory exceeds their limit; empty if all fit.</summary>
     public required IReadOnlyList<MemoryShortage> MemoryShortages { get; init; }
 }

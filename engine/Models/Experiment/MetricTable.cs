@@ -150,6 +150,7 @@ public static class MetricTable
         Add(all, MetricScope.Run, "storage", MetricUnit.Count, "writeAmplification", "readsPerTransaction");
         Add(all, MetricScope.Run, "storage", MetricUnit.Milliseconds, "stallMs");
         Add(all, MetricScope.Run, "storage", MetricUnit.BytesPerSecond, "writtenBytesPerSecond");
+        Add(all, MetricScope.Run, "traffic", MetricUnit.BytesPerSecond, "betweenZones", "betweenRegions");
         Add(all, MetricScope.Run, "storage", MetricUnit.Bytes, "stateBytes", "archiveBytes");
         Add(all, MetricScope.Run, "health", MetricUnit.Ratio, "passRate");
         Add(all, MetricScope.Run, "health", MetricUnit.Count, "restarts");

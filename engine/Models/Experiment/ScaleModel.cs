@@ -46,7 +46,11 @@ public sealed class ScaleModel
         Observers = experiment.Observers with { MaxDelay = Longer(experiment.Observers.MaxDelay) },
         Pauses = experiment.Pauses is { } pauses ? new RuntimePauses(Longer(pauses.Every), Longer(pauses.Length)) : null,
         Startup = Longer(experiment.Startup),
-        Storage = experiment.Storage with { CheckpointInterval = Longer(experiment.Storage.CheckpointInterval) },
+        Storage = experiment.Storage with
+        {
+            CheckpointInterval = Longer(experiment.Storage.CheckpointInterval),
+            Retention = Longer(experiment.Storage.Retention),
+        },
         Workload = Slowed(experiment.Workload),
         Faults = [.. experiment.Faults.Select(Slowed)],
         Thresholds = [.. experiment.Thresholds.Select(Slowed)],

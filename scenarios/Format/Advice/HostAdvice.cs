@@ -20,7 +20,7 @@ internal static class HostAdvice
     {
         List<Container> containers = [.. deployment.Containers.Where(c => c.Host == host.Id)];
         List<Reservation> reservations = [.. deployment.Infrastructure.Where(r => r.Host == host.Id)];
-        warnings.When(containers.Count == 0, "host.unused", $"Host {host.Id} has no containers.");
+        warnings.When(containers.Count + reservations.Count == 0, "host.unused", $"Host {host.Id} has no containers.");
         double reserved = reservations.Sum(r => r.Cores);
         double limits = containers.Sum(c => c.Cores);
         double free = host.Cores - reserved;

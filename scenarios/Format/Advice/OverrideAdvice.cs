@@ -62,6 +62,10 @@ internal static class OverrideAdvice
                 Instead("deployment.hosts[*].disk.bandwidth", "host"),
             ["costs", "diskSyncLatency"] when AllHosts(c => c.Host, h => h.Disk?.SyncLatency is not null) =>
                 Instead("deployment.hosts[*].disk.syncLatency", "host"),
+            ["costs", "diskReadIops"] when AllHosts(c => c.Host, h => h.Disk?.ReadIops is not null) =>
+                Instead("deployment.hosts[*].disk.readIops", "host"),
+            ["costs", "diskReadLatency"] when AllHosts(c => c.Host, h => h.Disk?.ReadLatency is not null) =>
+                Instead("deployment.hosts[*].disk.readLatency", "host"),
             ["network", "default", var name, ..] when AllLinksState(experiment, root, name) => Instead($"network.links[*].{name}", "link"),
             ["batching", "maxDelay"] when experiment.Batching.Policy == BatchingPolicy.Waiting =>
                 "with `batching.policy: waiting`, `batching.underWay` decides when a batch closes. Set `batching.policy=age` to use it",

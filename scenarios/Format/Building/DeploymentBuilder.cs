@@ -22,12 +22,14 @@ internal static class DeploymentBuilder
         bool processPerNode = values.GetOr(DeploymentKeys.ProcessPerNode, false);
         Dictionary<NodeRole, (int Containers, int Nodes)> made = [];
         List<Container> containers = [];
+        Host[] hosts = [.. values.Readable(DeploymentKeys.Hosts).Select(h => Host(h.Value))];
         foreach (KeyValues group in groups.Select(g => g.Value))
         {
             NodeRole role = group.Get(DeploymentKeys.Role);
             int nodes = group.Get(DeploymentKeys.Nodes);
             KeyValues? ownStorage = group.GetOr(DeploymentKeys.Storage, null);
             KeyValues? ownNode = group.GetOr(DeploymentKeys.Node, null);
+            Host? host = group.TryGet(DeploymentKeys.Host, out string? id) ? Array.Find(hosts, h => h.Id == id) : null;
             for (int i = 0; i < group.Get(DeploymentKeys.Count); i++)
             {
                 (int containersBefore, int nodesBefore) = made.GetValueOrDefault(role);
@@ -41,6 +43,8 @@ internal static class DeploymentBuilder
                     Memory = group.Get(DeploymentKeys.Memory),
                     DiskSize = Stated(group.GetOr(DeploymentKeys.Disk, null), DeploymentKeys.DiskSize),
                     Region = group.GetOr(DeploymentKeys.Region, null),
+                    Zone = group.GetOr(DeploymentKeys.Zone, host?.Zone),
+                    Organisation = group.GetOr(DeploymentKeys.Organisation, host?.Organisation),
                     Host = group.GetOr(DeploymentKeys.Host, null),
                     NetworkHost = group.GetOr(DeploymentKeys.NetworkHost, null),
                     CpuLimit = group.GetOr(DeploymentKeys.CpuLimit, CpuLimit.Pinned),
@@ -61,7 +65,7 @@ internal static class DeploymentBuilder
         return new Deployment(values.GetOr(DeploymentKeys.Name, "inline")!, containers,
             values.GetOr(DeploymentKeys.OnMemoryLimit, MemoryLimitAction.Kill))
         {
-            Hosts = [.. values.Readable(DeploymentKeys.Hosts).Select(h => Host(h.Value))],
+            Hosts = hosts,
             Infrastructure = [.. values.Readable(DeploymentKeys.Infrastructure).Select(r => Reservation(r.Value))],
             IsProcessPerNode = processPerNode,
             QuotaPeriod = values.GetOr(DeploymentKeys.QuotaPeriod, Duration.FromMilliseconds(100)),
@@ -87,15 +91,26 @@ internal static class DeploymentBuilder
         {
             Id = host.Get(HostKeys.Id),
             Address = host.GetOr(HostKeys.Address, null),
+            Machine = host.GetOr(HostKeys.Machine, null),
+            Organisation = host.GetOr(HostKeys.Organisation, null),
+            Zone = host.GetOr(HostKeys.Zone, null),
             Cores = host.Get(HostKeys.Cores),
             Memory = host.Get(HostKeys.Memory),
             Nic = host.TryGet(HostKeys.Nic, out Bandwidth nic) ? nic : null,
-            Disk = disk is null ? null : new HostDisk(
-                disk.TryGet(HostKeys.DiskBandwidth, out Bandwidth bandwidth) ? bandwidth : null,
-                disk.TryGet(HostKeys.SyncLatency, out Duration latency) ? latency : null) { Size = Stated(disk, HostKeys.DiskSize) },
+            Disk = disk is null ? null : Disk(disk),
             SmtYield = host.Get(HostKeys.SmtYield),
         };
     }
+
+    private static HostDisk Disk(KeyValues disk) => new(
+        disk.TryGet(HostKeys.DiskBandwidth, out Bandwidth bandwidth) ? bandwidth : null,
+        disk.TryGet(HostKeys.SyncLatency, out Duration sync) ? sync : null)
+    {
+        Size = Stated(disk, HostKeys.DiskSize),
+        ReadIops = disk.TryGet(HostKeys.ReadIops, out Rate reads) ? reads.PerSecond : null,
+        ReadLatency = disk.TryGet(HostKeys.ReadLatency, out Duration read) ? read : null,
+        QueueDepth = disk.TryGet(HostKeys.QueueDepth, out double depth) ? depth : null,
+    };
 
     private static Reservation Reservation(KeyValues reservation) => new(
         reservation.Get(HostKeys.ReservationName), reservation.Get(HostKeys.ReservationHost), reservation.Get(HostKeys.ReservedCores),

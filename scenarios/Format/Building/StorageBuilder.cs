@@ -61,6 +61,7 @@ internal static class StorageBuilder
             State = storage.Get(NodeKeys.State),
             CheckpointInterval = storage.GetOr(NodeKeys.CheckpointInterval, null),
             Nonces = storage.GetOr(NodeKeys.Nonces, NonceRule.Any),
+            Retention = storage.TryGet(NodeKeys.Retention, out Duration retention) ? retention : null,
             AccountSize = size,
             IsCompressed = storage.Get(NodeKeys.Compression) != "none",
             BloomFilterBits = storage.Get(NodeKeys.BloomFilterBits),

@@ -44,6 +44,7 @@ internal static class DeploymentChecks
                 "the deployment has no validators; it needs at least 1, and 3 to survive a failure: " +
                 "add a container with `role: validator`");
         HostChecks.Run(values, deployment, root.GetOr(ScenarioKeys.Workload, null)?.GetOr(WorkloadKeys.Client, null), context);
+        SiteChecks.Run(values, deployment, context);
         foreach (ListItem<KeyValues> group in values.Get(DeploymentKeys.Containers))
         {
             if (group.Value.IsWritten(DeploymentKeys.Follow) && group.Value.Get(DeploymentKeys.Role) != NodeRole.Slim)

@@ -4,7 +4,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Checks;
 
-/// <summary>The names that stand for nodes of a deployment: nodes, containers, hosts and regions.</summary>
+/// <summary>The names that stand for nodes of a deployment: nodes, containers, hosts, regions, zones and organisations.</summary>
 internal sealed class DeploymentNames
 {
     /// <summary>Most names that an unknown one is compared with.</summary>
@@ -26,7 +26,7 @@ internal sealed class DeploymentNames
                 Add(node, [node]);
         }
         IEnumerable<IGrouping<string, Container>> places = deployment.Containers
-            .SelectMany(c => new[] { c.HostOnNetwork, c.Region }.OfType<string>().Distinct(), (container, place) => (container, place))
+            .SelectMany(c => c.Places(), (container, place) => (container, place))
             .GroupBy(p => p.place, p => p.container);
         foreach (IGrouping<string, Container> place in places)
         {

@@ -15,7 +15,8 @@ internal sealed class ScenarioMix(string resolvedA, string resolvedB)
     private const string EachContainer = Shape + "[*].";
 
     private static readonly SourceFile Mixed = new("compared scenario", null);
-    private static readonly string[] ShapeOfContainer = ["role", "count", "nodes", "region", "host", "networkHost"];
+    private static readonly string[] ShapeOfContainer =
+        ["role", "count", "nodes", "region", "zone", "organisation", "host", "networkHost"];
     private static readonly string[] ShapeOfDeployment = [Shape, "deployment.hosts", "deployment.infrastructure"];
 
     /// <summary>Labels and judgements, which do not change a run. The caller chooses the seed.</summary>

@@ -38,6 +38,13 @@ internal static class DeploymentKeys
         "Memory limit per container.") { IsRequired = true };
     public static readonly Key<string> Region = new("region", TextShape.Region,
         "Region of the containers. The links of `network` refer to it.");
+    public static readonly Key<string> Zone = new("zone", TextShape.Name,
+        "Availability zone of the containers. Traffic between zones has a price, but no latency of its own.")
+    {
+        DefaultNote = "from `host`",
+    };
+    public static readonly Key<string> Organisation = new("organisation", TextShape.Name,
+        "Who runs the containers and pays for them.") { DefaultNote = "from `host`" };
     public static readonly Key<string> Host = new("host", TextShape.Name,
         "`id` of the host that the containers run on.") { DefaultNote = "none: it shares nothing" };
     public static readonly Key<string> NetworkHost = new("networkHost", TextShape.Name,
@@ -50,7 +57,7 @@ internal static class DeploymentKeys
     public static readonly Key<StreamContent> Follow = new("follow",
         new ChoiceShape<StreamContent>(("full", StreamContent.Full), ("headers", StreamContent.Headers), ("none", StreamContent.None)),
         "What slim nodes receive of the committed stream: references and bodies, references only, or nothing.") { DefaultNote = "`full`" };
-    public static readonly Key<ByteCount> DiskSize = new("size", Quantities.Size.Positive(),
+    public static readonly Key<ByteCount> DiskSize = new("size", Quantities.DiskSize,
         "Room for the data of all nodes in one container; on a host, its part of the host's disk. A node that needs more stops.")
     {
         DefaultNote = "none: it never fills",
@@ -65,7 +72,7 @@ internal static class DeploymentKeys
     public static readonly Key<KeyValues> Node = new("node",
         new GroupShape("the node settings of a container", Threads, ThreadStack) { Flow = true }, "Thread settings of these containers.");
     public static readonly GroupShape Container = new("a container", Role, Count, Nodes, Cores, Memory, Region, Host, NetworkHost,
-        CpuLimit, Follow, Disk, Storage, Runtime, Node) { Flow = true };
+        CpuLimit, Follow, Disk, Storage, Runtime, Node, Organisation, Zone) { Flow = true };
 
     public static readonly Key<string> Name = new("name", TextShape.Name,
         "Name of the deployment, shown in reports.") { DefaultNote = "name in the catalog or of the file, or `inline`" };

@@ -16,9 +16,16 @@ internal static class HostKeys
         "Disk throughput, shared by reads and writes.") { DefaultNote = "from `costs`" };
     public static readonly Key<Duration> SyncLatency = new("syncLatency", Quantities.Time.AtMost(Duration.FromMilliseconds(10_000)),
         "Time of one durable write.") { DefaultNote = "from `costs`" };
-    public static readonly Key<ByteCount> DiskSize = new("size", Quantities.Size.Positive(),
+    public static readonly Key<ByteCount> DiskSize = new("size", Quantities.DiskSize,
         "Room for the data of all nodes on the host. A node that needs more stops.") { DefaultNote = "none: it never fills" };
-    public static readonly GroupShape DiskGroup = new("the disk of a host", DiskBandwidth, SyncLatency, DiskSize) { Flow = true };
+    public static readonly Key<Rate> ReadIops = new("readIops", Quantities.DiskRate,
+        "Random reads that the disk completes.") { DefaultNote = "from `costs`" };
+    public static readonly Key<Duration> ReadLatency = new("readLatency", Quantities.Time.AtMost(Duration.FromMilliseconds(10_000)),
+        "Time of one random read.") { DefaultNote = "from `costs`" };
+    public static readonly Key<double> QueueDepth = new("queueDepth", Quantities.DiskDepth,
+        "Reads that the disk serves at once.") { DefaultNote = "from `costs`" };
+    public static readonly GroupShape DiskGroup =
+        new("the disk of a host", DiskBandwidth, SyncLatency, DiskSize, ReadIops, ReadLatency, QueueDepth) { Flow = true };
 
     public static readonly Key<string> Id = new("id", TextShape.Name,
         "Name of the host. Containers and `infrastructure` refer to it.") { IsRequired = true };
@@ -34,7 +41,13 @@ internal static class HostKeys
     public static readonly Key<string> Address = new("address", TextShape.Machine,
         "IPv4 address or DNS name by which the other hosts reach it. With it, `rollout` writes files for each host, and the nodes " +
         "of a run with `--cluster` listen there. All hosts have one, or none does.") { DefaultNote = "none" };
-    public static readonly GroupShape Host = new("a host", Id, Cores, Memory, Nic, Disk, SmtYield, Address) { Flow = true };
+    public static readonly Key<string> Machine = new("machine", TextShape.Words,
+        "The name under which its type is sold. It sets no figure.") { DefaultNote = "none" };
+    public static readonly Key<string> Organisation = new("organisation", TextShape.Name,
+        "Who runs the host and pays for it.") { DefaultNote = "none" };
+    public static readonly Key<string> Zone = new("zone", TextShape.Name, "Availability zone of the host.") { DefaultNote = "none" };
+    public static readonly GroupShape Host =
+        new("a host", Id, Cores, Memory, Nic, Disk, SmtYield, Address, Machine, Organisation, Zone) { Flow = true };
 
     public static readonly Key<string> ReservationName = new("name", TextShape.Name, "Name of the software.") { IsRequired = true };
     public static readonly Key<string> ReservationHost = new("host", TextShape.Name,

@@ -87,6 +87,11 @@ internal static class NodeKeys
         "`any`: nonces are arbitrary, and the ledger skips a repetition of one of the last 8,192 transfers. `ordered`: the nonces of " +
         "each payer rise, and the ledger accepts each at most once, ever. That needs a `checkpointInterval`, and raises the memory per " +
         "account to 48.75 bytes. A network cannot change this key later.") { DefaultNote = "`any`" };
+    public static readonly Key<Duration> Retention = new("retention", Quantities.Time.Positive(),
+        "How long a slim node keeps what it has archived. It then deletes it for good, but not before its export has taken it.")
+    {
+        DefaultNote = "none: nothing is deleted",
+    };
     public static readonly Key<ByteCount> Cache = new("cache", Quantities.Size,
         "Cache of the state store, per process.") { Default = "200MB" };
     public static readonly Key<ByteCount> WriteBuffer = new("writeBuffer", Quantities.Size,
@@ -110,7 +115,8 @@ internal static class NodeKeys
     public static readonly Key<SyncMode> Sync = new("sync", new ChoiceShape<SyncMode>(("batch", SyncMode.Batch), ("none", SyncMode.None)),
         "`batch`: writes are durable before they are acknowledged. `none`: they are not. " +
         "Use `none` for comparison only.") { Default = "batch" };
-    public static readonly GroupShape Storage = new("the storage group", Engine, State, CheckpointInterval, Nonces, Cache, WriteBuffer,
+    public static readonly GroupShape Storage = new("the storage group", Engine, State, CheckpointInterval, Nonces, Retention,
+        Cache, WriteBuffer,
         WriteBuffers, Compression, BloomFilterBits, AccountSize, DataSize, WriteAmplification, Sync);
 
     public static readonly Key<SignatureScheme> Scheme = new("scheme", new ChoiceShape<SignatureScheme>([.. CostKeys.Schemes]),

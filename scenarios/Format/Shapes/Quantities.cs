@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.NetworkModels;
 using Aurigraph.Units;
 
@@ -25,6 +26,9 @@ internal static class Quantities
     /// <summary>A size of up to 1 TB.</summary>
     public static QuantityShape<ByteCount> Size { get; } =
         new QuantityShape<ByteCount>(Unit.Size, d => new ByteCount((long)d), v => v.Bytes).AtMost(new ByteCount(1_000_000_000_000));
+
+    /// <summary>The size of a disk, or of several that are used as one; above 0.</summary>
+    public static QuantityShape<ByteCount> DiskSize { get; } = Size.AtMost(DiskFootprint.SizeMax).Positive();
 
     /// <summary>A size or a word.</summary>
     public static QuantityShape<ByteCount?> OptionalSize { get; } =

@@ -29,6 +29,17 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void An_archive_with_a_retention_stays_within_the_disk_that_the_horizon_asks_for()
+    {
+        const string Retention = "storage: { retention: 10s }";
+        double needed = Judge(Design(more: Retention), 20_000).Disks.Single(d => d.Owner == "slim-container-1").Bytes;
+        string disk = $", disk: {{ size: {(long)needed + 1}B }}";
+
+        Assert.Empty(Run(Design(slim: disk, more: Retention), 20_000, 45).Result.FullDisks);
+        Assert.NotEmpty(Run(Design(slim: disk), 20_000, 45).Result.FullDisks);
+    }
+
+    [Fact]
     public void Logs_fill_the_disk_of_their_host_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(", host: a", hosts: "{ id: a, cores: 8, memory: 8GB, disk: { size: 1400MB } }");

@@ -10,8 +10,8 @@ namespace Aurigraph.Capacity.Horizons;
 /// <param name="lags">The nodes that fall behind.</param>
 internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace pace, IReadOnlyList<LagTrend> lags)
 {
-    private readonly TouchedAccounts _touched =
-        new(new AccountPopularity(experiment.Workload.Accounts.Count, experiment.Workload.Accounts.Zipf));
+    private TouchedAccounts Touched =>
+        field ??= new(new AccountPopularity(experiment.Workload.Accounts.Count, experiment.Workload.Accounts.Zipf));
 
     /// <summary>Entries in the log of a validator. It keeps those since the last durable checkpoint, the retained ones and a step of
     /// compaction. Any validator may be the one that serves a lagging node, and keeps more for it.</summary>
@@ -35,7 +35,7 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
     {
         Accounts accounts = experiment.Workload.Accounts;
         return accounts.Existing >= 1 || !experiment.Storage.IsOnDisk ? accounts.Existing : accounts.Existing
-            + ((1 - accounts.Existing) * _touched.Among(pace.Tps * seconds * experiment.Costs.StoreReadsPerTransaction) / accounts.Count);
+            + ((1 - accounts.Existing) * Touched.Among(pace.Tps * seconds * experiment.Costs.StoreReadsPerTransaction) / accounts.Count);
     }
 
     /// <summary>What a disk holds.</summary>
@@ -43,8 +43,7 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
     {
         // What a validator keeps for lagging nodes yields to everything else, so it never fills a disk of a given size.
         (double existing, double log) = (Existing(seconds), Log(seconds, forLaggards: disk.Size is null));
-        double archive =
-            DiskFootprint.Segments(0, (pace.BytesPerSecond + (pace.EntriesPerSecond * DiskFootprint.ArchiveBytesPerEntry)) * seconds);
+        double archive = Archive(seconds);
         return new DiskOutlook(disk.Owner, disk.Size?.Bytes,
             disk.Containers.Sum(c => c.Nodes.Count * (c.Role == NodeRole.Validator ? log : DiskFootprint.SegmentBytes)),
             disk.Containers.Sum(c => c.Nodes.Count * DiskFootprint.State(experiment, c, existing)),
@@ -54,6 +53,14 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
     private double CheckpointSeconds => experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Max(c =>
         WholeCheckpoint.Of(experiment, c) is { } whole ? Math.Min(whole.Interval.Seconds, whole.Entries / pace.EntriesPerSecond)
             : StoreModel.CheckpointInterval.Seconds * experiment.Live.Slowdown);
+
+    /// <summary>Bytes of the files of an archive. What it retains begins anywhere in a segment.</summary>
+    private double Archive(double seconds)
+    {
+        double perSecond = pace.BytesPerSecond + (pace.EntriesPerSecond * DiskFootprint.ArchiveBytesPerEntry);
+        double retained = (experiment.Storage.Retention?.Seconds * perSecond) + DiskFootprint.SegmentBytes ?? double.PositiveInfinity;
+        return DiskFootprint.Segments(0, Math.Min(perSecond * seconds, retained));
+    }
 
     /// <summary>Bytes of the files of a validator's log. After a compaction it begins anywhere in a segment, and may then span one file
     /// more. That file counts once half of such a case is expected.</summary>

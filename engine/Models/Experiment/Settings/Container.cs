@@ -47,6 +47,23 @@ public sealed record Container
     /// <summary>Its region; null if the scenario names none.</summary>
     public string? Region { get; init; }
 
+    /// <summary>Its availability zone, or that of its host; null if neither is stated.</summary>
+    public string? Zone { get; init; }
+
+    /// <summary>Its organisation, or that of its host; null if neither is stated.</summary>
+    public string? Organisation { get; init; }
+
+    /// <summary>The names by which a fault can hit it together with others.</summary>
+    public IEnumerable<string> Places() => new[] { HostOnNetwork, Region, Zone, Organisation }.OfType<string>().Distinct();
+
+    /// <summary>What its traffic to another container crosses; null within a zone.</summary>
+    public Border? BorderTo(Container other) => (Region == other.Region, Zone == other.Zone) switch
+    {
+        (false, _) => Border.Region,
+        (_, false) => Border.Zone,
+        _ => null,
+    };
+
     /// <summary>What its slim nodes archive of the committed stream.</summary>
     public StreamContent Follow { get; init; } = StreamContent.Full;
 

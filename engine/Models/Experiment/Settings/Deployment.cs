@@ -41,16 +41,19 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
         ? shared.Sum(c => c.Cores)
         : Math.Min(shared.Sum(c => c.Cores), host.Cores - Infrastructure.Where(r => r.Host == host.Id).Sum(r => r.Cores)));
 
-    /// <summary>The names of hosts and regions that have nodes.</summary>
-    public IEnumerable<string> Places => Containers.SelectMany(c => new[] { c.HostOnNetwork, c.Region }).OfType<string>().Distinct();
+    /// <summary>The names of hosts, regions, zones and organisations that have nodes.</summary>
+    public IEnumerable<string> Places => Containers.SelectMany(c => c.Places()).Distinct();
 
-    /// <summary>The nodes of a target: a node itself, or all nodes of a container, a host or a region. Empty for a role.</summary>
+    /// <summary>Whether its containers are in several zones or regions.</summary>
+    public bool HasBorders() => Containers.Any(c => c.BorderTo(Containers[0]) is not null);
+
+    /// <summary>The nodes of a target: a node itself, or all nodes of a container or of one of the places. Empty for a role.</summary>
     public IReadOnlyList<NodeId> NodesOf(string target)
     {
         if (NodeId.TryParse(target, out NodeId node))
             return [node];
         return Containers.FirstOrDefault(c => c.Id == target)?.Nodes
-            ?? [.. Containers.Where(c => c.HostOnNetwork == target || c.Region == target).SelectMany(c => c.Nodes)];
+            ?? [.. Containers.Where(c => c.Places().Contains(target)).SelectMany(c => c.Nodes)];
     }
 
     /// <summary>The container of a node.</summary>

@@ -11,6 +11,15 @@ public sealed record Host
     /// <summary>IPv4 address or DNS name by which the other hosts of a rollout or a cluster reach it; null if not stated.</summary>
     public string? Address { get; init; }
 
+    /// <summary>The name under which its type is sold; null if not stated.</summary>
+    public string? Machine { get; init; }
+
+    /// <summary>Who runs it and pays for it; null if not stated.</summary>
+    public string? Organisation { get; init; }
+
+    /// <summary>Its availability zone; null if not stated.</summary>
+    public string? Zone { get; init; }
+
     /// <summary>Hardware threads; at least 1.</summary>
     public required int Cores { get; init; }
 
@@ -26,6 +35,10 @@ public sealed record Host
     /// <summary>Speed of a hardware thread while its sibling is busy, relative to running alone: 1 for cores with one thread, some 0.6 to
     /// 0.65 for cores with two. In (0, 1].</summary>
     public double SmtYield { get; init; } = 1;
+
+    /// <summary>The host with a disk of the same speed and another size; null for one that never fills.</summary>
+    public Host WithDiskSize(ByteCount? size) =>
+        this with { Disk = size is null && Disk is not { StatesSpeed: true } ? null : (Disk ?? new(null, null)) with { Size = size } };
 }
 
 /// <summary>The disk of a host.</summary>
@@ -35,6 +48,18 @@ public sealed record HostDisk(Bandwidth? Bandwidth, Duration? SyncLatency)
 {
     /// <summary>Room for the data of all nodes on the host; null if not stated: it then never fills.</summary>
     public ByteCount? Size { get; init; }
+
+    /// <summary>Random reads that it completes per second; null for those of the cost table.</summary>
+    public double? ReadIops { get; init; }
+
+    /// <summary>Latency of a random read; null for that of the cost table.</summary>
+    public Duration? ReadLatency { get; init; }
+
+    /// <summary>Reads that it serves at once; null for those of the cost table.</summary>
+    public double? QueueDepth { get; init; }
+
+    /// <summary>Whether any figure of its speed is its own.</summary>
+    public bool StatesSpeed => this is not { Bandwidth: null, SyncLatency: null, ReadIops: null, ReadLatency: null, QueueDepth: null };
 }
 
 /// <summary>Resources of a host that are reserved for something other than the network's nodes.</summary>

@@ -26,6 +26,9 @@ public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, Syn
     /// <see cref="WritesWholeCheckpoints"/>.</summary>
     public NonceRule Nonces { get; init; }
 
+    /// <summary>How long an archive keeps a segment after its last write; above 0. Null if it deletes nothing.</summary>
+    public Duration? Retention { get; init; }
+
     /// <summary>Size of an account in the state including its key, bytes.</summary>
     public double AccountSize { get; init; } = 125;
 

@@ -23,6 +23,9 @@ public static class DiskFootprint
     /// <summary>Bytes of an archive for a batch beside its transactions: one record with the entry.</summary>
     public const int ArchiveBytesPerEntry = 128;
 
+    /// <summary>The largest disk that a scenario can state: 100 PB.</summary>
+    public static ByteCount SizeMax { get; } = new(100_000_000_000_000_000);
+
     /// <summary>Bytes of the segment files that hold a part of all that was written.</summary>
     /// <param name="dropped">Bytes at the start that are no longer needed; not negative.</param>
     /// <param name="written">All bytes written; at least <paramref name="dropped"/>.</param>

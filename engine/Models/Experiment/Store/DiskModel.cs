@@ -22,9 +22,9 @@ public sealed record DiskModel(
         return new DiskModel(
             disk?.Bandwidth ?? costs.DiskBandwidth,
             disk?.Bandwidth ?? costs.DiskReadBandwidth ?? costs.DiskBandwidth,
-            costs.DiskReadIops,
-            costs.DiskQueueDepth,
-            costs.DiskReadLatency,
+            disk?.ReadIops ?? costs.DiskReadIops,
+            disk?.QueueDepth ?? costs.DiskQueueDepth,
+            disk?.ReadLatency ?? costs.DiskReadLatency,
             disk?.SyncLatency ?? costs.DiskSyncLatency);
     }
 

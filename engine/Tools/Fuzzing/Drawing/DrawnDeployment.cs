@@ -86,6 +86,9 @@ internal sealed class DrawnDeployment
         host.Sometimes("nic", "1Gbps", "100Gbps");
         host.Sometimes("disk.bandwidth", "500MB/s", "8GB/s");
         host.Sometimes("disk.syncLatency", "100us", "2ms");
+        host.Sometimes("disk.readIops", "60K/s", "1M/s");
+        host.Sometimes("disk.readLatency", "40us", "100us");
+        host.Sometimes("disk.queueDepth", 32, 80);
         host.Sometimes("disk.size", ProcessBudget.Text(DiskNeeded(experiment, container) * count));
         return host.Keys;
     }

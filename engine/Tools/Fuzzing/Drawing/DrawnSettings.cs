@@ -189,6 +189,11 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("machine.cryptoSpeed", 0.25, 4);
         swarm.Sometimes("costs.diskSyncLatency", "100us", "2ms", "5ms");
         swarm.Sometimes("costs.diskBandwidth", "500MB/s", "8GB/s");
+        swarm.Sometimes("costs.diskReadBandwidth", "500MB/s", "8GB/s");
+        swarm.Sometimes("costs.diskReadIops", "60K/s", "1M/s");
+        swarm.Sometimes("costs.diskReadLatency", "40us", "100us");
+        swarm.Sometimes("costs.diskQueueDepth", 32, 80);
+        swarm.Sometimes("storage.retention", "1s", "1h");
     }
 
     private void Load()

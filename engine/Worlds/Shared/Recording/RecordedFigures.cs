@@ -35,7 +35,7 @@ public sealed class RecordedFigures(Recorder recorder)
             Hosts = world.Hosts,
             Storage = world.Storage,
             Health = world.Health,
-            Bottleneck = BottleneckOf(world, window, end),
+            Bottleneck = BottleneckOf(experiment, world, window, end),
             Warnings = behind is null ? world.Warnings : [behind, .. world.Warnings],
             Safety = new SafetyFigures(recorder.Checked, [.. recorder.Safety.Violations]),
             LastEvents = recorder.Explanation(end),
@@ -124,14 +124,18 @@ public sealed class RecordedFigures(Recorder recorder)
         };
     }
 
-    private Bottleneck BottleneckOf(WorldFigures world, RunWindow window, VirtualTime end)
+    private Bottleneck BottleneckOf(ExperimentDefinition experiment, WorldFigures world, RunWindow window, VirtualTime end)
     {
         // A validator has a window only if its limit on batches in flight held back references while it was the leader.
         IEnumerable<Bottleneck> windows = recorder.Windows.Select(w =>
             new Bottleneck("window", w.Key.Role == NodeRole.Validator ? $"leader {w.Key}" : w.Key.ToString(), w.Value.Share(end)));
         string? refusing = world.Resources.Where(s => Refused(s) > 0).MaxBy(Refused)?.Container;
+        // The cores of a host that only has services are reserved, not measured.
+        IEnumerable<string?> reserved = experiment.Deployment.Infrastructure.Select(service => service.Host)
+            .Except(experiment.Deployment.Containers.Select(c => c.Host).Append(experiment.Workload.ClientHost));
+        HostFigures[] hosts = [.. world.Hosts.ExceptBy(reserved, host => host.Id)];
         return BottleneckRule.Find(
-            world.Containers, BottleneckRule.Hardware(world.Hosts, world.Containers).Concat(world.OtherResources), windows, refusing);
+            world.Containers, BottleneckRule.Hardware(hosts, world.Containers).Concat(world.OtherResources), windows, refusing);
 
         long Refused(ResourceSeries series) =>
             series.Rows.Where(r => r.Second + r.Seconds > window.Start.Seconds).Sum(r => r.Rejections.Memory);

@@ -25,6 +25,7 @@ internal sealed partial class Connection
             _from.Node.Counts.LocalBytes += bytes;
         else
             _from.Node.EgressBytes += bytes;
+        _path.SentBytes += bytes;
         VirtualTime last = finish;
         if (!_path.ConnectionLimit.IsUnlimited)
         {

@@ -34,6 +34,9 @@ internal sealed class NetworkPath
     /// <summary>Whether both nodes are on one host, or in one container.</summary>
     internal bool IsLocal { get; }
 
+    /// <summary>Bytes that have left the sender.</summary>
+    internal long SentBytes { get; set; }
+
     /// <summary>The link's own bandwidth, shared with other paths; null when only the NICs limit the path.</summary>
     internal Lane? Link { get; }
 

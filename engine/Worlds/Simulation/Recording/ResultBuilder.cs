@@ -42,6 +42,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             Operations = operations,
             Steadiness = result.Steadiness! with { Fills = world.Fills.Series(), Lags = world.Lags.Series() },
             FullDisks = world.Disks.Full,
+            Traffic = world.Usage.End.TrafficSince(world.Usage.Start),
             MemoryShortages = [.. world.Containers.Select(c => c.MemoryShortage).OfType<MemoryShortage>()],
         };
     }

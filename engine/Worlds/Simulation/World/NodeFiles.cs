@@ -18,6 +18,10 @@ internal sealed class NodeFiles(SimulatedWorld world, SimulatedNode node)
     // What the node had archived when its disk was last emptied.
     private double _wipedArchive;
     private int _wipes;
+
+    // With a retention: when each full segment of the archive was closed, oldest first, and how many have been deleted.
+    private readonly Queue<VirtualTime> _closed = new();
+    private long _deleted;
     private (long Accounts, double Bytes) _state = (-1, 0);
 
     /// <summary>The node.</summary>
@@ -32,9 +36,23 @@ internal sealed class NodeFiles(SimulatedWorld world, SimulatedNode node)
         double archived = node.ArchivedBytes
             + ((double)world.Recorder.Commits.AppliedBy(node.Id).Index.Value * DiskFootprint.ArchiveBytesPerEntry);
         if (node.Wipes != _wipes)
-            (_wipes, _wipedArchive, _entries, _retained, _dropped, _logFiles) = (node.Wipes, archived, 0, 0, 0, 0);
-        return Log() + State()
-            + (DiskFootprint.Archives(node.Container.Definition) ? DiskFootprint.Segments(0, Math.Max(0, archived - _wipedArchive)) : 0);
+        {
+            (_wipes, _wipedArchive, _entries, _retained, _dropped, _logFiles, _deleted) = (node.Wipes, archived, 0, 0, 0, 0, 0);
+            _closed.Clear();
+        }
+        return Log() + State() + (DiskFootprint.Archives(node.Container.Definition) ? Archive(Math.Max(0, archived - _wipedArchive)) : 0);
+    }
+
+    private double Archive(double written)
+    {
+        if (world.Experiment.Storage.Retention is { } retention)
+        {
+            while ((_deleted + _closed.Count + 1) * DiskFootprint.SegmentBytes <= written)
+                _closed.Enqueue(world.Kernel.Now);
+            for (; _closed.TryPeek(out VirtualTime at) && world.Kernel.Now - at > retention; _deleted++)
+                _closed.Dequeue();
+        }
+        return DiskFootprint.Segments(Math.Min(written, _deleted * DiskFootprint.SegmentBytes), written);
     }
 
     private double Log()
