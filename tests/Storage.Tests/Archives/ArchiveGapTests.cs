@@ -51,6 +51,62 @@ public sealed class ArchiveGapTests : IDisposable
         Assert.Null(reader.Next());
     }
 
+    [Theory]
+    [InlineData(-1, 100, 1, 1)] // nothing is old enough
+    [InlineData(1, 0, 1, 1)] // the export has not said how far it is
+    [InlineData(1, 15, 2, 15)]
+    [InlineData(1, 100, 20, 30)]
+    public async Task A_retention_deletes_what_is_old_and_exported_and_leaves_no_gap(int daysLater, long needed, long least, long most)
+    {
+        await WriteAsync(_own, (1, 30));
+
+        await ExpireAsync(_own, daysLater, needed);
+
+        long first = Archived().Min();
+        Assert.InRange(first, least, most);
+        Assert.Equal(Indexes(1, 30).Where(index => index >= first), Archived());
+        Assert.Empty(Verify().Damage);
+    }
+
+    [Fact]
+    public async Task A_segment_that_is_lost_right_after_the_deleted_ones_is_a_gap()
+    {
+        await WriteAsync(_own, (1, 30));
+        await ExpireAsync(_own, daysLater: 1, needed: 15);
+        long first = Archived().Min();
+
+        File.Delete(Directory.GetFiles(Path.Combine(_own.Path, "archive"), "*.segment").Min()!);
+
+        Assert.Contains($"lacks entries {first} to", Assert.Single(Verify().Damage).Problem.What, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_archive_with_a_retention_fills_the_part_of_a_gap_that_it_still_has()
+    {
+        await WriteAsync(_other, (1, 30));
+        await WriteAsync(_own, (26, 30));
+        await ExpireAsync(_other, daysLater: 1, needed: 15);
+
+        await FillAsync(partsMax: 100);
+
+        Assert.InRange(Archived().Min(), 2, 15);
+        Assert.Contains("lacks entries 1 to", Assert.Single(Verify().Damage).Problem.What, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_long_archive_keeps_few_files_open()
+    {
+        await WriteAsync(_own, (1, 300));
+        await using NodeStorage storage = Open(_own);
+
+        ArchiveReader reader = storage.FeedArchive(storage.RecoverState()).ReadFrom(0);
+        Assert.All(Indexes(1, 300), index => Assert.Equal(index, reader.Next()?.Index));
+
+        // An open file cannot be opened exclusively.
+        string[] segments = [.. Directory.GetFiles(Path.Combine(_own.Path, "archive"), "*.segment").Order(StringComparer.Ordinal)];
+        Assert.All(segments[..20], path => File.OpenHandle(path, share: FileShare.None).Dispose());
+    }
+
     [Fact]
     public async Task An_archive_gives_only_what_leads_up_to_the_end_of_the_gap()
     {
@@ -151,5 +207,11 @@ public sealed class ArchiveGapTests : IDisposable
             for (int part = 0; part < partsMax && excerpt is { IsAtEnd: false }; part++)
                 await feed.FillAsync(excerpt.Take(bytesMax: 1));
         }
+    }
+
+    private static async Task ExpireAsync(TemporaryFolder folder, int daysLater, long needed)
+    {
+        await using NodeStorage storage = Open(folder);
+        await storage.FeedArchive(storage.RecoverState()).ExpireAsync(DateTime.UtcNow.AddDays(daysLater), needed);
     }
 }

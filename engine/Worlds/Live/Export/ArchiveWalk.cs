@@ -21,6 +21,9 @@ internal sealed class ArchiveWalk(ArchiveReader archive, Dictionary<NodeId, Batc
     /// <summary>Whether the archive is known to be of the database's ledger. False while it has not reached the cursor.</summary>
     public bool HasMet { get; private set; }
 
+    /// <summary>The last index that the retention of the archive has deleted; 0 if there is none.</summary>
+    public long Expired { get; init; }
+
     /// <summary>Whether the last round was full, so that more probably waits.</summary>
     public bool IsBehind { get; private set; }
 
@@ -100,11 +103,16 @@ internal sealed class ArchiveWalk(ArchiveReader archive, Dictionary<NodeId, Batc
     private bool TookEffect(ArchivedEntry entry, BatchId id) => entry.Link is { } link ? link.Before != link.After
         : !lastBatches.TryGetValue(id.Origin, out BatchId last) || id.IsAfter(last);
 
-    private string Gap(ExportCursor cursor, ArchivedEntry entry) =>
-        $"ends at entry {cursor.Index}, and this node's archive has a gap before entry {entry.Index}, as after a snapshot"
-        + (HasMet ? "" : ", or is of another ledger, which needs an empty database")
-        + "; the export goes on when another slim node has filled it. If none has the entries, go on without outcomes and balances: "
-        + $"`UPDATE aurigraph_export SET resume_at = {entry.Index}`";
+    private string Gap(ExportCursor cursor, ArchivedEntry entry)
+    {
+        string cause = Expired > 0 && cursor.Index <= Expired
+            ? $"`storage.retention` has deleted this node's archive before entry {entry.Index}; export from a node that has the entries"
+            : $"this node's archive has a gap before entry {entry.Index}, as after a snapshot"
+                + (HasMet ? "" : ", or is of another ledger, which needs an empty database")
+                + "; the export goes on when another slim node has filled it";
+        return $"ends at entry {cursor.Index}, and {cause}. If none has the entries, go on without outcomes and balances: "
+            + $"`UPDATE aurigraph_export SET resume_at = {entry.Index}`";
+    }
 
     private static string NameOf(ArchivedEntry entry) =>
         entry.Batch is { } batch ? $"{batch.Id} {batch.Digest.A:x16}{batch.Digest.B:x16}" : $"operation of term {entry.Term}";

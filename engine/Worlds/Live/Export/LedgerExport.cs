@@ -25,6 +25,7 @@ internal sealed class LedgerExport
     private readonly ServiceHealth _health;
     private volatile ArchiveFeed? _archive;
     private volatile ExportCursor? _cursor;
+    private long _neededFrom;
 
     /// <summary>Reads the password.</summary>
     /// <exception cref="ServiceException">Its file cannot be used.</exception>
@@ -34,6 +35,10 @@ internal sealed class LedgerExport
         _password = _service.ReadPassword(settings.PasswordFile);
         _health = new ServiceHealth(_service, log);
     }
+
+    /// <summary>The first index that the export may still read; 0 until the database is known to hold this ledger.
+    /// Thread-safe.</summary>
+    public long NeededFrom => Volatile.Read(ref _neededFrom);
 
     /// <summary>The current figures. Thread-safe.</summary>
     public ServiceReading Read()
@@ -74,13 +79,14 @@ internal sealed class LedgerExport
     /// <summary>Exports from the database's cursor on, until someone else changes that, or entries come that may close a gap.</summary>
     private async Task FollowAsync(ExportDatabase database, ArchiveFeed archive, LedgerRules rules, CancellationToken stop)
     {
+        Volatile.Write(ref _neededFrom, 0);
         (ExportCursor cursor, List<BatchId> lastBatches, List<Transfer> remembered) = await database.ReadStartAsync(stop);
         if (cursor.Rules != rules)
             throw new ServiceException(_service.Says($"holds another ledger ({cursor.Rules}) than this one ({rules}); "
                 + "name an empty database"));
         _cursor = cursor;
         long filled = archive.FilledEntries;
-        var walk = new ArchiveWalk(archive.ReadFrom(cursor.Index), lastBatches.ToDictionary(id => id.Origin));
+        var walk = new ArchiveWalk(archive.ReadFrom(cursor.Index), lastBatches.ToDictionary(id => id.Origin)) { Expired = archive.Expired };
         var replay = new TransferReplay(rules.Accounts, remembered);
         do
         {
@@ -92,6 +98,7 @@ internal sealed class LedgerExport
                     return;
                 _cursor = cursor = round.To;
             }
+            Volatile.Write(ref _neededFrom, walk.HasMet ? cursor.Index : 0);
             string? obstacle = walk.Obstacle ?? (walk.HasMet ? null : "holds entries that this node's archive has not reached; the export "
                 + "waits for them, and if they are of another ledger, it needs an empty database");
             if (obstacle is null)

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Live.Archives;
 using Aurigraph.Live.Export;
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Logging;
@@ -16,13 +17,14 @@ internal sealed class NodeServices : IAsyncDisposable
 {
     private readonly LedgerRules _rules;
     private readonly LedgerExport? _export;
+    private readonly Duration? _retention;
     private readonly OpenParts _running = new();
 
     /// <summary>Reads the passwords that this node needs, and connects to nothing yet.</summary>
     /// <exception cref="ServiceException">A password file cannot be used.</exception>
     public NodeServices(ExperimentDefinition experiment, NodeId node, ILogger log)
     {
-        _rules = LedgerRules.Of(experiment);
+        (_rules, _retention) = (LedgerRules.Of(experiment), experiment.Storage.Retention);
         if (experiment.Live.Services.Postgres is { } postgres && postgres.ExporterIn(experiment.Deployment) == node)
             _export = new LedgerExport(postgres, log);
         if (experiment.Live.Services.Redis is not { } redis || node.Role != experiment.Workload.SubmitTo)
@@ -46,6 +48,8 @@ internal sealed class NodeServices : IAsyncDisposable
     {
         if (_export is { } export && archive is not null)
             _running.Add(new BackgroundWork(stop => export.RunAsync(archive, _rules, stop)));
+        if (_retention is { } kept && archive is not null)
+            _running.Add(new BackgroundWork(stop => ArchiveRetention.RunAsync(archive, kept, NeededByExport, stop)));
         if (Statuses is { } statuses && submissions is not null)
             _running.Add(new BackgroundWork(stop => statuses.RunAsync(submissions.Remembered, ledger, stop)));
     }
@@ -63,4 +67,6 @@ internal sealed class NodeServices : IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _running.DisposeAsync();
+
+    private long NeededByExport() => _export?.NeededFrom ?? long.MaxValue;
 }

@@ -7,13 +7,15 @@ public sealed class ArchiveExcerpt
     /// <summary>Bounds the bytes that an entry takes in a message besides its payload.</summary>
     private const int EntryBytes = 64;
 
+    private readonly DurableArchive _archive;
     private readonly ArchiveReader _reader;
     private readonly long _end;
 
     // An entry that was read but did not fit.
     private ArchivedEntry? _held;
 
-    private ArchiveExcerpt(ArchiveReader reader, long next, long end) => (_reader, Next, _end) = (reader, next, end);
+    private ArchiveExcerpt(DurableArchive archive, long next, long end) =>
+        (_archive, _reader, Next, _end) = (archive, new ArchiveReader(archive, next), next, end);
 
     /// <summary>The index from which <see cref="Take"/> goes on.</summary>
     public long Next { get; private set; }
@@ -27,9 +29,12 @@ public sealed class ArchiveExcerpt
     public IReadOnlyList<(LogEntry Entry, HashLink? Link)> Take(long bytesMax)
     {
         List<(LogEntry, HashLink?)> taken = [];
+        _archive.NoteGiven(Next);
         for (long bytes = 0; !IsAtEnd;)
         {
             _held ??= _reader.Next()!;
+            if (Next <= _archive.Extent.Expired)
+                throw new IOException($"the retention has deleted entry {Next}");
             LogEntry entry = _reader.ReadWhole();
             bytes += EntryBytes + entry.Size;
             if (taken.Count > 0 && bytes > bytesMax)
@@ -52,7 +57,7 @@ public sealed class ArchiveExcerpt
             end = after;
         // An entry without a link has its hash in the next one, unless something is missing between them.
         ulong? hash = end.Link?.After ?? (own.Any(g => g.First == end.Index + 1) ? null : after?.Link?.Before);
-        long start = own.Where(g => g.Last < end.Index).Select(g => g.Last + 1).Append(first).Max();
-        return hash == hashAfter && start <= end.Index ? new ArchiveExcerpt(new ArchiveReader(archive, start), start, end.Index) : null;
+        long start = own.Where(g => g.Last < end.Index).Select(g => g.Last + 1).Append(first).Append(archive.Extent.Expired + 1).Max();
+        return hash == hashAfter && start <= end.Index ? new ArchiveExcerpt(archive, start, end.Index) : null;
     }
 }

@@ -51,6 +51,9 @@ public sealed class ArchiveFeed : IArchive, IStateStore, INodeProbe
     /// <summary>How many entries have filled gaps since the start, durably.</summary>
     public long FilledEntries => Interlocked.Read(ref _filled);
 
+    /// <summary>The last index that the retention has deleted; 0 if there is none.</summary>
+    public long Expired => _archive.Extent.Expired;
+
     /// <summary>Returns a reader that begins at the first archived entry with this index or a later one.</summary>
     public ArchiveReader ReadFrom(long index) => new(_archive, index);
 
@@ -78,6 +81,22 @@ public sealed class ArchiveFeed : IArchive, IStateStore, INodeProbe
             durable.SetResult();
         });
         return durable.Task;
+    }
+
+    /// <summary>Deletes the oldest segments. What they held, and any gap before their end, no longer counts as missing.
+    /// What another archive has been taking since the last call stays, because its export may need that.</summary>
+    /// <param name="writtenBefore">A segment stays if it was written at this UTC time or later.</param>
+    /// <param name="neededFrom">The entry with this index stays, and all after it.</param>
+    /// <returns>Completes when that is done; never if it fails, which stops the node.</returns>
+    public Task ExpireAsync(DateTime writtenBefore, long neededFrom)
+    {
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _archive.WhenDurable(() =>
+        {
+            _archive.Expire(writtenBefore, Math.Min(neededFrom, _archive.TakeLowestGiven()));
+            done.SetResult();
+        });
+        return done.Task;
     }
 
     /// <inheritdoc/>

@@ -19,7 +19,8 @@ internal sealed class ArchiveLog : IDisposable
     public ArchiveLog(int number, string folder, SegmentLogSettings settings, StorageCounters counters, ICollection<RecoveryNote> notes)
     {
         _spans = new SpanBuilder(number);
-        _open = () => SegmentLog.Open(folder, settings with { MayLackSegments = true }, counters, new ArchiveRecords(_spans), notes);
+        SegmentLogSettings own = settings with { MayLackSegments = true, SpareFiles = 0, ClosesOldFiles = true };
+        _open = () => SegmentLog.Open(folder, own, counters, new ArchiveRecords(_spans), notes);
         if (Directory.Exists(folder))
             _log = _open();
     }
@@ -43,7 +44,11 @@ internal sealed class ArchiveLog : IDisposable
         _spans.Publish(extent);
     }
 
+    /// <summary>Deletes the segments before a number, up to the first that is being read or written.</summary>
+    public void RemoveBefore(long number) => _log?.RemoveBefore(number);
+
     /// <summary>Reads from a segment that a span names.</summary>
+    /// <exception cref="IOException">The segment has been deleted since.</exception>
     public T With<T>(long number, Func<Segment, T> read)
     {
         Segment segment = _log!.Pin(number);

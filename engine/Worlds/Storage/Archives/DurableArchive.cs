@@ -15,15 +15,20 @@ internal sealed class DurableArchive : IArchive, IDisposable
 {
     private const long RecordBytes = 128;
 
+    /// <summary>Writes wait while segments are deleted.</summary>
+    private const int ExpiredAtOnceMax = 128;
+
     private readonly List<ArchiveLog> _logs = [];
     private readonly GroupWriter _writer;
     private readonly List<Action> _afterCommit = [];
+    private readonly Lock _givenLock = new();
+    private long _lowestGiven = long.MaxValue;
 
     /// <summary>Opens the archive in a folder and checks the files there.</summary>
     public DurableArchive(
         string folder, SegmentLogSettings settings, StorageCounters counters, ICollection<RecoveryNote> notes, Action<Exception> failed)
     {
-        Folder = folder;
+        (Folder, Extent) = (folder, new ArchiveExtent(ArchiveStart.Read(folder)));
         _writer = new GroupWriter("archive writer", folder, Commit, failed, counters, settings.Disk);
         try
         {
@@ -42,7 +47,7 @@ internal sealed class DurableArchive : IArchive, IDisposable
     public string Folder { get; }
 
     /// <summary>What readers may read.</summary>
-    public ArchiveExtent Extent { get; } = new();
+    public ArchiveExtent Extent { get; }
 
     /// <inheritdoc/>
     public void Store(IReadOnlyList<LogEntry> entries, long bytes, IActorRef replyTo, object completion) =>
@@ -61,6 +66,37 @@ internal sealed class DurableArchive : IArchive, IDisposable
 
     /// <summary>Reads from the segment of a span within the <see cref="Extent"/>. Thread-safe.</summary>
     public T With<T>(ArchiveSpan span, Func<Segment, T> read) => _logs[span.Log].With(span.Segment, read);
+
+    /// <summary>Notes that another archive is taking entries from an index on. Thread-safe.</summary>
+    public void NoteGiven(long index)
+    {
+        lock (_givenLock)
+            _lowestGiven = Math.Min(_lowestGiven, index);
+    }
+
+    /// <summary>The lowest such index since the last call; the largest number if there was none.</summary>
+    public long TakeLowestGiven()
+    {
+        lock (_givenLock)
+            return Interlocked.Exchange(ref _lowestGiven, long.MaxValue);
+    }
+
+    /// <summary>See <see cref="ArchiveFeed.ExpireAsync"/>. Call it only from <see cref="WhenDurable"/>.</summary>
+    public void Expire(DateTime writtenBefore, long neededFrom)
+    {
+        // The last entry stays: a node that restarts knows its history by it.
+        long kept = Math.Min(neededFrom, Extent.LastIndex);
+        ArchiveSpan? last = Extent.SegmentEnds(ArchiveFolders.Streamed, ExpiredAtOnceMax + 1).SkipLast(1)
+            .TakeWhile(end => end.Last < kept && With(end, segment => File.GetLastWriteTimeUtc(segment.File)) < writtenBefore)
+            .MaxBy(end => end.Last);
+        if (last is null || last.Last < Extent.Expired)
+            return;
+        var start = new ArchiveStart(last.Last, last.After);
+        start.Write(Folder);
+        Extent.BeginAfter(start);
+        foreach ((int number, ArchiveLog log) in _logs.Index())
+            log.RemoveBefore(Extent.SegmentEnds(number, 1) is [var first, ..] ? first.Segment : long.MaxValue);
+    }
 
     /// <summary>Completes queued writes and closes the files.</summary>
     public void Dispose()

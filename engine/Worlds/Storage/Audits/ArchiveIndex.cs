@@ -15,7 +15,7 @@ internal sealed record ArchiveIndex(IReadOnlyList<(LogEntry Entry, string Folder
     public static ArchiveIndex Read(string archive, ICollection<RecoveryNote> notes)
     {
         List<(LogEntry Entry, string Folder, ContentAddress? Body)> entries = [];
-        var extent = new ArchiveExtent();
+        var extent = new ArchiveExtent(ArchiveStart.Read(archive));
         foreach ((int log, string folder) in ArchiveFolders.Of(archive).Index())
         {
             var spans = new SpanBuilder(log);

@@ -11,8 +11,8 @@ internal sealed class Segment(long number, string path, SafeFileHandle file, lon
     /// <summary>Path of the file.</summary>
     public string Path { get; } = path;
 
-    /// <summary>The open file.</summary>
-    public SafeFileHandle File { get; } = file;
+    /// <summary>The file. It is open while the segment is pinned or among the last of its log.</summary>
+    public SafeFileHandle File { get; set; } = file;
 
     /// <summary>Size of the file, bytes.</summary>
     public long Capacity { get; } = capacity;

@@ -27,7 +27,7 @@ internal sealed partial class SegmentLog
         try
         {
             foreach ((long number, _) in found.Segments)
-                log.Reopen(number);
+                log.Reopen(number, found.LastNumber);
             foreach (string unfinished in found.Unfinished)
                 File.Delete(unfinished);
             log.Begin(found.LastNumber + 1, found.LastEnd, 0);
@@ -44,11 +44,18 @@ internal sealed partial class SegmentLog
         return log;
     }
 
-    private void Reopen(long number)
+    private void Reopen(long number, long last)
     {
         string path = Path.Combine(_folder, Segment.NameOf(number));
         SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read);
         _segments.Add(number, new Segment(number, path, file, RandomAccess.GetLength(file)));
+        CloseIfOld(_segments[number], last);
+    }
+
+    private void CloseIfOld(Segment segment, long last)
+    {
+        if (_settings.ClosesOldFiles && segment.Readers == 0 && segment.Number < last - Math.Max(1, _settings.CachedSegments))
+            segment.File.Dispose();
     }
 
     /// <summary>Starts a segment with its header and base record, which are durable on return. The previous segment must be durable
@@ -63,8 +70,12 @@ internal sealed partial class SegmentLog
         {
             _segments.Add(number, segment);
             _last = segment;
-            if (_settings.IsSynced && _segments.TryGetValue(number - 1 - _settings.CachedSegments, out Segment? old))
-                Durable.Uncache(old.File);
+            if (_segments.TryGetValue(number - 1 - _settings.CachedSegments, out Segment? old))
+            {
+                if (_settings.IsSynced)
+                    Durable.Uncache(old.File);
+                CloseIfOld(old, number);
+            }
         }
         byte[] header = new byte[SegmentHeader.Size];
         new SegmentHeader(number, previousEnd).Write(header);

@@ -93,7 +93,10 @@ internal sealed partial class SegmentLog : IDisposable
     {
         lock (_lock)
         {
-            Segment segment = _segments[number];
+            if (!_segments.TryGetValue(number, out Segment? segment))
+                throw new IOException($"The segment {Segment.NameOf(number)} of {_folder} has been removed.");
+            if (segment.File.IsClosed && _settings.ClosesOldFiles)
+                segment.File = File.OpenHandle(segment.Path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
             segment.Readers++;
             return segment;
         }
@@ -103,7 +106,10 @@ internal sealed partial class SegmentLog : IDisposable
     public void Unpin(Segment segment)
     {
         lock (_lock)
+        {
             segment.Readers--;
+            CloseIfOld(segment, _last.Number);
+        }
     }
 
     /// <summary>Reads a content from a pinned segment.</summary>
