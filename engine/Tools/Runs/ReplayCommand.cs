@@ -53,7 +53,8 @@ public static class ReplayCommand
     private static string? FactorOf(string change) =>
         change.Split('=') is ["live.slowdown", var factor] && factor.All(c => char.IsAsciiDigit(c) || c == '.') ? factor : null;
 
-    private static string Word(string text) =>
+    /// <summary>A text as one word of a shell.</summary>
+    public static string Word(string text) =>
         text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || Bare.Contains(c, StringComparison.Ordinal))
         ? text
         : $"'{text.Replace("'", "'\\''", StringComparison.Ordinal)}'";

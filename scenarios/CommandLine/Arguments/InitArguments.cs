@@ -7,100 +7,116 @@ using Spectre.Console;
 
 namespace Aurigraph.CommandLine.Arguments;
 
-/// <summary>Declares and reads the options of <c>init</c>. Asks for them on a terminal if none is given.</summary>
+/// <summary>Declares and reads the options of <c>init</c>. Asks for the needs on a terminal if no option is given.</summary>
 internal sealed class InitArguments
 {
     private const int CountMax = 1_000;
     private const double CoresMax = 4_096;
 
-    private readonly Option<int> _validators = Number("--validators", "Number of validator containers.", 4);
-    private readonly Option<int> _business = Number("--business", "Number of containers that admit transactions.", 2);
-    private readonly Option<double> _cores = Number("--cores", "Cores of each container, as `lscpu` shows them.", 2d);
-    private readonly Option<double> _memory = Number("--memory", "Memory of each container in GB, as `free --giga` shows it.", 2d);
-    private readonly Option<double> _rate = Number("--rate", "Load in transactions per second.", 1_000d);
+    private readonly NeedOption _rate = Number("--rate", "Load in transactions per second, such as 50K. Default: 1000.", 1e9,
+        (needs, rate) => needs with { Choices = needs.Choices with { Rate = rate } });
+    private readonly NeedOption _finality = Time("--finality",
+        "Time within which 95 % must be final. Default: 200ms, or 1s across regions.", (needs, time) => needs with { Finality = time });
+    private readonly NeedOption _organisations = Whole("--organisations",
+        "Number of organisations. Each gets a validator, a business node and a zone.", 100, (needs, n) => needs with { Organisations = n });
+    private readonly NeedOption _regions =
+        Whole("--regions", "Number of regions, on several continents.", 5, (needs, count) => needs with { Regions = count });
+    private readonly NeedOption _zones =
+        Whole("--zones", "Number of availability zones in each region.", 20, (needs, count) => needs with { Zones = count });
+    private readonly NeedOption _accounts =
+        Whole("--accounts", "Number of accounts, such as 50M.", 2_000_000_000, (needs, count) => needs with { Accounts = count });
+    private readonly NeedOption _retention = Time("--retention", "Adds archives, which keep transactions so long, such as 30d.",
+        (needs, time) => needs with { Retention = time });
+    private readonly NeedOption _clients = Among("--clients", "How clients submit", ["grpc-batch", "grpc", "http"],
+        (needs, name) => needs with { Clients = name });
+    private readonly NeedOption _signatures = Among("--signatures", "The signature scheme",
+        ["ed25519", "ecdsa-p256", "ml-dsa-44", "ml-dsa-65", "ml-dsa-87", "none"], (needs, name) => needs with { Signatures = name });
+    private readonly NeedOption _servers = Whole("--servers", "Number of servers at hand, which the containers share.", 100,
+        (needs, count) => needs with { Servers = count });
+    private readonly NeedOption _cores = Number("--cores", "Cores of each server or container, as `lscpu` shows them. Default: 2.",
+        CoresMax, (needs, cores) => needs with { Choices = needs.Choices with { Cores = cores } });
+    private readonly NeedOption _memory = Number("--memory", "Its memory in GB, as `free --giga` shows it. Default: 2.", CoresMax,
+        (needs, size) => needs with { Choices = needs.Choices with { Memory = new ByteCount((long)Math.Round(size * 1e9)) } });
+    private readonly NeedOption _validators = Whole("--validators", "Number of validator containers. Default: 4, or one for each site.",
+        CountMax, (needs, count) => needs with { Choices = needs.Choices with { Validators = count } });
+    private readonly NeedOption _business = Whole("--business", "Number of containers that admit. Default: 2, or one for each site.",
+        CountMax, (needs, count) => needs with { Choices = needs.Choices with { Business = count } });
+    private readonly NeedOption _network = Among("--network", "A network of the catalog",
+        [.. Catalog.BuiltIn.Parts("networks").OrderBy(name => name != "lan-10g")],
+        (needs, name) => needs with { Choices = needs.Choices with { Network = name } });
 
-    private readonly Option<string> _network = new("--network")
-    {
-        Description = "A network of the catalog (see `aurigraph-sim list`).",
-        HelpName = "NAME",
-        DefaultValueFactory = _ => "lan-10g",
-    };
+    private IEnumerable<NeedOption> OfNewNetworks =>
+        [_finality, _organisations, _regions, _zones, _accounts, _retention, _clients, _signatures, _servers];
+
+    private IEnumerable<NeedOption> All => [_rate, .. OfNewNetworks, _cores, _memory, _validators, _business, _network];
 
     /// <summary>Adds the options to the command.</summary>
     public void AddTo(Command command)
     {
-        _network.AcceptOnlyFromAmong([.. Catalog.BuiltIn.Parts("networks")]);
-        foreach (Option option in All)
-            command.Add(option);
+        foreach (NeedOption need in All)
+            need.AddTo(command);
     }
 
     /// <summary>Whether the user gave none of the options.</summary>
-    public bool AreAbsent(ParseResult parsed) => All.All(o => parsed.GetResult(o) is null or { Implicit: true });
+    public bool AreAbsent(ParseResult parsed) => All.All(need => parsed.GetValue(need.Option) is null);
 
-    /// <summary>The options that the user gave, without defaults.</summary>
-    public DraftChoices Given(ParseResult parsed, string name)
+    /// <summary>The name of a given option that cannot be applied to a Compose file; null if there is none.</summary>
+    public string? OnlyForNewNetworks(ParseResult parsed) =>
+        OfNewNetworks.FirstOrDefault(need => parsed.GetValue(need.Option) is not null)?.Option.Name;
+
+    /// <summary>Reads valid options.</summary>
+    public Needs Read(ParseResult parsed, string name) => All.Aggregate(new Needs(new DraftChoices(name)),
+        (needs, need) => parsed.GetValue(need.Option) is { } text ? need.Apply(needs, text)! : needs);
+
+    /// <summary>Asks the user.</summary>
+    public Needs Ask(IAnsiConsole terminal, string name)
     {
-        T? Own<T>(Option<T> option) where T : struct => parsed.GetResult(option) is { Implicit: false } ? parsed.GetValue(option) : null;
-        return new(name)
+        var needs = new Needs(new DraftChoices(name));
+        needs = _rate.Ask(terminal, needs, "How many transactions a second do you expect?", "1000");
+        needs = _organisations.Ask(terminal, needs, "How many organisations run the network?", "1");
+        needs = _regions.Ask(terminal, needs, "In how many regions?", "1");
+        needs = _finality.Ask(terminal, needs, "Within what time must 95 % be final?", needs.Regions > 1 ? "1s" : "200ms");
+        needs = _accounts.Ask(terminal, needs, "How many accounts are there?", "1M");
+        needs = _retention.Ask(terminal, needs, "How long must an archive keep transactions (such as 30d)?", "no archive");
+        needs = _clients.Ask(terminal, needs, "How do clients submit (grpc-batch, grpc or http)?", "grpc-batch");
+        needs = _signatures.Ask(terminal, needs, "How do they sign (such as ed25519 or ml-dsa-65)?", "ed25519");
+        needs = _servers.Ask(terminal, needs, "How many servers do you have at hand?", "0");
+        if (needs.Servers is null)
+            return needs;
+        needs = _cores.Ask(terminal, needs, "How many cores has each (lscpu)?", "2");
+        return _memory.Ask(terminal, needs, "How many GB of memory has each (free --giga)?", "2");
+    }
+
+    private static Option<string> Declared(string name, string value, string description) =>
+        new(name) { Description = description, HelpName = value };
+
+    private static NeedOption Number(string name, string description, double max, Func<Needs, double, Needs> apply) =>
+        new(Declared(name, "N", description), $"a number above 0, up to {max},",
+            (needs, text) => NumberIn(text, max) is { } number ? apply(needs, number) : null);
+
+    private static NeedOption Whole(string name, string description, int max, Func<Needs, int, Needs> apply) =>
+        new(Declared(name, "N", description), $"a whole number above 0, up to {max},",
+            (needs, text) => NumberIn(text, max) is { } number && double.IsInteger(number) ? apply(needs, (int)number) : null);
+
+    private static NeedOption Time(string name, string description, Func<Needs, Duration, Needs> apply) =>
+        new(Declared(name, "TIME", description), "a time with its unit, such as 200ms or 30d,",
+            (needs, text) => DurationReader.Read(text, out Duration time) is null && time > Duration.Zero ? apply(needs, time) : null);
+
+    private static NeedOption Among(string name, string description, string[] values, Func<Needs, string, Needs> apply) =>
+        new(Declared(name, "NAME", $"{description}: {values[0]} (the default), {string.Join(", ", values[1..])}."),
+            $"one of {string.Join(", ", values)}", (needs, text) => values.Contains(text) ? apply(needs, text) : null);
+
+    /// <summary>Large numbers may be written as in a scenario: 50K, 1M or 50K/s.</summary>
+    private static double? NumberIn(string text, double max)
+    {
+        (string digits, decimal scale) = (text.EndsWith("/s", StringComparison.Ordinal) ? text[..^2] : text) switch
         {
-            Validators = Own(_validators),
-            Business = Own(_business),
-            Cores = Own(_cores),
-            Memory = Own(_memory) is { } memory ? Gigabytes(memory) : null,
-            Rate = Own(_rate),
-            Network = parsed.GetResult(_network) is { Implicit: false } ? parsed.GetValue(_network) : null,
+            _ when max <= CoresMax => (text, 1),
+            [.. var thousands, 'K' or 'k'] => (thousands, 1_000),
+            [.. var millions, 'M'] => (millions, 1_000_000),
+            var plain => (plain, 1),
         };
-    }
-
-    /// <summary>Makes a scenario from the options.</summary>
-    public ScenarioDraft Read(ParseResult parsed, string name) => Draft(name, parsed.GetValue(_validators), parsed.GetValue(_business),
-        parsed.GetValue(_cores), parsed.GetValue(_memory), parsed.GetValue(_rate), parsed.GetValue(_network)!);
-
-    /// <summary>Makes a scenario from the answers of the user.</summary>
-    public static ScenarioDraft Ask(IAnsiConsole terminal, string name)
-    {
-        T Answer<T>(string question, T otherwise, double max) => terminal.Prompt(new TextPrompt<T>(question)
-        {
-            Culture = CultureInfo.InvariantCulture,
-            Validator = v => Convert.ToDouble(v, CultureInfo.InvariantCulture) is var given && given > 0 && given <= max
-                ? ValidationResult.Success() : ValidationResult.Error($"A number above 0, up to {max}."),
-        }.DefaultValue(otherwise));
-        int validators = Answer("How many servers run validators?", 4, CountMax);
-        int business = Answer("How many servers admit transactions?", 2, CountMax);
-        double cores = Answer("How many cores has each (lscpu)?", 2d, CoresMax);
-        double memory = Answer("How many GB of memory has each (free --giga)?", 2d, CoresMax);
-        double rate = Answer("How many transactions a second do you expect?", 1_000d, 1e9);
-        string network = terminal.Prompt(new SelectionPrompt<string> { Title = "Which network is closest to yours?", PageSize = 12 }
-            .AddChoices(["lan-10g", .. Catalog.BuiltIn.Parts("networks").Where(n => n != "lan-10g")]));
-        return Draft(name, validators, business, cores, memory, rate, network);
-    }
-
-    private IEnumerable<Option> All => [_validators, _business, _cores, _memory, _rate, _network];
-
-    private static ScenarioDraft Draft(
-        string name, int validators, int business, double cores, double memory, double rate, string network)
-    {
-        ByteCount size = Gigabytes(memory);
-        return new(name, [new(NodeRole.Validator, validators, cores, size), new(NodeRole.Business, business, cores, size)], rate)
-        {
-            Network = network,
-        };
-    }
-
-    private static ByteCount Gigabytes(double count) => new((long)Math.Round(count * 1e9));
-
-    private static Option<T> Number<T>(string name, string description, T otherwise)
-    {
-        var option = new Option<T>(name) { Description = description, HelpName = "N", DefaultValueFactory = _ => otherwise };
-        double max = name == "--rate" ? 1e9 : name is "--cores" or "--memory" ? CoresMax : CountMax;
-        option.Validators.Add(given =>
-        {
-            if (given.Tokens is not [var token])
-                return;
-            bool isNumber = double.TryParse(token.Value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double value);
-            if (!isNumber || value <= 0 || value > max || (otherwise is int && value != Math.Floor(value)))
-                given.AddError($"{name} {token.Value}: a {(otherwise is int ? "whole " : "")}number above 0, up to {max}, was expected.");
-        });
-        return option;
+        return decimal.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal number)
+            && number > 0 && number <= (decimal)max / scale ? (double)(number * scale) : null;
     }
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Reports.Output;
+using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Compose;
 using Aurigraph.Scenarios.Drafts;
@@ -35,7 +36,7 @@ internal static class InitCommand
         };
         Option<bool> json = CommonArguments.Json();
         var arguments = new InitArguments();
-        var command = new Command("init", "Writes a scenario for your servers, with comments. Asks on a terminal if no option is given.")
+        var command = new Command("init", "Writes a scenario for your needs or your servers. Asks on a terminal if no option is given.")
         {
             file, compose, profile, json,
         };
@@ -49,13 +50,17 @@ internal static class InitCommand
             string[] profiles = parsed.GetValue(profile) ?? [];
             if (parsed.GetValue(compose) is { Length: > 0 } sources)
             {
+                if (arguments.OnlyForNewNetworks(parsed) is { } option)
+                    return Terminal.Refuse($"aurigraph-sim: {option} does not go with --compose; edit the scenario. Nothing was written.");
                 ComposeRequest request = new(sources) { Profiles = profiles, Variables = Environment.GetEnvironmentVariable };
-                return FromCompose(request, path, arguments.Given(parsed, name), parsed.GetValue(json));
+                return FromCompose(request, path, arguments.Read(parsed, name).Choices, parsed.GetValue(json));
             }
             if (profiles.Length > 0)
                 return Terminal.Refuse("aurigraph-sim: --profile selects services of a Compose file; add --compose. Nothing was written.");
             bool asks = arguments.AreAbsent(parsed) && !parsed.GetValue(json) && !Console.IsInputRedirected && !Console.IsOutputRedirected;
-            return Write(path, asks ? InitArguments.Ask(AnsiConsole.Console, name) : arguments.Read(parsed, name), parsed.GetValue(json));
+            Needs needs = asks ? arguments.Ask(AnsiConsole.Console, name) : arguments.Read(parsed, name);
+            return needs.Contradiction() is { } cause ? Terminal.Refuse($"aurigraph-sim: {cause}. Nothing was written.")
+                : Write(path, needs.Draft(), parsed.GetValue(json));
         });
         return command;
     }
@@ -88,8 +93,10 @@ internal static class InitCommand
             Console.Out.Write(JsonText.Of(new JsonObject { ["file"] = path, ["containers"] = containers }));
             return ExitCode.Done;
         }
+        string[] planning = draft.PlanOptions is not { } options ? []
+            : ["Find what it takes:", $"  aurigraph-sim plan {ReplayCommand.Word(path)} {options} --out designs"];
         Terminal.Print([$"{path}: {Counted.Of(reading.Experiment.Deployment.Containers.Count, "container")}. Run it:",
-            $"  aurigraph-sim run {path}", .. reading.Warnings.Select(w => $"  warning {w.Code}: {w.Text}")]);
+            $"  aurigraph-sim run {path}", .. planning, .. reading.Warnings.Select(w => $"  warning {w.Code}: {w.Text}")]);
         return ExitCode.Done;
     }
 }

@@ -17,6 +17,24 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
     /// <summary>What the user should know about the draft; each becomes a comment.</summary>
     public IReadOnlyList<string> Remarks { get; init; } = [];
 
+    /// <summary>The options with which <c>plan</c> finds hardware for it; null if none suggest themselves.</summary>
+    public string? PlanOptions { get; init; }
+
+    /// <summary>The hosts, each as YAML on one line.</summary>
+    internal IReadOnlyList<string> Hosts { get; init; } = [];
+
+    /// <summary>The limit of the 95th percentile of finality.</summary>
+    internal Duration Finality { get; init; } = Duration.FromMilliseconds(200);
+
+    /// <inheritdoc cref="Needs.Accounts"/>
+    internal long? Accounts { get; init; }
+
+    /// <inheritdoc cref="Needs.Retention"/>
+    internal Duration? Retention { get; init; }
+
+    /// <inheritdoc cref="Needs.Clients"/>
+    internal string? Clients { get; init; }
+
     /// <summary>Further sections of the scenario, as YAML.</summary>
     internal string Settings { get; init; } = "";
 
@@ -67,17 +85,22 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
             """);
         foreach (ContainerDraft container in Containers)
             text.Append("    ").Append(container.Line).Append('\n');
+        if (Hosts.Count > 0)
+            text.Append("  hosts:  # add `disk` and `nic`, or they are guessed; with two threads to a core, add `smtYield: 0.6`\n");
+        foreach (string host in Hosts)
+            text.Append("    - ").Append(host).Append('\n');
         foreach (string line in DeploymentKeys?.Split('\n', StringSplitOptions.RemoveEmptyEntries) ?? [])
             text.Append("  ").Append(line).Append('\n');
         if (Network is not null)
             text.Append($"\nnetwork: {Network,-15} # `aurigraph-sim list` shows others, for example wan-3-regions\n");
         text.Append(Settings.Length > 0 ? "\n" + Settings : "").Append(DeploymentKeys is null ? Storage() : "");
         string submitTo = SubmitTo == NodeRole.Business ? "" : $"\n  submitTo: {SubmitTo.ToString().ToLowerInvariant()}";
+        string accounts = Accounts is null ? "" : $"\n  accounts: {{ count: {Accounts} }}";
         text.Append(CultureInfo.InvariantCulture, $$"""
 
-            workload:{{submitTo}}
+            workload:{{submitTo}}{{accounts}}
               transactionSize: 250B # without signature
-              client: { protocol: grpc-batch }  # how your clients submit; http and grpc cost far more at high rates
+              client: { protocol: {{Clients ?? "grpc-batch"}} }  # how your clients submit; http and grpc cost far more at high rates
               stages:
                 - { rate: {{Rate:0.##}}/s, for: rest }
 
@@ -85,7 +108,7 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
             thresholds:
               - lost == 0
               - committedTps >= {{Rate * 0.95:0.##}}
-              - finality.p95 < 200ms
+              - finality.p95 < {{Finality}}
 
             # Try what breaks it: uncomment these lines.
             # faults:
@@ -99,10 +122,15 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
     private string Storage()
     {
         long smallest = Containers.Min(c => c.Memory.Bytes) / 1_000_000;
-        return smallest >= 1_000 ? "" : string.Create(CultureInfo.InvariantCulture, $$"""
+        string? retention = Retention is not { } kept ? null
+            : $"retention: {(kept.Seconds % 86_400 == 0 ? $"{kept.Seconds / 86_400}d" : kept)}";
+        if (smallest >= 1_000)
+            return retention is null ? "" : $"\nstorage: {{ {retention} }}  # archives delete what is older\n";
+        string more = retention is null ? "" : $", {retention}";
+        return string.Create(CultureInfo.InvariantCulture, $$"""
 
             # A guess for containers that state none of their own: the containers are small, so their caches are, too.
-            storage: { cache: {{Math.Max(4, smallest / 8)}}MB, writeBuffer: {{Math.Max(2, smallest / 32)}}MB }
+            storage: { cache: {{Math.Max(4, smallest / 8)}}MB, writeBuffer: {{Math.Max(2, smallest / 32)}}MB{{more}} }
             node: { threads: 64 }
 
             """);
