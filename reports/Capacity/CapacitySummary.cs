@@ -26,6 +26,8 @@ internal static class CapacitySummary
             yield return Prose.Note(fallback);
         yield return Facts.OfSummary(view.Scenarios.Where(s => s.Capacity.Horizon is { Holds: false } || study.RequiresHorizon)
             .Select(s => new Fact("horizon", $"{s.Label} {s.Capacity.Horizon?.Sentence ?? "sustains no load"}")));
+        yield return Facts.OfSummary(CapacityTables.Tuned(view).Rows
+            .Select(row => new Fact("tuned", $"{row[0]} sustains at least {row[2]} TPS with {row[3]}")));
         if (recommendation is not null)
             yield return Prose.Note(recommendation.Take);
         if (CapacityVerdict.Outside(view) is { Length: > 0 } outside)

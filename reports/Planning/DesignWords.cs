@@ -57,8 +57,8 @@ public static class DesignWords
         + (rules.Fixed.Count > 0 ? $"; fixed: {string.Join(", ", rules.Fixed)}" : "");
 
     /// <summary>Nodes and hardware of each role.</summary>
-    internal static string Shape(ExperimentDefinition design) =>
-        string.Join(", ", design.Deployment.Containers.GroupBy(c => (c.Role, c.Nodes.Count, c.Cores, c.Memory)).Select(kind =>
+    internal static string Shape(IEnumerable<Container> containers) =>
+        string.Join(", ", containers.GroupBy(c => (c.Role, c.Nodes.Count, c.Cores, c.Memory)).Select(kind =>
             Counted.Of(kind.Count() * kind.Key.Count, kind.Key.Role == NodeRole.Validator ? "validator"
                 : $"{kind.Key.Role.ToString().ToLowerInvariant()} node")
             + (kind.Key.Count > 1 ? $" in {Counted.Of(kind.Count(), "container")}" : "")
@@ -103,7 +103,7 @@ public static class DesignWords
 
     /// <summary>Why a simulation failed, and what it found full. Full write buffers stop applying and leave all hardware idle, so the
     /// busiest resource alone would mislead.</summary>
-    internal static string Failure(DesignTrial trial)
+    public static string Failure(DesignTrial trial)
     {
         (Bottleneck busiest, double stallMs) = (trial.Decisive.Bottleneck, trial.Decisive.Storage.StallMs ?? 0);
         return $"{trial.Failure}; " + (stallMs > 0 ? $"applying waited {NumberFormat.Elapsed(stallMs)} for checkpoints; " : "")
@@ -124,7 +124,7 @@ public static class DesignWords
             + $"{NumberFormat.Short(trial.Losses.Max(l => l.Unanswered))} transactions again";
 
     /// <summary>How long a load holds, without the markup of a terminal.</summary>
-    internal static string Horizon(HorizonVerdict? horizon) => horizon?.Sentence.Replace("`", "", StringComparison.Ordinal) ?? "";
+    public static string Horizon(HorizonVerdict? horizon) => horizon?.Sentence.Replace("`", "", StringComparison.Ordinal) ?? "";
 
     internal static string GivesUp(Plan design) => design.GivesUp.Count == 0 ? "nothing" : string.Join("; ", design.GivesUp);
 
@@ -144,6 +144,7 @@ public static class DesignWords
     {
         PlanAim.SmallestChange => "smallest change",
         PlanAim.Cheapest => "cheapest",
+        PlanAim.Recommended => "recommended",
         _ => "most headroom",
     };
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Reports.Horizons;
 using Aurigraph.Reports.Model;
@@ -41,6 +42,7 @@ public static class PlanDocument
             ["survive"] = answer.Rules.Survive is { } unit ? Tolerance.Word(unit) : null,
             ["fixed"] = Texts(answer.Rules.Fixed),
             ["outOfTime"] = answer.IsOutOfTime,
+            ["recommendation"] = answer.Order is { } order ? Of(order) : null,
             ["designs"] = new JsonArray([.. answer.Designs.Select(Design)]),
             ["nearest"] = answer.Nearest is { } nearest ? Design(nearest) : null,
             ["calculatedTps"] = answer.CalculatedTps,
@@ -67,11 +69,25 @@ public static class PlanDocument
         return JsonText.Of(Caveats.Of(answer.Scenario).AddTo(document));
     }
 
+    private static JsonObject Of(Order order) => new()
+    {
+        ["qualifies"] = order.Qualifies,
+        ["shortfall"] = order.Shortfall,
+        ["safeTps"] = double.IsFinite(order.Assurance.SafeTps) ? order.Assurance.SafeTps : null,
+        ["utilisation"] = Math.Max(order.Assurance.Utilisation, order.Design.Trial?.Busiest.Utilisation ?? 0),
+        ["canStopAlone"] = Texts(Tolerance.Indispensable(order.Design.Experiment)),
+        ["guessed"] = Texts(order.Design.Ranges.Where(range => range.IsGuess).Select(range => range.Path)),
+        ["alternatives"] = new JsonArray([.. order.Releases.Concat(order.Choices)
+            .Select(other => new JsonObject { ["option"] = other.Option, ["total"] = other.Total })]),
+        ["design"] = Design(order.Design),
+    };
+
     private static JsonObject Design(Plan plan) => new()
     {
         ["aims"] = Texts(plan.Aims.Select(DesignWords.Key)),
         ["tps"] = plan.Target.Tps,
         ["price"] = plan.PricePlanned,
+        ["bill"] = BillDocument.Of(plan.Bill),
         ["nodes"] = plan.Experiment.Deployment.AllNodes.Count(),
         ["highestTps"] = plan.Limit?.Tps,
         ["highestTpsLow"] = plan.HighestTps?.Low,

@@ -8,12 +8,15 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Planning;
 
-/// <summary>Reports what a search found. The page has the answer, price against throughput, and each design; a terminal has what the
-/// answer rests on instead of the chart.</summary>
+/// <summary>Reports what a search found. The recommendation comes first. The designs of the three aims follow on the page, and
+/// in a terminal with the details.</summary>
 public static class PlanReport
 {
     /// <summary>What its page has near its start.</summary>
     public const string Mark = "<title>Designs for ";
+
+    /// <summary>The first screen of a terminal, with the written files and the next command.</summary>
+    private const int LinesMax = 20;
 
     private const int Shown = 5;
     private const int GuessesShown = 3;
@@ -25,26 +28,39 @@ public static class PlanReport
     /// <summary>The report of a search.</summary>
     /// <param name="answer">What the search found.</param>
     /// <param name="target">Target as the user wrote it.</param>
-    public static Report Of(PlanAnswer answer, string target)
+    /// <param name="isBrief">Whether a terminal gets only the first screen.</param>
+    public static Report Of(PlanAnswer answer, string target, bool isBrief = false)
     {
-        string demands = target + DesignWords.Demands(answer.Rules);
-        return new Report("plan", DesignWords.Headline(answer), Caveats.Of(answer.Scenario).WithClients(answer.Scenario))
+        Caveats caveats = Caveats.Of(answer.Scenario).WithClients(answer.Scenario);
+        string verdict = answer.Order is { } order ? OrderWords.Headline(order, answer.Rules) : DesignWords.Headline(answer);
+        string[] remarks = [.. answer.Order is null ? Remarks(answer) : Cautions(answer)];
+        IEnumerable<Block> first = FirstScreen(answer, remarks, isBrief ? LinesMax - 3 - caveats.All.Count : int.MaxValue);
+        return new Report("plan", verdict, caveats)
         {
             Title = $"Designs for {answer.Scenario.Name}",
-            Subjects = [new(answer.Scenario.Name), new(demands)],
-            Question = $"{answer.Scenario.Name}: {demands}",
-            Lead = Remarks(answer).Select(remark => Prose.Beneath($"{Capitalised(remark)}.")),
+            Subjects = [new(answer.Scenario.Name), new(target + DesignWords.Demands(answer.Rules))],
+            Lead = remarks.Select(Sentence),
             Body = Body(answer),
-            Summary = Summary(answer),
+            Summary = isBrief ? first : first.Concat(Details(answer)),
             Assets = new PageAssets("capacity.css"),
         };
+    }
+
+    /// <summary>What limits every design, one line each.</summary>
+    private static IEnumerable<string> Cautions(PlanAnswer answer)
+    {
+        if (answer.IsOutOfTime)
+            yield return "the search ran out of time, so this is the best so far; raise --time-limit";
+        IEnumerable<string?> limited = answer.First.Target.Conditions.Select(c => c.LimitedFinality).Append(null);
+        foreach (Threshold dropped in answer.Scenario.Thresholds.ExceptBy(limited, t => t.LimitedFinality, StringComparer.Ordinal))
+            yield return $"the designs need not meet the scenario's threshold {dropped.Expression}; to require it, add it to --target";
     }
 
     /// <summary>What limits the answer, one line each.</summary>
     internal static IEnumerable<string> Remarks(PlanAnswer answer)
     {
-        if (answer.IsOutOfTime)
-            yield return "the search ran out of time, so this is the best so far; raise --time-limit";
+        foreach (string caution in Cautions(answer))
+            yield return caution;
         if (answer.Designs is [{ Trial.Horizon: { Holds: false } horizon }, ..])
         {
             yield return $"the first design {horizon.Sentence}" + string.Concat(horizon.Disks.Where(d => d.Bytes > d.Size).Take(1)
@@ -58,25 +74,42 @@ public static class PlanReport
         }
         if (DesignWords.Shortfall(answer) is { Length: > 0 } shortfall)
             yield return shortfall;
-        IEnumerable<string?> limited = answer.First.Target.Conditions.Select(c => c.LimitedFinality).Append(null);
-        foreach (Threshold dropped in answer.Scenario.Thresholds.ExceptBy(limited, t => t.LimitedFinality, StringComparer.Ordinal))
-            yield return $"the designs need not meet the scenario's threshold {dropped.Expression}; to require it, add it to --target";
         foreach (string hint in answer.Hints)
             yield return hint;
         if ((answer.Nearest ?? answer.First).OutsideValidated is { } outside)
             yield return LedgerWords.Outside(outside);
     }
 
+    private static Prose Sentence(string remark) => Prose.Beneath($"{Capitalised(remark)}.");
+
+    private static IEnumerable<string> OfAims(PlanAnswer answer) => answer is { Order: not null, Rules.Machines: null }
+        ? Remarks(answer).Except(Cautions(answer)).Prepend($"without a margin, storage or traffic: {DesignWords.Headline(answer)[..^1]}")
+        : [];
+
     private static IEnumerable<Block> Body(PlanAnswer answer)
     {
-        yield return new Section(Figure.Of(PriceDrawing.Of(answer)));
+        foreach (Block block in answer.Order is { } order ? OrderReport.OnPage(answer, order) : [])
+            yield return block;
+        if (answer.Rules.Machines is not null)
+            yield break;
+        yield return new Section([Figure.Of(PriceDrawing.Of(answer)), .. OfAims(answer).Select(Sentence)]);
         yield return new Section(Named(answer).Select(named => OnPage(named.Name, named.Design))) { Css = "designs" };
     }
 
-    private static IEnumerable<Block> Summary(PlanAnswer answer)
+    private static IEnumerable<Block> FirstScreen(PlanAnswer answer, string[] remarks, int linesMax) => answer.Order is { } order
+        ? [.. OrderReport.InTerminal(answer, order, linesMax - remarks.Length), Facts.OfSummary(remarks.Select(r => new Fact("note", r)))]
+        : remarks.Take(linesMax).Select(remark => new Prose(remark));
+
+    private static IEnumerable<Block> Details(PlanAnswer answer)
     {
-        foreach (string remark in Remarks(answer))
-            yield return new Prose(remark);
+        if (answer.Order is { } order)
+        {
+            foreach (ReportTable table in OrderReport.Tables(answer, order))
+                yield return new Section(table);
+            yield return new Section(new Heading("its calculated ceilings"), Ladder(order.Design.Planned));
+        }
+        if (OfAims(answer).ToList() is [_, ..] remarks)
+            yield return new Section(remarks.Select(remark => new Prose(remark)));
         if (answer.Designs.Count > 1)
             yield return new Section(Overview(answer));
         foreach ((int index, (string name, Plan design)) in Named(answer).Index())
@@ -122,8 +155,10 @@ public static class PlanReport
     {
         Fact[] facts =
         [
-            new("nodes", DesignWords.Shape(design.Experiment)),
+            new("nodes", DesignWords.Shape(design.Experiment.Deployment.Containers)),
             new("with", DesignWords.Equipment(design.Experiment)),
+            new("whole bill", $"{OrderWords.Total(design.Bill)}: {OrderWords.Split(design.Bill)}"),
+            new("guessed", design.Ranges.Any(range => range.IsGuess) ? OrderWords.Guessed(design) : ""),
             new("gives up", DesignWords.GivesUp(design)),
             new("highest", DesignWords.Limit(design)),
             new("90 % range", DesignWords.Interval(design)),
@@ -143,13 +178,13 @@ public static class PlanReport
         answer.Designs.Select(d => new[]
         {
             DesignWords.Name(d), NumberFormat.Count(d.PricePlanned), NumberFormat.Count(d.Experiment.Deployment.AllNodes.Count()),
-            d.Limit is { } limit ? DesignWords.Rate(limit.Tps) : NumberFormat.Nothing,
+            d.Limit is not null ? DesignWords.Rate(d.Highest) : NumberFormat.Nothing,
             d.HighestTps is { } tps ? NumberFormat.Range(DesignWords.Rate(tps.Low), DesignWords.Rate(tps.High)) : NumberFormat.Nothing,
-            d.Limit?.Resource ?? "none",
+            (d.AfterLoss ?? d.Limit)?.Resource ?? "none",
         }));
 
     private static Prose Failed(Plan plan) =>
-        new($"not confirmed: {DesignWords.Name(plan)} for {DesignWords.Price(plan.PricePlanned)}: {DesignWords.Failure(plan.Trial!)}");
+        new($"not confirmed: {DesignWords.Name(plan)} for {OrderWords.Total(plan.Bill)}: {DesignWords.Failure(plan.Trial!)}");
 
     private static ReportTable Ladder(IReadOnlyList<Ceiling> ceilings)
     {

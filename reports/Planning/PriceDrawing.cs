@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Capacity.Page;
@@ -17,8 +18,19 @@ internal static class PriceDrawing
     private static readonly (string Css, SeriesMarker Marker)[] Styles =
         [("b", SeriesMarker.Diamond), ("a", SeriesMarker.Square), ("c", SeriesMarker.Triangle)];
 
-    public static Chart Of(PlanAnswer answer) => new("Price against throughput",
-        $"lowest ceiling, with the 90 % interval of the model's error; {answer.Rules.Prices.Source}", narrow => Draw(answer, narrow))
+    public static Chart Of(Order order)
+    {
+        (Plan design, double target) = (order.Design, order.Design.Target.Tps);
+        (double low, double high) = design.DrawnTps is { Low: > 0 } drawn ? drawn : (target, target);
+        var point = new Point(order.Qualifies ? "recommended" : "nearest", "b", SeriesMarker.Diamond, design.Bill.Total, target, low, high);
+        (double, double)[] line = [.. order.OtherLoads.Append(design).Select(plan => (plan.Target.Tps, plan.Bill.Total)).Order()];
+        return new Chart("Price against throughput", "line: the bill for other loads, calculated; bar: 90 % of the draws of its limit",
+            narrow => Draw([point], line, target, design.Bill.Currency, narrow));
+    }
+
+    public static Chart Of(PlanAnswer answer) => new("Designs without a margin",
+        $"lowest ceiling, with the 90 % interval of the model's error; {answer.Rules.Prices.Source}, without storage and traffic",
+        narrow => Draw(answer, narrow))
     {
         Notes = answer.Frontier.Count > 0 ? ["Line: the cheapest design for other rates, calculated and not simulated."] : [],
     };
@@ -31,18 +43,23 @@ internal static class PriceDrawing
         (double Tps, double Price)[] line =
         [
             .. answer.Frontier.Concat(answer.Designs.Where(d => d.Aims.Contains(PlanAim.Cheapest))).Where(p => p.Limit is { Tps: > 0 })
-                .Select(p => (p.Limit!.Tps, p.PricePlanned)).Order(),
+                .Select(p => (p.Highest, p.PricePlanned)).Order(),
         ];
-        double target = answer.First.Target.Tps;
+        return Draw(points, line, answer.First.Target.Tps, "EUR", narrow);
+    }
+
+    private static SvgCanvas Draw(List<Point> points, (double Tps, double Price)[] line, double target, string currency, bool narrow)
+    {
         double[] rates = [target, .. points.SelectMany(p => new[] { p.Low, p.High }), .. line.Select(p => p.Tps)];
         Axis throughputs = Axis.Logarithmic(rates.Min(), rates.Max(), narrow ? 4 : 7)
             with { Title = "transactions a second, log scale", Label = NumberFormat.Short };
         Axis prices = Axis.FromZero(Math.Max(1, points.Select(p => p.Price).Concat(line.Select(p => p.Price)).Max()), 4)
-            with { Title = "EUR a month", Label = NumberFormat.Count };
-        int width = narrow ? 368 : 760;
-        Legend legend = new([.. points.Select(Entry)], width, Columns: 1);
-        var canvas = new SvgCanvas(narrow ? "narrow" : "wide", width, Bottom + 44 + legend.Height, DesignWords.Headline(answer));
-        ChartFrame frame = new(canvas, throughputs, prices) { Left = 46, Top = Top, Right = width - 16, Bottom = Bottom };
+            with { Title = $"{currency} a month", Label = NumberFormat.Count };
+        int width = narrow ? 368 : 584;
+        Legend legend = new([.. points.Select(point => Entry(point, currency))], width, Columns: 1);
+        var canvas = new SvgCanvas(narrow ? "narrow" : "wide", width, Bottom + 44 + legend.Height,
+            string.Join("; ", points.Select(point => Words(point, currency))));
+        ChartFrame frame = new(canvas, throughputs, prices) { Left = 62, Top = Top, Right = width - 16, Bottom = Bottom };
         frame.DrawAxes();
         canvas.Line("slo", frame.X(target), Top - 6, frame.X(target), Bottom);
         canvas.Text("slo-text end", Math.Max(frame.X(target), 160), Top - 10, $"target {NumberFormat.Short(target)}");
@@ -60,8 +77,10 @@ internal static class PriceDrawing
         return canvas;
     }
 
-    private static Legend.Entry Entry(Point point) => new(
-        $"{point.Name}: {DesignWords.Rate(point.Tps)}, {NumberFormat.Count(point.Price)} EUR", 12,
+    private static string Words(Point point, string currency) =>
+        $"{point.Name}: {DesignWords.Rate(point.Tps)}, {NumberFormat.Count(point.Price)} {currency}";
+
+    private static Legend.Entry Entry(Point point, string currency) => new(Words(point, currency), 12,
         (canvas, x, y) => canvas.Group(point.Css, () => SeriesMark.Draw(canvas, point.Marker, x + 6, y)));
 
     private static IEnumerable<Point> Points(PlanAnswer answer)
@@ -69,7 +88,7 @@ internal static class PriceDrawing
         IEnumerable<Point> designs = (answer.Nearest is { } nearest ? [nearest] : answer.Designs).Zip(Styles)
             .Where(d => d.First.Limit is { Tps: > 0 }).Select(d => new Point(
                 answer.Nearest is null ? DesignWords.Name(d.First) : "nearest", d.Second.Css, d.Second.Marker, d.First.PricePlanned,
-                d.First.Limit!.Tps, d.First.HighestTps?.Low ?? d.First.Limit.Tps, d.First.HighestTps?.High ?? d.First.Limit.Tps));
+                d.First.Highest, d.First.HighestTps?.Low ?? d.First.Highest, d.First.HighestTps?.High ?? d.First.Highest));
         return answer is { LimitNow: { Tps: > 0 and var now }, First.Outcome: not PlanOutcome.AlreadyMet }
             ? designs.Prepend(new Point("the scenario", "rest", SeriesMarker.Circle, answer.First.PriceNow, now, now, now)) : designs;
     }

@@ -119,6 +119,11 @@ public static class SummaryDocument
             document.Insert(document.IndexOf("storage"), "hosts", List(result.Hosts, Of));
         if (result.Cluster.Count > 0)
             document.Insert(document.IndexOf("storage"), "cluster", List(result.Cluster, Of));
+        if (result.Traffic is { } sent)
+        {
+            document.Insert(document.IndexOf("storage"), "traffic",
+                new JsonObject { ["betweenZones"] = Number(sent.BetweenZones), ["betweenRegions"] = Number(sent.BetweenRegions) });
+        }
         return WithModelError(document, result);
     }
 

@@ -4,6 +4,7 @@ using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Page;
+using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Units;
 
@@ -22,7 +23,7 @@ internal static class ConsoleSummary
     /// <summary>The summary. Thresholds and warnings share the lines that the other facts leave, and get one each at least.</summary>
     public static IEnumerable<Block> Of(RunResult result, ExperimentDefinition experiment, RunReportOptions options, int linesMax)
     {
-        List<Fact> figures = [.. Figures(result)], closing = [.. Closing(result, options)];
+        List<Fact> figures = [.. Figures(result), .. Sites(result, experiment)], closing = [.. Closing(result, options)];
         int room = linesMax - figures.Count - closing.Count;
         int forThresholds = Math.Clamp(room - Math.Min(1, result.Warnings.Count), 1, ThresholdsMax);
         if (Thresholds(result, PlannedLoad.MissingThreshold(result, experiment), forThresholds) is { } thresholds)
@@ -52,6 +53,15 @@ internal static class ConsoleSummary
             yield return new Fact(row[0], cells);
         if (ProjectionBrief.LargestDifference(result) is { } difference)
             yield return new Fact("stages", difference + ProjectionBrief.Pilot(result));
+    }
+
+    private static IEnumerable<Fact> Sites(RunResult result, ExperimentDefinition experiment)
+    {
+        if (experiment.Deployment.Containers.All(c => c is { Organisation: null, Zone: null }))
+            yield break;
+        string traffic = result.Traffic is { } sent
+            ? $"; {NumberFormat.ByteRate(sent.BetweenZones + sent.BetweenRegions)} between zones" : "";
+        yield return new Fact("sites", OrderWords.Stoppers(experiment) + traffic);
     }
 
     private static IEnumerable<Fact> Closing(RunResult result, RunReportOptions options)

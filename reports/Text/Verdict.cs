@@ -44,7 +44,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         return RunJudgement.Finding(result) switch
         {
             RunFinding.Violation => $"{system} violated safety: {Closed(result.Safety.Violations[0])}{MoreViolations(result)}",
-            RunFinding.DoesNotFit => $"{system} does not fit at 0 TPS: {Shortages(result)}.",
+            RunFinding.DoesNotFit => $"{system} does not fit its memory: {Shortages(result)}.",
             RunFinding.Killed => $"{system} does not fit {Killed(result, experiment)}, and "
                 + $"{NumberFormat.Short(t.CommittedTps)} of {NumberFormat.Short(t.OfferedTps)} TPS offered were committed.",
             RunFinding.NoLoad => $"{system} was offered no load, so nothing was measured.",

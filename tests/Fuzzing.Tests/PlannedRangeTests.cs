@@ -1,4 +1,5 @@
 using System.Globalization;
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Scenarios;
 
@@ -12,7 +13,7 @@ public sealed class PlannedRangeTests
     private static readonly Dictionary<string, double> Units = new(StringComparer.Ordinal)
     {
         [""] = 1, ["B"] = 1, ["KB"] = 1e3, ["MB"] = 1e6, ["GB"] = 1e9, ["TB"] = 1e12, ["ns"] = 1e-9, ["us"] = 1e-6, ["ms"] = 1e-3,
-        ["s"] = 1, ["Gbps"] = 1e9, ["MB/s"] = 1e6, ["GB/s"] = 1e9,
+        ["s"] = 1, ["Gbps"] = 1e9, ["MB/s"] = 1e6, ["GB/s"] = 1e9, ["K/s"] = 1e3, ["M/s"] = 1e6,
     };
 
     private static readonly Lazy<ILookup<string, string>> Drawn = new(() => DrawnSeeds.Simulated.SelectMany(r => ValuesOf(DesignOf(r)))
@@ -39,9 +40,9 @@ public sealed class PlannedRangeTests
     [Fact]
     public void All_hardware_that_has_a_price_is_in_the_drawn_range() => AssertInRange(
     [
-        .. Prices.Nics.Select(nic => ("network.nic", DesignKey.Network(nic.Bandwidth))),
-        .. Prices.Disks.Select(disk => ("costs.diskBandwidth", DesignKey.Disk(disk.Bandwidth))),
-        .. Prices.Disks.Select(disk => ("costs.diskSyncLatency", $"{disk.Sync}")),
+        .. Prices.Nics.Select(nic => ("network.nic", KeyText.Network(nic.Bandwidth))),
+        .. Prices.Disks.Select(disk => ("costs.diskBandwidth", KeyText.Disk(disk.Speed.Model.Writes))),
+        .. Prices.Disks.Select(disk => ("costs.diskSyncLatency", $"{disk.Speed.Model.SyncLatency}")),
         ("deployment.containers[].cores", "1"), ("deployment.containers[].cores", $"{Prices.CoresMax}"),
         ("deployment.containers[].memory", $"{Sizing.Memory(0)}"),
     ]);

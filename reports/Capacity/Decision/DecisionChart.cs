@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Charts;
@@ -20,20 +21,31 @@ internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<D
     private const int Width = 368;
     private const int RowHeight = 26;
     private const int RowsMax = 8;
+    private const int Top = 14;
     private const double Left = 92;
     private const double Right = Width - 66;
 
     private static readonly SeriesStyle Recommended = new("chosen", SeriesMarker.Circle);
 
+    /// <summary>The planned load or the limit, with its name; null if there is none.</summary>
+    public (string Name, double Value)? Goal { get; init; }
+
     /// <summary>The charts of throughput, finality and memory.</summary>
     public static IEnumerable<DecisionChart> Of(StudyView view)
     {
         Plan? design = Recommendation.DesignOf(view);
-        string at = "each at 70 % of its own highest load" + (design is null ? "" : "; Recommended at its target");
-        yield return new("Throughput", "highest load, transactions a second" + (design is null ? "" : "; Recommended at its target"),
-            RowsOf(view, LedgerMetric.Throughput, "throughput", s => s.Capacity.Knee?.Mid, design?.Target.Tps), NumberFormat.Short);
+        string ofDesign = design is null ? "" : $"; {NameOfDesign(view)} at its target", at = $"each at 70 % of its highest load{ofDesign}";
+        yield return new("Throughput", $"highest load, transactions a second{ofDesign}",
+            RowsOf(view, LedgerMetric.Throughput, "throughput", s => s.Capacity.Knee?.Mid, design?.Target.Tps), NumberFormat.Short)
+        {
+            Goal = view.Subject is { Need: > 0 and double need } ? ("planned", need) : null,
+        };
         yield return new("Finality p95", at, RowsOf(view, LedgerMetric.P95, "finality.p95",
-            s => s.Capacity.AtSeventyPercent?.Result.Finality.P95, design?.Trial?.Result.Finality.P95), v => NumberFormat.Milliseconds(v));
+            s => s.Capacity.AtSeventyPercent?.Result.Finality.P95, design?.Trial?.Result.Finality.P95), v => NumberFormat.Milliseconds(v))
+        {
+            Goal = view.Study.Conditions.FirstOrDefault(c => c is { LimitedFinality: "p95", Limit: > 0 }) is { } p95
+                ? ("limit", p95.Limit) : null,
+        };
         yield return new("Memory per validator node", at, RowsOf(view, LedgerMetric.Memory, "memory.node.validator",
             s => MemoryOf(s.Capacity.AtSeventyPercent?.Result), MemoryOf(design?.Trial?.Result)), NumberFormat.Bytes);
     }
@@ -41,25 +53,32 @@ internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<D
     /// <summary>The chart for a report.</summary>
     public Figure AsFigure() => new(new Heading(Title, Drawn), () => $"{Draw()}");
 
+    private static string NameOfDesign(StudyView view) => view.Study.Search?.Order is { Qualifies: true } ? "Recommended" : "Nearest";
+
     private static double? MemoryOf(RunResult? run) =>
         run?.Nodes.Where(n => n.Id.Role == NodeRole.Validator).Average(n => (double?)n.MemoryPeak);
 
     private static List<Row> RowsOf(StudyView view, LedgerMetric metric, string claimed, Func<ScenarioView, double?> of, double? ofDesign)
     {
         bool isRate = metric == LedgerMetric.Throughput;
-        (double, double)? WithError(ScenarioView scenario, double? value) =>
-            value is { } v && scenario.Capacity.Ledger?.FactorsOf(metric) is { } error ? (v * error.Low, v * error.High) : null;
+        (double, double)? WithError(ScenarioView scenario, double? value, RunResult? run, ExperimentDefinition simulated)
+        {
+            double? work = run is null ? null : FinalityWork.ShareOf(metric, run, simulated);
+            return value is { } v && scenario.Capacity.Ledger?.ErrorOf(metric)?.FactorsAt(work) is { } e ? (v * e.Low, v * e.High) : null;
+        }
         HashSet<ScenarioView> shown = [.. view.Scenarios.OrderBy(s => s != view.Subject && s != Recommendation.Chosen(view)).Take(RowsMax)];
         List<Row> rows =
         [
             .. view.Scenarios.Where(shown.Contains).Select(s => new Row(s.Label.Length <= 12 ? s.Label : s.Short, s.Series, of(s),
-                WithError(s, of(s)), isRate && s.Capacity.Knee is { } knee ? (knee.Low, knee.High) : null,
+                WithError(s, of(s), s.Capacity.AtSeventyPercent?.Result, s.Capacity.Experiment),
+                isRate && s.Capacity.Knee is { } knee ? (knee.Low, knee.High) : null,
                 view.Study.Claims.FirstOrDefault(c => c.Scenario == s.Capacity.Name && !c.IsGeneral && c.Metric == claimed)?.Claimed)),
         ];
         if (Recommendation.DesignOf(view) is { } design)
         {
             rows.Add(new Row(
-                "Recommended", Recommended, ofDesign, isRate ? design.HighestTps : WithError(view.Subject!, ofDesign),
+                NameOfDesign(view), Recommended, ofDesign,
+                isRate ? design.HighestTps : WithError(view.Subject!, ofDesign, design.Trial?.Result, design.Experiment),
                 isRate ? design.DrawnTps : null, null));
         }
         return rows;
@@ -68,17 +87,22 @@ internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<D
     /// <summary>The drawing, which fits every page.</summary>
     public SvgCanvas Draw()
     {
-        double[] values = [.. Rows.SelectMany(r => new[] { r.Value, r.Claim, r.Model?.Low, r.Model?.High, r.Inputs?.High })
+        double[] values = [.. Rows.SelectMany(r => new[] { r.Value, r.Claim, r.Model?.Low, r.Model?.High, r.Inputs?.High, Goal?.Value })
             .OfType<double>().Where(v => v > 0 && double.IsFinite(v)).DefaultIfEmpty(1)];
         Axis axis = Axis.Logarithmic(0.9 * values.Min(), 1.05 * values.Max(), 3) with { Label = Text };
-        double bottom = (Rows.Count * RowHeight) + 4;
+        double bottom = Top + (Rows.Count * RowHeight) + 4;
         var canvas = new SvgCanvas("figures", Width, (int)bottom + 20, $"{Title}: " + string.Join("; ", Rows.Select(r =>
             $"{r.Name} {(r.Value is { } v ? Text(v) : "none")}{(r.Claim is { } claim ? $", claimed {Text(claim)}" : "")}")));
-        ChartFrame frame = new(canvas, axis) { Left = Left, Top = 0, Right = Right, Bottom = bottom };
+        ChartFrame frame = new(canvas, axis) { Left = Left, Top = Top, Right = Right, Bottom = bottom };
         frame.DrawAxes();
+        if (Goal is var (name, goal))
+        {
+            canvas.Line("slo", frame.X(goal), Top, frame.X(goal), bottom);
+            canvas.Text("slo-text mid", frame.X(goal), Top - 4, $"{name} {Text(goal)}");
+        }
         foreach ((int index, Row row) in Rows.Index())
         {
-            double y = (index * RowHeight) + 15;
+            double y = Top + (index * RowHeight) + 15;
             string weight = row.Series == Recommended ? "strong" : "";
             canvas.Text(weight, 0, y + 4, row.Name.Length <= 13 ? row.Name : $"{row.Name[..5]}…{row.Name[^6..]}");
             canvas.Text($"{weight} end".Trim(), Width, y + 4, row.Value is { } value ? Text(value) : "none");

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Accuracy;
@@ -12,19 +13,22 @@ namespace Aurigraph.Reports.Capacity.Decision;
 /// <summary>What a study recommends, in whole sentences.</summary>
 /// <param name="Take">What to take.</param>
 /// <param name="Why">Why not the plan that the study is about, or how the chosen one compares.</param>
-/// <param name="Change">What to change.</param>
+/// <param name="Conditions">What it gives up, or on what it depends.</param>
 /// <param name="Cost">What it costs.</param>
 /// <param name="Holds">How long it holds.</param>
 /// <param name="Trust">How far to trust it.</param>
-internal sealed record Recommendation(string Take, string Why, string Change, string Cost, string Holds, string Trust)
+internal sealed record Recommendation(string Take, string Why, string Conditions, string Cost, string Holds, string Trust)
 {
     /// <summary>The scenario of the recommended design, beside the report.</summary>
     public const string FileName = "recommended.yaml";
 
+    /// <summary>What to change.</summary>
+    public IReadOnlyList<PlanChange> Changes { get; init; } = [];
+
     /// <summary>The questions of a board with their answers; those without an answer are left out.</summary>
     public IEnumerable<(string Question, string Answer)> Answers => new (string Question, string Answer)[]
     {
-        ("What to change", Change), ("What it costs", Cost), ("How long it holds", Holds), ("How far to trust it", Trust),
+        ("What it costs", Cost), ("How long it holds", Holds), ("Conditions", Conditions), ("How far to trust it", Trust),
     }.Where(a => a.Answer.Length > 0);
 
     /// <summary>The recommendation of a study; null if it is incomplete or plans no load.</summary>
@@ -48,7 +52,7 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
     /// <summary>The design that the search found, for the planned load or for the highest that can be reached; null if there is
     /// none.</summary>
     public static Plan? DesignOf(StudyView view) =>
-        view.Study.Search is { Designs: [var design, ..] } ? design : view.Study.Search?.Nearest;
+        view.Study.Search?.Order?.Design ?? view.Study.Search?.Nearest;
 
     private static double PriceOf(ScenarioView scenario) => PriceTable.Reference.Of(scenario.Capacity.Experiment);
 
@@ -62,11 +66,14 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
             : $"It has {NumberFormat.WordInside(conditions)} {(conditions == 1 ? "condition" : "conditions")}, named below.";
         return new Recommendation(
             $"Take {chosen.Label}{(isGo ? "" : ", with conditions")}: it sustains {sustained} TPS, and "
-                + $"{NumberFormat.Short(subject.Need)} are planned.",
+                + $"{NumberFormat.Short(subject.Need)} are planned.{EarlyEnd(chosen)}",
             why,
-            isGo ? "Nothing." : $"{(chosen.Decision.Verdict == GoVerdict.GoIf ? "Go" : "For its own planned load, no:")} {chosen.Reason}.",
-            $"{DesignWords.Price(PriceOf(chosen))}, at guessed prices and without the size of disks.{Prices(view, chosen)}",
-            chosen.Capacity.Horizon is { } horizon ? $"It {DesignWords.Horizon(horizon)}." : "", Trusted(chosen.Capacity, null));
+            isGo ? "" : $"{(chosen.Decision.Verdict == GoVerdict.GoIf ? "Go" : "For its own planned load, no:")} {chosen.Reason}.",
+            Costs(Billing.Of(chosen.Capacity.Experiment, subject.Need, RulesOf(view))) + Prices(view, chosen),
+            chosen.Capacity.Horizon is { } horizon ? $"It {DesignWords.Horizon(horizon)}." : "", Trusted(chosen.Capacity, null))
+        {
+            Changes = [.. Remedies.Of(chosen)],
+        };
     }
 
     private static Recommendation OfDesign(StudyView view, ScenarioView subject, Plan design)
@@ -74,27 +81,30 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
         string rate = NumberFormat.Short(design.Target.Tps);
         string nodes = NumberFormat.Plural(design.Experiment.Deployment.AllNodes.Count(), "node");
         string p95 = design.Trial is { } trial ? $" at p95 {NumberFormat.Milliseconds(trial.Result.Finality.P95)}" : "";
-        string take = design.Target.Tps < subject.Need
+        string take = view.Study.Search!.Order is not { } order
             ? $"No design was found for {NumberFormat.Short(subject.Need)} TPS that survives the loss of a container; the nearest "
                 + $"has {nodes} and carries {rate}{p95} in simulation."
-            : $"Take the recommended design: {nodes} that carry {rate} TPS{p95} in simulation, for "
-                + $"{DesignWords.Price(design.PricePlanned)}{Doubt(design)}.";
+            : OrderWords.Headline(order, view.Study.Search.Rules);
         string loss = DesignWords.Losses(design.Trial) is { Length: > 0 } losses ? $" If a container is lost, {losses}." : "";
-        string disks = design.Trial?.Horizon is { Disks: [_, ..] } outlook
-            ? $" All nodes together need {NumberFormat.DiskSize(outlook.Disks.Sum(d => d.Bytes))} for "
-                + $"{NumberFormat.Span(outlook.Horizon.Seconds)}, which costs extra."
-            : "";
         return new Recommendation(take, Falls(view, subject),
-            $"Run {DesignWords.Shape(design.Experiment)}, with {DesignWords.Equipment(design.Experiment)}. "
+            $"It is for {OrderWords.Assumed(design)}. "
                 + (design.GivesUp.Count > 0 ? $"Against {subject.Label}, {DesignWords.GivesUp(design)}. " : "")
                 + $"{FileName} has all keys.",
-            $"{DesignWords.Price(design.PricePlanned)}, at guessed prices and without the size of disks.{disks}{Prices(view, null)}",
-            design.Trial?.Horizon is { } horizon ? $"It {DesignWords.Horizon(horizon)}.{loss}" : "", Trusted(subject.Capacity, design));
+            Costs(design.Bill) + Prices(view, null),
+            design.Trial?.Horizon is { } horizon ? $"It {DesignWords.Horizon(horizon)}.{loss}" : "", Trusted(subject.Capacity, design))
+        {
+            Changes = [.. OrderTables.Changes(subject.Capacity.Experiment, design)],
+        };
     }
 
-    /// <summary>A reader who stops after the headline must not take a design for sure that most draws of its inputs defeat.</summary>
-    private static string Doubt(Plan design) => design.Chances is { } chances && 2 * chances.Reached < chances.Draws
-        ? $"; test it first, as it holds in {chances.Reached} of {chances.Draws} draws of the uncertain inputs" : "";
+    private static string EarlyEnd(ScenarioView plan) =>
+        plan.Capacity.Horizon is { Ends: [var end, ..] } ? $" But after {NumberFormat.Span(end.Seconds)}, {end.Cause}." : "";
+
+    private static PlanRules RulesOf(StudyView view) =>
+        new() { Horizon = view.Study.RequiresHorizon ? view.Subject!.Capacity.Horizon?.Horizon : null };
+
+    private static string Costs(Bill bill) =>
+        $"{OrderWords.Total(bill)} at {bill.Source}: {OrderWords.Split(bill)}. Not priced: {string.Join(", ", bill.Unpriced)}.";
 
     private static string Falls(StudyView view, ScenarioView subject)
     {
@@ -110,7 +120,7 @@ internal sealed record Recommendation(string Take, string Why, string Change, st
 
     private static string Prices(StudyView view, ScenarioView? except) =>
         view.Scenarios.Where(s => s != except).Take(6).Select(s => $"{s.Label} {NumberFormat.Count(PriceOf(s))}").ToList() is [_, ..] prices
-            ? $" For comparison: {string.Join(", ", prices)}." : "";
+            ? $" For comparison, machines alone: {string.Join(", ", prices)}." : "";
 
     /// <summary>How far to trust the design of a search or, without one, the scenario.</summary>
     private static string Trusted(ScenarioCapacity scenario, Plan? design)

@@ -11,6 +11,7 @@ using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Horizons;
+using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Units;
 
@@ -48,6 +49,7 @@ public static class CapacityDocument
                 ["text"] = $"{taken.Take} {taken.Why}",
                 ["scenario"] = Recommendation.Chosen(view)?.Capacity.Name,
                 ["design"] = Recommendation.DesignOf(view) is { } design ? Of(design) : null,
+                ["qualifies"] = study.Search?.Order?.Qualifies,
             },
             ["serviceLevel"] = study.ServiceLevel,
             ["serviceLevelReason"] = study.ServiceLevelReason.Length > 0 ? study.ServiceLevelReason : null,
@@ -105,6 +107,7 @@ public static class CapacityDocument
     {
         ["tps"] = Number(design.Target.Tps),
         ["price"] = Number(design.PricePlanned),
+        ["bill"] = BillDocument.Of(design.Bill),
         ["highestTps"] = Number(design.Limit?.Tps),
         ["changes"] = List(design.Changes, c => JsonValue.Create(c.Setting)),
         ["givesUp"] = List(design.GivesUp, g => JsonValue.Create(g)),
@@ -143,6 +146,12 @@ public static class CapacityDocument
             ["fatalMs"] = Number(overload.Fatal?.Milliseconds) } : null,
         ["horizon"] = scenario.Horizon is { } horizon ? HorizonDocument.Of(horizon) : null,
         ["cheapestChange"] = scenario.CheapestChange,
+        ["bestSettings"] = scenario.Tuned is not { } best ? null : new JsonObject
+        {
+            ["sustainedTps"] = Number(best.SustainedTps),
+            ["ceilingTps"] = Number(best.CeilingTps),
+            ["changes"] = List(best.Changes, c => JsonValue.Create(c.Setting)),
+        },
         ["claimMode"] = List(scenario.ClaimMode, s => new JsonObject { ["step"] = s.Text, ["kneeTps"] = Number(s.Knee) }),
         ["claims"] = List(study.Claims.Where(c => c.Scenario == scenario.Name), Of),
         ["curves"] = List(scenario.Curves, Of),

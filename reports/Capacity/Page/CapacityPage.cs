@@ -3,6 +3,8 @@ using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Planning;
+using Aurigraph.Reports.Tables;
 using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Capacity.Page;
@@ -28,7 +30,10 @@ internal static class CapacityPage
         // These charts have no files, and their titles alone say nothing.
         var charts = new Box(DecisionChart.Of(view).Select(chart => chart.AsFigure())) { Css = "three" };
         yield return new Widget(() => HtmlWriter.Of(charts, Prose.Note(Legend)));
-        yield return new Facts(recommendation.Answers.Select(a => new Fact(a.Question, a.Answer))) { Layout = FactLayout.Answers };
+        var answers = new Facts(recommendation.Answers.Select(a => new Fact(a.Question, a.Answer))) { Layout = FactLayout.Answers };
+        ReportTable[] tables = [CapacityTables.Tuned(view), OrderTables.Of(recommendation.Changes)];
+        Box[] filled = [.. tables.Where(table => table.Rows.Count > 0).Select(table => new Box(table))];
+        yield return filled.Length == 0 ? answers : new Box(new Box(filled) { Css = "stack" }, new Box(answers)) { Css = "columns" };
     }
 
     public static IEnumerable<Block> Lead(StudyView view, CapacityVerdict verdict)

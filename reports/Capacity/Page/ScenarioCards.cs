@@ -59,7 +59,7 @@ internal static class ScenarioCards
         Fact(html, "p95 / p99 at 70 % of knee", CapacityTables.Percentiles(scenario));
         Fact(html, "Memory headroom", scenario.Headroom is { } free ? free < 0 ? "none" : NumberFormat.Percent(free)
             : NumberFormat.Nothing);
-        Fact(html, "Gap when a container dies", CapacityWords.Gap(scenario.Capacity.ContainerLossGapMs));
+        Fact(html, "Gap when a container dies", CapacityWords.Gap(scenario.Capacity));
         if (scenario.Capacity.RetryOverload is { } overload)
             Fact(html, "Overload by retries", CapacityWords.Overload(overload));
         if (scenario.Capacity.Horizon is { } horizon)

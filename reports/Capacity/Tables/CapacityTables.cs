@@ -35,7 +35,7 @@ internal static class CapacityTables
             s.Need > 0 ? NumberFormat.Short(s.Need) : NumberFormat.Nothing,
             s.ThroughputClaim is { Rate: { } rate } ? NumberFormat.Short(rate) : NumberFormat.Nothing, Percentiles(s),
             s.Headroom is { } free ? NumberFormat.Percent(free) : NumberFormat.Nothing,
-            s.Capacity.Knee is null ? NumberFormat.Nothing : CapacityWords.Gap(s.Capacity.ContainerLossGapMs),
+            s.Capacity.Knee is null ? NumberFormat.Nothing : CapacityWords.Gap(s.Capacity),
             CapacityFindings.FirstLimit(s), s.Capacity.Knee is null ? s.Capacity.Remark : s.Reason,
         })]);
 
@@ -206,4 +206,14 @@ internal static class CapacityTables
 
     private static string Left(int count, string file) =>
         count > RowsMax ? $"The first {RowsMax} of {NumberFormat.Count(count)}; all are in {file}." : "";
+
+    /// <summary>The plans that better settings would help, with the load that each sustains.</summary>
+    public static ReportTable Tuned(StudyView view) => new("tuned", "The same hardware with better settings", "sustained TPS, simulated",
+        [new("Plan", ColumnKind.Head), new("As written", ColumnKind.Number), new("At least", ColumnKind.Strong),
+         new("With", ColumnKind.Code)],
+        [.. from plan in view.Scenarios
+            let best = plan.Capacity.Tuned
+            where best is not null
+            let settings = string.Join(' ', best.Changes.Select(change => change.Setting))
+            select new[] { plan.Label, Sustained(plan), NumberFormat.Short(best.SustainedTps), settings }]);
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
@@ -108,8 +109,9 @@ internal static class CapacityWords
     public static string Knee(KneeEstimate knee) => $"{NumberFormat.Short(knee.Mid)} ({NumberFormat.Interval(knee.Low, knee.High)})";
 
     /// <summary>A gap in finality: "355 ms", "did not return", "not tested".</summary>
-    public static string Gap(double? milliseconds) => milliseconds switch
+    public static string Gap(ScenarioCapacity plan) => plan.ContainerLossGapMs switch
     {
+        _ when Tolerance.SinglePoint(plan.Experiment, LossUnit.Container) is not null => "can stop for good",
         null => "not tested",
         double.PositiveInfinity => "did not return",
         { } value => NumberFormat.Elapsed(value),

@@ -17,7 +17,13 @@ internal sealed class HorizonOption
     };
 
     /// <summary>Adds the option and its check to a command.</summary>
-    public HorizonOption(Command command) => ArgumentReading.Declare(command, [_option], reading => Read(reading));
+    /// <param name="command">The command.</param>
+    /// <param name="description">Replaces the usual description; null keeps it.</param>
+    public HorizonOption(Command command, string? description = null)
+    {
+        _option.Description = description ?? _option.Description;
+        ArgumentReading.Declare(command, [_option], reading => Read(reading));
+    }
 
     /// <summary>The horizon of a valid command line; null if none was given.</summary>
     public Duration? Read(ParseResult parsed) => Read(new ArgumentReading(parsed.CommandResult));

@@ -1,7 +1,10 @@
 using System.CommandLine;
+using System.Globalization;
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Runs;
+using Aurigraph.Scenarios.Machines;
 using Aurigraph.Studies.Planning;
 using Aurigraph.Units;
 
@@ -10,19 +13,20 @@ namespace Aurigraph.CommandLine.Arguments;
 /// <summary>Declares and reads the options of <c>plan</c>.</summary>
 internal sealed class PlanArguments
 {
-    private static readonly LossUnit[] Units = [LossUnit.Node, LossUnit.Container, LossUnit.Host];
+    private static readonly LossUnit[] Units = Enum.GetValues<LossUnit>();
 
     private readonly Option<string> _target = new("--target")
     {
-        Description = "A rate and conditions that must hold at it, for example \"1M/s, finality.p95 < 200ms\".",
+        Description = "A rate and conditions that must hold at it, for example \"1M/s, finality.p95 < 200ms\". " +
+            "Default: the highest load of the scenario, with its limits on finality.",
         HelpName = "TARGET",
-        Required = true,
     };
 
     private readonly Option<string> _survive = new("--survive")
     {
-        Description = "A design must carry the target after the loss of any one of these. Default: it tolerates as much as the scenario.",
-        HelpName = "node|container|host",
+        Description = "A design must carry the target after the loss of any one node, container, host, zone, region or " +
+            "organisation. Default: it tolerates as much as the scenario.",
+        HelpName = "UNIT",
     };
 
     private readonly Option<string[]> _fix = new("--fix")
@@ -38,8 +42,36 @@ internal sealed class PlanArguments
         HelpName = "FILE",
     };
 
+    private readonly Option<string[]> _machines = new("--machines")
+    {
+        Description = "Chooses machine types and volumes from the list `aws`, or from a CSV file. May be repeated.",
+        HelpName = "NAME|FILE",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private readonly Option<string[]> _release = new("--release")
+    {
+        Description = "Lets designs give up `validators` of an organisation, checks of `signatures`, or `archives`. May be repeated.",
+        HelpName = "WHAT",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private readonly Option<string> _confidence = new("--confidence")
+    {
+        Description = "The share of the draws in which the recommendation must meet the target. Default: 90%.",
+        HelpName = "SHARE",
+    };
+
+    private readonly Option<string> _utilisation = new("--max-utilisation")
+    {
+        Description = "The share of any resource that the recommendation may use. Default: 80%.",
+        HelpName = "SHARE",
+    };
+
+    private readonly Option<bool> _details = new("--details") { Description = "Also prints all designs, their changes and the formulas." };
+
     private readonly Option<string> _out =
-        new("--out") { Description = "Writes each design as a scenario into this folder, and a page with a chart.", HelpName = "DIR" };
+        new("--out") { Description = "Writes each design as a scenario into this folder, with a page and the bill.", HelpName = "DIR" };
 
     private readonly Option<string> _timeLimit = new("--time-limit")
     {
@@ -56,17 +88,22 @@ internal sealed class PlanArguments
     /// <summary>Adds the options to a command.</summary>
     public PlanArguments(Command command)
     {
-        ArgumentReading.Declare(command, [_target, _survive, _prices, _out, _timeLimit, _json, _verify, _closedForm], reading =>
+        Option[] single = [_target, _survive, _prices, _confidence, _utilisation, _out, _timeLimit, _details, _json, _verify, _closedForm];
+        ArgumentReading.Declare(command, single, reading =>
         {
+            _ = (Share(reading, _confidence), Share(reading, _utilisation));
             if (reading.Text(_survive) is { } unit && !Units.Select(Tolerance.Word).Contains(unit))
-                reading.Add(_survive, "`node`, `container` or `host` was expected");
+                reading.Add(_survive, "`node`, `container`, `host`, `zone`, `region` or `organisation` was expected");
             if (TimeLimit(reading) is { Seconds: <= 0 or > 86_400 })
                 reading.Add(_timeLimit, "a duration above 0 and up to 24h was expected, for example --time-limit 5m");
             if (reading.Text(_out) is { } folder && string.IsNullOrWhiteSpace(folder))
                 reading.Add(_out, "a folder was expected, for example --out designs");
         });
         command.Add(_fix);
-        _horizon = new HorizonOption(command);
+        command.Add(_machines);
+        command.Add(_release);
+        _horizon = new HorizonOption(command,
+            "How long the load must hold, such as 48h or 90d. Disks are bought for it. Default for the bill: 30d, or a longer retention.");
         command.Validators.Add(parsed =>
         {
             var reading = new ArgumentReading(parsed);
@@ -84,29 +121,74 @@ internal sealed class PlanArguments
     public PlanRequest? Read(ParseResult parsed, LoadedScenario scenario)
     {
         var reading = new ArgumentReading(parsed.CommandResult);
-        string text = reading.Text(_target)!;
-        PlanTarget target = TargetReading.Read(text, out _)!;
-        string[] keys = [.. (parsed.GetValue(_fix) ?? []).SelectMany(k => k.Split(',', StringSplitOptions.TrimEntries)).Distinct()];
-        IReadOnlyList<string> ofPrices = [];
-        PriceTable? prices = reading.Text(_prices) is { } file ? PriceFile.Read(file, out ofPrices) : PriceTable.Reference;
-        List<string> errors = [.. FixedKeyReading.Errors(keys, scenario), .. ofPrices];
-        var rules = new PlanRules
+        List<string> errors = [];
+        string text = reading.Text(_target) ?? TargetReading.StatedIn(scenario.Experiment);
+        PlanTarget? target = TargetReading.Read(text, out IReadOnlyList<string> ofTarget);
+        errors.AddRange(ofTarget);
+        PlanRules rules = Rules(parsed, reading, errors);
+        errors.AddRange(FixedKeyReading.Errors(rules.Fixed, scenario));
+        if (errors.Count == 0)
+            errors.AddRange(Contradictions(new Planner(scenario.Experiment, scenario.Reading.ContainerGroups, target!, rules), scenario));
+        if (errors.Count > 0)
+        {
+            Terminal.Warn([.. errors.Select(e => $"aurigraph-sim: {e}{(e.EndsWith('?') ? "" : ".")}"), "Nothing was run."]);
+            return null;
+        }
+        Terminal.Warn((rules.Machines?.Remarks ?? rules.Prices.Remarks).Select(remark => $"note: {remark}."));
+        bool simulates = !reading.Flag(_closedForm);
+        return new PlanRequest(text, target!, rules, reading.Text(_out), TimeLimit(reading), reading.Flag(_json), simulates)
+        {
+            IsBrief = !reading.Flag(_details),
+            Command = string.Join(' ', parsed.Tokens.Select(token => ReplayCommand.Word(token.Value)).Prepend("aurigraph-sim")),
+        };
+    }
+
+    private static string[] Listed(string[]? values) =>
+        [.. (values ?? []).SelectMany(value => value.Split(',', StringSplitOptions.TrimEntries)).Distinct()];
+
+    private static string Word(Safeguard kept) => kept.ToString().ToLowerInvariant();
+
+    private static IEnumerable<string> Contradictions(Planner planner, LoadedScenario scenario)
+    {
+        if (planner.Contradiction() is var (key, cause))
+            yield return $"--fix {key}: {cause}; remove the option, or give the key another value with --set";
+        else if (planner.Unsurvivable() is { } reason)
+            yield return $"{scenario.File}: --survive {Tolerance.Word(planner.Rules.Survive!.Value)}: {reason}";
+    }
+
+    private static double? Share(ArgumentReading reading, Option<string> option)
+    {
+        if (reading.Text(option) is not { } text)
+            return null;
+        if (double.TryParse(text.TrimEnd('%', ' '), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double number)
+            && (text.EndsWith('%') || number > 1 ? number / 100 : number) is >= 0.1 and <= 1 and double share)
+            return share;
+        reading.Add(option, $"a share from 10% to 100% was expected, for example {option.Name} 75%");
+        return null;
+    }
+
+    private PlanRules Rules(ParseResult parsed, ArgumentReading reading, List<string> errors)
+    {
+        IReadOnlyList<string> ofPrices = [], ofMachines = [];
+        PriceTable? prices = reading.Text(_prices) is { } file ? PriceFile.Read(file, out ofPrices) : null;
+        MachineList? machines = parsed.GetValue(_machines) is [_, ..] lists ? MachineFiles.Read(lists, out ofMachines) : null;
+        string[] released = Listed(parsed.GetValue(_release));
+        errors.AddRange([.. ofPrices, .. ofMachines]);
+        errors.AddRange(released.Except(Enum.GetValues<Safeguard>().Select(Word))
+            .Select(unknown => $"--release {unknown}: `validators`, `signatures` or `archives` was expected"));
+        if (prices is not null && machines is not null)
+            errors.Add("--prices and --machines both say what is for sale; remove one of the two");
+        return new PlanRules
         {
             Survive = Units.Cast<LossUnit?>().FirstOrDefault(u => Tolerance.Word(u!.Value) == reading.Text(_survive)),
-            Fixed = keys,
+            Fixed = Listed(parsed.GetValue(_fix)),
             Horizon = _horizon.Read(parsed),
             Prices = prices ?? PriceTable.Reference,
+            Machines = machines,
+            Kept = [.. Enum.GetValues<Safeguard>().ExceptBy(released, Word)],
+            Confidence = Share(reading, _confidence) ?? PlanRules.Default.Confidence,
+            UtilisationMax = Share(reading, _utilisation) ?? PlanRules.Default.UtilisationMax,
         };
-        if (errors.Count == 0
-            && new Planner(scenario.Experiment, scenario.Reading.ContainerGroups, target, rules).Contradiction() is var (key, cause))
-            errors.Add($"--fix {key}: {cause}; remove the option, or give the key another value with --set");
-        bool simulates = !reading.Flag(_closedForm);
-        if (!simulates && rules.Horizon is not null)
-            errors.Add("--horizon needs a simulation, which --no-verify leaves out; remove one of the two");
-        if (errors.Count == 0)
-            return new PlanRequest(text, target, rules, reading.Text(_out), TimeLimit(reading), reading.Flag(_json), simulates);
-        Terminal.Warn([.. errors.Select(e => $"aurigraph-sim: {e}{(e.EndsWith('?') ? "" : ".")}"), "Nothing was run."]);
-        return null;
     }
 
     private Duration TimeLimit(ArgumentReading reading) => reading.Time(_timeLimit, Duration.FromSeconds(900));
@@ -121,4 +203,11 @@ internal sealed class PlanArguments
 /// <param name="Json">Whether to print the JSON document instead of text.</param>
 /// <param name="Simulates">Whether to confirm designs by simulation.</param>
 internal sealed record PlanRequest(
-    string Text, PlanTarget Target, PlanRules Rules, string? Folder, Duration TimeLimit, bool Json, bool Simulates);
+    string Text, PlanTarget Target, PlanRules Rules, string? Folder, Duration TimeLimit, bool Json, bool Simulates)
+{
+    /// <summary>Whether to print only the first screen.</summary>
+    public required bool IsBrief { get; init; }
+
+    /// <summary>The command as a shell takes it.</summary>
+    public required string Command { get; init; }
+}

@@ -4,6 +4,7 @@ using Aurigraph.Capacity.Study;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Runs;
 using Aurigraph.Studies.Capacity;
@@ -15,10 +16,11 @@ namespace Aurigraph.CommandLine.Commands;
 internal static class PlanCommand
 {
     private const string Description = """
-        Finds designs that reach a target: the smallest change, the cheapest, and the one with most headroom.
-        Searches hardware, placement and settings, and confirms each design by simulation.
+        Recommends what to order for a target, with a margin and the whole bill, and confirms it by simulation.
+        Without --machines, it also finds the smallest change, the cheapest design, and the one with most headroom.
 
         Exit codes: 0 already met or reachable, 2 wrong file or target, 3 no design reaches it, is confirmed or holds for --horizon.
+        With --machines, 3 means that no design qualifies as a recommendation.
         """;
 
     /// <summary>Creates the command.</summary>
@@ -54,12 +56,11 @@ internal static class PlanCommand
                 Console.Error.WriteLine("aurigraph-sim: cancelled; an incomplete plan is not printed.");
                 return ExitCode.Cancelled;
             }
+            IReadOnlyList<string> written = folder?.Write(answer, request.Text) ?? [];
             if (request.Json)
                 Console.Out.Write(PlanDocument.Text(answer, request.Text));
             else
-                Terminal.Print(PlanReport.Of(answer, request.Text));
-            if (folder?.Write(answer, request.Text) is { } written && !request.Json)
-                Terminal.Print(["", $"written: {string.Join(", ", written)}"]);
+                Terminal.Print(ReportOf(answer, request, folder, written));
             return answer.IsReached ? ExitCode.Done : ExitCode.Failed;
         }
         catch (CapacityException problem)
@@ -76,5 +77,19 @@ internal static class PlanCommand
         {
             return Terminal.Refuse($"aurigraph-sim: --out {request.Folder}: {problem.Message.TrimEnd('.')}; name another folder.");
         }
+    }
+
+    private static Report ReportOf(PlanAnswer answer, PlanRequest request, PlanFolder? folder, IReadOnlyList<string> written)
+    {
+        Report report = PlanReport.Of(answer, request.Text, request.IsBrief);
+        string? next = (answer.Order, folder) switch
+        {
+            ({ Qualifies: true } order, not null) => $"aurigraph-sim rollout {ReplayCommand.Word(folder.FileOf(order))}",
+            ({ Qualifies: true }, null) => $"{request.Command} --out designs",
+            _ => request.IsBrief ? $"{request.Command} --details" : null,
+        };
+        Fact[] files = written.Count == 0 ? []
+            : [new("written", $"{request.Folder}: {string.Join(", ", written.Select(Path.GetFileName))}")];
+        return report with { Summary = [.. report.Summary!, Facts.OfSummary(files)], Next = next is null ? null : new NextCommand(next) };
     }
 }

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Tests.Ceilings;
 using Aurigraph.Experiment;
@@ -139,7 +140,7 @@ public sealed class DesignSearchTests
             select shaped with
             {
                 Network = shaped.Network with { Nic = nic.Bandwidth, Window = new ByteCount(32_000_000) },
-                Costs = shaped.Costs with { DiskBandwidth = disk.Bandwidth },
+                Costs = DiskSpeed.In(shaped.Costs, disk.Speed.Model),
                 Workload = shaped.Workload with { FailsOver = survives },
             };
 

@@ -52,7 +52,8 @@ public sealed class PlannerTests
         Plan plan = PlanFor(Free +
             "network: ideal\ncrypto: { scheme: none }\ncosts: { base: free, diskBandwidth: 500MB/s }\nstorage: { engine: memory }\nmempool: { maxBytes: 500MB }",
             5_000_000);
-        Assert.Equal("costs.diskBandwidth: 500MB/s -> 2GB/s", Assert.Single(plan.Changes).ToString());
+        Assert.Equal(PriceTable.Reference.Disks[1].Speed.Model, DiskModel.Of(plan.Experiment.Costs));
+        Assert.All(plan.Changes, change => Assert.StartsWith("costs.disk", change.Path, StringComparison.Ordinal));
     }
 
     [Fact]

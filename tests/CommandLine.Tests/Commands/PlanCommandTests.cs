@@ -28,7 +28,7 @@ public sealed class PlanCommandTests : IDisposable
     [Fact]
     public async Task A_proposal_names_its_guess_and_the_gain_at_both_ends_of_the_range()
     {
-        CommandOutcome outcome = (await _folder.RunAsync("plan", "guessed.yaml", "--target", "38K/s", "--no-verify")).Exits(0);
+        CommandOutcome outcome = (await _folder.RunAsync("plan", "guessed.yaml", "--target", "38K/s", "--no-verify", "--details")).Exits(0);
 
         Assert.Contains("  deployment.containers[1].cores: 2 -> 4", outcome.OutputLines);
         Assert.Contains("  costs.verifySignature 100us (guess: nobody measured it)", outcome.OutputLines);
@@ -76,6 +76,9 @@ public sealed class PlanCommandTests : IDisposable
     [InlineData("--fix", "storage.state=memory", "write --set storage.state=memory --fix storage.state")]
     [InlineData("--fix", "deployment", "business-1 is the only node that admits transactions, which contradicts --survive")]
     [InlineData("--prices", "none.csv", "name a CSV file")]
+    [InlineData("--machines", "azure", "or the list `aws`")]
+    [InlineData("--release", "all", "`validators`, `signatures` or `archives`")]
+    [InlineData("--confidence", "120%", "a share from 10% to 100%")]
     [InlineData("--horizon", "0h", "--horizon 48h")]
     public async Task Bad_input_names_its_remedy_and_nothing_is_written(string option, string value, string error)
     {
@@ -83,6 +86,36 @@ public sealed class PlanCommandTests : IDisposable
             "plan", "guessed.yaml", "--target", "1K/s", "--survive", "node", "--out", "designs", option, value)).Exits(2);
         Assert.Contains(error, outcome.Error, StringComparison.Ordinal);
         Assert.Equal(["guessed.yaml"], _folder.Entries);
+    }
+
+    [Fact]
+    public async Task Needs_become_an_order_on_one_screen_whose_scenario_runs_and_rolls_out()
+    {
+        (await _folder.RunAsync("init", "ours.yaml", "--rate", "0.3K", "--organisations", "3", "--retention", "7d")).Exits(0);
+
+        CommandOutcome outcome =
+            (await _folder.RunAsync("plan", "ours.yaml", "--machines", "aws", "--survive", "organisation", "--out", "designs")).Exits(0);
+
+        Assert.InRange(outcome.OutputLines.Count, 10, 20);
+        Assert.Matches(@"^Order \d+ machines with .* USD a month", outcome.Output);
+        Assert.Contains("org-3", File.ReadAllText(_folder["designs/bill.csv"]), StringComparison.Ordinal);
+        (await _folder.RunAsync("run", "designs/recommended.yaml", "--seed", "9", "--set", "faults=[{at: 1s, crash: org-1}]")).Exits(0);
+        (await _folder.RunAsync("rollout", "designs/recommended.yaml")).Exits(0);
+    }
+
+    [Theory]
+    [InlineData("--survive", "organisation", "which takes at least three")]
+    [InlineData("--survive", "region", "deployment.containers[0] has no region")]
+    [InlineData("--machines", "tiny.csv", "nothing on the list fits")]
+    public async Task What_cannot_be_ordered_is_refused_and_nothing_is_written(string option, string value, string error)
+    {
+        await File.WriteAllTextAsync(_folder["tiny.csv"], "name,cores,memory,price\npi,1,64 MB,5 EUR/month\n");
+        (await _folder.RunAsync("init", "two.yaml", "--organisations", "2")).Exits(0);
+
+        CommandOutcome outcome = (await _folder.RunAsync("plan", "two.yaml", option, value, "--out", "designs")).Exits(2);
+
+        Assert.Contains(error, outcome.Error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_folder["designs"]));
     }
 
     public void Dispose() => _folder.Dispose();

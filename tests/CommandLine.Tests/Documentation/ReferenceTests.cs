@@ -106,8 +106,8 @@ public sealed class ReferenceTests
         {
             string golden = File.ReadAllText(RepositoryFolder.PathOf($"scenarios/catalog/{plan[0]}.golden.json"));
             JsonNode figures = JsonNode.Parse(golden)!["figures"]!;
-            Assert.Equal(((double)figures["throughput.committedTps"]! / 1000).ToString("0.0'K'", CultureInfo.InvariantCulture), plan[3]);
-            Assert.Equal(figures["throughput.lost"]!.ToJsonString(), plan[4]);
+            Assert.Equal(((double)figures["throughput.committedTps"]! / 1000).ToString("0.0'K'", CultureInfo.InvariantCulture), plan[5]);
+            Assert.Equal(figures["throughput.lost"]!.ToJsonString(), plan[6]);
         });
     }
 

@@ -19,6 +19,7 @@ internal static class WholeResults
         RunResult result = SampleResult.Result with
         {
             Slowdown = 2,
+            Traffic = new(1, 2),
             Software = "etcd",
             FailedCheck = "projected memory is off by 20 %",
             FinalityCorrected = SampleResult.Result.Finality,
@@ -57,6 +58,7 @@ internal static class WholeResults
             Scenarios = [.. study.Scenarios.Select(s => s with
             {
                 FallbackReason = "text",
+                Tuned = new([new("storage.state", "disk", "memory")], 2, 1),
                 RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)], Horizon = SampleDecisions.Horizon,
                 Experiment = s.Experiment with { Costs = s.Experiment.Costs with { Software = "etcd", FailedCheck = "all" } },
             })],

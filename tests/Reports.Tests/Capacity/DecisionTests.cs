@@ -14,14 +14,15 @@ public sealed class DecisionTests
     private static readonly CapacityStudy Searched = SampleDecisions.Searched(SampleStudies.Options);
 
     [Fact]
-    public void Without_a_plan_that_carries_the_load_the_design_is_recommended_and_the_subject_is_refuted()
+    public void A_design_that_holds_in_few_draws_is_not_recommended_and_the_subject_is_refuted()
     {
         Recommendation taken = Recommendation.Of(View(Searched))!;
 
-        Assert.StartsWith("Take the recommended design:", taken.Take, StringComparison.Ordinal);
-        Assert.EndsWith("; test it first, as it holds in 2 of 32 draws of the uncertain inputs.", taken.Take, StringComparison.Ordinal);
+        Assert.StartsWith("No design qualifies for 1.0M/s.", taken.Take, StringComparison.Ordinal);
+        Assert.EndsWith("but it holds in 2 of 32 draws, and 29 are needed.", taken.Take, StringComparison.Ordinal);
         Assert.Contains("sustains only 60K of the planned 1.0M TPS", taken.Why, StringComparison.Ordinal);
-        Assert.Contains("1 validator instead of 9", taken.Change, StringComparison.Ordinal);
+        Assert.Contains("1 validator instead of 9", taken.Conditions, StringComparison.Ordinal);
+        Assert.Contains(taken.Changes, change => change.Setting == "storage.state=memory");
         Assert.StartsWith("2,018 EUR a month", taken.Cost, StringComparison.Ordinal);
         Assert.StartsWith("It holds for 7 h: the disk of slim-container-1 is full", taken.Holds, StringComparison.Ordinal);
         Assert.Contains("but in only 2 of 32 draws", taken.Trust, StringComparison.Ordinal);

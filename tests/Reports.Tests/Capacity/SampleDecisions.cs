@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Horizons;
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -42,14 +43,18 @@ internal static class SampleDecisions
             GivesUp = ["it tolerates the loss of 1 validator instead of 9"],
             PriceNow = 1_455,
             PricePlanned = 2_018,
+            Bill = new Bill("EUR", "guessed prices", Horizon.Horizon,
+                [new(BillKind.Machine, new BilledMachine("a", null, [], []), "large", 2_018)], ["tax"]),
             Floor = new LatencyFloor(0, 0, 0, 0, 0, 0, 0, 0, 0),
             DrawnTps = (0, 1.6 * carried),
             Chances = new PlanChances(32, 2, null),
             Trial = new DesignTrial(subject.Experiment, SampleResult.Result, Horizon,
                 [new("validator-container-2", 287, Duration.FromSeconds(6), SampleResult.Result, null)], null),
         };
+        const string Shortfall = "it holds in 2 of 32 draws, and 29 are needed";
+        var order = new Order(design, new Assurance([.. Enumerable.Repeat(carried / 2, 32)], 2, 29, "log-writer", 0.9, Shortfall), Shortfall);
         var answer = new PlanAnswer { Scenario = subject.Experiment, Rules = PlanRules.Default, First = design };
-        return study with { Search = carried < 1_000_000 ? answer with { Nearest = design } : answer with { Designs = [design] } };
+        return study with { Search = carried < 1_000_000 ? answer with { Nearest = design } : answer with { Order = order } };
     }
 
     private static ExperimentDefinition PlanningAMillion(ExperimentDefinition experiment) => experiment with

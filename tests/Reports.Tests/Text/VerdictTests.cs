@@ -159,7 +159,7 @@ public class VerdictTests
         var verdict = Verdict.Of(result, Plain);
 
         Assert.Equal(
-            "Option B does not fit at 0 TPS: 2 of 14 containers need more memory than the limit before the first transaction; validator-container-1 needs 477 MB and has 384 MB.",
+            "Option B does not fit its memory: 2 of 14 containers need more memory than the limit before the first transaction; validator-container-1 needs 477 MB and has 384 MB.",
             verdict.Sentence);
         Assert.False(verdict.Holds);
     }

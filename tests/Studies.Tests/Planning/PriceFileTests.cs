@@ -38,6 +38,23 @@ public sealed class PriceFileTests
         Assert.Contains(error, Assert.Single(errors), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_wider_and_cheaper_disk_does_not_hide_one_with_shorter_syncs() => Assert.Equal([0.02, 0.02, 0.001],
+        Read("item,size,price,currency,sync\ncore,,5,EUR\nmemory,1GB,1,EUR\nnic,1Gbps,0,EUR\n"
+            + "disk,250MB/s,80,EUR,1ms\ndisk,500MB/s,45,EUR,20ms\ndisk,250MB/s,30,EUR,20ms\n", out _)!.Disks.Select(d => d.Speed.SyncSeconds.Value));
+
+    [Fact]
+    public void Periods_IOPS_and_a_unit_in_the_header_are_read_and_other_columns_are_named()
+    {
+        PriceTable prices = Read("item,size,price,currency,sync (ms),per,iops,colour\ncore,,0.01,EUR,,hour\nmemory,1GB,1,EUR\n"
+            + "nic,1Gbps,0,EUR\ndisk,125MB/s,8,EUR,5,month,3000,red\nstorage,1GB,0.04,EUR\n", out _)!;
+
+        Assert.Equal(7.3, prices.Core, 6);
+        Assert.Equal((0.005, 3_000), (prices.Disks[0].Speed.SyncSeconds.Value, prices.Disks[0].Speed.Reads.Value));
+        Assert.Equal((0.04, null), (prices.Storage, prices.Traffic));
+        Assert.EndsWith("columns not used: colour", Assert.Single(prices.Remarks), StringComparison.Ordinal);
+    }
+
     private static PriceTable? Read(string text, out IReadOnlyList<string> errors)
     {
         using var folder = ScenarioFolder.With("prices.csv", text);

@@ -62,7 +62,7 @@ public static class CeilingLadder
     }
 
     /// <summary>The resources whose ceiling lies below a rate, most overloaded first, with the share of each that the rate uses.</summary>
-    internal static IReadOnlyList<(ResourceModel Rung, double Use)> Overloads(ExperimentDefinition experiment, double tps)
+    internal static IReadOnlyList<(ResourceModel Rung, double Use)> Overloads(ExperimentDefinition experiment, double tps, double above = 1)
     {
         Dictionary<string, (ResourceModel Rung, double Use)> worst = new(StringComparer.Ordinal);
         foreach (Layout layout in Layout.LeaderKinds(experiment).Select(leader => new Layout(experiment, leader)))
@@ -71,7 +71,7 @@ public static class CeilingLadder
             foreach (ResourceModel rung in ResourceList.Of(layout))
             {
                 double use = (rung.UseWithoutRefusals ?? rung.Use)(demand);
-                if (use > 1 + 1e-9 && use > worst.GetValueOrDefault(rung.Resource).Use)
+                if (use > above + 1e-9 && use > worst.GetValueOrDefault(rung.Resource).Use)
                     worst[rung.Resource] = (rung, use);
             }
         }

@@ -17,7 +17,7 @@ internal sealed class Demand
         (Blocks, BlockSeconds) = (new double[machines], new double[machines]);
         (ReadTurns, Checkpoints) = (new double[machines], new double[machines]);
         (Loops, Allocated, Paused) = (new double[parties], new double[containers], new double[containers]);
-        (Logged, FollowLoops) = (new double[containers], new double[parties]);
+        (Logged, FollowLoops, ArchiveWrites) = (new double[containers], new double[parties], new double[machines]);
     }
 
     /// <summary>CPU nanoseconds per second on event loops, without wake-ups, by <see cref="Party.Loop"/>. They are also part of the CPU
@@ -44,6 +44,9 @@ internal sealed class Demand
 
     /// <summary>Bodies per second that each validator writes apart from their entries.</summary>
     public double BodyWrites { get; set; }
+
+    /// <summary>Writes of slim nodes per second, by machine.</summary>
+    public double[] ArchiveWrites { get; }
 
     /// <summary>Cores that the load driver keeps busy.</summary>
     public double DriverCores { get; set; }

@@ -230,8 +230,10 @@ internal sealed partial class DemandModel
             Send(demand, fed, feeder, Math.Min(batches, credits) * subscribers, WireSizes.StreamCredit, follows: true);
             if (full)
                 ForBatch(demand, fed, Work.Hashing, batches * subscribers, demand.Tps / batches, Digest(body), follows: true);
-            if (role == NodeRole.Slim)
-                Charge(demand, to, Work.Writing, subscribers * SyncsNs(to, bundles), follows: true);
+            if (role != NodeRole.Slim)
+                continue;
+            Charge(demand, to, Work.Writing, subscribers * SyncsNs(to, bundles), follows: true);
+            demand.ArchiveWrites[_layout.Machine[to]] += subscribers * bundles;
         }
     }
 }

@@ -38,6 +38,9 @@ internal sealed partial class DemandModel
             ? Cost(NodeCost.EmulationPerMessage) : 0;
     }
 
+    /// <summary>Is told the bytes per second of each flow between containers on different machines.</summary>
+    public Action<Container, Container, double>? OnSent { get; init; }
+
     public Demand At(double tps)
     {
         var demand = new Demand(tps, _containers.Count, _layout.Machines, _layout.Parties);
@@ -73,6 +76,7 @@ internal sealed partial class DemandModel
             demand.Local[_layout.Machine[from]] += bytes;
             return;
         }
+        OnSent?.Invoke(_containers[from], _containers[to], bytes);
         demand.Egress[_layout.Machine[from]] += bytes;
         demand.Ingress[_layout.Machine[to]] += bytes;
         LinkModel link = _layout.Link(from, to);

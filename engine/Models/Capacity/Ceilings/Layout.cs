@@ -139,10 +139,24 @@ internal sealed class Layout
             + (Experiment.Storage.Sync == SyncMode.None ? 0 : DiskOf(Machine[c.Index]).SyncLatency.Seconds));
 
     /// <summary>One container for each kind of place that can affect the limits of a leader there; at most 16.</summary>
-    public static IReadOnlyList<int> LeaderKinds(ExperimentDefinition experiment) =>
-        [.. experiment.Deployment.Containers.Select((c, i) => (Container: c, Index: i)).Where(c => c.Container.Role == NodeRole.Validator)
-            .DistinctBy(c => (c.Container.Host, c.Container.Cores, c.Container.Nodes.Count, c.Container.Region, c.Container.CpuLimit))
+    public static IReadOnlyList<int> LeaderKinds(ExperimentDefinition experiment)
+    {
+        Func<string?, string?> kindOf = HostKinds(experiment.Deployment);
+        return [.. experiment.Deployment.Containers.Index().Where(c => c.Item.Role == NodeRole.Validator)
+            .DistinctBy(c => (kindOf(c.Item.Host), c.Item.Cores, c.Item.Nodes.Count, c.Item.Region, c.Item.CpuLimit))
             .Select(c => c.Index).Take(16)];
+    }
+
+    /// <summary>Maps the ID of a host to a name that it shares with the hosts of the same machine type that run the same.</summary>
+    public static Func<string?, string?> HostKinds(Deployment deployment)
+    {
+        if (deployment.Hosts.All(host => host.Machine is null))
+            return id => id;
+        ILookup<string?, string> runs = deployment.Containers.ToLookup(c => c.Host, c => $"{c.Role} {c.Nodes.Count}");
+        var kinds = deployment.Hosts.ToDictionary(host => host.Id,
+            host => host.Machine is null ? host.Id : $"{host.Machine} {host.Cores} {string.Join(' ', runs[host.Id])}");
+        return id => id is null ? null : kinds[id];
+    }
 
     /// <summary>Whether two containers differ only in their names and those of their nodes.</summary>
     private static bool AreAlike(Container one, Container other) =>

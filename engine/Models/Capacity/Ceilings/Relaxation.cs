@@ -115,6 +115,7 @@ public static class Relaxation
         Hosts(experiment with { Costs = FasterDisk(experiment.Costs, factor) },
             h => h.Disk is { } disk
                 ? h with { Disk = disk with { Bandwidth = disk.Bandwidth is { } b ? Times(b, factor) : null,
+                    ReadIops = disk.ReadIops * factor, QueueDepth = disk.QueueDepth * factor,
                     SyncLatency = disk.SyncLatency is { } s ? s * (1 / factor) : null } } : h);
 
     private static CostTable FasterLoop(CostTable costs, double factor) =>

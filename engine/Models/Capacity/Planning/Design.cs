@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using Aurigraph.Capacity.Hardware;
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -13,6 +16,25 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
     public IEnumerable<Container> Entries => Enumerable.Range(0, Counts.Count).Select(Entry);
 
     public IReadOnlyList<Host> Hosts => Experiment.Deployment.Hosts;
+
+    /// <summary>Which of its containers may share a machine of a list.</summary>
+    public Sharing Sharing { get; init; }
+
+    /// <summary>What it takes from a list of machines, by the ID of the host. The containers of an entry then differ.</summary>
+    public ImmutableDictionary<string, MachineOffer> Bought { get; init; } = ImmutableDictionary<string, MachineOffer>.Empty;
+
+    /// <summary>The index of the entry that a container comes from.</summary>
+    public int EntryOf(string container)
+    {
+        int before = Experiment.Deployment.Containers.TakeWhile(c => c.Id != container).Count();
+        return Counts.TakeWhile(count => (before -= count) >= 0).Count();
+    }
+
+    /// <summary>Puts a disk in the place of those that meet a condition. Their sizes stay.</summary>
+    public Design WithDisk(DiskSpeed disk, Func<DiskModel, bool> isReplaced) => WithHosts((host, _) =>
+            host.Disk is { StatesSpeed: true } own && isReplaced(DiskModel.Of(Experiment.Costs, own))
+                ? host with { Disk = disk.OnHost(own.Size) } : host)
+        .With(e => isReplaced(DiskModel.Of(e.Costs)) ? e with { Costs = DiskSpeed.In(e.Costs, disk.Model) } : e);
 
     /// <summary>The first container of an entry.</summary>
     public Container Entry(int index) => Experiment.Deployment.Containers[Counts.Take(index).Sum()];
@@ -54,7 +76,7 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
                 });
             }
         }
-        return new Design(Experiment with { Deployment = Experiment.Deployment with { Containers = containers } }, counts).WithBalances();
+        return (With(e => e with { Deployment = e.Deployment with { Containers = containers } }) with { Counts = counts }).WithBalances();
     }
 
     /// <summary>Sets where accounts are held, and how often they are written whole. Accounts that move to the disk get a small

@@ -1,6 +1,6 @@
-using System.Globalization;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
+using static Aurigraph.Capacity.Hardware.KeyText;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -34,8 +34,15 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         new("storage.checkpointInterval", d => Auto(d.Experiment.Storage.CheckpointInterval),
             (from, to) => to.WithState(StateMode.Memory, from.Experiment.Storage.CheckpointInterval)),
         Of("crypto.verify", e => e.Crypto.Verify, (e, v) => e with { Crypto = e.Crypto with { Verify = v } }, Place),
-        Of("costs.diskSyncLatency", e => e.Costs.DiskSyncLatency, (e, v) => e with { Costs = e.Costs with { DiskSyncLatency = v } }),
-        Of("costs.diskBandwidth", e => e.Costs.DiskBandwidth, (e, v) => e with { Costs = e.Costs with { DiskBandwidth = v } }, Disk),
+        OfDisk("SyncLatency", disk => Plain(disk.SyncLatency)),
+        OfDisk("Bandwidth", disk => Disk(disk.Writes)),
+        OfDisk("ReadBandwidth", disk => Disk(disk.Reads)),
+        OfDisk("ReadIops", disk => PerSecond(disk.ReadIops)),
+        OfDisk("ReadLatency", disk => Plain(disk.ReadLatency)),
+        OfDisk("QueueDepth", disk => Depth(disk.QueueDepth)),
+        Of("observers.maxDelay", e => e.Observers.MaxDelay, (e, v) => e with { Observers = e.Observers with { MaxDelay = v } }),
+        Of("network.default.bandwidth", e => e.Network.Default, (e, v) => e with { Network = e.Network with { Default = v } },
+            link => Network(link.Bandwidth)),
         Of("workload.client.failover", e => e.Workload.FailsOver, (e, v) => e with { Workload = e.Workload with { FailsOver = v } }, Lower),
     ];
 
@@ -43,14 +50,23 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
     public static IReadOnlyList<DesignKey> AllOf(Design design) =>
     [
         .. Enumerable.Range(0, design.Hosts.Count).SelectMany(OfHost), .. Enumerable.Range(0, design.Counts.Count).SelectMany(OfEntry),
-        .. OfAll,
+        .. OfGateway(design), .. OfAll,
     ];
 
-    /// <summary>A NIC as a scenario states it.</summary>
-    public static string Network(Bandwidth bandwidth) => bandwidth.IsUnlimited ? "unlimited" : Scaled(bandwidth.BitsPerSecond, "bps");
+    /// <summary>What a key is a part of. The figures of a disk's speed are one item, which is bought or kept whole.</summary>
+    public static string ItemOf(string path)
+    {
+        int disk = path.IndexOf(".disk", StringComparison.Ordinal);
+        return disk < 0 || path.EndsWith(".size", StringComparison.Ordinal) ? path : $"{path[..disk]}.disk";
+    }
 
-    /// <summary>A disk as a scenario states it.</summary>
-    public static string Disk(Bandwidth bandwidth) => bandwidth.IsUnlimited ? "unlimited" : Scaled(bandwidth.BytesPerSecond, "B/s");
+    private static DesignKey OfDisk(string figure, Func<DiskModel, string> text) =>
+        Of($"costs.disk{figure}", e => e.Costs, (e, v) => e with { Costs = v }, costs => text(DiskModel.Of(costs)));
+
+    private static IEnumerable<DesignKey> OfGateway(Design design) => design.Experiment.Deployment.Infrastructure.Index()
+        .Where(service => service.Item.Name == ClientTraffic.GatewayName)
+        .Select(service => Of($"deployment.infrastructure[{service.Index}].cores", e => e.Deployment.Infrastructure,
+            (e, v) => e with { Deployment = e.Deployment with { Infrastructure = v } }, all => Plain(all[service.Index].Cores)));
 
     private static IEnumerable<DesignKey> OfHost(int index)
     {
@@ -60,10 +76,16 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         yield return Key("cores", h => Plain(h.Cores), (from, to) => to with { Cores = from.Cores });
         yield return Key("memory", h => Plain(h.Memory), (from, to) => to with { Memory = from.Memory });
         yield return Key("nic", h => h.Nic is { } nic ? Network(nic) : Unused, (from, to) => to with { Nic = from.Nic });
-        yield return Key("disk.bandwidth", h => h.Disk?.Bandwidth is { } speed ? Disk(speed) : Unused,
-            (from, to) => to with { Disk = from.Disk });
-        yield return Key("disk.syncLatency", h => h.Disk?.SyncLatency is { } sync ? Plain(sync) : Unused,
-            (from, to) => to with { Disk = from.Disk });
+        yield return OfSpeed("bandwidth", disk => disk.Bandwidth, Disk);
+        yield return OfSpeed("syncLatency", disk => disk.SyncLatency, Plain);
+        yield return OfSpeed("readIops", disk => disk.ReadIops, PerSecond);
+        yield return OfSpeed("readLatency", disk => disk.ReadLatency, Plain);
+        yield return OfSpeed("queueDepth", disk => disk.QueueDepth, Depth);
+        yield return Key("disk.size", h => h.Disk?.Size?.ToString() ?? Unused, (from, to) => to.WithDiskSize(from.Disk?.Size));
+
+        DesignKey OfSpeed<T>(string name, Func<HostDisk, T?> figure, Func<T, string> text)
+            where T : struct => Key($"disk.{name}", h => h.Disk is { } disk && figure(disk) is { } own ? text(own) : Unused,
+            (from, to) => (to with { Disk = from.Disk }).WithDiskSize(to.Disk?.Size));
     }
 
     private static IEnumerable<DesignKey> OfEntry(int index)
@@ -77,6 +99,7 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
             (from, to) => to.Shaped(i => (to.Counts[i], (i == index ? from : to).Entry(i).Nodes.Count)));
         yield return Key("cores", c => Plain(c.Cores), (from, to) => to with { Cores = from.Cores });
         yield return Key("memory", c => Plain(c.Memory), (from, to) => to with { Memory = from.Memory });
+        yield return Key("disk.size", c => c.DiskSize?.ToString() ?? Unused, (from, to) => to with { DiskSize = from.DiskSize });
         yield return Key("follow", c => Lower(c.Follow), (from, to) => to with { Follow = from.Follow });
         yield return new($"{path}.storage.cache", d => d.Experiment.Storage.IsOnDisk ? Plain(d.Entry(index).StateCache) : Unused,
             (from, to) => !to.Experiment.Storage.IsOnDisk ? to
@@ -92,19 +115,8 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         Func<T, string>? text = null) =>
         new(path, d => (text ?? Plain)(get(d.Experiment)), (from, to) => to.With(e => set(e, get(from.Experiment))));
 
-    private static string Plain<T>(T value) => string.Create(CultureInfo.InvariantCulture, $"{value}");
-
-    private static string Lower<T>(T value) => Plain(value).ToLowerInvariant();
-
     private static string Auto<T>(T? value)
         where T : struct => value is { } stated ? Plain(stated) : "auto";
-
-    private static string Scaled(double value, string unit)
-    {
-        (double scaled, string prefix) = value >= 1e9 ? (value / 1e9, "G") : value >= 1e6 ? (value / 1e6, "M") : value >= 1e3
-            ? (value / 1e3, "K") : (value, "");
-        return ((decimal)scaled).ToString(CultureInfo.InvariantCulture) + prefix + unit;
-    }
 
     private static string Place(VerifyAt verify) => verify switch
     {

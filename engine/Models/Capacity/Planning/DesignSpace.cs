@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -13,7 +14,10 @@ internal sealed class DesignSpace
 
     /// <summary>The keys with their values in the scenario.</summary>
     private readonly (DesignKey Key, string Now)[] _keys, _fixed;
-    private readonly Func<Design, Design>[][] _axes;
+    private readonly KeptParts _kept;
+
+    /// <summary>The options of each axis, with the place of each among all that other rules or another workload would leave.</summary>
+    private readonly (int Place, Func<Design, Design> Apply)[][] _axes;
 
     /// <summary>How many units of each kind the quorum of the scenario may lose.</summary>
     private readonly Dictionary<LossUnit, int> _lossesNow;
@@ -21,11 +25,13 @@ internal sealed class DesignSpace
     /// <summary>Creates the space around a scenario. Its faults are left out, because they name nodes that a design may lack.</summary>
     public DesignSpace(Design now, PlanTarget target, PlanRules rules)
     {
-        (Now, Rules) = (now.With(e => e with { Faults = [] }), rules);
-        _keys = [.. DesignKey.AllOf(Now).Select(key => (key, key.Text(Now)))];
-        _fixed = [.. _keys.Where(k => rules.Fixes(k.Key.Path))];
-        _lossesNow = Enum.GetValues<LossUnit>().ToDictionary(unit => unit, unit => Tolerance.OfQuorum(Scenario, unit));
-        Func<Design, Design>[][] shapes =
+        (Now, Target, Rules) = (now.With(e => e with { Faults = [] }), target, rules);
+        IReadOnlyList<DesignKey> keys = DesignKey.AllOf(Now);
+        _kept = new KeptParts(Now, rules);
+        _keys = [.. keys.Select(key => (key, key.Text(Now)))];
+        _fixed = [.. _kept.Among(keys).Select(key => (key, key.Text(Now)))];
+        _lossesNow = Tolerance.Stated(Scenario).ToDictionary(unit => unit, unit => Tolerance.OfQuorum(Scenario, unit));
+        (int, Func<Design, Design>)[][] shapes =
         [
             Axis(States()), Axis(ValidatorShapes()), Axis(Counts(NodeRole.Business)), Axis(Densities(NodeRole.Business)),
             Axis(Counts(NodeRole.Slim)), Axis(Densities(NodeRole.Slim)),
@@ -37,7 +43,15 @@ internal sealed class DesignSpace
     /// <summary>The scenario.</summary>
     public Design Now { get; }
 
+    public PlanTarget Target { get; }
+
     public PlanRules Rules { get; }
+
+    /// <summary>The parts that <see cref="Repair"/> buys.</summary>
+    public PriceTable Parts => Rules.Machines is null ? Rules.Prices : PriceTable.Boundless;
+
+    /// <summary>The keys that a design may change.</summary>
+    public IEnumerable<string> FreeKeys => _keys.Except(_fixed).Select(k => k.Key.Path);
 
     /// <summary>The number of options of each axis.</summary>
     public IReadOnlyList<int> Sizes => [.. _axes.Select(a => a.Length)];
@@ -62,6 +76,20 @@ internal sealed class DesignSpace
         return Admitting(Chosen(choice)) <= Math.Max(8, 2 * Admitting(design));
     }
 
+    /// <summary>A choice with each pair of the first few options for validators and for the number of business containers.</summary>
+    public IEnumerable<int[]> WithOtherCounts(int[] choice) =>
+        from validators in Enumerable.Range(0, Math.Min(4, _axes[1].Length))
+        from business in Enumerable.Range(0, Math.Min(6, _axes[2].Length))
+        select (int[])[choice[0], validators, business, .. choice[3..]];
+
+    /// <summary>Whether a host of a design, by index, is a server that the user has.</summary>
+    public bool OwnsHost(int index) => index < Now.Hosts.Count && Rules.OwnsHost(index);
+
+    /// <summary>The choice that has the same options as one of another space around the same deployment, as far as there are
+    /// such.</summary>
+    public int[] Translated(int[] choice, DesignSpace from) =>
+        [.. _axes.Select((options, axis) => Math.Max(0, Array.FindIndex(options, o => o.Place == from._axes[axis][choice[axis]].Place)))];
+
     /// <summary>The design of a choice; null if it tolerates too little, or lacks a node that a link names.</summary>
     /// <param name="choice">The index of an option for each axis.</param>
     public Design? At(int[] choice)
@@ -69,7 +97,8 @@ internal sealed class DesignSpace
         Design design = Held(choice);
         IEnumerable<NodeId> linked = Scenario.Network.Links.SelectMany(l => new[] { l.From, l.To })
             .SelectMany(name => NodeId.TryParse(name, out NodeId node) ? [node] : Array.Empty<NodeId>());
-        return Intolerance(design.Experiment) is null && !linked.Except(design.Experiment.Deployment.AllNodes).Any() ? design : null;
+        return Intolerance(design.Experiment) is null && _kept.AreIn(design.Experiment)
+            && !linked.Except(design.Experiment.Deployment.AllNodes).Any() ? design : null;
     }
 
     /// <summary>Whether the scenario, or a design with few nodes, tolerates enough.</summary>
@@ -82,6 +111,11 @@ internal sealed class DesignSpace
     public Design Hold(Design design) =>
         _fixed.Aggregate(design, (held, k) => k.Key.Text(held) == k.Now ? held : k.Key.Copy(Now, held));
 
+    /// <summary>Gives disks room for the horizon: all those of a recommendation, and otherwise those too small for a stated one.</summary>
+    public Design WithRoom(Design design) => Rules is { IsForOrder: false, Horizon: null } ? design
+        : _fixed.Where(k => k.Key.Path.EndsWith("disk.size", StringComparison.Ordinal)).Aggregate(
+            new DiskNeeds(design.Experiment, Target.Tps, Rules).Provide(design, Rules.IsForOrder), (held, k) => k.Key.Copy(Now, held));
+
     /// <summary>The keys in which a design differs from the scenario.</summary>
     public IReadOnlyList<PlanChange> Changes(Design design)
     {
@@ -91,14 +125,18 @@ internal sealed class DesignSpace
             if (key.Text(design) is var text && text != now && text != DesignKey.Unused)
                 changes.Add(new PlanChange(key.Path, now, text));
         }
-        return changes;
+        return design.Bought.IsEmpty ? changes :
+        [
+            .. DeploymentText.Changes(Scenario, design.Experiment),
+            .. changes.Where(change => !change.Path.StartsWith("deployment.", StringComparison.Ordinal)),
+        ];
     }
 
     /// <summary>Why a design tolerates too little, as a clause; null if it tolerates enough.</summary>
     public string? Intolerance(ExperimentDefinition design)
     {
         if (Rules.Survive is not { } unit)
-            return Enum.GetValues<LossUnit>().All(u => IsAsTolerant(design, u)) ? null : "it tolerates fewer losses than the scenario";
+            return _lossesNow.Keys.All(u => IsAsTolerant(design, u)) ? null : "it tolerates fewer losses than the scenario";
         if (Tolerance.SinglePoint(design, unit) is { } point)
             return point;
         if (design.Workload is { ToLeader: false, FailsOver: false })
@@ -114,7 +152,7 @@ internal sealed class DesignSpace
     private Design Held(int[] choice) => Hold(Rules.Survive is null || Scenario.Workload.ToLeader ? Chosen(choice)
         : Chosen(choice).With(e => e with { Workload = e.Workload with { FailsOver = true } }));
 
-    private Design Chosen(int[] choice) => _axes.Index().Aggregate(Now, (changed, axis) => axis.Item[choice[axis.Index]](changed));
+    private Design Chosen(int[] choice) => _axes.Index().Aggregate(Now, (changed, axis) => axis.Item[choice[axis.Index]].Apply(changed));
 
     /// <summary>No role needs to outlast the quorum, but one that had a spare unit keeps one.</summary>
     private bool IsAsTolerant(ExperimentDefinition design, LossUnit unit)
@@ -126,8 +164,12 @@ internal sealed class DesignSpace
     }
 
     /// <summary>An option that changes nothing, such as one of fixed keys, is left out.</summary>
-    private Func<Design, Design>[] Axis(IEnumerable<Func<Design, Design>> options) =>
-        [.. options.Prepend(d => d).DistinctBy(option => string.Join(' ', Changes(Hold(option(Now)))))];
+    private (int, Func<Design, Design>)[] Axis(IEnumerable<Func<Design, Design>> options) =>
+    [
+        .. options.Prepend(d => d).Index().Select(option => (Option: option, Design: Hold(option.Item(Now))))
+            .Where(o => _kept.AreIn(o.Design.Experiment)).DistinctBy(o => (string.Join(' ', Changes(o.Design)), o.Design.Sharing))
+            .Select(o => o.Option),
+    ];
 
     private IEnumerable<Func<Design, Design>> States()
     {
@@ -152,17 +194,24 @@ internal sealed class DesignSpace
         const NodeRole Role = NodeRole.Validator;
         int all = Scenario.Deployment.Nodes(Role).Count(), containers = ContainersOf(Role);
         int densest = Now.Entries.Where(c => c.Role == Role).Max(c => c.Nodes.Count);
-        int[] more = Scenario.Workload.SubmitTo == Role ? [0, 1, 2, 4, 8] : [0, 1, 2];
+        int[] more = Scenario.Workload.SubmitTo == Role || Rules.IsForOrder ? [0, 1, 2, 4, 8] : [0, 1, 2];
         foreach (int nodes in new[] { 1, 2, 3, densest }.Distinct())
         {
             int fewest = Enumerable.Range(1, all + 4).FirstOrDefault(n => HasQuorums(Hold(Shape(Now, Role, n, nodes)).Experiment));
             foreach (int count in fewest == 0 ? [] : more.Select(m => fewest + m).Append(containers).Where(n => n >= fewest))
                 yield return d => Shape(d, Role, count, nodes);
         }
+        // For organisations that keep their validators: the same ones in more containers, and twice as many.
+        if (Now.Entries.Any(c => (c.Organisation ?? c.Region) is not null))
+        {
+            yield return d => d.Shaped(i => d.Entry(i) is { Role: Role } entry ? (d.Counts[i] * entry.Nodes.Count, 1)
+                : (d.Counts[i], d.Entry(i).Nodes.Count));
+            yield return d => d.Shaped(i => (d.Counts[i] * (d.Entry(i).Role == Role ? 2 : 1), d.Entry(i).Nodes.Count));
+        }
     }
 
     private bool HasQuorums(ExperimentDefinition design) => Rules.Survive is { } unit ? Tolerance.OfQuorum(design, unit) > 0
-        : Enum.GetValues<LossUnit>().All(u => Tolerance.OfQuorum(design, u) >= _lossesNow[u]);
+        : _lossesNow.Keys.All(u => Tolerance.OfQuorum(design, u) >= _lossesNow[u]);
 
     private IEnumerable<Func<Design, Design>> Counts(NodeRole role)
     {
@@ -189,6 +238,16 @@ internal sealed class DesignSpace
         yield return DelaysMs.Select(ms => Duration.FromMilliseconds(ms))
             .Where(delay => delay < Scenario.Batching.MaxDelay || target.FinalityLimits.Any())
             .Select(delay => Set(e => e with { Batching = e.Batching with { MaxDelay = delay } }));
+        if (!Rules.IsForOrder)
+            yield break;
+        // Fewer writes, for disks with slow syncs.
+        yield return [Set(e => e with
+        {
+            Consensus = e.Consensus with { Dissemination = DisseminationMode.Leader, AppendDelay = Duration.FromMilliseconds(10) },
+        })];
+        yield return [Set(e => e with { Observers = e.Observers with { MaxDelay = ObserverSettings.Tree.MaxDelay } })];
+        yield return Enum.GetValues<Sharing>().Where(_ => Rules.Machines is not null)
+            .Select<Sharing, Func<Design, Design>>(sharing => d => d with { Sharing = sharing });
     }
 
     private int ContainersOf(NodeRole role) => Scenario.Deployment.Containers.Count(c => c.Role == role);

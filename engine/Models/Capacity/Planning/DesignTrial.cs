@@ -36,6 +36,22 @@ public sealed record DesignTrial(
     /// <summary>The loss that stopped commits longest; null if none was tried.</summary>
     public LossTrial? WorstLoss => Losses.MaxBy(l => l.GapMs);
 
+    /// <summary>The busiest resource of all runs.</summary>
+    public Bottleneck Busiest => Losses.Select(l => l.Result).Prepend(Result).Select(run => run.Bottleneck).MaxBy(b => b.Utilisation)!;
+
+    /// <summary>The trial, which also fails if a run has used more than a share of a resource.</summary>
+    public DesignTrial Within(double share)
+    {
+        if (!IsConfirmed || Busiest.Utilisation <= share)
+            return this;
+        string failure = $"a resource is more than {NumberFormat.Percent(share)} busy";
+        return this with
+        {
+            Failure = failure,
+            Losses = [.. Losses.Select(loss => loss.Result.Bottleneck == Busiest ? loss with { Failure = failure } : loss)],
+        };
+    }
+
     /// <summary>Simulates a design.</summary>
     /// <param name="runner">Runs the simulations.</param>
     /// <param name="design">The design.</param>
@@ -55,7 +71,7 @@ public sealed record DesignTrial(
         string? failure = FailureOf(run.Experiment, run.Result);
         HorizonVerdict? horizon = failure is not null ? null
             : Horizons.Horizon.Judge(run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.Default);
-        // More headroom mends every end but a full disk, whose size is not for sale.
+        // More headroom mends every end but a full disk, which can only be a fixed one.
         if (rules.Horizon is not null && horizon?.Ends.FirstOrDefault(e => e.Limit != HorizonLimit.Disk) is { } end)
             failure = $"after {NumberFormat.Span(end.Seconds)}, {end.Cause}";
         if (failure is not null || rules.Survive is not { } unit)

@@ -34,6 +34,8 @@ internal static class GivenUp
             yield return Archives(design) == 0 ? ("slim nodes keep headers only, so nothing archives the transactions", Grave)
                 : ($"it has {Counted.Of(Archives(design), "archive")} instead of {Archives(now)}", Usual);
         }
+        if (now.Deployment.Hosts.Any(h => h.Address is not null) && design.Deployment.Hosts.Any(h => h.Address is null))
+            yield return ("the addresses and ranges of your hosts must be stated again", 0);
         if (now.Storage.IsOnDisk && !design.Storage.IsOnDisk)
             yield return ("all balances must fit into the memory of each node", Usual);
         if (design.Storage is { WritesWholeCheckpoints: true, CheckpointInterval: { } interval } && !now.Storage.WritesWholeCheckpoints)

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -28,8 +29,27 @@ public sealed record Margin(double Headroom)
     /// <summary>Resources whose ceilings must lie higher by <see cref="TightFactor"/>.</summary>
     public IReadOnlyList<string> Tight { get; private init; } = [];
 
+    /// <summary>The room of a recommendation for what nobody knows, as a factor of the rate; at least 1. Unlike
+    /// <see cref="Headroom"/>, it does not tighten the limit on finality.</summary>
+    public double Factor { get; init; } = 1;
+
+    /// <summary>A design starts from no class of disk with longer syncs.</summary>
+    public double SyncSecondsMax { get; init; } = double.PositiveInfinity;
+
+    /// <summary>The batches of a design wait less than this.</summary>
+    public double BatchSecondsBelow { get; init; } = double.PositiveInfinity;
+
+    /// <summary>The fewest nodes of a role that a design may have.</summary>
+    internal ImmutableDictionary<NodeRole, int> NodesMin { get; private init; } = ImmutableDictionary<NodeRole, int>.Empty;
+
+    /// <summary>The multiple of the target that every ceiling must reach.</summary>
+    public double Multiple => Factor * (1 + Headroom);
+
     /// <summary>It leaves a resource that was at least 70 % busy at most 60 %.</summary>
-    internal static double TightFactor => 1.6;
+    internal static double Relief => 1.6;
+
+    /// <summary>The multiple of the rate that tight resources must carry. <see cref="Factor"/> gives most of that relief already.</summary>
+    internal double TightFactor => Math.Max(1.15, Relief / Factor);
 
     /// <summary>The margin for the attempt after a failed one: more of what its simulation found busy, or else more of everything. Null if
     /// there is no larger one.</summary>
@@ -38,9 +58,11 @@ public sealed record Margin(double Headroom)
     public Margin? After(ExperimentDefinition design, RunResult run)
     {
         string[] tight = [.. Tight.Union(run.Containers.SelectMany(c => BusyIn(c, design))).Union(run.Storage.StallMs > 0 ? OfStores : [])];
-        return tight.Length > Tight.Count ? this with { Tight = tight }
-            : Steps.Where(step => step > Headroom).Select(step => this with { Headroom = step }).FirstOrDefault();
+        return tight.Length > Tight.Count ? this with { Tight = tight } : Roomier();
     }
+
+    /// <summary>The margin with the next larger <see cref="Headroom"/>; null if there is none.</summary>
+    public Margin? Roomier() => Steps.Where(step => step > Headroom).Select(step => this with { Headroom = step }).FirstOrDefault();
 
     /// <summary>The margin to try if no design has a larger <see cref="Headroom"/>: more of all that money buys. Null if this is
     /// it.</summary>
@@ -49,6 +71,28 @@ public sealed record Margin(double Headroom)
         string[] tight = [.. Tight.Union([.. OfNics, .. Enum.GetValues<NodeRole>().Select(CoresOf), .. OfDisks, .. OfStores])];
         return tight.Length > Tight.Count ? this with { Tight = tight } : null;
     }
+
+    /// <summary>The margin after a run in which an event loop was too busy: half as many nodes of its role again. A loss deals subscribers
+    /// and clients less evenly than ceilings assume, and no hardware relieves one thread. Null if that was not the cause, or is this
+    /// margin already.</summary>
+    /// <param name="design">The design that failed.</param>
+    /// <param name="busiest">Its busiest resource.</param>
+    /// <param name="utilisationMax">The share that it may use.</param>
+    public Margin? Relieving(ExperimentDefinition design, Bottleneck busiest, double utilisationMax)
+    {
+        if (busiest.Name != Resources.EventLoop || busiest.Utilisation <= utilisationMax
+            || !NodeId.TryParse(busiest.Where, out NodeId node))
+            return null;
+        int more = Math.Max(2, design.Deployment.Nodes(node.Role).Count() * 3 / 2);
+        return more > NodesMin.GetValueOrDefault(node.Role) ? this with { NodesMin = NodesMin.SetItem(node.Role, more) } : null;
+    }
+
+    /// <summary>The margin with more of all cores.</summary>
+    public Margin WithSpareCores() => this with { Tight = [.. Tight.Union(Enum.GetValues<NodeRole>().Select(CoresOf))] };
+
+    /// <summary>Whether a design has the nodes and the batches that this margin asks for.</summary>
+    internal bool Allows(ExperimentDefinition design) => design.Batching.MaxDelay.Seconds < BatchSecondsBelow
+        && NodesMin.All(least => design.Deployment.Nodes(least.Key).Count() >= least.Value);
 
     /// <summary>Whether a resource is a NIC.</summary>
     internal static bool IsNic(string resource) => OfNics.Contains(resource);

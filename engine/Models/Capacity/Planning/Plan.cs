@@ -1,4 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Hardware;
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Planning;
@@ -48,6 +50,12 @@ public sealed record Plan
     /// <summary>Price after the changes, in euros per month.</summary>
     public required double PricePlanned { get; init; }
 
+    /// <summary>All that it costs at the target, with storage and traffic.</summary>
+    public required Bill Bill { get; init; }
+
+    /// <summary>The figures of what it buys that are not known exactly.</summary>
+    public IReadOnlyList<RangedKey> Ranges { get; init; } = [];
+
     /// <summary>Lower bound of finality at the target rate after the changes.</summary>
     public required LatencyFloor Floor { get; init; }
 
@@ -62,7 +70,7 @@ public sealed record Plan
     /// uncertain or the draws were not computed.</summary>
     public PlanChances? Chances { get; init; }
 
-    /// <summary>The 90 % interval of the highest throughput after the changes, transactions per second: the lowest ceiling with the error
+    /// <summary>The 90 % interval of the highest throughput after the changes, per second: <see cref="Highest"/> with the error
     /// of the model. Null if that error is unknown, nothing limits the rate, or the target cannot be reached.</summary>
     public (double Low, double High)? HighestTps { get; init; }
 
@@ -75,6 +83,9 @@ public sealed record Plan
 
     /// <summary>Its lowest ceiling; null if nothing limits the rate.</summary>
     public Ceiling? Limit => Planned.Count > 0 ? Planned[0] : null;
+
+    /// <summary>Its lowest ceiling under any loss that it must survive, in transactions per second; infinite if it has none.</summary>
+    public double Highest => (AfterLoss ?? Limit)?.Tps ?? double.PositiveInfinity;
 
     /// <summary>Its options in the space of the search; null for the scenario.</summary>
     internal int[]? Choice { get; init; }
@@ -92,6 +103,9 @@ public enum PlanAim
 
     /// <summary>The highest throughput within a budget.</summary>
     MostHeadroom,
+
+    /// <summary>The lowest bill with a margin for what nobody knows.</summary>
+    Recommended,
 }
 
 /// <summary>The result of planning.</summary>
@@ -115,6 +129,9 @@ public enum PlanOutcome
 /// <param name="Formula">The calculation with its numbers.</param>
 public sealed record PlanObstacle(string Law, string Resource, double Limit, string Formula)
 {
+    /// <summary>The law and the resource if no machine of a list is large enough.</summary>
+    public const string Machines = "machines";
+
     /// <summary>A condition under which the target could be reached but that cannot be bought; null when none is known.</summary>
     public string? Condition { get; init; }
 }

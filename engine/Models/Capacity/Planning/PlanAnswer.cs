@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Planning;
@@ -18,6 +19,9 @@ public sealed record PlanAnswer
 
     /// <summary>Up to three different designs that reach the target, confirmed by simulation unless none ran.</summary>
     public IReadOnlyList<Plan> Designs { get; init; } = [];
+
+    /// <summary>The recommendation; null if no design carries the target, or none was searched for.</summary>
+    public Order? Order { get; init; }
 
     /// <summary>The designs that a simulation did not confirm, by aim and then in the order in which they were tried.</summary>
     public IReadOnlyList<Plan> Failed { get; init; } = [];
@@ -46,8 +50,9 @@ public sealed record PlanAnswer
     public bool IsOutOfTime { get; init; }
 
     /// <summary>Whether a design reaches the target, a simulation confirms it if any was asked for, and it holds for a stated
-    /// horizon.</summary>
-    public bool IsReached => Designs.Any(d => !IsSimulated || (d.Trial is { } trial && (Rules.Horizon is null || trial.Horizon!.Holds)));
+    /// horizon. With a list of machines: whether the recommendation qualifies.</summary>
+    public bool IsReached => Rules.Machines is not null ? Order is { Qualifies: true }
+        : Designs.Any(d => !IsSimulated || (d.Trial is { } trial && (Rules.Horizon is null || trial.Horizon!.Holds)));
 
     /// <summary>The lowest ceiling of the scenario; null if nothing limits it.</summary>
     public Ceiling? LimitNow => First.Now.Count > 0 ? First.Now[0] : null;

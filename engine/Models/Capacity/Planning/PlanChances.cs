@@ -11,6 +11,8 @@ namespace Aurigraph.Capacity.Planning;
 /// <param name="Decides">The input that best separates draws that reach the target from the others; null when none does so clearly.</param>
 public sealed record PlanChances(int Draws, int Reached, UncertainInput? Decides)
 {
+    internal const int RateDraws = 64;
+
     private const int DrawCount = 32;
 
     /// <summary>An input separates the draws if its mean quantile differs by at least this much between draws that reach the target and
@@ -46,19 +48,28 @@ public sealed record PlanChances(int Draws, int Reached, UncertainInput? Decides
     /// <summary>The 5th and 95th percentile of the lowest ceiling over 64 draws; null when no input is uncertain or nothing limits the
     /// rate.</summary>
     /// <param name="scenario">The scenario.</param>
+    /// <param name="highestOf">The lowest ceiling of a draw.</param>
     /// <param name="error">The error of the model, which is drawn too; null if it is unknown.</param>
     /// <param name="seed">Seed of the draws.</param>
-    public static (double Low, double High)? Spread(IScenarioDraws scenario, ErrorFactors? error, ulong seed)
+    public static (double Low, double High)? Spread(
+        IScenarioDraws scenario, Func<ExperimentDefinition, double> highestOf, ErrorFactors? error, ulong seed) =>
+        Spread(scenario.Inputs.Count == 0 ? [] : Rates(scenario, highestOf, error, seed));
+
+    /// <summary>The 5th and 95th percentile of rates; null if there are none, or one is infinite.</summary>
+    public static (double Low, double High)? Spread(IReadOnlyList<double> rates) =>
+        rates.Count > 0 && rates.All(double.IsFinite) ? (rates.Quantile(0.05), rates.Quantile(0.95)) : null;
+
+    /// <summary>A rate times the error of the model, for each valid one of 64 draws.</summary>
+    internal static double[] Rates(IScenarioDraws scenario, Func<ExperimentDefinition, double> rateOf, ErrorFactors? error, ulong seed)
     {
         var sequence = new SobolSequence(seed);
-        double[] rates =
+        return
         [
-            .. from draw in Enumerable.Range(0, scenario.Inputs.Count == 0 ? 0 : 2 * DrawCount)
+            .. from draw in ParallelEnumerable.Range(0, RateDraws).AsOrdered()
                let drawn = scenario.At([.. scenario.Inputs.Select((_, i) => (double?)sequence.At(draw, i))]).Experiment
                where drawn is not null
-               select LowestCeiling.Of(drawn).Tps * (error?.OfDraw(draw) ?? 1),
+               select rateOf(drawn) * (error?.OfDraw(draw) ?? 1),
         ];
-        return rates.Length > 0 && rates.All(double.IsFinite) ? (rates.Quantile(0.05), rates.Quantile(0.95)) : null;
     }
 
     private static UncertainInput? Deciding(IReadOnlyList<UncertainInput> inputs, List<double[]> reached, List<double[]> missed)

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Aurigraph.Capacity.Hardware;
+using Aurigraph.Experiment;
 using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
@@ -22,8 +24,36 @@ public sealed partial record PlanRules
     /// <summary>The prices.</summary>
     public PriceTable Prices { get; init; } = PriceTable.Reference;
 
+    /// <summary>The machines of a recommendation; null to build them from the parts of <see cref="Prices"/>.</summary>
+    public MachineList? Machines { get; init; }
+
+    /// <summary>What a design must not give up.</summary>
+    public IReadOnlyList<Safeguard> Kept { get; init; } = [];
+
+    /// <summary>The share of the draws in which a recommendation meets the target; above 0 and at most 1.</summary>
+    public double Confidence { get; init; } = 0.9;
+
+    /// <summary>The share of any resource that a recommendation uses at most; above 0 and at most 1.</summary>
+    public double UtilisationMax { get; init; } = 0.8;
+
+    /// <summary>Whether the search is for a recommendation, which is ranked by its whole bill.</summary>
+    public bool IsForOrder { get; init; }
+
     /// <summary>When it is cancelled, a search ends with the best design so far.</summary>
     public CancellationToken Deadline { get; init; }
+
+    /// <summary>The time for which the disks of a bill have room: the stated horizon, or else 30 days or a longer retention.</summary>
+    public Duration HorizonOfBill(ExperimentDefinition scenario) =>
+        Horizon ?? Duration.Max(Duration.FromSeconds(30 * 86_400), scenario.Storage.Retention ?? Duration.Zero);
+
+    /// <summary>Whether the host with an index is a server that the user has: its cores and memory are fixed. With a list of machines,
+    /// any fixed figure says so, because a machine is replaced whole.</summary>
+    internal bool OwnsHost(int index)
+    {
+        bool IsFixed(string key) => Fixes($"deployment.hosts[{index}].{key}");
+        return Machines is null ? IsFixed("cores") && IsFixed("memory")
+            : ((string[])["cores", "memory", "nic", "disk.size", "disk.bandwidth", "disk.syncLatency"]).Any(IsFixed);
+    }
 
     /// <summary>Whether a key keeps its value.</summary>
     /// <param name="path">A key with the indexes of its items, such as <c>deployment.containers[0].cores</c>.</param>

@@ -1,4 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 
@@ -14,10 +16,14 @@ public sealed class Planner
     /// <summary>A little more than the precision of <see cref="HighestRate"/>.</summary>
     private const double StepAbove = 1.15;
 
+    /// <summary>If a little more margin costs this many times as much, another layout may be better.</summary>
+    private const double JumpMin = 1.15;
+
     private static readonly string[] Hardware =
         ["costs", "network.nic", "deployment.hosts", "deployment.containers[].cores", "deployment.containers[].memory"];
 
     private readonly DesignSpace _space;
+    private IReadOnlyList<Ceiling>? _ceilingsNow;
 
     /// <summary>Creates a planner.</summary>
     /// <param name="experiment">The present experiment.</param>
@@ -69,11 +75,33 @@ public sealed class Planner
         if (aim == PlanAim.SmallestChange && headroom <= Margin.Usual.Headroom && margin.Tight.Count == 0
             && Meets(_space.Now.Experiment, Target, 0))
             return Make(_space.Now, aim, margin);
-        Candidate? best = new DesignSearch(_space, Target, aim, margin).Run();
-        if (best is { Reaches: true })
-            return Make(best.Design, aim, margin) with { Choice = best.Choice };
-        return Make(_space.Now, aim, margin) with { Outcome = PlanOutcome.Forbidden, Obstacle = Obstacle(best, headroom) };
+        return Outcome(new DesignSearch(_space, Target, aim, margin).Run(), aim, margin);
     }
+
+    /// <summary>Finds the design with the lowest bill, or the limit that is left. The rules must be for an order.</summary>
+    /// <param name="margin">How far ceilings must lie above the target.</param>
+    /// <param name="near">A design of this planner to start from; null for none.</param>
+    public Plan Recommend(Margin margin, Plan? near)
+    {
+        var search = new DesignSearch(_space, Target, PlanAim.Recommended, margin);
+        Candidate? best = search.Run(near is null ? [] : Choices([near]));
+        if (near is not null && (best is not { Reaches: true } || best.Price > JumpMin * near.Bill.Total))
+            best = Candidate.Better(best, search.Run());
+        return Outcome(best, PlanAim.Recommended, margin);
+    }
+
+    /// <summary>Quickly finds a design with the margin of another planner's recommendation, and like it. Null if it finds none.</summary>
+    /// <param name="plan">The recommendation.</param>
+    /// <param name="planner">Its planner, whose scenario has the same deployment.</param>
+    public Plan? Like(Plan plan, Planner planner) => new DesignSearch(_space, Target, PlanAim.Recommended, plan.Margin) { IsRough = true }
+        .Run(_space.Translated(plan.Choice!, planner._space)) is { Reaches: true } best
+        ? Outcome(best, PlanAim.Recommended, plan.Margin) : null;
+
+    /// <summary>The lowest ceiling of a design under any loss that it must survive, in transactions per second.</summary>
+    /// <param name="design">A design that tolerates enough, or a draw of it.</param>
+    /// <param name="near">A rate to start from.</param>
+    public double HighestOf(ExperimentDefinition design, double near) => Rules.Survive is not null && _space.Intolerance(design) is not null
+        ? 0 : Conditions(design).Select(e => LowestCeiling.Near(e, near).Tps).Concat(Stream(design).Select(c => c.Tps)).Min();
 
     /// <summary>Finds the cheapest design for another rate that is like a known one. Null if none reaches the rate.</summary>
     /// <param name="plan">A design of this planner.</param>
@@ -159,6 +187,27 @@ public sealed class Planner
             : null;
     }
 
+    /// <summary>Why no design can survive the loss of a zone, a region or an organisation, with the remedy; null if one can, or need
+    /// not.</summary>
+    public string? Unsurvivable()
+    {
+        if (Rules.Survive is not (>= LossUnit.Region and LossUnit unit))
+            return null;
+        string word = Tolerance.Word(unit);
+        if (Tolerance.Units(_space.Now.Experiment, unit).FirstOrDefault(named => named.Key.Length == 0) is { } unnamed)
+        {
+            int entry = _space.Now.EntryOf(_space.Now.Experiment.Deployment.ContainerOf(unnamed.First()).Id);
+            return $"deployment.containers[{entry}] has no {word}; state `{word}` for every entry";
+        }
+        return _space.HasTolerantDesign() ? null : $"{_space.LeanIntolerance()}; spread deployment.containers so that no {word} holds "
+            + "half of the validators or all nodes that admit, which takes at least three";
+    }
+
+    internal IEnumerable<ExperimentDefinition> Conditions(ExperimentDefinition design) => _space.Conditions(design);
+
+    /// <summary>Whether the lower bound of finality meets the target under every loss.</summary>
+    internal bool IsTimely(ExperimentDefinition design) => Conditions(design).All(e => TooSlow(e, Target, 0) is null);
+
     private static int[][] Choices(IEnumerable<Plan> plans) => [.. plans.Select(p => p.Choice).OfType<int[]>()];
 
     /// <summary>The finality limit that is below the lower bound of finality; null when there is none.</summary>
@@ -181,9 +230,20 @@ public sealed class Planner
             + $"latency + {Figures.Time(Math.Max(0, services))} of service time";
     }
 
+    private Plan Outcome(Candidate? best, PlanAim aim, Margin margin) =>
+        best is { Reaches: true } ? Make(best.Design, aim, margin) with { Choice = best.Choice }
+        : Make(_space.Now, aim, margin) with
+        {
+            Outcome = PlanOutcome.Forbidden,
+            Changes = [],
+            Obstacle = Obstacle(best, margin),
+            Choice = Rules.IsForOrder ? best?.Choice : null,
+        };
+
     /// <summary>The lowest ceiling of the design that came closest.</summary>
-    private PlanObstacle Obstacle(Candidate? closest, double headroom)
+    private PlanObstacle Obstacle(Candidate? closest, Margin margin)
     {
+        (double headroom, double wanted) = (margin.Headroom, Target.Tps * margin.Multiple);
         if (closest is null)
         {
             return new PlanObstacle("tolerance", "tolerance", 0, _space.LeanIntolerance() is { } cause
@@ -191,11 +251,20 @@ public sealed class Planner
                 : "a fixed host is too small for its containers; fix fewer keys");
         }
         ExperimentDefinition design = closest.Design.Experiment;
+        if (closest.Equipped.Misfit is { } misfit)
+            return new PlanObstacle(PlanObstacle.Machines, PlanObstacle.Machines, wanted / closest.Lacks[PlanObstacle.Machines], misfit);
         Ceiling? lowest = Lowest(design);
-        if ((lowest is null || lowest.Tps >= Target.Tps * (1 + headroom)) && TooSlow(design, Target, headroom) is { } slow)
+        if ((lowest is null || lowest.Tps >= wanted)
+            && Conditions(design).Select(e => TooSlow(e, Target, headroom)).FirstOrDefault(o => o is not null) is { } slow)
             return slow;
+        if (Rules.IsForOrder && (lowest is null || lowest.Tps >= wanted) && closest.Lacks.ContainsKey(Resources.DiskBandwidth))
+        {
+            return new PlanObstacle("disk with group commit", Resources.DiskBandwidth, 0,
+                "syncs keep a disk too busy; state a limit on finality, so that batches may wait longer, or offer a faster disk");
+        }
         var obstacle = new PlanObstacle(lowest!.Law, lowest.Resource, lowest.Tps, $"{lowest.Formula} = {Figures.Rate(lowest.Tps)}");
-        return obstacle.Resource == Resources.Apply ? obstacle with { Condition = Lanes(obstacle.Limit, headroom) } : obstacle;
+        return obstacle.Resource == Resources.Apply && !Rules.IsForOrder
+            ? obstacle with { Condition = Lanes(obstacle.Limit, headroom) } : obstacle;
     }
 
     /// <summary>Lanes for applying transactions are software, so they are never bought but reported as a condition.</summary>
@@ -218,10 +287,14 @@ public sealed class Planner
     /// <summary>The smallest change keeps the machines, whatever they turn out to be.</summary>
     private static bool IsHardware(string path) => Hardware.Any(key => PlanRules.Covers(key, path));
 
-    private Ceiling? Lowest(ExperimentDefinition design) => _space.Conditions(design).SelectMany(CeilingLadder.Of).MinBy(c => c.Tps);
+    private Ceiling? Lowest(ExperimentDefinition design) =>
+        Conditions(design).SelectMany(CeilingLadder.Of).Concat(Stream(design)).MinBy(c => c.Tps);
+
+    private Ceiling[] Stream(ExperimentDefinition design) => Rules.IsForOrder && Strain.OfStream(design, Rules) is { } one ? [one] : [];
 
     private Plan Make(Design design, PlanAim aim, Margin margin)
     {
+        design = _space.WithRoom(design);
         (ExperimentDefinition now, ExperimentDefinition planned) = (_space.Now.Experiment, design.Experiment);
         IReadOnlyList<PlanChange> changes = _space.Changes(design);
         return new Plan
@@ -230,16 +303,18 @@ public sealed class Planner
             Aims = [aim],
             Target = Target,
             Margin = margin,
-            Now = CeilingLadder.Of(now),
-            Planned = CeilingLadder.Of(planned),
+            Now = _ceilingsNow ??= CeilingLadder.Of(now),
+            Planned = [.. CeilingLadder.Of(planned).Concat(Stream(planned)).OrderBy(c => c.Tps).DistinctBy(c => c.Resource)],
             AfterLoss = Rules.Survive is not null && _space.Intolerance(planned) is null ? Lowest(planned) : null,
             Experiment = planned,
             Changes = changes,
-            Decided = [.. DesignKey.AllOf(design).Select(k => k.Path)
-                .Where(path => changes.Count > 0 && !Rules.Fixes(path) && (aim != PlanAim.SmallestChange || !IsHardware(path)))],
+            Decided = [.. _space.FreeKeys
+                .Where(path => changes.Count > 0 && (aim != PlanAim.SmallestChange || !IsHardware(path)))],
             GivesUp = [.. GivenUp.Between(now, planned).OrderByDescending(g => g.Weight).Select(g => g.Text)],
             PriceNow = Rules.Prices.Of(now),
             PricePlanned = Rules.Prices.Of(planned),
+            Bill = Billing.Of(design, Target.Tps, Rules),
+            Ranges = [.. UncertainFigures.Of(design, _space)],
             Floor = LatencyFloor.Of(planned, Target.Tps),
         };
     }

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -9,6 +10,10 @@ public sealed record PriceTable
 {
     /// <summary>The guessed prices.</summary>
     public static PriceTable Reference { get; } = new();
+
+    /// <summary>Hardware that limits next to nothing, on which settings are found before machines are chosen from a list.</summary>
+    internal static PriceTable Boundless { get; } =
+        new() { CoresMax = 1_024, Nics = [(Bandwidth.FromBitsPerSecond(1e12), 0)], Disks = [(Flash(50e9, 5e6, 20e-6, 20e-6), 0)] };
 
     /// <summary>Where the prices come from, for readers.</summary>
     public string Source { get; init; } = "guessed prices";
@@ -29,44 +34,67 @@ public sealed record PriceTable
         (Bandwidth.FromBitsPerSecond(100e9), 250),
     ];
 
-    /// <summary>Disks by rising bandwidth, with the latency of one durable write: SATA flash, NVMe flash, two and four NVMe disks in
-    /// parallel. Guess.</summary>
-    public IReadOnlyList<(Bandwidth Bandwidth, Duration Sync, double Price)> Disks { get; init; } =
+    /// <summary>Disks by rising price: SATA flash, NVMe flash, two and four NVMe disks in parallel. Guess.</summary>
+    public IReadOnlyList<(DiskSpeed Speed, double Price)> Disks { get; init; } =
     [
-        (new Bandwidth(500e6), Duration.FromMicroseconds(200), 10), (new Bandwidth(2e9), Duration.FromMicroseconds(100), 35),
-        (new Bandwidth(4e9), Duration.FromMicroseconds(100), 70), (new Bandwidth(8e9), Duration.FromMicroseconds(100), 140),
+        (Flash(500e6, 90e3, 100e-6, 200e-6), 10), (Flash(2e9, 250e3, 80e-6, 100e-6), 35), (Flash(4e9, 500e3, 80e-6, 100e-6), 70),
+        (Flash(8e9, 1e6, 80e-6, 100e-6), 140),
     ];
 
-    /// <summary>The price of all machines of an experiment: its hosts, and containers without a host.</summary>
+    /// <summary>A gigabyte of any disk; null if unknown. Guess.</summary>
+    public double? Storage { get; init; } = 0.05;
+
+    /// <summary>A gigabyte that is sent to another zone or region; null if unknown. Guess.</summary>
+    public double? Traffic { get; init; } = 0.02;
+
+    /// <summary>What was left out when the prices were read, one clause each.</summary>
+    public IReadOnlyList<string> Remarks { get; init; } = [];
+
+    /// <summary>The price of all machines of an experiment: its hosts, and containers without a host. It leaves out the size of disks
+    /// and traffic, which a bill has.</summary>
     public double Of(ExperimentDefinition experiment)
     {
-        (double price, double nic, double disk) = (0, NicPrice(experiment.Network.Nic), DiskPrice(experiment.Costs.DiskBandwidth));
+        (double price, double disk) = (0, OfDisk(DiskModel.Of(experiment.Costs)));
         foreach (Container container in experiment.Deployment.Containers.Where(c => c.Host is null))
-            price += Machine(container.Cores, container.Memory, nic, disk);
+            price += OfMachine(container.Cores, container.Memory, experiment.Network.Nic) + disk;
         foreach (Host host in experiment.Deployment.Hosts)
-            price += Machine(host.Cores, host.Memory, NicPrice(host.Nic ?? experiment.Network.Nic),
-                DiskPrice(host.Disk?.Bandwidth ?? experiment.Costs.DiskBandwidth));
+        {
+            price += OfMachine(host.Cores, host.Memory, host.Nic ?? experiment.Network.Nic)
+                + OfDisk(DiskModel.Of(experiment.Costs, host.Disk));
+        }
         return price;
     }
 
-    private double Machine(double cores, ByteCount memory, double nicPrice, double diskPrice) =>
-        (cores * Core) + (memory.Bytes / 1e9 * Gigabyte) + nicPrice + diskPrice;
+    internal double OfMachine(double cores, ByteCount memory, Bandwidth nic) =>
+        (cores * Core) + (memory.Bytes / 1e9 * Gigabyte) + Class(Nics, nic);
 
-    /// <summary>The price of the smallest class that is sufficient. Beyond the largest class, as many of it as needed. Unlimited bandwidth
-    /// costs nothing.</summary>
-    private double NicPrice(Bandwidth nic) => nic.IsUnlimited ? 0 : Class(Nics.Select(n => (n.Bandwidth, n.Price)), nic);
-
-    private double DiskPrice(Bandwidth disk) => disk.IsUnlimited ? 0 : Class(Disks.Select(d => (d.Bandwidth, d.Price)), disk);
-
-    private static double Class(IEnumerable<(Bandwidth Bandwidth, double Price)> classes, Bandwidth wanted)
+    /// <summary>A disk that is no class has the price of its bandwidth, among the classes whose syncs are nearest to its own.</summary>
+    internal double OfDisk(DiskModel disk)
     {
-        (Bandwidth Bandwidth, double Price) last = default;
-        foreach ((Bandwidth Bandwidth, double Price) one in classes)
+        foreach ((DiskSpeed speed, double price) in Disks)
         {
-            last = one;
-            if (one.Bandwidth.BytesPerSecond >= wanted.BytesPerSecond)
-                return one.Price;
+            if (speed.Model == disk)
+                return price;
         }
-        return last.Price * Math.Ceiling(wanted.BytesPerSecond / last.Bandwidth.BytesPerSecond);
+        double syncMax = 2 * Math.Max(disk.SyncLatency.Seconds, Disks.Min(d => d.Speed.SyncSeconds.Value));
+        return Class([.. Disks.Where(d => d.Speed.SyncSeconds.Value <= syncMax).Select(d => (d.Speed.Model.Writes, d.Price))], disk.Writes);
+    }
+
+    private static DiskSpeed Flash(double bandwidth, double reads, double readSeconds, double syncSeconds) =>
+        new(Rated.Exact(bandwidth), Rated.Exact(reads), Rated.Exact(readSeconds), Rated.Exact(syncSeconds));
+
+    /// <summary>The price of the first class that is sufficient. Beyond the largest class, as many of it as needed. Unlimited bandwidth
+    /// costs nothing.</summary>
+    private static double Class(IReadOnlyList<(Bandwidth Bandwidth, double Price)> classes, Bandwidth wanted)
+    {
+        if (wanted.IsUnlimited)
+            return 0;
+        foreach ((Bandwidth bandwidth, double price) in classes)
+        {
+            if (bandwidth.BytesPerSecond >= wanted.BytesPerSecond)
+                return price;
+        }
+        (Bandwidth largest, double each) = classes.MaxBy(one => one.Bandwidth.BytesPerSecond);
+        return each * Math.Ceiling(wanted.BytesPerSecond / largest.BytesPerSecond);
     }
 }

@@ -1,6 +1,8 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
+using static Aurigraph.Capacity.Hardware.KeyText;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -8,9 +10,9 @@ namespace Aurigraph.Capacity.Planning;
 /// protocol stay as they are, and so do fixed keys.</summary>
 /// <param name="space">The rules.</param>
 /// <param name="tps">The rate, transactions per second.</param>
-/// <param name="tight">Resources that need <see cref="Margin.TightFactor"/> times the rate.</param>
+/// <param name="margin">Names the resources that need <see cref="Margin.TightFactor"/> times the rate.</param>
 /// <param name="trustsMemory">Whether the memory of the scenario counts as enough for containers that hold no more than before.</param>
-internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string> tight, bool trustsMemory)
+internal sealed class Repair(DesignSpace space, double tps, Margin margin, bool trustsMemory)
 {
     private const int RoundsMax = 48;
 
@@ -28,15 +30,25 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
         Resources.Quota, Resources.HostCpu,
     ];
 
-    private readonly Sizing _sizing = new(space, tps, tight);
+    private readonly Sizing _sizing = new(space, tps, margin);
 
-    private PriceTable Prices => space.Rules.Prices;
+    public double Tps => tps;
+
+    /// <summary>For a recommendation, the share of the time for which a disk may work at the target.</summary>
+    public double DiskBusyMax { get; init; } = 1;
+
+    private PriceTable Prices => space.Parts;
+
+    public static bool IsOfCores(string resource) => OfCores.Contains(resource);
+
+    /// <summary>The cores that the rate keeps busy in each container of a design.</summary>
+    public Func<Container, double> CoresIn(Design design) => _sizing.BusyCores(design).OfContainer;
 
     /// <summary>Buys all that helps.</summary>
     /// <param name="design">The design.</param>
     /// <param name="priceMax">If it is finite, only a design that carries the rate at this price or less is of interest.</param>
     /// <returns>The design with the share of each resource that it still needs, all above 1; null if it is of no interest.</returns>
-    public (Design Design, IReadOnlyDictionary<string, double> Lacks)? Of(Design design, double priceMax)
+    public Equipped? Of(Design design, double priceMax)
     {
         design = Fitted(WithRoomForQueues(design));
         if (Prices.Of(design.Experiment) > priceMax)
@@ -56,7 +68,7 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
             else
                 stuck.Add(resource);
         }
-        return double.IsFinite(priceMax) && (lacks.Count > 0 || Prices.Of(design.Experiment) > priceMax) ? null : (design, lacks);
+        return double.IsFinite(priceMax) && (lacks.Count > 0 || Prices.Of(design.Experiment) > priceMax) ? null : new(design, lacks);
     }
 
     /// <summary>The overloaded resources under the worst condition, with the share of each that the rate needs.</summary>
@@ -65,14 +77,25 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
         Dictionary<string, double> lacks = new(StringComparer.Ordinal);
         if (MemoryFit.Check(design.Experiment) is not null)
             return new(StringComparer.Ordinal) { [Resources.Memory] = 1e6 };
-        foreach ((ResourceModel rung, double use) in space.Conditions(design.Experiment).SelectMany(Overloads))
-            lacks[rung.Resource] = Math.Max(Math.Min(use, 1e6), lacks.GetValueOrDefault(rung.Resource));
+        IEnumerable<(string, double)> uses =
+            space.Conditions(design.Experiment).SelectMany(Overloads).Select(o => (o.Rung.Resource, o.Use));
+        foreach ((string resource, double use) in uses.Concat(Strains(design.Experiment).Where(strain => strain.Use > 1)))
+            lacks[resource] = Math.Max(Math.Min(use, 1e6), lacks.GetValueOrDefault(resource));
         return lacks;
     }
 
+    private IEnumerable<(string Resource, double Use)> Strains(ExperimentDefinition design)
+    {
+        if (!space.Rules.IsForOrder)
+            yield break;
+        yield return (Resources.DiskBandwidth, Strain.OfDisks(design, space.Target.Tps) / DiskBusyMax);
+        if (Strain.OfStream(design, space.Rules) is { } stream)
+            yield return (stream.Resource, tps / stream.Tps);
+    }
+
     private IEnumerable<(ResourceModel Rung, double Use)> Overloads(ExperimentDefinition design) => CeilingLadder.Overloads(design, tps)
-        .Concat(tight.Count == 0 ? []
-            : CeilingLadder.Overloads(design, tps * Margin.TightFactor).Where(o => tight.Contains(o.Rung.Resource)));
+        .Concat(margin.Tight.Count == 0 ? []
+            : CeilingLadder.Overloads(design, tps * margin.TightFactor).Where(o => margin.Tight.Contains(o.Rung.Resource)));
 
     /// <summary>Ceilings of windows and mempools have no queues. At high rates, this node's threads and collections delay work for tens of
     /// milliseconds, and a node that then falls behind the committed stream must be served from disk.</summary>
@@ -86,7 +109,7 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
         ByteCount AtLeast(ByteCount size, double wanted) => size.Bytes >= wanted / 2 ? size : Upwards(new ByteCount((long)wanted), 1);
         return design.With(_ => e with
         {
-            Network = e.Network with { Window = AtLeast(e.Network.Window, bytes * Sizing.WindowSeconds) },
+            Network = e.Network with { Window = AtLeast(e.Network.Window, bytes * _sizing.StreamSeconds) },
             Mempool = e.Mempool with { MaxBytes = AtLeast(e.Mempool.MaxBytes, 4 * Sizing.WindowSeconds * bytes / origins) },
         });
     }
@@ -122,9 +145,11 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
         Resources.Checkpoints or Resources.StoreMerging or Resources.EventLoop or Resources.StreamLoop =>
             [.. Buffers(design), .. Disks(design)],
         Resources.LogWriter or Resources.ArchiveWriter => Disks(design),
-        Resources.Apply or Resources.StoreReads => Caches(design),
+        Resources.Apply => Caches(design),
+        Resources.StoreReads => [.. Caches(design), .. Disks(design)],
         Resources.InFlightCap =>
             [design.With(e => e with { Mempool = e.Mempool with { MaxInFlight = Upwards(e.Mempool.MaxInFlight, use) } })],
+        Resources.Gateway => [Gateway(design, use)],
         Resources.Mempool => [Mempool(design, use)],
         Resources.BodyWindow => [BodyWindow(design, use)],
         Resources.Window or Resources.AppendWindow =>
@@ -141,21 +166,23 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
         .WithHosts((h, _) => h.Nic is { } own ? h with { Nic = Faster(own, nic.Bandwidth) } : h)
         .With(e => e with { Network = e.Network with { Nic = Faster(e.Network.Nic, nic.Bandwidth) } }));
 
-    private IEnumerable<Design> Disks(Design design) => Prices.Disks
-        .Where(disk => IsFaster(disk.Bandwidth, design.Experiment.Costs.DiskBandwidth, design.Hosts.Select(h => h.Disk?.Bandwidth)))
-        .Select(disk => design
-        .WithHosts((h, _) => h.Disk is not { } own ? h : h with
-        {
-            Disk = own with
-            {
-                Bandwidth = own.Bandwidth is { } speed ? Faster(speed, disk.Bandwidth) : null,
-                SyncLatency = own.SyncLatency is { } sync ? Duration.Min(sync, disk.Sync) : null,
-            },
-        })
-        .With(e => e.Costs.DiskBandwidth.BytesPerSecond >= disk.Bandwidth.BytesPerSecond ? e : e with
-        {
-            Costs = e.Costs with { DiskBandwidth = disk.Bandwidth, DiskSyncLatency = Duration.Min(disk.Sync, e.Costs.DiskSyncLatency) },
-        }));
+    /// <summary>Each class in the place of the disks that are narrower or read less.</summary>
+    private IEnumerable<Design> Disks(Design design)
+    {
+        DiskModel[] present = [.. design.Hosts.Select(h => h.Disk).Append(null).Select(own => DiskModel.Of(design.Experiment.Costs, own))];
+        return Prices.Disks.Select(offer => offer.Speed).Where(disk => present.Any(old => Improves(disk.Model, old)))
+            .Select(disk => design.WithDisk(disk, old => Improves(disk.Model, old)));
+
+        static bool Improves(DiskModel disk, DiskModel old) => disk.Writes.BytesPerSecond > old.Writes.BytesPerSecond
+            || (disk.ReadIops > old.ReadIops && !old.Writes.IsUnlimited);
+    }
+
+    private Design Gateway(Design design, double use)
+    {
+        Reservation Larger(Reservation r) => r.Name == ClientTraffic.GatewayName ? r with { Cores = Math.Ceiling(r.Cores * use) } : r;
+        return _sizing.WithCores(design.With(e =>
+            e with { Deployment = e.Deployment with { Infrastructure = [.. e.Deployment.Infrastructure.Select(Larger)] } }));
+    }
 
     private static bool IsFaster(Bandwidth offered, Bandwidth ofAll, IEnumerable<Bandwidth?> ofHosts) =>
         ofHosts.OfType<Bandwidth>().Append(ofAll).Any(own => offered.BytesPerSecond > own.BytesPerSecond);
@@ -226,10 +253,4 @@ internal sealed class Repair(DesignSpace space, double tps, IReadOnlyList<string
     private static ByteCount Upwards(ByteCount value, double use) => new((long)Math.Min(1e12, TwoDigits(value.Bytes * use * 1.03)));
 
     private static int Upwards(int value, double use) => (int)Math.Min(2e9, TwoDigits(value * use * 1.03));
-
-    private static double TwoDigits(double value)
-    {
-        double step = Math.Pow(10, Math.Max(0, Math.Floor(Math.Log10(value)) - 1));
-        return Math.Ceiling((value / step) - 1e-9) * step;
-    }
 }

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -7,8 +8,8 @@ namespace Aurigraph.Capacity.Planning;
 /// <summary>Gives containers and hosts the cores and the memory that a rate needs. Nothing ever gets less than it has.</summary>
 /// <param name="space">Says under which losses the rate must be carried.</param>
 /// <param name="tps">The rate, transactions per second.</param>
-/// <param name="tight">Resources that need <see cref="Margin.TightFactor"/> times the rate.</param>
-internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string> tight)
+/// <param name="margin">Names the resources that need <see cref="Margin.TightFactor"/> times the rate.</param>
+internal sealed class Sizing(DesignSpace space, double tps, Margin margin)
 {
     /// <summary>Windows should hold the bodies of this time, and mempools the transactions of a few times as long.</summary>
     public const double WindowSeconds = 0.1;
@@ -21,24 +22,24 @@ internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string
     /// <summary>The most that a scenario may state.</summary>
     private const double MemoryBytesMax = 1e12;
 
+    /// <summary>The time whose bodies the window of a connection holds. A node that falls out of it is served from disk, and on slow disks
+    /// may never catch up, so a recommendation has more.</summary>
+    public double StreamSeconds => space.Rules.IsForOrder ? 3 * WindowSeconds : WindowSeconds;
+
     /// <summary>The smallest hardware that there is, for <see cref="Repair"/> to build on.</summary>
-    public static Design Stripped(Design design, PriceTable prices)
+    /// <param name="design">The design.</param>
+    /// <param name="space">The parts that are for sale.</param>
+    /// <param name="disk">The disk to begin with; null to keep the present one.</param>
+    public static Design Stripped(Design design, DesignSpace space, DiskSpeed? disk)
     {
-        (Bandwidth nic, Bandwidth disk, Duration sync) = (prices.Nics[0].Bandwidth, prices.Disks[0].Bandwidth, prices.Disks[0].Sync);
-        // An unlimited resource has no price, and a slower one than the smallest class costs the same.
-        static bool Shrinks(Bandwidth from, Bandwidth to) => !from.IsUnlimited && from.BytesPerSecond > to.BytesPerSecond;
-        return design.WithContainers(c => c with { Cores = Math.Min(1, c.Cores), Memory = Memory(0) })
-            .WithHosts((h, _) => h with
-            {
-                Cores = Math.Min(2, h.Cores),
-                Memory = Memory(0),
-                Nic = h.Nic is { } own && Shrinks(own, nic) ? nic : h.Nic,
-                Disk = h.Disk is { Bandwidth: { } speed } && Shrinks(speed, disk)
-                    ? h.Disk with { Bandwidth = disk, SyncLatency = Duration.Max(sync, h.Disk.SyncLatency ?? sync) } : h.Disk,
-            })
-            .With(e => Shrinks(e.Network.Nic, nic) ? e with { Network = e.Network with { Nic = nic } } : e)
-            .With(e => !Shrinks(e.Costs.DiskBandwidth, disk) ? e
-                : e with { Costs = e.Costs with { DiskBandwidth = disk, DiskSyncLatency = Duration.Max(sync, e.Costs.DiskSyncLatency) } });
+        Bandwidth nic = space.Parts.Nics[0].Bandwidth;
+        // An unlimited resource has no price. A smaller container saves nothing on a server that the user has.
+        HashSet<string?> owned = [.. design.Hosts.Where((_, index) => space.Rules.IsForOrder && space.OwnsHost(index)).Select(h => h.Id)];
+        Design small = design.WithContainers(c => owned.Contains(c.Host) ? c : c with { Cores = Math.Min(1, c.Cores), Memory = Memory(0) })
+            .WithHosts((h, _) =>
+                h with { Cores = Math.Min(2, h.Cores), Memory = Memory(0), Nic = h.Nic?.IsUnlimited == false ? nic : h.Nic })
+            .With(e => e.Network.Nic.IsUnlimited ? e : e with { Network = e.Network with { Nic = nic } });
+        return disk is null ? small : small.WithDisk(disk, old => !old.Writes.IsUnlimited);
     }
 
     /// <summary>Rounds up to a size that one would order.</summary>
@@ -75,6 +76,16 @@ internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string
     /// leader.</summary>
     public Design WithCores(Design design)
     {
+        (Func<Container, double> ofContainer, double[] ofHost) = BusyCores(design);
+        return design.WithContainers(c => c with { Cores = Enough(c.Cores, ofContainer(c)) }).WithHosts((host, h) => host with
+        {
+            Cores = OfHost(host, ofHost[h] + design.Experiment.Deployment.Infrastructure.Where(i => i.Host == host.Id).Sum(i => i.Cores)),
+        });
+    }
+
+    /// <summary>The cores that the rate keeps busy in each container, and the threads on each host, under the worst condition.</summary>
+    public (Func<Container, double> OfContainer, double[] OfHost) BusyCores(Design design)
+    {
         ExperimentDefinition whole = design.Experiment;
         var kinds = whole.Deployment.Containers.ToDictionary(c => c.Id, KindOf, StringComparer.Ordinal);
         Dictionary<(NodeRole, int), double> ofKind = [];
@@ -83,11 +94,11 @@ internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string
         foreach (Layout layout in space.Conditions(whole).SelectMany(e => Layout.LeaderKinds(e).Select(leader => new Layout(e, leader))))
         {
             var model = new DemandModel(layout);
-            Demand demand = model.At(tps), higher = tight.Count == 0 ? demand : model.At(tps * Margin.TightFactor);
+            Demand demand = model.At(tps), higher = margin.Tight.Count == 0 ? demand : model.At(tps * margin.TightFactor);
             foreach ((int c, Container container) in layout.Containers.Index())
             {
                 // Collections take all cores of a container from its work, however many it gets.
-                Demand own = tight.Contains(Margin.CoresOf(container.Role)) ? higher : demand;
+                Demand own = margin.Tight.Contains(Margin.CoresOf(container.Role)) ? higher : demand;
                 double lost = container is { Processes: 1, Host: null, HasQuota: false } ? Math.Min(0.95, own.Paused[c]) : 0;
                 double cores = (own.Cores(c, withFollowing: true) - (lost * container.Cores)) / Math.Max(0.05, running - lost);
                 ofKind[kinds[container.Id]] = Math.Max(ofKind.GetValueOrDefault(kinds[container.Id]), cores);
@@ -95,10 +106,7 @@ internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string
             for (int h = 0; h < ofHost.Length; h++)
                 ofHost[h] = Math.Max(ofHost[h], layout.CoresOnHost(demand, h) / running / design.Hosts[h].SmtYield);
         }
-        return design.WithContainers(c => c with { Cores = Enough(c.Cores, ofKind[KindOf(c)]) }).WithHosts((host, h) => host with
-        {
-            Cores = OfHost(host, ofHost[h] + whole.Deployment.Infrastructure.Where(i => i.Host == host.Id).Sum(i => i.Cores)),
-        });
+        return (container => ofKind[KindOf(container)], ofHost);
     }
 
     private static (NodeRole, int) KindOf(Container container) => (container.Role, container.Nodes.Count);
@@ -108,14 +116,14 @@ internal sealed class Sizing(DesignSpace space, double tps, IReadOnlyList<string
         needed <= host.Cores ? host.Cores : 2 * (int)Math.Ceiling(Enough(host.Cores, needed) / 2);
 
     private double Enough(double cores, double needed) =>
-        needed <= cores ? cores : Math.Max(cores, Math.Min(space.Rules.Prices.CoresMax, Math.Ceiling(needed * (1 - 1e-9))));
+        needed <= cores ? cores : Math.Max(cores, Math.Min(space.Parts.CoresMax, Math.Ceiling(needed * (1 - 1e-9))));
 
     /// <summary>A generous estimate: memory is cheap, and a container that exceeds its limit dies.</summary>
     private double Needed(ExperimentDefinition experiment, Container container)
     {
         double size = OriginLoad.BytesPerTransaction(experiment);
         int origins = Math.Max(1, experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count());
-        double Window(double share) => Math.Min(experiment.Network.Window.Bytes, 256e3 + (tps * share * size * WindowSeconds));
+        double Window(double share) => Math.Min(experiment.Network.Window.Bytes, 256e3 + (tps * share * size * StreamSeconds));
         double ofNode = container.Role == NodeRole.Validator
             ? LogBytes + (2 * origins * (experiment.Batching.Window?.Bytes ?? Window(1.0 / origins))) : 2 * Window(1);
         if (container.Role == experiment.Workload.SubmitTo)

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -17,6 +18,12 @@ public enum LossUnit
 
     /// <summary>A region with its containers. Containers without a region count as one region.</summary>
     Region,
+
+    /// <summary>A zone with its containers. Containers without a zone count as one zone.</summary>
+    Zone,
+
+    /// <summary>An organisation with its containers. Containers without one count as one organisation.</summary>
+    Organisation,
 }
 
 /// <summary>Which losses a deployment tolerates, from its placement alone.</summary>
@@ -46,6 +53,23 @@ public static class Tolerance
             : $"the validators have no quorum without {units.MaxBy(u => u.Count(voters.Contains))!.Key}";
     }
 
+    /// <summary>The units without any one of which commits stop, by name.</summary>
+    public static IEnumerable<string> Indispensable(ExperimentDefinition experiment, LossUnit unit)
+    {
+        NodeId[] voters = [.. experiment.FirstVoters];
+        return Units(experiment, unit).Where(lost => voters.Except(lost).Count() < experiment.Consensus.Quorum.Size(voters.Length)
+            || !experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Except(lost).Any()).Select(lost => lost.Key);
+    }
+
+    /// <summary>The organisations, zones, regions and machines without any one of which commits stop, in that order.</summary>
+    public static IEnumerable<string> Indispensable(ExperimentDefinition experiment) =>
+        Stated(experiment).Where(unit => unit >= LossUnit.Host).OrderDescending().SelectMany(unit => Indispensable(experiment, unit))
+            .Where(name => name.Length > 0).Distinct();
+
+    /// <summary>The kinds of units of which a scenario names at least one.</summary>
+    public static IEnumerable<LossUnit> Stated(ExperimentDefinition experiment) =>
+        Enum.GetValues<LossUnit>().Where(unit => Units(experiment, unit).Any(named => named.Key.Length > 0));
+
     /// <summary>The name of a unit in sentences and options.</summary>
     public static string Word(LossUnit unit) => unit.ToString().ToLowerInvariant();
 
@@ -58,15 +82,24 @@ public static class Tolerance
             LossUnit.Node => node.ToString(),
             LossUnit.Container => container.Id,
             LossUnit.Host => container.HostOnNetwork ?? container.Id,
+            LossUnit.Zone => container.Zone ?? "",
+            LossUnit.Organisation => container.Organisation ?? "",
             _ => container.Region ?? "",
         };
 
     /// <summary>One unit of each kind that votes or admits transactions. The others hold the same and are in the same place, so their
     /// loss has the same effect.</summary>
-    internal static IEnumerable<IGrouping<string, NodeId>> Kinds(ExperimentDefinition experiment, LossUnit unit) =>
-        Units(experiment, unit).Where(u => u.Any(n => n.Role == NodeRole.Validator || n.Role == experiment.Workload.SubmitTo)).DistinctBy(
-            u => experiment.Deployment.ContainerOf(u.First()) is var c
-                ? (c.Role, c.Nodes.Count, c.Cores, c.Memory, c.HostOnNetwork, c.Region) : default);
+    internal static IEnumerable<IGrouping<string, NodeId>> Kinds(ExperimentDefinition experiment, LossUnit unit)
+    {
+        Func<string?, string?> kindOf = Layout.HostKinds(experiment.Deployment);
+        return from nodes in Units(experiment, unit)
+               let voting = nodes.Count(n => n.Role == NodeRole.Validator)
+               let admitting = nodes.Count(n => n.Role == experiment.Workload.SubmitTo)
+               where voting + admitting > 0
+               let c = experiment.Deployment.ContainerOf(nodes.First())
+               group nodes by (voting, admitting, c.Nodes.Count, c.Cores, c.Memory, kindOf(c.HostOnNetwork), c.Region) into kind
+               select kind.First();
+    }
 
     /// <summary>The experiment without some nodes, for closed forms. The nodes must not be a single point of failure.</summary>
     internal static ExperimentDefinition Without(ExperimentDefinition experiment, IEnumerable<NodeId> nodes)

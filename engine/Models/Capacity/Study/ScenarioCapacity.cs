@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Horizons;
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -54,6 +55,9 @@ public sealed record ScenarioCapacity
 
     /// <summary>The cheapest change that helps, in one sentence; null when none was searched for.</summary>
     public required string? CheapestChange { get; init; }
+
+    /// <summary>What it sustains with better settings; null if it carries its planned load, or none gain much.</summary>
+    public BestSettings? Tuned { get; init; }
 
     /// <summary>What has to be switched off, step by step, and the load sustained after each step; empty when not requested.</summary>
     public required IReadOnlyList<ClaimModeAnswer> ClaimMode { get; init; }

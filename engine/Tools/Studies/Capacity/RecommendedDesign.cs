@@ -8,8 +8,8 @@ using Aurigraph.Studies.Planning;
 
 namespace Aurigraph.Studies.Capacity;
 
-/// <summary>Searches a design for a study in which no scenario carries the load: the cheapest that survives the loss of a container, as a
-/// go must. It keeps what slim nodes archive and who checks signatures, because those are not questions of capacity.</summary>
+/// <summary>Searches a design for a study in which no scenario carries the load: the recommendation of <c>plan</c> for the loss of a
+/// container, which a go must survive.</summary>
 /// <remarks>Its runs are long and follow one another, so it begins as soon as early knees rule out the planned load. If the finished
 /// study disagrees with them, that search is discarded.</remarks>
 internal sealed class RecommendedDesign : IAsyncDisposable
@@ -55,7 +55,7 @@ internal sealed class RecommendedDesign : IAsyncDisposable
             display?.Say($"No design is recommended. {outcome.Problem}.");
             return study;
         }
-        Plan? design = answer.Designs.Count > 0 ? answer.Designs[0] : answer.Nearest;
+        Plan? design = answer.Order?.Design ?? answer.Nearest;
         // The folder of the report is not known here, so the text must not refer to other files.
         string anywhere = Path.Combine("recommended", "design", "recommended.yaml");
         return study with
@@ -90,7 +90,8 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         var rules = new PlanRules
         {
             Survive = LossUnit.Container,
-            Fixed = ["deployment.containers[*].follow", "crypto.verify"],
+            Fixed = ["deployment.containers[*].follow"],
+            Kept = Enum.GetValues<Safeguard>(),
             Horizon = _settings.Horizon,
             Deadline = cancellation,
         };
@@ -99,7 +100,7 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         _tally.Recommending(isRunning: true);
         try
         {
-            PlanAnswer answer = await search.FindCheapestAsync().ConfigureAwait(false);
+            PlanAnswer answer = await search.FindOrderAsync().ConfigureAwait(false);
             // After its deadline, a search returns what it has.
             cancellation.ThrowIfCancellationRequested();
             return new Outcome(answer, null);

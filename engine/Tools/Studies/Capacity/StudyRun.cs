@@ -108,6 +108,7 @@ public sealed class StudyRun
                         .ConfigureAwait(false),
                 };
             }
+            found = found with { Tuned = await TunedAsync(scenario, found, settings, cancellation).ConfigureAwait(false) };
             PlanTarget wanted = ProposedChange.TargetOf(scenario.Experiment, found.Knee?.Mid ?? 0, settings.Conditions);
             return wanted.Tps <= 0 ? found : found with
             {
@@ -116,6 +117,13 @@ public sealed class StudyRun
             };
         }
     }
+
+    private Task<BestSettings?> TunedAsync(
+        LoadedScenario scenario, ScenarioCapacity found, CapacitySettings settings, CancellationToken cancellation) =>
+        found.Knee is not { Mid: > 0 and double knee } || knee >= scenario.Experiment.Workload.PeakRate
+            ? Task.FromResult<BestSettings?>(null)
+            : BestSettings.FindAsync(new SimulatedProbes(_jobs, _tally) { Purpose = ProbePurpose.Limit }, scenario.Experiment,
+                scenario.Reading.ContainerGroups, new PlanTarget(knee, settings.Conditions), cancellation);
 
     /// <summary>The target of the proposed change, as soon as the knee is known and the calculation delays no first knee.</summary>
     private async Task<PlanTarget?> GuessTargetAsync(

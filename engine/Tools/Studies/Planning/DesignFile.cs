@@ -15,6 +15,8 @@ internal static class DesignFile
     public const string Mark = "# Written by `aurigraph-sim plan`.";
 
     private static readonly Duration Window = Duration.FromSeconds(60);
+    private static readonly string[] Unknowns =
+        ["costs", "machine", "network", "runtime", "deployment.hosts", "storage.writeAmplification"];
 
     /// <summary>Reads the scenario of a design.</summary>
     /// <param name="scenario">The user's scenario.</param>
@@ -27,8 +29,9 @@ internal static class DesignFile
         string rate = Invariant($"{plan.Target.Tps:0.####}/s"), own = scenario.Experiment.Name;
         string[] settings =
         [
-            .. scenario.Reading.Draws!.Inputs.Where(i => plan.Decided.Contains(i.Path)).Select(i => $"{i.Path}={i.Nominal}"),
-            .. plan.Changes.Select(c => c.Setting), .. Dropped(scenario.Experiment, plan.Experiment),
+            .. scenario.Reading.Draws!.Inputs.Where(i => IsDecided(i.Path, plan)).Select(i => $"{i.Path}={i.Nominal}"),
+            .. plan.Changes.Select(c => c.Setting), .. plan.Ranges.Select(r => r.Setting),
+            .. Dropped(scenario.Experiment, plan.Experiment),
             name is null ? $"name='{own}'" : $"name='{own[..Math.Min(own.Length, 80)]}-{name}'",
             $"description=A design for {NumberFormat.Short(plan.Target.Tps)} transactions a second, as projected by the search",
             $"warmup={quiet + DesignTrial.Warmup}", $"duration={Window}",
@@ -41,6 +44,14 @@ internal static class DesignFile
     /// <summary>The text of a design's scenario for a file at a path.</summary>
     public static string Text(ScenarioReading design, string path) =>
         $"{Mark} It is a projection: nobody has run it on real hardware.\n{Portable(design, path)}";
+
+    /// <summary>The user's scenario with one more setting; null if that is not valid.</summary>
+    public static ExperimentDefinition? With(LoadedScenario scenario, string setting) =>
+        ScenarioReader.ReadText(Portable(scenario.Reading, scenario.File), scenario.File, [setting]).Experiment;
+
+    /// <summary>A recommendation is for the choices as the user stated them. Only what nobody knows stays uncertain.</summary>
+    private static bool IsDecided(string path, Plan plan) => plan.Decided.Contains(path)
+        || (plan.Aims.Contains(PlanAim.Recommended) && !Unknowns.Any(key => PlanRules.Covers(key, path)));
 
     /// <summary>What belongs to the scenario's own run or to its own nodes.</summary>
     private static IEnumerable<string> Dropped(ExperimentDefinition scenario, ExperimentDefinition design)

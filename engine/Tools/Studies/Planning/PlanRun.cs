@@ -1,5 +1,7 @@
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
@@ -9,15 +11,12 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Planning;
 
-/// <summary>Searches designs for a target: closed forms propose, and simulations confirm. Closed forms have no queues, so a design that
-/// fails is planned again with a larger <see cref="Margin"/>.</summary>
+/// <summary>Searches designs for a target: closed forms propose, and simulations confirm.</summary>
 public sealed class PlanRun
 {
     /// <summary>The design with most headroom may cost this much of the cheapest, or as much as the scenario or the smallest
     /// change.</summary>
     private const double BudgetShare = 1.25;
-
-    private const int AttemptsMax = 8;
 
     /// <summary>How many other layouts are simulated after a design failed.</summary>
     private const int LayoutsMax = 2;
@@ -30,7 +29,8 @@ public sealed class PlanRun
     private readonly LoadedScenario _scenario;
     private readonly PlanStudy _study;
     private readonly IProbeRunner? _runner;
-    private readonly List<Plan> _failed = [];
+    private readonly Confirmation _confirmation;
+    private readonly PlanRules _rulesOfOrder;
 
     /// <summary>Prepares a search.</summary>
     /// <param name="scenario">The scenario.</param>
@@ -42,20 +42,67 @@ public sealed class PlanRun
     {
     }
 
-    internal PlanRun(LoadedScenario scenario, PlanTarget target, PlanRules rules, IProbeRunner? runner) =>
-        (_scenario, _study, _runner) = (scenario, new PlanStudy(scenario, target, rules), runner);
+    internal PlanRun(LoadedScenario scenario, PlanTarget target, PlanRules rules, IProbeRunner? runner)
+    {
+        // The three aims may drop the archives, and say so.
+        _study = new PlanStudy(scenario, target, rules with { Kept = [.. rules.Kept.Except([Safeguard.Archives])] });
+        (_scenario, _runner, _rulesOfOrder, _confirmation) = (scenario, runner, rules, new Confirmation(_study, runner));
+    }
 
     private Planner Planner => _study.Planner;
 
     private PlanRules Rules => Planner.Rules;
 
-    /// <summary>Finds up to three designs. When the deadline of the rules passes, returns those that it has.</summary>
+    /// <summary>Finds the recommendation and, without a list of machines, up to three designs for the aims. When the deadline of the rules
+    /// passes, returns what it has.</summary>
     /// <param name="display">Shows the progress; null for nowhere.</param>
     /// <exception cref="UnsafeProbeException">A simulation violated a safety property.</exception>
+    /// <exception cref="CapacityException">No machine of the list is large enough, or a design is no valid scenario.</exception>
     public async Task<PlanAnswer> FindAsync(IProgressDisplay? display)
     {
         using IProgressTask? progress = display?.Begin("plan");
-        progress?.Show(0, "the smallest change and the cheapest design");
+        progress?.Show(0, "the recommendation");
+        var search = new OrderSearch(_scenario, Planner.Target, _rulesOfOrder, _runner)
+        {
+            OnCalculated = order => progress?.Show(0.2, $"confirming {OrderWords.Purchase(order.Design.Bill)}"),
+        };
+        Task<PlanAnswer> ordering = WithAlternativesAsync(search);
+        if (Rules.Machines is not null)
+            return await ordering.ConfigureAwait(false);
+        PlanAnswer[] answers = await Task.WhenAll(ordering, ForAimsAsync(progress)).ConfigureAwait(false);
+        (Order? order, PlanAnswer aims) = (answers[0].Order, answers[1]);
+        if (aims.Designs.MinBy(design => design.Bill.Total) is { } nearest)
+        {
+            aims = order is { Qualifies: true } ? Unbeaten(aims, order.Design) : aims;
+            order ??= search.Instead(nearest, answers[0].First.Obstacle);
+        }
+        return aims with
+        {
+            Order = order,
+            Failed = [.. aims.Failed, .. answers[0].Failed],
+            IsOutOfTime = Rules.Deadline.IsCancellationRequested,
+        };
+    }
+
+    /// <summary>The search for the recommendation has more options, so it can find a design that is both cheaper and faster than that of
+    /// an aim.</summary>
+    private PlanAnswer Unbeaten(PlanAnswer aims, Plan recommended)
+    {
+        bool IsBeaten(Plan design) => recommended.PricePlanned <= design.PricePlanned && recommended.Highest > design.Highest;
+        if (!aims.Designs.Any(design => design.Aims is not [PlanAim.SmallestChange] && IsBeaten(design)))
+            return aims;
+        List<Plan> designs = [.. Distinct([.. aims.Designs, _study.Describe(recommended with { Aims = [PlanAim.Cheapest] })])];
+        return aims with { Designs = designs, First = designs[0] };
+    }
+
+    private async Task<PlanAnswer> WithAlternativesAsync(OrderSearch search)
+    {
+        PlanAnswer answer = await search.FindAsync().ConfigureAwait(false);
+        return answer.Order is { } order ? answer with { Order = new Alternatives(_scenario, search.Planner, order).Add() } : answer;
+    }
+
+    private async Task<PlanAnswer> ForAimsAsync(IProgressTask? progress)
+    {
         Plan[] found = await Task.WhenAll(new[] { PlanAim.SmallestChange, PlanAim.Cheapest }
             .Select(aim => Task.Run(() => ConfirmAsync(margin => Planner.Find(aim, margin))))).ConfigureAwait(false);
         List<Plan> designs = [.. found.Where(Stands)];
@@ -77,23 +124,17 @@ public sealed class PlanRun
         return Answer(designs[0]) with { Designs = designs, Frontier = frontier, Hints = [.. LessTolerant(cheapest)] };
     }
 
-    /// <summary>Finds one design: the cheapest, or else the smallest change, or else that for the highest rate that can be
-    /// reached.</summary>
+    /// <summary>Finds only the recommendation, or else the cheapest design for the highest rate that can be reached.</summary>
     /// <exception cref="UnsafeProbeException">A simulation violated a safety property.</exception>
-    internal async Task<PlanAnswer> FindCheapestAsync()
+    internal async Task<PlanAnswer> FindOrderAsync()
     {
-        Plan plan = await Task.Run(() => ConfirmAsync(margin => Planner.Find(PlanAim.Cheapest, margin))).ConfigureAwait(false);
-        if (plan.Trial is { IsConfirmed: false })
-            plan = await ConfirmAsync(margin => Planner.Find(PlanAim.SmallestChange, margin)).ConfigureAwait(false);
-        if (!Stands(plan))
-            return await BelowTargetAsync(plan).ConfigureAwait(false);
-        plan = _study.Describe(plan);
-        return Answer(plan) with { Designs = [plan] };
+        PlanAnswer answer = await new OrderSearch(_scenario, Planner.Target, _rulesOfOrder, _runner).FindAsync().ConfigureAwait(false);
+        return Stands(answer.First) ? answer : await BelowTargetAsync(answer.First).ConfigureAwait(false);
     }
 
     private static bool Stands(Plan plan) => plan.Outcome != PlanOutcome.Forbidden && plan.Trial is not { IsConfirmed: false };
 
-    private static double Highest(Plan plan) => (plan.AfterLoss ?? plan.Limit)?.Tps ?? double.PositiveInfinity;
+    private static double Highest(Plan plan) => plan.Highest;
 
     /// <summary>Each aim goes to the design that is best at it, whichever search found that. A design without an aim is dropped.</summary>
     private static IEnumerable<Plan> Distinct(List<Plan> designs)
@@ -101,7 +142,8 @@ public sealed class PlanRun
         (PlanAim Aim, Plan Best)[] winners =
         [
             .. designs.Where(d => d.Aims.Contains(PlanAim.SmallestChange)).Select(d => (PlanAim.SmallestChange, d)),
-            (PlanAim.Cheapest, designs.MinBy(d => Math.Round(d.PricePlanned, 2))!), (PlanAim.MostHeadroom, designs.MaxBy(Highest)!),
+            (PlanAim.Cheapest, designs.MinBy(d => (Math.Round(d.PricePlanned, 2), -d.Highest))!),
+            (PlanAim.MostHeadroom, designs.MaxBy(d => (d.Highest, -d.PricePlanned))!),
         ];
         return winners.GroupBy(w => string.Join(' ', w.Best.Changes)).Select(g => g.First().Best with { Aims = [.. g.Select(w => w.Aim)] });
     }
@@ -111,53 +153,20 @@ public sealed class PlanRun
         Scenario = _scenario.Experiment,
         Rules = Rules,
         First = first,
-        Failed = [.. _failed.OrderBy(p => p.Aims[0])],
+        Failed = [.. _confirmation.Failed.OrderBy(p => p.Aims[0])],
         IsSimulated = _runner is not null,
         IsOutOfTime = Rules.Deadline.IsCancellationRequested,
     };
 
-    /// <summary>Returns the first design that is confirmed, or else the last that was tried. A design without a trial was not
-    /// simulated.</summary>
-    private async Task<Plan> ConfirmAsync(Func<Margin, Plan> find)
-    {
-        Plan? last = null;
-        Margin? margin = Margin.Usual;
-        for (int attempt = 0; margin is not null && attempt < AttemptsMax; margin = margin.After(last!.Experiment, last.Trial!.Decisive))
-        {
-            Plan plan = find(margin);
-            if (plan.Outcome == PlanOutcome.Forbidden && last?.Margin.Generous() is { } generous
-                && generous.Tight.Count > margin.Tight.Count)
-                plan = find(margin = generous);
-            if (plan.Outcome == PlanOutcome.Forbidden || _runner is null)
-                return last ?? plan;
-            if (last is not null && plan.Changes.SequenceEqual(last.Changes))
-                continue;
-            attempt++;
-            try
-            {
-                last = plan with
-                {
-                    Trial = await DesignTrial.RunAsync(_runner, _study.Read(plan).Experiment!, plan.Target, Rules).ConfigureAwait(false),
-                };
-            }
-            catch (OperationCanceledException) when (Rules.Deadline.IsCancellationRequested)
-            {
-                return plan;
-            }
-            if (last.Trial!.IsConfirmed)
-                break;
-            lock (_failed)
-                _failed.Add(last);
-        }
-        return last!;
-    }
+    private Task<Plan> ConfirmAsync(Func<Margin, Plan> find) => _confirmation.RunAsync(find);
 
     /// <summary>A larger margin can cost far more than a design that failed, although another layout would pass with the same margin.
     /// Returns such a design if a simulation confirms it.</summary>
     private async Task<Plan?> OtherLayoutAsync(Plan confirmed)
     {
         double priceMax = WorthShare * confirmed.PricePlanned;
-        List<Plan> failed = [.. _failed.Where(p => p.Aims[0] == PlanAim.Cheapest && p.PricePlanned < confirmed.PricePlanned).TakeLast(1)];
+        List<Plan> failed =
+            [.. _confirmation.Failed.Where(p => p.Aims[0] == PlanAim.Cheapest && p.PricePlanned < confirmed.PricePlanned).TakeLast(1)];
         while (failed.Count is > 0 and <= LayoutsMax && failed[0].PricePlanned <= priceMax && !Rules.Deadline.IsCancellationRequested
             && Planner.Unlike(failed, confirmed) is { } other && other.PricePlanned <= priceMax)
         {

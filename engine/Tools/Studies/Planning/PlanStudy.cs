@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -23,7 +24,8 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
 
     private IScenarioDraws Draws => scenario.Reading.Draws!;
 
-    private ErrorFactors? Error => Ledger?.FactorsOf(LedgerMetric.Throughput);
+    /// <summary>The error of the highest throughput; null if it is unknown.</summary>
+    internal ErrorFactors? Error => Ledger?.FactorsOf(LedgerMetric.Throughput);
 
     /// <summary>Finds the smallest change, with its uncertainty.</summary>
     /// <param name="headroom">Required distance of all ceilings above the target, relative to it.</param>
@@ -49,11 +51,25 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
         IScenarioDraws planned = plan.Changes.Count == 0 ? Draws : Read(plan).Draws!;
         return plan with
         {
-            HighestTps = Error is { } factors && plan.Limit is { Tps: var tps } ? (tps * factors.Low, tps * factors.High) : null,
-            DrawnTps = PlanChances.Spread(planned, Error, seed),
+            HighestTps = WithError(plan.Highest),
+            DrawnTps = PlanChances.Spread(planned, e => Planner.HighestOf(e, plan.Highest), Error, seed),
             Chances = PlanChances.Of(planned, e => Planner.Meets(e, OfNextDraw(), 0), seed),
             RestsOn = withGuesses && plan.Changes.Count > 0 ? PlanGuesses.Of(Draws, planned) : [],
         };
+    }
+
+    /// <summary>Judges a design as a recommendation, by closed forms.</summary>
+    internal Order Judge(Plan plan)
+    {
+        var assurance = Assurance.Of(plan, Read(plan).Draws!, Planner, Error);
+        Plan described = plan with
+        {
+            OutsideValidated = Ledger?.Outside(plan.Experiment, plan.Target.Tps),
+            HighestTps = WithError(plan.Highest),
+            DrawnTps = PlanChances.Spread(assurance.Rates),
+            Chances = new PlanChances(assurance.Rates.Count, assurance.Held, null),
+        };
+        return new Order(described, assurance, assurance.Shortfall);
     }
 
     /// <summary>Reads a design as a scenario.</summary>
@@ -62,6 +78,9 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
     internal ScenarioReading Read(Plan plan) => DesignFile.Read(scenario, plan) is var reading && reading.IsValid ? reading
         : throw new CapacityException(scenario.Experiment.Name, $"a design for the target is no valid scenario: {reading.Errors[0].Path}: "
             + $"{reading.Errors[0].Message}. Change that key with --set, or keep the design from changing it with --fix");
+
+    private (double, double)? WithError(double tps) =>
+        Error is { } error && double.IsFinite(tps) ? (tps * error.Low, tps * error.High) : null;
 
     // Plans change entries of `deployment.containers`, so draws with other containers cannot be compared.
     private bool HasThoseContainers(ExperimentDefinition drawn) =>

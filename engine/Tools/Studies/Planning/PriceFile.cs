@@ -1,24 +1,28 @@
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Machines;
 using Aurigraph.Scenarios.Tables;
 using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Planning;
 
 /// <summary>Reads prices from a CSV file with the columns <c>item</c>, <c>size</c>, <c>price</c> and <c>currency</c>, and optionally
-/// <c>sync</c>. A file replaces all guesses, so that no price is a mix of both.</summary>
+/// <c>sync</c>, <c>iops</c> and <c>per</c>. A file replaces all guesses, so that no price is a mix of both.</summary>
 public sealed class PriceFile
 {
     private const int BytesMax = 100_000;
     private const int ClassesMax = 16;
     private static readonly string[] Columns = ["item", "size", "price", "currency"];
-    private static readonly string[] Numbers = ["price", "size", "sync"];
+    private static readonly string[] Numbers = ["price", "size", "sync", "iops"];
+    private static readonly string[] Optional = ["sync", "iops", "per"];
     private static readonly string[] Examples = ["core,,8,EUR", "memory,1GB,2.5,EUR", "nic,10Gbps,20,EUR", "disk,2GB/s,35,EUR"];
 
     private readonly string _path;
     private readonly List<string> _errors = [];
     private readonly List<Offer> _rows = [];
     private readonly HashSet<string> _named = [];
+    private string[] _unused = [];
 
     private PriceFile(string path) => _path = path;
 
@@ -51,9 +55,14 @@ public sealed class PriceFile
             _errors.Add($"{_path}: the header has no column `{column}`; begin the file with `{string.Join(',', Columns)}`");
             return;
         }
-        var numbers = NumberForm.OfMixed(table, Numbers.SelectMany(name => table.Column(table.IndexOf(name))).Select(WithoutEuros));
+        var columns = Columns.Concat(Optional).ToDictionary(name => name, table.IndexOf);
+        (columns["sync"], string syncUnit) = table.Header!.Cells.Select((cell, index) => (Index: index, Words: Money.WordsOf(cell.Text)))
+            .Where(header => header.Words is ["sync", "ms" or "us" or "µs"]).Select(header => (header.Index, header.Words[1]))
+            .FirstOrDefault((columns["sync"], ""));
+        _unused = [.. table.Header.Cells.Where((cell, index) => cell.Text.Length > 0 && !columns.ContainsValue(index)).Select(c => c.Text)];
+        var numbers = NumberForm.OfMixed(table, Numbers.SelectMany(name => table.Column(columns[name])).Select(WithoutEuros));
         foreach (Row row in table.Rows.TakeWhile(_ => _errors.Count < TableException.ErrorsMax))
-            Add(row.Line, name => row[table.IndexOf(name)], numbers);
+            Add(row.Line, name => name == "sync" ? WithUnit(row[columns[name]], syncUnit) : row[columns[name]], numbers);
         _errors.AddRange(Examples.Where(e => !_named.Contains(e.Split(',')[0]))
             .Select(e => $"{_path}: no row gives the price of `{e.Split(',')[0]}`; add one such as `{e}`"));
     }
@@ -61,23 +70,41 @@ public sealed class PriceFile
     private static Cell WithoutEuros(Cell cell) =>
         cell with { Text = cell.Text.Replace("EUR", "", StringComparison.OrdinalIgnoreCase).Trim('€', ' ', '\u00a0') };
 
+    private static Cell WithUnit(Cell cell, string unit) =>
+        cell.Text is [.., >= '0' and <= '9'] ? cell with { Text = cell.Text + unit } : cell;
+
+    /// <summary>Returns the error, or null.</summary>
+    private static string? ReadDisk(Func<string, Cell> cell, NumberForm numbers, Bandwidth speed, out DiskSpeed? disk)
+    {
+        (disk, Duration sync) = (null, Duration.Zero);
+        if (!cell("sync").IsMissing && DurationReader.Read(numbers.Plain(cell("sync")), out sync) is { } error)
+            return Named("sync", error);
+        bool hasReads = numbers.TryRead(cell("iops"), out double reads, out string unit) && reads >= 1 && unit is "" or "K" or "k";
+        if (!hasReads && !cell("iops").IsMissing)
+            return $"iops: {cell("iops").Shown} is no number of reads a second; write for example 3000";
+        disk = DiskSpeed.Of(Rated.Exact(speed.BytesPerSecond), hasReads ? Rated.Exact(unit.Length > 0 ? 1e3 * reads : reads) : null, null,
+            cell("sync").IsMissing ? null : Rated.Exact(sync.Seconds));
+        return null;
+    }
+
     private void Add(int line, Func<string, Cell> cell, NumberForm numbers)
     {
         (string item, string size, Cell price) =
             (cell("item").Text.ToLowerInvariant(), numbers.Plain(cell("size")), WithoutEuros(cell("price")));
         _named.Add(item);
         Bandwidth speed = default;
-        var sync = Duration.FromMicroseconds(200);
+        DiskSpeed? disk = null;
+        double? times = cell("per").IsMissing || item == "traffic" ? 1 : Money.TimesAMonth(cell("per").Text.ToLowerInvariant());
         bool isPrice = numbers.TryRead(price, out double euros, out string unit) && unit.Length == 0 && euros is >= 0 and < 1e9;
         string? error = item switch
         {
             "core" => size is "" or "1" ? null : "size: a core has none; give the price of one core",
-            "memory" => size.ToUpperInvariant() is "" or "1GB" ? null : "size: give the price of 1GB",
+            "memory" or "storage" or "traffic" => size.ToUpperInvariant() is "" or "1GB" ? null : "size: give the price of 1GB",
             "nic" => Named("size", BandwidthReader.ReadNetwork(size, out speed)),
-            "disk" => Named("size", BandwidthReader.ReadDisk(size, out speed))
-                ?? (cell("sync").IsMissing ? null : Named("sync", DurationReader.Read(numbers.Plain(cell("sync")), out sync))),
-            _ => $"item: {cell("item").Shown} is unknown; write `core`, `memory`, `nic` or `disk`",
+            "disk" => Named("size", BandwidthReader.ReadDisk(size, out speed)) ?? ReadDisk(cell, numbers, speed, out disk),
+            _ => $"item: {cell("item").Shown} is unknown; write `core`, `memory`, `nic`, `disk`, `storage` or `traffic`",
         };
+        error ??= times is null ? $"per: {cell("per").Shown} is no period; write `hour` or `month`" : null;
         // Prices have cents, so three decimals are more likely thousands.
         bool isOpen = numbers.Doubt is { } doubt && doubt.Line == line;
         error ??= !isPrice
@@ -90,20 +117,22 @@ public sealed class PriceFile
                 ? $"currency: {(cell("currency").Text.Length > 0 ? $"{cell("currency").Shown} is not supported" : "it is missing")}; "
                     + "convert the price to euros and write `EUR`"
             : item is "nic" or "disk" && speed.BytesPerSecond <= 0 ? "size: it must be above 0"
-            : _rows.Find(r => r.Item == item && r.Speed == speed) is { } twice ? $"line {twice.Line} prices the same; remove one of them"
+            : _rows.Find(r => r.Item == item && r.Speed == speed && r.Disk == disk) is { } twice
+                ? $"line {twice.Line} prices the same; remove one of them"
             : _rows.Count(r => r.Item == item) >= ClassesMax ? $"there are more than {ClassesMax} classes of `{item}`; remove some" : null;
         if (error is null)
-            _rows.Add(new Offer(line, item, speed, sync, euros));
+            _rows.Add(new Offer(line, item, speed, disk, euros * times!.Value));
         else
             _errors.Add($"{_path}:{line}: {error}");
     }
 
     private static string? Named(string column, string? error) => error is null ? null : $"{column}: {error}";
 
-    /// <summary>A class that costs more than a faster one is never worth buying.</summary>
+    /// <summary>A class is never worth buying if a cheaper one is as fast in every respect.</summary>
     private IEnumerable<Offer> Classes(string item) => _rows.Where(r => r.Item == item)
-        .Where(r => !_rows.Exists(o => o.Item == item && o.Speed.BytesPerSecond > r.Speed.BytesPerSecond && o.Price < r.Price))
-        .OrderBy(r => r.Speed.BytesPerSecond);
+        .Where(r => !_rows.Exists(o => o.Item == item && o.Price < r.Price && o.Speed.BytesPerSecond >= r.Speed.BytesPerSecond
+            && (r.Disk is null || o.Disk!.IsAtLeast(r.Disk))))
+        .OrderBy(r => (r.Price, r.Speed.BytesPerSecond));
 
     private PriceTable Prices() => new()
     {
@@ -111,8 +140,11 @@ public sealed class PriceFile
         Core = Classes("core").Single().Price,
         Gigabyte = Classes("memory").Single().Price,
         Nics = [.. Classes("nic").Select(r => (r.Speed, r.Price))],
-        Disks = [.. Classes("disk").Select(r => (r.Speed, r.Sync, r.Price))],
+        Disks = [.. Classes("disk").Select(r => (r.Disk!, r.Price))],
+        Storage = Classes("storage").SingleOrDefault()?.Price,
+        Traffic = Classes("traffic").SingleOrDefault()?.Price,
+        Remarks = _unused.Length > 0 ? [$"{_path}: columns not used: {string.Join(", ", _unused)}"] : [],
     };
 
-    private sealed record Offer(int Line, string Item, Bandwidth Speed, Duration Sync, double Price);
+    private sealed record Offer(int Line, string Item, Bandwidth Speed, DiskSpeed? Disk, double Price);
 }

@@ -41,6 +41,11 @@ public static class TargetReading
         return wrong.Count == 0 ? new PlanTarget(rates[0], conditions) : null;
     }
 
+    /// <summary>The text of the target that a scenario states: its highest load, and its limits on finality.</summary>
+    public static string StatedIn(ExperimentDefinition scenario) => string.Join(", ", scenario.Thresholds
+        .Where(threshold => threshold.LimitedFinality is not null).Select(threshold => threshold.Expression)
+        .Prepend(FormattableString.Invariant($"{scenario.Workload.PeakRate:0.####}/s")));
+
     private static void ReadRate(string part, List<double> rates, List<string> wrong)
     {
         if (ThresholdReader.Read($"committedTps >= {ThresholdReader.RespelledRate(part)}", out Threshold? rate) is not { } error)

@@ -1,0 +1,55 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Horizons;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.SteadyStates;
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Orders;
+
+/// <summary>The room that the nodes of a design need at the horizon, in closed form.</summary>
+internal sealed class DiskNeeds
+{
+    /// <summary>Leaves room for what <see cref="DiskFootprint"/> does not model.</summary>
+    private const double BytesMin = 10e9;
+
+    private readonly StoredGrowth _growth;
+    private readonly double _seconds;
+    private readonly double _filledMax;
+
+    public DiskNeeds(ExperimentDefinition experiment, double tps, PlanRules rules)
+    {
+        var layout = new Layout(experiment, Layout.LeaderKinds(experiment)[0]);
+        double batches = OriginLoad.Of(experiment, layout.Origins, tps, layout.Round()).Sum(origin => origin.Batches);
+        _growth = new StoredGrowth(experiment, new SteadyPace(tps, batches, tps * OriginLoad.BytesPerTransaction(experiment), 0), []);
+        (_seconds, _filledMax) = (rules.HorizonOfBill(experiment).Seconds, rules.UtilisationMax);
+    }
+
+    /// <summary>The bytes that some containers hold together.</summary>
+    public double Stored(params IReadOnlyList<Container> containers) => _growth.On(new DiskRoom("", null, containers), _seconds).Bytes;
+
+    /// <summary>The size to buy for them, in whole gigabytes.</summary>
+    public ByteCount Size(params IReadOnlyList<Container> containers) =>
+        new((long)Math.Ceiling(Math.Clamp(Stored(containers) / _filledMax, BytesMin, DiskFootprint.SizeMax.Bytes) / 1e9) * 1_000_000_000);
+
+    /// <summary>Gives disks their sizes, but leaves bought machines alone.</summary>
+    /// <param name="design">The design.</param>
+    /// <param name="sizesAll">Whether every disk gets the size that it needs; otherwise only stated ones that would fill.</param>
+    public Design Provide(Design design, bool sizesAll)
+    {
+        // The pace of a run differs a little from the calculated one.
+        ByteCount? Sized(ByteCount? stated, params IReadOnlyList<Container> users) =>
+            sizesAll || stated?.Bytes < 1.02 * Stored(users) ? Size(users) : stated;
+        return design.WithContainers(c => c is { Host: not null, DiskSize: null } ? c : c with { DiskSize = Sized(c.DiskSize, c) })
+            .WithHosts((host, _) => design.Bought.ContainsKey(host.Id) ? host
+                : host.WithDiskSize(Sized(host.Disk?.Size, [.. design.Experiment.Deployment.Containers.Where(c => c.Host == host.Id)])));
+    }
+
+    /// <summary>Names a disk that is too small, with the remedy; null if none is.</summary>
+    public string? Shortage(Deployment deployment) => DiskFootprint.Disks(deployment)
+        .Where(disk => Stored(disk.Containers) > 1.001 * _filledMax * disk.Size?.Bytes)
+        .Select(disk => $"{disk.Owner} needs a disk of {NumberFormat.DiskSize(Stored(disk.Containers) / _filledMax)} for "
+            + $"{NumberFormat.Span(_seconds)} and has {NumberFormat.DiskSize(disk.Size!.Value.Bytes)}; "
+            + "shorten storage.retention or --horizon")
+        .FirstOrDefault();
+}

@@ -1,0 +1,73 @@
+using Aurigraph.Capacity.Orders;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
+using Aurigraph.Runs;
+using Aurigraph.Units;
+
+namespace Aurigraph.Studies.Planning;
+
+/// <summary>Prices what the user could decide otherwise, with the margin of a recommendation. Nothing is simulated.</summary>
+/// <param name="scenario">The scenario.</param>
+/// <param name="planner">The planner of the recommendation.</param>
+/// <param name="order">The recommendation.</param>
+internal sealed class Alternatives(LoadedScenario scenario, Planner planner, Order order)
+{
+    private static readonly double[] Loads = [0.25, 0.5, 2, 4];
+
+    private ExperimentDefinition Now => scenario.Experiment;
+
+    /// <summary>The order with its alternatives; without them if the deadline passes.</summary>
+    public Order Add()
+    {
+        Order priced = order with
+        {
+            Releases = [.. planner.Rules.Kept.Where(CostsSomething).Select(Released)],
+            Choices = [.. OtherChoices().SelectMany(Chosen)],
+            OtherLoads = [.. Loads.Select(times => Like(Now, planner.Rules, times)).TakeWhile(plan => plan is not null).OfType<Plan>()],
+        };
+        return planner.Rules.Deadline.IsCancellationRequested ? order : priced;
+    }
+
+    private bool CostsSomething(Safeguard kept) => kept switch
+    {
+        Safeguard.Signatures => Now.Crypto is { Scheme: not SignatureScheme.None, Verify: not VerifyAt.Ingress },
+        Safeguard.Archives => Now.Deployment.Containers.Any(DiskFootprint.Archives),
+        _ => Now.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).GroupBy(c => c.Organisation ?? c.Region)
+            .Any(owned => owned.Key is not null && owned.Sum(c => c.Nodes.Count) > 1),
+    };
+
+    private Alternative Released(Safeguard kept)
+    {
+        string change = kept switch
+        {
+            Safeguard.Signatures => "validators check no signatures",
+            Safeguard.Archives => "no archives",
+            _ => "fewer validators",
+        };
+        Plan? design = Like(Now, planner.Rules with { Kept = [.. planner.Rules.Kept.Except([kept])] });
+        return new Alternative(change, $"--release {kept.ToString().ToLowerInvariant()}", design?.Bill.Total);
+    }
+
+    /// <summary>One other value of each choice: the last that the scenario lists for it, or else a usual one.</summary>
+    private IEnumerable<(string Change, string Setting)> OtherChoices()
+    {
+        (string, string) Other(string key, string usual, Func<string, string> words)
+        {
+            string value = scenario.Reading.Draws!.Inputs.Where(input => input.Path == key)
+                .SelectMany(input => input.Among.Append(input.High).Except([input.Nominal])).OfType<string>().LastOrDefault(usual);
+            return (words(value), $"{key}={value}");
+        }
+        bool isClassic = Now.Crypto.Scheme is SignatureScheme.Ed25519 or SignatureScheme.EcdsaP256;
+        yield return Other("crypto.scheme", isClassic ? "ml-dsa-65" : "ed25519", scheme => $"{scheme} signatures");
+        yield return Other("workload.transactionSize", $"{Now.Workload.TransactionSize * 2L}", size => $"transactions of {size}");
+        yield return Other("workload.accounts.count", NumberFormat.Short(10.0 * Now.Workload.Accounts.Count), n => $"{n} accounts");
+    }
+
+    private IEnumerable<Alternative> Chosen((string Change, string Setting) choice) =>
+        DesignFile.With(scenario, choice.Setting) is { } other
+            ? [new Alternative(choice.Change, $"--set {choice.Setting}", Like(other, planner.Rules)?.Bill.Total)] : [];
+
+    private Plan? Like(ExperimentDefinition experiment, PlanRules rules, double times = 1) =>
+        new Planner(experiment, scenario.Reading.ContainerGroups, planner.Target with { Tps = times * planner.Target.Tps }, rules)
+            .Like(order.Design, planner);
+}
