@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
@@ -7,16 +8,13 @@ namespace Aurigraph.Capacity.Planning;
 /// <summary>What a scenario sustains with other settings, but the same hardware, nodes, signature checks and archives.</summary>
 /// <param name="Changes">The settings; at least one.</param>
 /// <param name="CeilingTps">The lowest ceiling with them.</param>
-/// <param name="SustainedTps">The highest load that a simulation has sustained. The knee may be up to half as high again.</param>
+/// <param name="SustainedTps">A load that a simulation has sustained; the knee may be higher.</param>
 public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double CeilingTps, double SustainedTps)
 {
     private const double GainMin = 1.05;
 
-    /// <summary>Nodes that follow from a busy disk fall behind far below the ceiling, so the first load is this share of it.</summary>
-    private const double FirstShare = 0.36;
-
-    private const double Step = 1.5;
-    private const int TriesMax = 3;
+    /// <summary>The shares of the ceiling that are tried, until one is sustained.</summary>
+    private static readonly double[] Shares = [0.8, 0.54, 0.36, 0.24, 0.16];
 
     private static readonly PlanRules SameHardware = new()
     {
@@ -36,20 +34,18 @@ public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double Ceil
     {
         var space = new DesignSpace(new Design(scenario, groups), knee, SameHardware with { Deadline = cancellation });
         Design best = Climb(space);
-        double ceiling = LowestCeiling.Of(best.Experiment).Tps;
+        (double ceiling, string limit) = LowestCeiling.Of(best.Experiment);
         if (space.Changes(best) is not [_, ..] changes || !double.IsFinite(ceiling))
             return null;
-        (BestSettings? found, bool hasFailed, double least) = (null, false, 1.25 * knee.Tps);
-        double tps = Math.Max(least, FirstShare * ceiling);
-        for (int tried = 0; tried < TriesMax && tps >= least && tps < ceiling && !(hasFailed && found is not null); tried++)
+        // Guess: the first two fail on a busy disk, from which validators also read for the nodes that follow them.
+        IEnumerable<double> shares = limit == Resources.DiskBandwidth ? Shares.Skip(2) : Shares;
+        foreach (double tps in shares.Select(share => Planner.Rounded(share * ceiling)).TakeWhile(tps => tps > 1.25 * knee.Tps))
         {
-            PlanTarget load = knee with { Tps = Planner.Rounded(tps) };
+            PlanTarget load = knee with { Tps = tps };
             if ((await DesignTrial.RunAsync(runner, best.Experiment, load, space.Rules).ConfigureAwait(false)).IsConfirmed)
-                (found, tps) = (new BestSettings(changes, ceiling, load.Tps), tps * Step);
-            else
-                (hasFailed, tps) = (true, tps / Step);
+                return new BestSettings(changes, ceiling, tps);
         }
-        return found;
+        return null;
     }
 
     /// <summary>Takes the single option that raises the lowest ceiling most, as long as one does.</summary>

@@ -58,7 +58,7 @@ internal sealed class Sizing(DesignSpace space, double tps, Margin margin)
         foreach ((int index, Container entry) in design.Entries.Index().ToList())
         {
             bool keeps = isTrusted && entry.FixedMemory <= entry.Memory && entry.FixedMemory <= space.Now.Entry(index).FixedMemory;
-            if (!keeps && Needed(design.Experiment, entry) is var needed && needed > entry.Memory.Bytes)
+            if (!keeps && Math.Max(Needed(design.Experiment, entry), Sold(entry)) is var needed && needed > entry.Memory.Bytes)
                 design = design.WithEntry(index, c => c with { Memory = Memory(needed) });
         }
         Deployment deployment = design.Experiment.Deployment;
@@ -108,6 +108,10 @@ internal sealed class Sizing(DesignSpace space, double tps, Margin margin)
         }
         return (container => ofKind[KindOf(container)], ofHost);
     }
+
+    /// <summary>Machines are hardly sold with less than 2 GB for each core, so an order of parts has that.</summary>
+    private double Sold(Container container) =>
+        space.Rules is { IsForOrder: true, Machines: null } && container.Host is null ? 2e9 * container.Cores : 0;
 
     private static (NodeRole, int) KindOf(Container container) => (container.Role, container.Nodes.Count);
 
