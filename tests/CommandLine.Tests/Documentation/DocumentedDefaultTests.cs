@@ -36,6 +36,11 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["deployment.hosts[].disk: from `costs`"] = "{ bandwidth: 7MB/s, syncLatency: 3ms }",
         ["deployment.hosts[].disk.bandwidth: from `costs`"] = "7MB/s",
         ["deployment.hosts[].disk.syncLatency: from `costs`"] = "3ms",
+        ["deployment.hosts[].disk.readIops: from `costs`"] = "700/s",
+        ["deployment.hosts[].disk.readLatency: from `costs`"] = "3ms",
+        ["deployment.hosts[].disk.queueDepth: from `costs`"] = "2",
+        ["deployment.containers[].organisation: from `host`"] = "o",
+        ["deployment.containers[].zone: from `host`"] = "z",
         ["network.regions: those of its links, if the network is a separate file"] = "[a, b]",
         ["costs.diskReadBandwidth: `diskBandwidth` if this table sets it, else from `base`"] = "7MB/s",
         ["costs.stateBytesPerTransaction: from `base`, else the size of the accounts"] = "250B",
@@ -60,6 +65,7 @@ public sealed class DocumentedDefaultTests : IDisposable
     [
         "deployment.containers[].networkHost",
         "deployment.hosts[].nic", "deployment.hosts[].disk", "deployment.hosts[].disk.bandwidth", "deployment.hosts[].disk.syncLatency",
+        "deployment.hosts[].disk.readIops", "deployment.hosts[].disk.readLatency", "deployment.hosts[].disk.queueDepth",
         "costs.diskReadBandwidth", "costs.stateBytesPerTransaction", "workload.retry.timeout", "faults[].until",
         "faults[](crash).restartAfter", "faults[](link).latency", "faults[](link).loss", "faults[](link).bandwidth",
     ];

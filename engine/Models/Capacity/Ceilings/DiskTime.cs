@@ -24,7 +24,10 @@ internal sealed class DiskTime
     public int Machine { get; }
 
     /// <summary>The share of the time for all work; 1 at the ceiling.</summary>
-    public double Busy(Demand demand) => Writing(demand) + OtherWork(demand) + Syncing(demand);
+    public double Busy(Demand demand) => Transferring(demand) + Syncing(demand);
+
+    /// <summary>The share of the time for all work but syncs.</summary>
+    public double Transferring(Demand demand) => Writing(demand) + OtherWork(demand);
 
     /// <summary>The share of the time for syncs.</summary>
     public double Syncing(Demand demand)

@@ -53,16 +53,20 @@ internal sealed class MachineNeed
             .. space.Conditions(whole).SelectMany(e => Layout.LeaderKinds(e).Select(leader => new Layout(e, leader)))
                 .Select(layout => new DemandModel(layout).At(tps)),
         ];
+        var before = new Layout(whole, Layout.LeaderKinds(whole)[0]);
+        Takeover? takeover = space.Rules.Survive is { } unit
+            ? new Takeover(before, new DemandModel(before).At(space.Target.Tps), unit) : null;
         List<MachineNeed> needs = [];
         foreach (IGrouping<string, (int Index, BilledMachine Item)> alike in BilledMachine.AllOf(whole.Deployment).Index()
             .Where(host => !space.OwnsHost(host.Index)).GroupBy(host => KindOf(host.Item), StringComparer.Ordinal))
         {
             double Most(Func<Demand, int, double> of) => demands.Max(demand => alike.Max(host => of(demand, host.Index)));
             double passed = alike.First().Item.Services.Contains(ClientTraffic.GatewayName) ? GatewayHost.BytesPerSecond(whole, tps) : 0;
+            double catchingUp = alike.First().Item.Containers.Any(c => c.Role == NodeRole.Validator) ? takeover?.ReadBytes ?? 0 : 0;
             needs.Add(new MachineNeed([.. alike.Select(host => host.Item)], placed, coresOf, space.Rules, disks)
             {
                 _nic = passed + Most((d, m) => Math.Max(d.Egress[m], d.Ingress[m])),
-                _diskBandwidth = Most((d, m) => d.Durable[m] + d.Background[m] + d.Reads[m]),
+                _diskBandwidth = catchingUp + Most((d, m) => d.Durable[m] + d.Background[m] + d.Reads[m]),
                 _reads = Most((d, m) => d.Blocks[m]),
             });
         }

@@ -9,23 +9,16 @@ namespace Aurigraph.Capacity.Orders;
 /// <summary>What a recommendation must respect although it limits no commit.</summary>
 internal static class Strain
 {
-    /// <summary>The share of the time for which the busiest disk works, if no two writes share a sync. Shared syncs let a disk carry far
-    /// more, but it is then always busy and every write waits.</summary>
-    public static double OfDisks(ExperimentDefinition experiment, double tps)
+    /// <summary>The shares of resources that a rate uses in ways that no ceiling counts. A resource may come twice.</summary>
+    /// <param name="experiment">The design.</param>
+    /// <param name="tps">The target's rate.</param>
+    /// <param name="lost">What the design must survive; null for nothing.</param>
+    public static IEnumerable<(string Resource, double Use)> Of(ExperimentDefinition experiment, double tps, LossUnit? lost)
     {
-        if (experiment.Storage.Sync == SyncMode.None)
-            return 0;
         var layout = new Layout(experiment, Layout.LeaderKinds(experiment)[0]);
         Demand demand = new DemandModel(layout).At(tps);
-        double Busy(int machine)
-        {
-            // Validators of one machine write at nearly the same instant: one goes first, and the others share the next sync.
-            int validators = layout.Validators.Where((_, c) => layout.Machine[c] == machine).Sum();
-            double syncs = (Math.Min(2, validators) * (demand.Appends + demand.BodyWrites)) + demand.ArchiveWrites[machine];
-            var disk = new DiskTime(layout, machine);
-            return (syncs * layout.DiskOf(machine).SyncLatency.Seconds) + disk.Busy(demand) - disk.Syncing(demand);
-        }
-        return Enumerable.Range(0, layout.Machines).Max(Busy);
+        IEnumerable<(string, double)> afterLoss = lost is { } unit ? new Takeover(layout, demand, unit).Uses() : [];
+        return afterLoss.Prepend((Resources.DiskBandwidth, OfDisks(layout, demand)));
     }
 
     /// <summary>The rate above which a node may fall behind: it gets all transactions over one connection, from any validator. Null if
@@ -55,6 +48,22 @@ internal static class Strain
                 BoundsCommits = false,
             };
         return ceilings.MinBy(ceiling => ceiling.Tps);
+    }
+
+    /// <summary>The share of the time for which the busiest disk works, if no two writes share a sync. Shared syncs let a disk carry far
+    /// more, but it is then always busy and every write waits.</summary>
+    private static double OfDisks(Layout layout, Demand demand)
+    {
+        if (layout.Experiment.Storage.Sync == SyncMode.None)
+            return 0;
+        double Busy(int machine)
+        {
+            // Validators of one machine write at nearly the same instant: one goes first, and the others share the next sync.
+            int validators = layout.Validators.Where((_, c) => layout.Machine[c] == machine).Sum();
+            double syncs = (Math.Min(2, validators) * (demand.Appends + demand.BodyWrites)) + demand.ArchiveWrites[machine];
+            return (syncs * layout.DiskOf(machine).SyncLatency.Seconds) + new DiskTime(layout, machine).Transferring(demand);
+        }
+        return Enumerable.Range(0, layout.Machines).Max(Busy);
     }
 
     private static (string Resource, double Bytes)[] LimitsOf(LinkModel link, ByteCount window, Bandwidth connection) =>

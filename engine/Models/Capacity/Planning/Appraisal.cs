@@ -19,11 +19,7 @@ internal sealed class Appraisal(DesignSpace space, PlanTarget target, PlanAim ai
     private readonly double _stretch = 1 + Math.Min(1, margin.Headroom);
     private readonly double _priceNow = space.Rules.Prices.Of(space.Now.Experiment);
     private readonly Repair _repair = new(space, target.Tps * margin.Multiple, margin,
-        trustsMemory: aim == PlanAim.SmallestChange && margin.Headroom <= Margin.Usual.Headroom)
-    {
-        DiskBusyMax = space.Rules.UtilisationMax / (1 + margin.Headroom)
-            / (margin.Tight.Contains(Resources.DiskBandwidth) ? Margin.Relief : 1),
-    };
+        trustsMemory: aim == PlanAim.SmallestChange && margin.Headroom <= Margin.Usual.Headroom);
 
     private bool KeepsHardware => aim == PlanAim.SmallestChange;
 

@@ -2,7 +2,6 @@ using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
-using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 
@@ -20,12 +19,11 @@ public sealed record DesignTrial(
     /// <summary>Time under load before a window.</summary>
     public static readonly Duration Warmup = Duration.FromSeconds(2);
 
-    private static readonly Duration Window = Duration.FromSeconds(5);
+    /// <summary>The window of a first run.</summary>
+    internal static readonly Duration Window = Duration.FromSeconds(5);
 
     /// <summary>A backlog that grows by less than this share of the load need not have settled.</summary>
-    private const double Slack = 0.002;
-
-    private const ulong SlowRecoverySeeds = 4;
+    internal const double Slack = 0.002;
 
     /// <summary>Whether the design reaches the target.</summary>
     public bool IsConfirmed => Failure is null;
@@ -38,6 +36,9 @@ public sealed record DesignTrial(
 
     /// <summary>The busiest resource of all runs.</summary>
     public Bottleneck Busiest => Losses.Select(l => l.Result).Prepend(Result).Select(run => run.Bottleneck).MaxBy(b => b.Utilisation)!;
+
+    /// <summary>Time without load at the start of its runs.</summary>
+    private Duration Quiet { get; init; }
 
     /// <summary>The trial, which also fails if a run has used more than a share of a resource.</summary>
     public DesignTrial Within(double share)
@@ -52,13 +53,20 @@ public sealed record DesignTrial(
         };
     }
 
-    /// <summary>Simulates a design.</summary>
+    /// <summary>Simulates a design, and the losses that it must survive.</summary>
     /// <param name="runner">Runs the simulations.</param>
     /// <param name="design">The design.</param>
     /// <param name="target">The target.</param>
     /// <param name="rules">Say what it must survive and for how long it must hold. Their deadline cancels the runs.</param>
     /// <exception cref="OperationCanceledException">The runs were cancelled.</exception>
     public static async Task<DesignTrial> RunAsync(IProbeRunner runner, ExperimentDefinition design, PlanTarget target, PlanRules rules)
+    {
+        DesignTrial whole = await WholeAsync(runner, design, target, rules).ConfigureAwait(false);
+        return await whole.WithLossesAsync(runner, target, rules).ConfigureAwait(false);
+    }
+
+    /// <summary>The first part of <see cref="RunAsync"/>: the run without faults.</summary>
+    public static async Task<DesignTrial> WholeAsync(IProbeRunner runner, ExperimentDefinition design, PlanTarget target, PlanRules rules)
     {
         CancellationToken cancellation = rules.Deadline;
         var steady = new SteadyRunner(runner, EarlyEnd.Hopeless);
@@ -74,11 +82,21 @@ public sealed record DesignTrial(
         // More headroom mends every end but a full disk, which can only be a fixed one.
         if (rules.Horizon is not null && horizon?.Ends.FirstOrDefault(e => e.Limit != HorizonLimit.Disk) is { } end)
             failure = $"after {NumberFormat.Span(end.Seconds)}, {end.Cause}";
-        if (failure is not null || rules.Survive is not { } unit)
-            return new DesignTrial(run.Experiment, run.Result, horizon, [], failure);
-        LossTrial[] losses = await LoseEachAsync(runner, run, target, unit, cancellation).ConfigureAwait(false);
-        return new DesignTrial(run.Experiment, run.Result, horizon, losses,
-            losses.Where(l => l.Failure is not null).Select(l => $"after the loss of {l.Lost}, {l.Failure}").FirstOrDefault());
+        return new DesignTrial(run.Experiment, run.Result, horizon, [], failure) { Quiet = run.Quiet };
+    }
+
+    /// <summary>The second part of <see cref="RunAsync"/>, unless the first has failed.</summary>
+    public async Task<DesignTrial> WithLossesAsync(IProbeRunner runner, PlanTarget target, PlanRules rules)
+    {
+        if (!IsConfirmed || rules.Survive is not { } unit)
+            return this;
+        LossTrial[] losses = await new LossRuns(runner, new SteadyRun(Experiment, Result, Quiet), target, rules.Deadline)
+            .LoseEachAsync(unit).ConfigureAwait(false);
+        return this with
+        {
+            Losses = losses,
+            Failure = losses.Where(l => l.Failure is not null).Select(l => $"after the loss of {l.Lost}, {l.Failure}").FirstOrDefault(),
+        };
     }
 
     /// <summary>A run that is shorter than the interval of whole checkpoints would write none. Checkpoints of changes that outlast their
@@ -93,69 +111,7 @@ public sealed record DesignTrial(
         return Duration.FromSeconds(Math.Clamp(Math.Ceiling(seconds), Window.Seconds, 60));
     }
 
-    private static string? FailureOf(ExperimentDefinition experiment, RunResult result) =>
+    internal static string? FailureOf(ExperimentDefinition experiment, RunResult result) =>
         result.Containers.FirstOrDefault(c => c.MemoryKills > 0) is { } killed ? $"{killed.Id} ran out of memory"
         : SteadyState.Judge(experiment, result, Slack) is { Outcome: not SteadyOutcome.Sustained } verdict ? verdict.Reason : null;
-
-    /// <summary>The unit of the leader, and one of each kind among the others that vote or admit.</summary>
-    private static IEnumerable<string> Victims(SteadyRun run, LossUnit unit)
-    {
-        NodeId leader = run.Result.Leaders.Last(l => l.StartMs <= (run.Quiet + Warmup).Milliseconds || l == run.Result.Leaders[0]).Leader;
-        IGrouping<string, NodeId> leading = Tolerance.Units(run.Experiment, unit).First(u => u.Contains(leader));
-        return Tolerance.Kinds(Tolerance.Without(run.Experiment, leading), unit).Select(u => u.Key).Prepend(leading.Key);
-    }
-
-    /// <summary>A design with little headroom needs long to work off its backlog, so it gets a second, longer chance. Whether it then
-    /// recovers at all can depend on the instant of the loss, so it must also do so with other seeds.</summary>
-    private static async Task<LossTrial[]> LoseEachAsync(
-        IProbeRunner runner, SteadyRun whole, PlanTarget target, LossUnit unit, CancellationToken cancellation)
-    {
-        var recovery = Duration.FromSeconds(Math.Ceiling(4 + (6 * whole.Experiment.Consensus.ElectionTimeoutMax.Seconds)));
-        Task<LossTrial[]> Lose(IEnumerable<string> victims, Duration time, ulong seedOffset)
-        {
-            SteadyRun seeded = whole with { Experiment = whole.Experiment with { Seed = whole.Experiment.Seed + seedOffset } };
-            return Task.WhenAll(victims.Select(victim => LoseAsync(runner, seeded, target, victim, time, cancellation)));
-        }
-        LossTrial[] first = await Lose(Victims(whole, unit), recovery, 0).ConfigureAwait(false);
-        string[] slow = [.. first.Where(l => l.Failure is not null).Select(l => l.Lost)];
-        if (slow.Length == 0 || first.Any(l => l.CommittedTps < LoadShares.CarriedByPlan * target.Tps && l.Failure is not null))
-            return first;
-        List<LossTrial> longer = [.. first.Where(l => l.Failure is null)];
-        for (ulong seedOffset = 0; seedOffset < SlowRecoverySeeds && longer.TrueForAll(l => l.Failure is null); seedOffset++)
-            longer.AddRange(await Lose(slow, recovery * 3L, seedOffset).ConfigureAwait(false));
-        return [.. longer];
-    }
-
-    /// <summary>The unit stays down.</summary>
-    private static async Task<LossTrial> LoseAsync(
-        IProbeRunner runner, SteadyRun whole, PlanTarget target, string victim, Duration recovery, CancellationToken cancellation)
-    {
-        ExperimentDefinition design = whole.Experiment;
-        Duration at = whole.Quiet + Warmup;
-        ExperimentDefinition experiment = SteadyLoad.At(design, target.Tps, design.Seed, whole.Quiet, Warmup, recovery + Window) with
-        {
-            Warmup = at + recovery,
-            Duration = Window,
-            Faults = [new CrashFault(at, victim, null, null, null)],
-            Thresholds = target.Thresholds(Window),
-        };
-        RunResult result = await runner.RunAsync(experiment, cancellation).ConfigureAwait(false);
-        double gap = result.Standstills.Where(s => s.EndMs > at.Milliseconds).Select(s => s.EndMs - s.StartMs).DefaultIfEmpty().Max();
-        return new LossTrial(victim, gap, recovery, result, FailureOf(experiment, result));
-    }
-}
-
-/// <summary>A run in which a part of a design was lost for good.</summary>
-/// <param name="Lost">Name of the node, container or host.</param>
-/// <param name="GapMs">The longest time in which work waited and nothing was committed, milliseconds; 0 if commits did not stop.</param>
-/// <param name="Recovery">The time from the loss to the window that was judged.</param>
-/// <param name="Result">The run.</param>
-/// <param name="Failure">Why the target was not reached after the recovery; null if it was.</param>
-public sealed record LossTrial(string Lost, double GapMs, Duration Recovery, RunResult Result, string? Failure)
-{
-    /// <summary>Transactions per second after the recovery.</summary>
-    public double CommittedTps => Result.Throughput.CommittedTps;
-
-    /// <summary>Transactions that were refused or never acknowledged, which clients must send again.</summary>
-    public long Unanswered => Result.Throughput.Rejected + Result.Throughput.Abandoned;
 }

@@ -34,8 +34,8 @@ internal sealed class Repair(DesignSpace space, double tps, Margin margin, bool 
 
     public double Tps => tps;
 
-    /// <summary>For a recommendation, the share of the time for which a disk may work at the target.</summary>
-    public double DiskBusyMax { get; init; } = 1;
+    /// <summary>For a recommendation, the share of a resource that the target may use.</summary>
+    private double BusyMax => space.Rules.UtilisationMax / (1 + margin.Headroom);
 
     private PriceTable Prices => space.Parts;
 
@@ -88,7 +88,8 @@ internal sealed class Repair(DesignSpace space, double tps, Margin margin, bool 
     {
         if (!space.Rules.IsForOrder)
             yield break;
-        yield return (Resources.DiskBandwidth, Strain.OfDisks(design, space.Target.Tps) / DiskBusyMax);
+        foreach ((string resource, double use) in Strain.Of(design, space.Target.Tps, space.Rules.Survive))
+            yield return (resource, use / BusyMax * (margin.Tight.Contains(resource) ? Margin.Relief : 1));
         if (Strain.OfStream(design, space.Rules) is { } stream)
             yield return (stream.Resource, tps / stream.Tps);
     }

@@ -77,15 +77,18 @@ public static class Tolerance
     internal static IEnumerable<IGrouping<string, NodeId>> Units(ExperimentDefinition experiment, LossUnit unit) =>
         from container in experiment.Deployment.Containers
         from node in container.Nodes
-        group node by unit switch
-        {
-            LossUnit.Node => node.ToString(),
-            LossUnit.Container => container.Id,
-            LossUnit.Host => container.HostOnNetwork ?? container.Id,
-            LossUnit.Zone => container.Zone ?? "",
-            LossUnit.Organisation => container.Organisation ?? "",
-            _ => container.Region ?? "",
-        };
+        group node by NameOf(container, node, unit);
+
+    /// <summary>The name of the unit that holds a node of a container; empty if the scenario names none.</summary>
+    internal static string NameOf(Container container, NodeId node, LossUnit unit) => unit switch
+    {
+        LossUnit.Node => node.ToString(),
+        LossUnit.Container => container.Id,
+        LossUnit.Host => container.HostOnNetwork ?? container.Id,
+        LossUnit.Zone => container.Zone ?? "",
+        LossUnit.Organisation => container.Organisation ?? "",
+        _ => container.Region ?? "",
+    };
 
     /// <summary>One unit of each kind that votes or admits transactions. The others hold the same and are in the same place, so their
     /// loss has the same effect.</summary>

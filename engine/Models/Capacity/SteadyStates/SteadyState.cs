@@ -59,7 +59,7 @@ public static class SteadyState
         bool grows = trend.Low > 0 && trend.Slope > GrowthMin * offered;
         string growth = Text($"the backlog grows by {trend.Slope:0} transactions per second");
         if (grows && trend.Slope > GrowthCertain * offered)
-            return new SteadyVerdict(SteadyOutcome.Overloaded, growth);
+            return new SteadyVerdict(SteadyOutcome.Overloaded, growth) { IsTrendOfBacklog = true };
         if (result.Thresholds.FirstOrDefault(t => t is { Passed: false, Undecided: false }) is { } missed)
             return new SteadyVerdict(SteadyOutcome.MissesServiceLevel, $"{missed.Expression} fails: "
                 + (missed.Actual is { } actual ? Text($"{actual:0.###}{UnitOf(experiment, missed)}") : "nothing was measured"));
@@ -77,7 +77,8 @@ public static class SteadyState
             verdict = new SteadyVerdict(SteadyOutcome.Sustained, "");
         bool isDoubtful = final < FinalShareSufficient || FillTrend.MayBeGrowing(series.Fills, from)
             || lags.Any(l => l.Share > Math.Max(LagGrowthSuspect, slack));
-        return verdict.Outcome == SteadyOutcome.Sustained ? verdict with { IsDoubtful = isDoubtful } : verdict;
+        return verdict.Outcome == SteadyOutcome.Sustained ? verdict with { IsDoubtful = isDoubtful }
+            : verdict with { IsTrendOfBacklog = trend.Slope > 0 };
     }
 
     /// <summary>The unit of the figure that a threshold limits, with a space in front; empty when it has none.</summary>
@@ -161,6 +162,9 @@ public sealed record SteadyVerdict(SteadyOutcome Outcome, string Reason)
 {
     /// <summary>Whether a longer window may change the outcome.</summary>
     public bool IsDoubtful { get; init; }
+
+    /// <summary>Whether the load failed because the backlog grew within the window.</summary>
+    public bool IsTrendOfBacklog { get; init; }
 
     /// <summary>For <see cref="SteadyOutcome.Filling"/>: how long the load can last, in seconds. Null otherwise, and if a node lags
     /// behind a log that is never compacted.</summary>

@@ -86,23 +86,33 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
             ? margin with { SyncSecondsMax = shorter } : margin.After(failed.Experiment, failed.Trial.Decisive);
     }
 
-    /// <summary>Draws have no queues, so a margin of finality shows only in runs: with slower cores and another seed.</summary>
     private async Task<DesignTrial> TryAsync(IProbeRunner probes, Plan plan)
     {
         (PlanRules rules, ScenarioReading design) = (study.Planner.Rules, study.Read(plan));
+        if (!NeedsMargin(plan))
+            return await DesignTrial.RunAsync(probes, design.Experiment!, plan.Target, rules).ConfigureAwait(false);
+        DesignTrial whole =
+            (await DesignTrial.WholeAsync(probes, design.Experiment!, plan.Target, rules).ConfigureAwait(false)).Within(rules.UtilisationMax);
+        if (!whole.IsConfirmed)
+            return whole;
+        DesignTrial stressed = await StressAsync(probes, plan, design).ConfigureAwait(false);
+        if (!stressed.IsConfirmed)
+            return stressed with { Failure = $"with 15 % more CPU time and limits 5 % tighter, {stressed.Failure}" };
+        // Losses that stay within the utilisation on slower cores need not run again on the stated ones.
+        return stressed.Within(rules.UtilisationMax).IsConfirmed ? whole with { Losses = stressed.Losses }
+            : (await whole.WithLossesAsync(probes, plan.Target, rules).ConfigureAwait(false)).Within(rules.UtilisationMax);
+    }
+
+    /// <summary>Draws have no queues, so a margin of finality shows only in runs: with slower cores and another seed.</summary>
+    private Task<DesignTrial> StressAsync(IProbeRunner probes, Plan plan, ScenarioReading design)
+    {
         ExperimentDefinition stated = design.Experiment!;
-        DesignTrial trial = await DesignTrial.RunAsync(probes, stated, plan.Target, rules).ConfigureAwait(false);
-        if (!NeedsMargin(plan) || !(trial = trial.Within(rules.UtilisationMax)).IsConfirmed)
-            return trial;
         string[] speeds = [Slower("coreSpeed", stated.Machine.CoreSpeed), Slower("cryptoSpeed", stated.Machine.CryptoSpeed)];
         ExperimentDefinition slower = ScenarioReader.ReadText(design.ResolvedYaml, "design.yaml", speeds).Experiment
             ?? throw new CapacityException(stated.Name, "its cores cannot be made slower for a trial; raise the speeds in `machine`");
         Threshold[] limits =
             [.. plan.Target.Conditions.Select(c => c.LimitedFinality is null ? c : c with { Limit = FinalityShare * c.Limit })];
-        DesignTrial stressed = await DesignTrial
-            .RunAsync(probes, slower with { Seed = stated.Seed ^ 0x100 }, plan.Target with { Conditions = limits }, rules)
-            .ConfigureAwait(false);
-        return stressed.IsConfirmed ? trial
-            : stressed with { Failure = $"with 15 % more CPU time and limits 5 % tighter, {stressed.Failure}" };
+        return DesignTrial.RunAsync(probes, slower with { Seed = stated.Seed ^ 0x100 }, plan.Target with { Conditions = limits },
+            study.Planner.Rules);
     }
 }

@@ -15,11 +15,17 @@ namespace Aurigraph.Live.Grpc;
 /// of ASP.NET Core without its host, which would react to signals.</summary>
 internal sealed class GrpcCalls : IDisposable
 {
+    /// <summary>A guess: the time in which a client reads the end of its call. The server cannot see that it has.</summary>
+    private static readonly TimeSpan Linger = TimeSpan.FromMilliseconds(500);
+
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly EndpointContext _node;
     private readonly ServiceProvider _services;
     private readonly RequestDelegate _route;
     private int _calls;
+
+    /// <summary>Whether a call ended after the node began to close. Set before that call leaves <see cref="_calls"/>.</summary>
+    private volatile bool _hasEndedCalls;
 
     private GrpcCalls(EndpointContext node)
     {
@@ -48,13 +54,16 @@ internal sealed class GrpcCalls : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _services.Dispose();
 
-    /// <summary>Waits until the calls of a closing node have sent their status. A server that stops sooner can close a connection before
-    /// that, and the client then sees a broken connection instead of the reason. A client that does not read must not hold up
-    /// the stop for long.</summary>
+    /// <summary>Waits until the calls of a closing node have sent their status, and their clients have had time to read it. A client
+    /// whose connection closes while it may still send discards the results that it has not read. One that does not read must not hold
+    /// up the stop for long.</summary>
     private async Task EndedAsync()
     {
+        if (Volatile.Read(ref _calls) == 0 && !_hasEndedCalls)
+            return;
         if (Volatile.Read(ref _calls) > 0)
             await _ended.Task.WaitAsync(_node.Settings.CloseTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.Delay(Linger).ConfigureAwait(false);
     }
 
     private async Task InvokeAsync(HttpContext http)
@@ -71,7 +80,10 @@ internal sealed class GrpcCalls : IDisposable
             await _route(http).ConfigureAwait(false);
             CountUnread(http.Features.Get<IServerCallContextFeature>()?.ServerCallContext);
             if (_node.Closing.IsCancellationRequested)
+            {
+                _hasEndedCalls = true;
                 await http.Response.CompleteAsync().ConfigureAwait(false);
+            }
         }
         finally
         {

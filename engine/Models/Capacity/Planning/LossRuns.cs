@@ -1,0 +1,77 @@
+using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>Simulates the losses that a design must survive at its target. What is lost stays down.</summary>
+/// <param name="runner">Runs the simulations.</param>
+/// <param name="whole">The run without faults. A run with its seed is the same until the loss, so it shows which node leads then.</param>
+/// <param name="target">The target.</param>
+/// <param name="cancellation">Cancels the runs.</param>
+internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget target, CancellationToken cancellation)
+{
+    private const ulong SlowRecoverySeeds = 4;
+
+    /// <summary>A second run has this many times the recovery or the window of the first.</summary>
+    private const long Longer = 3;
+
+    private readonly Duration _recovery =
+        Duration.FromSeconds(Math.Ceiling(4 + (6 * whole.Experiment.Consensus.ElectionTimeoutMax.Seconds)));
+
+    private readonly Duration _lostAt = whole.Quiet + DesignTrial.Warmup;
+
+    /// <summary>Loses one unit of each kind. A design with little headroom needs long to work off its backlog, so it gets a second, longer
+    /// chance. Whether it then recovers at all can depend on the instant of the loss, so it must also do so with other seeds.</summary>
+    public async Task<LossTrial[]> LoseEachAsync(LossUnit unit)
+    {
+        LossTrial[] first = await Task.WhenAll(Victims(unit).Select(FirstAsync)).ConfigureAwait(false);
+        string[] slow = [.. first.Where(l => l.Failure is not null).Select(l => l.Lost)];
+        if (slow.Length == 0 || first.Any(l => l.CommittedTps < LoadShares.CarriedByPlan * target.Tps && l.Failure is not null))
+            return first;
+        List<LossTrial> longer = [.. first.Where(l => l.Failure is null)];
+        for (ulong seedOffset = 0; seedOffset < SlowRecoverySeeds && longer.TrueForAll(l => l.Failure is null); seedOffset++)
+        {
+            IEnumerable<Task<LossTrial>> runs = slow.Select(victim => LoseAsync(victim, _recovery * Longer, DesignTrial.Window, seedOffset));
+            longer.AddRange(await Task.WhenAll(runs).ConfigureAwait(false));
+        }
+        return [.. longer];
+    }
+
+    /// <summary>The unit of the leader, and one of each kind among the others that vote or admit.</summary>
+    private IEnumerable<string> Victims(LossUnit unit)
+    {
+        NodeId leader = whole.Result.Leaders.Last(l => l.StartMs <= _lostAt.Milliseconds || l == whole.Result.Leaders[0]).Leader;
+        IGrouping<string, NodeId> leading = Tolerance.Units(whole.Experiment, unit).First(u => u.Contains(leader));
+        return Tolerance.Kinds(Tolerance.Without(whole.Experiment, leading), unit).Select(u => u.Key).Prepend(leading.Key);
+    }
+
+    /// <summary>One short window in twenty shows a trend by chance. A longer one decides that, and more seeds would not.</summary>
+    private async Task<LossTrial> FirstAsync(string victim)
+    {
+        LossTrial trial = await LoseAsync(victim, _recovery, DesignTrial.Window, 0).ConfigureAwait(false);
+        return trial.IsUnclear ? await LoseAsync(victim, _recovery, DesignTrial.Window * Longer, 0).ConfigureAwait(false) : trial;
+    }
+
+    private async Task<LossTrial> LoseAsync(string victim, Duration recovery, Duration window, ulong seedOffset)
+    {
+        ExperimentDefinition design = whole.Experiment;
+        ExperimentDefinition experiment =
+            SteadyLoad.At(design, target.Tps, design.Seed + seedOffset, whole.Quiet, DesignTrial.Warmup, recovery + window) with
+            {
+                Warmup = _lostAt + recovery,
+                Duration = window,
+                Faults = [new CrashFault(_lostAt, victim, null, null, null)],
+                Thresholds = target.Thresholds(window),
+            };
+        RunResult result = await runner.RunAsync(experiment, cancellation).ConfigureAwait(false);
+        double gap = result.Standstills.Where(s => s.EndMs > _lostAt.Milliseconds).Select(s => s.EndMs - s.StartMs).DefaultIfEmpty().Max();
+        string? failure = DesignTrial.FailureOf(experiment, result);
+        bool isUnclear = failure is not null && result.Thresholds.All(threshold => threshold.Passed)
+            && SteadyState.Judge(experiment, result, DesignTrial.Slack) is { IsDoubtful: true } or { IsTrendOfBacklog: true };
+        return new LossTrial(victim, gap, recovery, result, failure) { IsUnclear = isUnclear };
+    }
+}
