@@ -9,31 +9,35 @@ duration: 1m
 drain: 5s
 deployment:
   containers:
-    - { role: validator, host: machine-1, nodes: 1, cores: 3, memory: 38940MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: validator, host: machine-2, nodes: 1, cores: 3, memory: 38940MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: validator, host: machine-3, nodes: 1, cores: 3, memory: 38940MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: validator, host: machine-4, nodes: 1, cores: 3, memory: 38940MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: validator, host: machine-5, nodes: 1, cores: 3, memory: 38940MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: validator, host: machine-6, nodes: 1, cores: 3, memory: 38940MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: validator, host: machine-7, nodes: 1, cores: 24, memory: 175234MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: business, host: machine-1, nodes: 1, cores: 44, memory: 48676MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: business, host: machine-2, nodes: 1, cores: 44, memory: 48676MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: business, host: machine-3, nodes: 1, cores: 44, memory: 48676MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: business, host: machine-4, nodes: 1, cores: 44, memory: 48676MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: business, host: machine-5, nodes: 1, cores: 44, memory: 48676MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: business, host: machine-6, nodes: 1, cores: 44, memory: 48676MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: slim, host: machine-8, nodes: 1, cores: 16, memory: 29205MB, follow: full, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
-    - { role: slim, host: machine-9, nodes: 1, cores: 16, memory: 29205MB, follow: full, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: validator, host: machine-1, nodes: 1, cores: 3, memory: 25033MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: validator, host: machine-2, nodes: 1, cores: 3, memory: 25033MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: validator, host: machine-3, nodes: 1, cores: 3, memory: 25033MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: validator, host: machine-4, nodes: 1, cores: 3, memory: 25033MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: validator, host: machine-5, nodes: 1, cores: 3, memory: 25033MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: validator, host: machine-6, nodes: 1, cores: 3, memory: 25033MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: validator, host: machine-7, nodes: 1, cores: 16, memory: 29205MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: validator, host: machine-8, nodes: 1, cores: 16, memory: 29205MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: validator, host: machine-9, nodes: 1, cores: 16, memory: 29205MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: business, host: machine-1, nodes: 1, cores: 29, memory: 33377MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: business, host: machine-2, nodes: 1, cores: 29, memory: 33377MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: business, host: machine-3, nodes: 1, cores: 29, memory: 33377MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: business, host: machine-4, nodes: 1, cores: 29, memory: 33377MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: business, host: machine-5, nodes: 1, cores: 29, memory: 33377MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: business, host: machine-6, nodes: 1, cores: 29, memory: 33377MB, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: slim, host: machine-10, nodes: 1, cores: 16, memory: 29205MB, follow: full, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
+    - { role: slim, host: machine-11, nodes: 1, cores: 16, memory: 29205MB, follow: full, storage: { writeBuffer: 64MB, writeBuffers: 2 }, node: { threads: 512 } }
   hosts:
-    - { id: machine-1, machine: c7a.12xlarge, cores: 48, memory: 87617MB, nic: 18.75Gbps, disk: { size: 85900MB, bandwidth: 1.875GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 7.2K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-2, machine: c7a.12xlarge, cores: 48, memory: 87617MB, nic: 18.75Gbps, disk: { size: 85900MB, bandwidth: 1.875GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 7.2K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-3, machine: c7a.12xlarge, cores: 48, memory: 87617MB, nic: 18.75Gbps, disk: { size: 85900MB, bandwidth: 1.875GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 7.2K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-4, machine: c7a.12xlarge, cores: 48, memory: 87617MB, nic: 18.75Gbps, disk: { size: 85900MB, bandwidth: 1.875GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 7.2K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-5, machine: c7a.12xlarge, cores: 48, memory: 87617MB, nic: 18.75Gbps, disk: { size: 85900MB, bandwidth: 1.875GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 7.2K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-6, machine: c7a.12xlarge, cores: 48, memory: 87617MB, nic: 18.75Gbps, disk: { size: 85900MB, bandwidth: 1.875GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 7.2K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-7, machine: i3en.6xlarge, cores: 24, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 175234MB, nic: 25Gbps, disk: { size: 15000GB, bandwidth: { value: 1.638GB/s, range: [819MB/s, 3.276GB/s], source: guess }, syncLatency: { value: 200us, range: [30us, 2ms], source: guess }, readIops: 500K/s, readLatency: { value: 100us, range: [50us, 200us], source: guess }, queueDepth: 50 } }
-    - { id: machine-8, machine: c6in.4xlarge, cores: 16, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 29205MB, nic: 25Gbps, disk: { size: 33914136MB, bandwidth: 1.337GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 5.2K/s, readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-9, machine: c6in.4xlarge, cores: 16, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 29205MB, nic: 25Gbps, disk: { size: 33914136MB, bandwidth: 1.337GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 5.2K/s, readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-1, machine: c7a.8xlarge, cores: 32, memory: 58411MB, nic: 12.5Gbps, disk: { size: 52614MB, bandwidth: 1.127GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 4.3K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-2, machine: c7a.8xlarge, cores: 32, memory: 58411MB, nic: 12.5Gbps, disk: { size: 52614MB, bandwidth: 1.127GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 4.3K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-3, machine: c7a.8xlarge, cores: 32, memory: 58411MB, nic: 12.5Gbps, disk: { size: 52614MB, bandwidth: 1.127GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 4.3K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-4, machine: c7a.8xlarge, cores: 32, memory: 58411MB, nic: 12.5Gbps, disk: { size: 52614MB, bandwidth: 1.127GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 4.3K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-5, machine: c7a.8xlarge, cores: 32, memory: 58411MB, nic: 12.5Gbps, disk: { size: 52614MB, bandwidth: 1.127GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 4.3K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-6, machine: c7a.8xlarge, cores: 32, memory: 58411MB, nic: 12.5Gbps, disk: { size: 52614MB, bandwidth: 1.127GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 4.3K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-7, machine: c6in.4xlarge, cores: 16, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 29205MB, nic: 25Gbps, disk: { size: 52614MB, bandwidth: 1.127GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 4.3K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-8, machine: c6in.4xlarge, cores: 16, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 29205MB, nic: 25Gbps, disk: { size: 52614MB, bandwidth: 1.127GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 4.3K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-9, machine: c6in.4xlarge, cores: 16, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 29205MB, nic: 25Gbps, disk: { size: 52614MB, bandwidth: 1.127GB/s, syncLatency: { value: 1.2ms, range: [900us, 2ms], source: the list }, readIops: 4.3K/s, readLatency: { value: 800us, range: [500us, 1.2ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-10, machine: c6in.4xlarge, cores: 16, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 29205MB, nic: 25Gbps, disk: { size: 33916283MB, bandwidth: 1.155GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.5K/s, readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
+    - { id: machine-11, machine: c6in.4xlarge, cores: 16, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 29205MB, nic: 25Gbps, disk: { size: 33916283MB, bandwidth: 1.155GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.5K/s, readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: gateway-1, machine: c6in.2xlarge, cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 14602MB, nic: 12.5Gbps, disk: { size: 10738MB, bandwidth: 131MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s, readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
   infrastructure:
     - { name: haproxy, host: gateway-1, cores: 3, memory: 512MB }
@@ -54,7 +58,7 @@ network:
     latency: { value: 30us, range: [20us, 50us], source: "guess: loopback through the kernel" }
     bandwidth: { value: 25Gbps, range: [10Gbps, 40Gbps], source: "guess: one stream through the loopback of the kernel" }
   chunk: 256KB
-  window: 170MB
+  window: 150MB
   peerBuffer: 10MB
 storage: { retention: 1d, state: memory, checkpointInterval: 5s }
 workload:
@@ -274,5 +278,5 @@ costs:
     value: 759B
     uncertainty: 0.36
     source: "measured: fitted to the peak memory of 51 containers of live runs; version 0.3.0, on a machine a third slower"
-batching: { maxDelay: 50ms }
-mempool: { maxBytes: 45MB }
+batching: { maxDelay: 30ms }
+mempool: { maxBytes: 39MB }

@@ -35,8 +35,10 @@ internal sealed class InitArguments
         (needs, count) => needs with { Servers = count });
     private readonly NeedOption _cores = Number("--cores", "Cores of each server or container, as `lscpu` shows them. Default: 2.",
         CoresMax, (needs, cores) => needs with { Choices = needs.Choices with { Cores = cores } });
-    private readonly NeedOption _memory = Number("--memory", "Its memory in GB, as `free --giga` shows it. Default: 2.", CoresMax,
-        (needs, size) => needs with { Choices = needs.Choices with { Memory = new ByteCount((long)Math.Round(size * 1e9)) } });
+    private readonly NeedOption _memory = new(
+        Declared("--memory", "N", "Its memory in GB, as `free --giga` shows it, or a size such as 32GiB. Default: 2."),
+        $"a number above 0, up to {CoresMax}, or a size such as 32GB,",
+        (needs, text) => SizeIn(text) is { } size ? needs with { Choices = needs.Choices with { Memory = size } } : null);
     private readonly NeedOption _validators = Whole("--validators", "Number of validator containers. Default: 4, or one for each site.",
         CountMax, (needs, count) => needs with { Choices = needs.Choices with { Validators = count } });
     private readonly NeedOption _business = Whole("--business", "Number of containers that admit. Default: 2, or one for each site.",
@@ -105,6 +107,14 @@ internal sealed class InitArguments
     private static NeedOption Among(string name, string description, string[] values, Func<Needs, string, Needs> apply) =>
         new(Declared(name, "NAME", $"{description}: {values[0]} (the default), {string.Join(", ", values[1..])}."),
             $"one of {string.Join(", ", values)}", (needs, text) => values.Contains(text) ? apply(needs, text) : null);
+
+    /// <summary>A number without a unit is in gigabytes.</summary>
+    private static ByteCount? SizeIn(string text)
+    {
+        if (NumberIn(text, CoresMax) is { } gigabytes)
+            return new ByteCount((long)Math.Round(gigabytes * 1e9));
+        return SizeReader.Read(text, out ByteCount size) is null && size.Bytes > 0 && size.Bytes <= CoresMax * 1e9 ? size : null;
+    }
 
     /// <summary>Large numbers may be written as in a scenario: 50K, 1M or 50K/s.</summary>
     private static double? NumberIn(string text, double max)

@@ -42,6 +42,18 @@ public sealed class InitCommandTests : IDisposable
         Assert.Contains("count: 5, cores: 8, memory: 1GiB", await File.ReadAllTextAsync(_folder["mine.yaml"]), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("32", "memory: 32GB")]
+    [InlineData("32GB", "memory: 32GB")]
+    [InlineData("512 MB", "memory: 512MB")]
+    [InlineData("4GiB", "memory: 4GiB")]
+    public async Task Memory_may_have_a_unit(string memory, string written)
+    {
+        (await _folder.RunAsync("init", "--memory", memory)).Exits(0);
+
+        Assert.Contains(written, await File.ReadAllTextAsync(_folder["scenario.yaml"]), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_existing_file_is_kept()
     {

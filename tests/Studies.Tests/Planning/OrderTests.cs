@@ -86,6 +86,28 @@ public sealed class OrderTests
     }
 
     [Fact]
+    public void The_bill_shows_the_disk_that_a_fixed_server_has_even_if_it_is_too_small()
+    {
+        var needs = new Needs(new DraftChoices("own") { Cores = 16, Memory = new ByteCount(32_000_000_000) })
+        {
+            Servers = 1,
+            Retention = Duration.FromSeconds(30 * 86_400),
+        };
+
+        Plan plan = Cheapest(Load(needs, "deployment.hosts[0].disk.size=1TB"), 30_000, Kept with { Fixed = ["deployment.hosts"] });
+
+        Assert.Equal(1e12, plan.Bill.BytesOf(BillKind.Storage));
+    }
+
+    [Fact]
+    public void The_order_in_the_catalog_has_room_to_take_over_subscribers()
+    {
+        ExperimentDefinition order = ScenarioReader.ReadClosed("million-aws", []).Experiment!;
+
+        Assert.All(Strain.Of(order, 1e6, LossUnit.Host), strain => Assert.InRange(strain.Use, 0, 0.8));
+    }
+
+    [Fact]
     public void A_bought_disk_keeps_no_figure_of_the_old_one_and_its_guesses_are_drawn()
     {
         var disk = DiskSpeed.Of(Rated.Exact(125e6), Rated.Exact(3_000), null, Rated.Exact(1e-3));

@@ -29,7 +29,7 @@ public sealed class Billing
         BilledMachine[] machines = [.. BilledMachine.AllOf(deployment)];
         IEnumerable<BillLine> hardware = machines.SelectMany((machine, index) =>
             design.Bought.TryGetValue(machine.Id, out MachineOffer? offer) ? billing.Bought(machine, offer)
-            : billing.FromParts(machine, isPriced: rules.Machines is null && !(machine.Host is not null && rules.OwnsHost(index))));
+            : billing.FromParts(machine, isOwned: machine.Host is not null && rules.OwnsHost(index)));
         BillLine[] lines =
         [
             .. hardware.Concat(billing.Gateway()).Concat(billing.Traffic(machines))
@@ -57,14 +57,15 @@ public sealed class Billing
         };
     }
 
-    private IEnumerable<BillLine> FromParts(BilledMachine machine, bool isPriced)
+    private IEnumerable<BillLine> FromParts(BilledMachine machine, bool isOwned)
     {
+        bool isPriced = _rules.Machines is null && !isOwned;
         (double cores, ByteCount memory, ByteCount? stated) = machine.Host is { } host ? (host.Cores, host.Memory, host.Disk?.Size)
             : (machine.Containers[0].Cores, machine.Containers[0].Memory, machine.Containers[0].DiskSize);
         Bandwidth nic = machine.Host?.Nic ?? _experiment.Network.Nic;
         var disk = DiskModel.Of(_experiment.Costs, machine.Host?.Disk);
         double stored = _disks.Stored(machine.Containers);
-        double size = stated is { } room && room.Bytes >= stored ? room.Bytes : _disks.Size(machine.Containers).Bytes;
+        double size = stated is { } room && (isOwned || room.Bytes >= stored) ? room.Bytes : _disks.Size(machine.Containers).Bytes;
         string parts = Parts(cores, memory) + (nic.IsUnlimited ? "" : $", {NumberFormat.BitRate(nic.BitsPerSecond)}");
         string speed = disk.Writes.IsUnlimited ? "" : $", {NumberFormat.ByteRate(disk.Writes.BytesPerSecond)}, sync {disk.SyncLatency}";
         double storage = _rules.Prices.OfDisk(disk) + (size / 1e9 * (_rules.Prices.Storage ?? 0));

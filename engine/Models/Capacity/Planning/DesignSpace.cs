@@ -8,7 +8,9 @@ namespace Aurigraph.Capacity.Planning;
 /// option of each. Hardware, windows and buffers are no axes: <see cref="Repair"/> sizes them.</summary>
 internal sealed class DesignSpace
 {
-    private static readonly int[] DelaysMs = [50, 20, 10, 5, 2, 1];
+    private const int OfValidators = 1;
+
+    private static readonly int[] DelaysMs = [50, 30, 20, 10, 5, 2, 1];
     private static readonly int[] AdmittingCounts = [4, 1, 2, 3, 5, 6, 7, 8, 10, 12, 16, 24, 32, 48, 64];
     private static readonly int[] OfLayout = [0, 1, 2, 3, 7];
 
@@ -33,7 +35,7 @@ internal sealed class DesignSpace
         _lossesNow = Tolerance.Stated(Scenario).ToDictionary(unit => unit, unit => Tolerance.OfQuorum(Scenario, unit));
         (int, Func<Design, Design>)[][] shapes =
         [
-            Axis(States()), Axis(ValidatorShapes()), Axis(Counts(NodeRole.Business)), Axis(Densities(NodeRole.Business)),
+            Axis(States()), ValidatorAxis(), Axis(Counts(NodeRole.Business)), Axis(Densities(NodeRole.Business)),
             Axis(Counts(NodeRole.Slim)), Axis(Densities(NodeRole.Slim)),
         ];
         _axes = [.. shapes, .. Settings(target).Select(Axis)];
@@ -78,7 +80,7 @@ internal sealed class DesignSpace
 
     /// <summary>A choice with each pair of the first few options for validators and for the number of business containers.</summary>
     public IEnumerable<int[]> WithOtherCounts(int[] choice) =>
-        from validators in Enumerable.Range(0, Math.Min(4, _axes[1].Length))
+        from validators in Enumerable.Range(0, Math.Min(5, _axes[OfValidators].Length))
         from business in Enumerable.Range(0, Math.Min(6, _axes[2].Length))
         select (int[])[choice[0], validators, business, .. choice[3..]];
 
@@ -152,7 +154,9 @@ internal sealed class DesignSpace
     private Design Held(int[] choice) => Hold(Rules.Survive is null || Scenario.Workload.ToLeader ? Chosen(choice)
         : Chosen(choice).With(e => e with { Workload = e.Workload with { FailsOver = true } }));
 
-    private Design Chosen(int[] choice) => _axes.Index().Aggregate(Now, (changed, axis) => axis.Item[choice[axis.Index]].Apply(changed));
+    /// <summary>Validators come last, because one of their options depends on the other nodes.</summary>
+    private Design Chosen(int[] choice) => _axes.Index().OrderBy(axis => axis.Index == OfValidators)
+        .Aggregate(Now, (changed, axis) => axis.Item[choice[axis.Index]].Apply(changed));
 
     /// <summary>No role needs to outlast the quorum, but one that had a spare unit keeps one.</summary>
     private bool IsAsTolerant(ExperimentDefinition design, LossUnit unit)
@@ -170,6 +174,18 @@ internal sealed class DesignSpace
             .Where(o => _kept.AreIn(o.Design.Experiment)).DistinctBy(o => (string.Join(' ', Changes(o.Design)), o.Design.Sharing))
             .Select(o => o.Option),
     ];
+
+    /// <summary>After a loss, one validator serves the subscribers of two. So a recommendation may need a follower for each subscriber,
+    /// and as an option of its own, that number moves together with theirs.</summary>
+    private (int, Func<Design, Design>)[] ValidatorAxis()
+    {
+        List<(int, Func<Design, Design>)> options = [.. Axis(ValidatorShapes())];
+        static int Subscribers(Design design) => design.Experiment.Deployment.Containers
+            .Where(c => c.Role != NodeRole.Validator && c.Follow == StreamContent.Full).Sum(c => c.Nodes.Count);
+        if (Rules is { IsForOrder: true, Survive: not null } && options.Count > 1)
+            options.Insert(2, (-1, design => Shape(design, NodeRole.Validator, Subscribers(design) + 1, 1)));
+        return [.. options];
+    }
 
     private IEnumerable<Func<Design, Design>> States()
     {

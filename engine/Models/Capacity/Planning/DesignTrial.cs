@@ -25,6 +25,9 @@ public sealed record DesignTrial(
     /// <summary>A backlog that grows by less than this share of the load need not have settled.</summary>
     internal const double Slack = 0.002;
 
+    /// <summary>A guess: a window lacks at most this share of its commits by chance, which is a stall of 200 ms at its end.</summary>
+    private const double ChanceShortfallMax = 0.04;
+
     /// <summary>Whether the design reaches the target.</summary>
     public bool IsConfirmed => Failure is null;
 
@@ -74,7 +77,8 @@ public sealed record DesignTrial(
             steady.RunAsync(design, target.Tps, design.Seed, warmup, window, target.Thresholds(window), cancellation);
         Duration first = FirstWindow(design, target.Tps);
         SteadyRun run = await Run(Warmup, first).ConfigureAwait(false);
-        if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled })
+        if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled }
+            || MayFailByChance(run.Experiment, run.Result))
             run = await Run(Warmup * 2L, first + (Window * 2L)).ConfigureAwait(false);
         string? failure = FailureOf(run.Experiment, run.Result);
         HorizonVerdict? horizon = failure is not null ? null
@@ -114,4 +118,16 @@ public sealed record DesignTrial(
     internal static string? FailureOf(ExperimentDefinition experiment, RunResult result) =>
         result.Containers.FirstOrDefault(c => c.MemoryKills > 0) is { } killed ? $"{killed.Id} ran out of memory"
         : SteadyState.Judge(experiment, result, Slack) is { Outcome: not SteadyOutcome.Sustained } verdict ? verdict.Reason : null;
+
+    /// <summary>Whether a run fails only by what a longer window decides. One short window in twenty shows a trend by chance, and one
+    /// that ends during a checkpoint lacks its last commits.</summary>
+    internal static bool MayFailByChance(ExperimentDefinition experiment, RunResult result)
+    {
+        SteadyVerdict verdict = SteadyState.Judge(experiment, result, Slack);
+        bool isNearlyCarried = result.Throughput.CommittedTps >= (1 - ChanceShortfallMax) * result.Throughput.OfferedTps;
+        bool meetsOtherLimits = experiment.Thresholds.Zip(result.Thresholds)
+            .All(limit => limit.Second.Passed || limit.First.Metric == PlanTarget.RateMetric);
+        return verdict.Outcome != SteadyOutcome.Sustained && isNearlyCarried && meetsOtherLimits
+            && verdict is { IsDoubtful: true } or { IsTrendOfBacklog: true } or { Outcome: SteadyOutcome.MissesServiceLevel };
+    }
 }

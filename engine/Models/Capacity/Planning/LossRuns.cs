@@ -1,5 +1,4 @@
 using Aurigraph.Capacity.Search;
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
@@ -28,16 +27,13 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
     /// chance. Whether it then recovers at all can depend on the instant of the loss, so it must also do so with other seeds.</summary>
     public async Task<LossTrial[]> LoseEachAsync(LossUnit unit)
     {
-        LossTrial[] first = await Task.WhenAll(Victims(unit).Select(FirstAsync)).ConfigureAwait(false);
+        LossTrial[] first = await LoseAllAsync(Victims(unit), _recovery, seedOffset: 0).ConfigureAwait(false);
         string[] slow = [.. first.Where(l => l.Failure is not null).Select(l => l.Lost)];
         if (slow.Length == 0 || first.Any(l => l.CommittedTps < LoadShares.CarriedByPlan * target.Tps && l.Failure is not null))
             return first;
         List<LossTrial> longer = [.. first.Where(l => l.Failure is null)];
         for (ulong seedOffset = 0; seedOffset < SlowRecoverySeeds && longer.TrueForAll(l => l.Failure is null); seedOffset++)
-        {
-            IEnumerable<Task<LossTrial>> runs = slow.Select(victim => LoseAsync(victim, _recovery * Longer, DesignTrial.Window, seedOffset));
-            longer.AddRange(await Task.WhenAll(runs).ConfigureAwait(false));
-        }
+            longer.AddRange(await LoseAllAsync(slow, _recovery * Longer, seedOffset).ConfigureAwait(false));
         return [.. longer];
     }
 
@@ -49,12 +45,13 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
         return Tolerance.Kinds(Tolerance.Without(whole.Experiment, leading), unit).Select(u => u.Key).Prepend(leading.Key);
     }
 
-    /// <summary>One short window in twenty shows a trend by chance. A longer one decides that, and more seeds would not.</summary>
-    private async Task<LossTrial> FirstAsync(string victim)
-    {
-        LossTrial trial = await LoseAsync(victim, _recovery, DesignTrial.Window, 0).ConfigureAwait(false);
-        return trial.IsUnclear ? await LoseAsync(victim, _recovery, DesignTrial.Window * Longer, 0).ConfigureAwait(false) : trial;
-    }
+    private Task<LossTrial[]> LoseAllAsync(IEnumerable<string> victims, Duration recovery, ulong seedOffset) =>
+        Task.WhenAll(victims.Select(async victim =>
+        {
+            LossTrial trial = await LoseAsync(victim, recovery, DesignTrial.Window, seedOffset).ConfigureAwait(false);
+            return trial.MayFailByChance
+                ? await LoseAsync(victim, recovery, DesignTrial.Window * Longer, seedOffset).ConfigureAwait(false) : trial;
+        }));
 
     private async Task<LossTrial> LoseAsync(string victim, Duration recovery, Duration window, ulong seedOffset)
     {
@@ -69,9 +66,9 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
             };
         RunResult result = await runner.RunAsync(experiment, cancellation).ConfigureAwait(false);
         double gap = result.Standstills.Where(s => s.EndMs > _lostAt.Milliseconds).Select(s => s.EndMs - s.StartMs).DefaultIfEmpty().Max();
-        string? failure = DesignTrial.FailureOf(experiment, result);
-        bool isUnclear = failure is not null && result.Thresholds.All(threshold => threshold.Passed)
-            && SteadyState.Judge(experiment, result, DesignTrial.Slack) is { IsDoubtful: true } or { IsTrendOfBacklog: true };
-        return new LossTrial(victim, gap, recovery, result, failure) { IsUnclear = isUnclear };
+        return new LossTrial(victim, gap, recovery, result, DesignTrial.FailureOf(experiment, result))
+        {
+            MayFailByChance = DesignTrial.MayFailByChance(experiment, result),
+        };
     }
 }

@@ -10,12 +10,15 @@ namespace Aurigraph.Capacity.Planning;
 /// checks all conditions.</param>
 public sealed record PlanTarget(double Tps, IReadOnlyList<Threshold> Conditions)
 {
+    /// <summary>The metric by which <see cref="Thresholds"/> asks for the rate.</summary>
+    internal const string RateMetric = "committedTps";
+
     /// <summary>What a run at the target must show: nothing lost, the rate, and the conditions.</summary>
     /// <param name="window">Length of the window. Random arrivals may fall three standard deviations short in it.</param>
     public IReadOnlyList<Threshold> Thresholds(Duration window)
     {
         double least = Math.Max(0, Math.Floor((Tps * LoadShares.CarriedByPlan) - (3 * Math.Sqrt(Tps / window.Seconds))));
-        var carried = new Threshold(FormattableString.Invariant($"committedTps >= {least:0}"), "committedTps", ">=", least);
+        var carried = new Threshold(FormattableString.Invariant($"{RateMetric} >= {least:0}"), RateMetric, ">=", least);
         return [.. Conditions.Prepend(carried).Prepend(new Threshold("lost == 0", "lost", "==", 0)).DistinctBy(t => t.Expression)];
     }
 

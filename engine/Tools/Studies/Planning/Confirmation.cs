@@ -19,6 +19,9 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
     /// <summary>Percentiles differ by a few percent between seeds.</summary>
     private const double FinalityShare = 0.95;
 
+    /// <summary>A guess: a finality above this share of its limit leaves no room for a loss.</summary>
+    private const double TightFinalityShare = 0.75;
+
     private readonly List<Plan> _failed = [];
 
     /// <summary>The most designs that one search simulates.</summary>
@@ -72,11 +75,9 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
         if (NeedsMargin(failed)
             && margin.Relieving(failed.Experiment, failed.Trial!.Decisive.Bottleneck, study.Planner.Rules.UtilisationMax) is { } relieved)
             return relieved;
-        // Large batches queue behind each other, which the lower bound of finality does not see.
         double delay = failed.Experiment.Batching.MaxDelay.Seconds;
-        if (NeedsMargin(failed) && delay > ShortBatchSeconds && delay < margin.BatchSecondsBelow
-            && failed.Trial!.Decisive is var run && run.Thresholds.Any(threshold => !threshold.Passed)
-            && run.Bottleneck.Utilisation < study.Planner.Rules.UtilisationMax && !study.Planner.Rules.Fixes("batching.maxDelay"))
+        if (NeedsMargin(failed) && delay > ShortBatchSeconds && delay < margin.BatchSecondsBelow && IsSlowByItsBatches(failed)
+            && !study.Planner.Rules.Fixes("batching.maxDelay"))
             return margin with { BatchSecondsBelow = delay };
         IEnumerable<DiskSpeed> classes = study.Planner.Rules.Prices.Disks.Select(disk => disk.Speed);
         var bought = DiskModel.Of(failed.Experiment.Costs);
@@ -84,6 +85,17 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
         bool isDiskAtFault = failed.Trial!.Decisive.Bottleneck.Resource == "disk" && classes.Any(disk => disk.Model == bought);
         return isDiskAtFault && shorter < margin.SyncSecondsMax && classes.Any(disk => disk.SyncSeconds.Value < shorter)
             ? margin with { SyncSecondsMax = shorter } : margin.After(failed.Experiment, failed.Trial.Decisive);
+    }
+
+    /// <summary>Large batches queue behind each other, which the lower bound of finality does not see. They are at fault if a limit fails
+    /// while no resource is too busy, or if finality is near its limit even before a loss.</summary>
+    private bool IsSlowByItsBatches(Plan failed)
+    {
+        DesignTrial trial = failed.Trial!;
+        bool wasTight = trial.Losses.Count > 0 && trial.Experiment.Thresholds.Zip(trial.Result.Thresholds)
+            .Any(limit => limit.First.LimitedFinality is not null && limit.Second.Actual > TightFinalityShare * limit.First.Limit);
+        return trial.Decisive.Thresholds.Any(threshold => !threshold.Passed)
+            && (wasTight || trial.Decisive.Bottleneck.Utilisation < study.Planner.Rules.UtilisationMax);
     }
 
     private async Task<DesignTrial> TryAsync(IProbeRunner probes, Plan plan)

@@ -1,0 +1,87 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Orders;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
+using Aurigraph.Capacity.Tests.Search;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Scenarios;
+
+namespace Aurigraph.Capacity.Tests.Planning;
+
+public sealed class DesignTrialTests
+{
+    private static readonly PlanRules Surviving = new() { Survive = LossUnit.Container };
+
+    [Fact]
+    public async Task After_a_loss_one_validator_serves_the_subscribers_of_two_as_calculated()
+    {
+        ExperimentDefinition design = Design();
+
+        DesignTrial trial = await DesignTrial.RunAsync(new SimulatedRunner(), design, Target(200_000), Surviving);
+
+        double calculated = Strain.Of(design, 200_000, LossUnit.Container).Single(s => s.Resource == Resources.StreamLoop).Use;
+        Assert.Null(trial.Failure);
+        Assert.Equal(Resources.EventLoop, trial.Busiest.Name);
+        Assert.InRange(trial.Busiest.Utilisation / calculated, 0.85, 1.15);
+    }
+
+    [Fact]
+    public async Task A_disk_on_which_subscribers_cannot_catch_up_is_foreseen()
+    {
+        ExperimentDefinition design = Design("costs.diskBandwidth=150MB/s");
+
+        DesignTrial trial = await DesignTrial.RunAsync(new SimulatedRunner(), design, Target(200_000), Surviving);
+
+        Assert.Contains("after the loss of", trial.Failure, StringComparison.Ordinal);
+        Assert.True(Planner.IsMet(design, Target(200_000), headroom: 0.05));
+        Assert.Contains(Strain.Of(design, 200_000, LossUnit.Container), s => s is { Resource: Resources.DiskBandwidth, Use: > 1 });
+    }
+
+    [Theory]
+    [InlineData(0.98, true)]
+    [InlineData(0.9, false)]
+    public async Task Only_a_small_shortfall_in_a_short_window_gets_a_longer_one(double committedShare, bool isConfirmed)
+    {
+        DesignTrial trial = await DesignTrial.RunAsync(new ShortOfCommits(committedShare), Design(), Target(2_000), PlanRules.Default);
+
+        Assert.Equal(isConfirmed, trial.IsConfirmed);
+        Assert.Equal(isConfirmed, trial.Experiment.Duration > DesignTrial.Window);
+    }
+
+    private static PlanTarget Target(double tps) => new(tps, [new Threshold("finality.p95 < 400ms", "finality.p95", "<", 400)]);
+
+    private static ExperimentDefinition Design(params string[] overrides) => ScenarioReader.ReadText("""
+        schema: aurigraph.sim/1
+        name: feeding
+        deployment:
+          containers:
+            - { role: validator, count: 4, cores: 8, memory: 4GB }
+            - { role: business, count: 2, cores: 8, memory: 4GB }
+            - { role: slim, count: 4, cores: 4, memory: 2GB }
+        network: { nic: 25Gbps, window: 16MB }
+        batching: { maxDelay: 100ms, maxTransactions: 100000 }
+        crypto: { scheme: none }
+        storage: { state: memory, checkpointInterval: 5s }
+        costs: { diskBandwidth: 8GB/s, diskSyncLatency: 100us }
+        workload: { stages: [ { rate: 1K/s, for: rest } ], accounts: { count: 10K }, client: { failover: true } }
+        """, "feeding.yaml", overrides).Experiment!;
+
+    /// <summary>Lets each short window end during a stall.</summary>
+    private sealed class ShortOfCommits(double share) : IProbeRunner
+    {
+        public Task<RunResult> RunAsync(ExperimentDefinition experiment, CancellationToken cancellation) =>
+            RunAsync(experiment, EarlyEnd.Never, cancellation);
+
+        public async Task<RunResult> RunAsync(ExperimentDefinition experiment, EarlyEnd end, CancellationToken cancellation)
+        {
+            RunResult run = await new SimulatedRunner().RunAsync(experiment, end, cancellation);
+            return experiment.Duration > DesignTrial.Window ? run : run with
+            {
+                Throughput = run.Throughput with { CommittedTps = share * run.Throughput.OfferedTps },
+                Thresholds = [.. run.Thresholds.Select(t => t with { Passed = !t.Expression.StartsWith("committed", StringComparison.Ordinal) })],
+            };
+        }
+    }
+}
