@@ -119,7 +119,8 @@ public static class DesignWords
 
     /// <summary>What the runs with losses showed; empty if there were none.</summary>
     internal static string Losses(DesignTrial? trial) => trial?.WorstLoss is not { } worst ? ""
-        : (worst.GapMs > 0 ? $"commits stop for up to {NumberFormat.Elapsed(worst.GapMs)} ({worst.Lost})" : "commits do not stop")
+        : (worst.GapMs > 0 ? $"commits stop for up to {NumberFormat.Elapsed(worst.GapMs)} ({worst.Lost})"
+            : "commits pause too briefly to count as a standstill")
             + $", and the target holds again within {NumberFormat.Span(trial.Losses.Max(l => l.Recovery.Seconds))}; clients send up to "
             + $"{NumberFormat.Short(trial.Losses.Max(l => l.Unanswered))} transactions again";
 

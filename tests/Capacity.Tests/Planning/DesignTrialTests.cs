@@ -28,13 +28,15 @@ public sealed class DesignTrialTests
     }
 
     [Fact]
-    public async Task A_disk_on_which_subscribers_cannot_catch_up_is_foreseen()
+    public async Task A_disk_that_is_too_busy_only_while_subscribers_catch_up_is_foreseen()
     {
         ExperimentDefinition design = Design("costs.diskBandwidth=150MB/s");
 
         DesignTrial trial = await DesignTrial.RunAsync(new SimulatedRunner(), design, Target(200_000), Surviving);
 
-        Assert.Contains("after the loss of", trial.Failure, StringComparison.Ordinal);
+        Assert.InRange(trial.Result.Bottleneck.Utilisation, 0, 0.8);
+        Assert.Equal("disk", trial.Busiest.Resource);
+        Assert.False(trial.Within(0.8).IsConfirmed);
         Assert.True(Planner.IsMet(design, Target(200_000), headroom: 0.05));
         Assert.Contains(Strain.Of(design, 200_000, LossUnit.Container), s => s is { Resource: Resources.DiskBandwidth, Use: > 1 });
     }

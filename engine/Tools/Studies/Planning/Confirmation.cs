@@ -103,8 +103,8 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
         (PlanRules rules, ScenarioReading design) = (study.Planner.Rules, study.Read(plan));
         if (!NeedsMargin(plan))
             return await DesignTrial.RunAsync(probes, design.Experiment!, plan.Target, rules).ConfigureAwait(false);
-        DesignTrial whole =
-            (await DesignTrial.WholeAsync(probes, design.Experiment!, plan.Target, rules).ConfigureAwait(false)).Within(rules.UtilisationMax);
+        DesignTrial whole = await DesignTrial.WholeAsync(probes, design.Experiment!, plan.Target, rules).ConfigureAwait(false);
+        whole = whole.Within(rules.UtilisationMax);
         if (!whole.IsConfirmed)
             return whole;
         DesignTrial stressed = await StressAsync(probes, plan, design).ConfigureAwait(false);
