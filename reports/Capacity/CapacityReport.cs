@@ -77,7 +77,9 @@ public static class CapacityReport
         {
             foreach ((string name, string content) in CapacityCsv.Files(study))
                 Text(into, name, content);
-            CapacityCharts.Write(Path.Combine(into, "charts"), view);
+            // Without a finished scenario, a chart would say that no load was sustained.
+            if (study.Scenarios.Count > 0)
+                CapacityCharts.Write(Path.Combine(into, "charts"), view);
             if (study.SearchedScenario is { } scenario)
                 Text(into, Recommendation.FileName, scenario);
             Text(into, "report.md", twin);

@@ -120,7 +120,7 @@ internal sealed record Recommendation(string Take, string Why, string Conditions
 
     private static string Prices(StudyView view, ScenarioView? except) =>
         view.Scenarios.Where(s => s != except).Take(6).Select(s => $"{s.Label} {NumberFormat.Count(PriceOf(s))}").ToList() is [_, ..] prices
-            ? $" For comparison, machines alone: {string.Join(", ", prices)}." : "";
+            ? $" For comparison, without the size of disks: {string.Join(", ", prices)}." : "";
 
     /// <summary>How far to trust the design of a search or, without one, the scenario.</summary>
     private static string Trusted(ScenarioCapacity scenario, Plan? design)

@@ -68,7 +68,7 @@ internal static class CapacityTables
             ? NumberFormat.Change(gain.Gain) : NumberFormat.Nothing;
         return new($"ceilings-{scenario.Series.Css}", CapacityFindings.Ladder(scenario),
             "Closed forms, transactions per second, lowest first; the gain is the rise of the simulated knee with a quarter more of "
-                + "the resource",
+                + "the resource, or the next whole core",
             [new("Resource", ColumnKind.Head), new("Where"), new("Ceiling", ColumnKind.Strong), new("Gain", ColumnKind.Number),
              new("Closed form", ColumnKind.Code), new("Law")],
             [.. scenario.Ceilings.Take(RowsMax).Select(c => new[] { CapacityWords.Ceiling(c), c.Where,

@@ -54,6 +54,14 @@ public sealed class StoppedStudyTests : IDisposable
     }
 
     [Fact]
+    public void Estimates_alone_get_no_charts()
+    {
+        CapacityReport.Write(SampleStudies.Stopped(0), _folder["study"]);
+
+        Assert.False(Directory.Exists(Path.Combine(_folder["study"], "charts")));
+    }
+
+    [Fact]
     public void A_comparison_takes_no_estimate_for_a_knee()
     {
         static ResultFile File(string name, CapacityStudy study) => ResultFile.Of(name, name, CapacityDocument.Text(study));

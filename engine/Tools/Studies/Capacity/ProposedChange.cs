@@ -68,8 +68,8 @@ internal static class ProposedChange
     }
 
     private static string End(PlanGain end) => NumberFormat.Short(end.Now) == NumberFormat.Short(end.Planned)
-        ? $"at {end.Value} it stays at {NumberFormat.Short(end.Now)}"
-        : $"at {end.Value} it takes {NumberFormat.Short(end.Now)} to {NumberFormat.Short(end.Planned)}";
+        ? $"at {end.Value} the ceiling stays at {NumberFormat.Short(end.Now)}"
+        : $"at {end.Value} the ceiling goes from {NumberFormat.Short(end.Now)} to {NumberFormat.Short(end.Planned)}";
 
     /// <summary>Describes what prevents the target. It is forbidden only if no draw of the uncertain inputs reaches it.</summary>
     private static string Obstructed(Plan plan)
