@@ -7,8 +7,10 @@ namespace Aurigraph.CommandLine.Tests.Running;
 /// <summary>Runs the built command as a separate process.</summary>
 internal sealed partial class CommandProcess : IDisposable
 {
+    /// <summary>After this time a process counts as stuck. Beside other tests, a cluster can take over a minute to start.</summary>
+    public static readonly TimeSpan Deadline = TimeSpan.FromMinutes(3);
+
     private const double SecondsUnderWay = 1;
-    private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(3);
     private static readonly string Assembly = Path.Combine(AppContext.BaseDirectory, "aurigraph-sim.dll");
 
     private readonly Process _process;

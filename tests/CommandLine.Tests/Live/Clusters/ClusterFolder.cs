@@ -55,11 +55,11 @@ internal sealed class ClusterFolder : IDisposable
     /// <summary>Waits for what other processes do.</summary>
     public static async Task UntilAsync(Func<bool> condition, string what)
     {
-        using var expiry = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        using var expiry = new CancellationTokenSource(CommandProcess.Deadline);
         using var pause = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
         while (!condition())
         {
-            Assert.False(expiry.IsCancellationRequested, $"This did not happen within a minute: {what}");
+            Assert.False(expiry.IsCancellationRequested, $"This did not happen within {CommandProcess.Deadline}: {what}");
             await pause.WaitForNextTickAsync(CancellationToken.None);
         }
     }
