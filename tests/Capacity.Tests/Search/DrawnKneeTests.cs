@@ -13,13 +13,16 @@ namespace Aurigraph.Capacity.Tests.Search;
 [Trait("Category", "slow")]
 public sealed class DrawnKneeTests(ITestOutputHelper output)
 {
+    /// <summary>At 95 % of its knee, merging pauses for less than the time between two samples.</summary>
+    private const int MergesWithShortPauses = 2930;
+
     private static readonly int First =
         int.TryParse(Environment.GetEnvironmentVariable("AURIGRAPH_FIRST_CASE"), out int first) ? first : 0;
 
     private static readonly int Count =
         int.TryParse(Environment.GetEnvironmentVariable("AURIGRAPH_DRAWN_KNEES"), out int count) ? count : DrawnDesign.Kinds.Length;
 
-    public static TheoryData<int> Numbers => [.. Enumerable.Range(First, Count)];
+    public static TheoryData<int> Numbers => [.. Enumerable.Range(First, Count).Union([MergesWithShortPauses])];
 
     [Theory]
     [MemberData(nameof(Numbers))]

@@ -25,6 +25,18 @@ public sealed class CompactionTests
     }
 
     [Fact]
+    public void The_least_debt_shows_a_pause_between_two_samples()
+    {
+        _compaction.Add(500);
+        _compaction.TakeLeastDebt();
+        Run();
+        _compaction.Add(700);
+
+        Assert.Equal(0, _compaction.TakeLeastDebt());
+        Assert.Equal(700, _compaction.TakeLeastDebt());
+    }
+
+    [Fact]
     public void Flushed_data_is_read_merged_and_written()
     {
         _compaction.Add(500);

@@ -22,7 +22,7 @@ internal sealed class FillRecorder(SimulatedWorld world)
     public void Sample()
     {
         foreach ((SimulatedNode node, List<double> debt) in _stores)
-            debt.Add(node.StoreDebt);
+            debt.Add(node.TakeLeastStoreDebt());
         foreach ((SimulatedContainer container, List<double> used) in _memory)
             used.Add(container.Memory.Claimed.Bytes);
     }

@@ -27,6 +27,7 @@ internal sealed class Compaction : IKernelEvent
     private readonly int _onDisk;
     private readonly StoreShape _shape;
     private long _debt;
+    private long _leastDebt;
     private long _piece;
     private WaitingFlush? _waiting;
 
@@ -48,6 +49,15 @@ internal sealed class Compaction : IKernelEvent
     /// <summary>Bytes that merging has written so far.</summary>
     public double Written { get; private set; }
 
+    /// <summary>Returns the lowest <see cref="Debt"/> since the last call, in bytes. Samples of the debt itself can miss the short pauses
+    /// of a thread that just keeps up, and so show growth where there is none.</summary>
+    public long TakeLeastDebt()
+    {
+        long least = Math.Min(_leastDebt, _debt);
+        _leastDebt = _debt;
+        return least;
+    }
+
     /// <summary>Lets a flush continue, now or when enough debt has been paid off. Only one flush can wait.</summary>
     /// <param name="bytes">Bytes of state in the flush.</param>
     /// <param name="flush">Fires when the flush can continue.</param>
@@ -67,6 +77,7 @@ internal sealed class Compaction : IKernelEvent
     {
         if (Model.MergedPerByte == 0)
             return;
+        _leastDebt = Math.Min(_leastDebt, _debt);
         _debt += bytes;
         Next();
     }

@@ -82,6 +82,9 @@ internal sealed class VirtualStateStore : IStateStore
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long Debt => _compaction.Debt;
 
+    /// <inheritdoc cref="Compaction.TakeLeastDebt"/>
+    public long TakeLeastDebt() => _compaction.TakeLeastDebt();
+
     /// <inheritdoc/>
     public LedgerState? Recover() => _durable;
 

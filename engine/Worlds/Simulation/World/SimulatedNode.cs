@@ -126,6 +126,9 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long StoreDebt => _state.Debt;
 
+    /// <inheritdoc cref="Compaction.TakeLeastDebt"/>
+    public long TakeLeastStoreDebt() => _state.TakeLeastDebt();
+
     /// <summary>The time that the node has spent applying, or looking up accounts if that is longer. The two overlap.</summary>
     public Duration ApplyTime => Duration.Max(_apply.BusyUntil(_kernel.Now), _state.Reader.Busy);
 
