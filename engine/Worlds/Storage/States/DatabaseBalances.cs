@@ -140,11 +140,14 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
 
     private void Stage(LedgerState state, BalanceChanges changes)
     {
+        // A write buffer is a skip list. In the order of keys, each search passes mostly what the last one left in the processor's cache.
+        long[] accounts = [.. changes.Accounts], balances = [.. changes.Balances];
+        Array.Sort(accounts, balances);
         Span<byte> key = stackalloc byte[AccountKey.Size];
-        for (int i = 0; i < changes.Accounts.Count; i++)
+        for (int i = 0; i < accounts.Length; i++)
         {
-            AccountKey.Write(key, _mark.Generation, changes.Accounts[i]);
-            AccountRow.Write(_row, changes.Accounts[i], changes.Balances[i]);
+            AccountKey.Write(key, _mark.Generation, accounts[i]);
+            AccountRow.Write(_row, accounts[i], balances[i]);
             _database.Put(key, _row);
         }
         Mark(state, _mark with { Hash = changes.Hash });
