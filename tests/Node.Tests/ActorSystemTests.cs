@@ -26,6 +26,19 @@ public sealed class ActorSystemTests() : Akka.TestKit.Xunit2.TestKit(Configurati
     private readonly ControlledCompute _compute = new();
 
     [Fact]
+    public void Requests_that_arrive_together_wait_for_their_batch_although_they_were_due_seconds_apart()
+    {
+        var scheduler = (TestScheduler)Sys.Scheduler;
+        var late = new TransactionGroup([0, 2_000_000_000]) { GatheredFor = Duration.FromMilliseconds(1) };
+        Start(() => new BatchingActor(_settings, Ports(), TestActor), "batching").Tell(late);
+
+        scheduler.Advance(TimeSpan.FromMilliseconds(18));
+        Assert.False(HasMessages);
+        scheduler.Advance(TimeSpan.FromMilliseconds(1));
+        Assert.Equal(2, ExpectMsg<OriginBatch>().Count);
+    }
+
+    [Fact]
     public void Admission_passes_on_what_fits_the_mempool_and_more_once_a_batch_is_final()
     {
         IActorRef admission = Admission(_settings.Origin with { MempoolTransactions = 10 });

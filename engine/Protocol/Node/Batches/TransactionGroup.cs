@@ -52,6 +52,10 @@ public sealed class TransactionGroup
     /// <summary>Time between the first and the last due time.</summary>
     public Duration Span => new(_scheduled[^1] - _scheduled[0]);
 
+    /// <summary>The longest that a transaction has waited for the others; null if that is <see cref="Span"/>. Single requests can arrive
+    /// together although they were due seconds apart.</summary>
+    public Duration? GatheredFor { get; init; }
+
     /// <summary>How often these transactions were submitted before; 0 for the first submission.</summary>
     public int Attempt { get; init; }
 
@@ -73,6 +77,7 @@ public sealed class TransactionGroup
         AdmittedAt = AdmittedAt,
         Attempt = Attempt,
         IsVerified = IsVerified,
+        GatheredFor = GatheredFor,
     };
 
     /// <summary>Returns a part of the group.</summary>
@@ -86,6 +91,7 @@ public sealed class TransactionGroup
             AdmittedAt = AdmittedAt,
             Attempt = Attempt,
             IsVerified = IsVerified,
+            GatheredFor = GatheredFor,
         };
     }
 }

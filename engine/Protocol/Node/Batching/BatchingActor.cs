@@ -141,7 +141,7 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     /// handed over when its last one was due, one span later.</summary>
     private void StartAgeing(TransactionGroup first)
     {
-        _closesAt = ports.Clock.Now + (_settings.BatchDelay - first.Span);
+        _closesAt = ports.Clock.Now + (_settings.BatchDelay - Duration.Min(first.Span, first.GatheredFor ?? first.Span));
         if (_closesAt < _timerAt)
             ArmTimer();
     }

@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -37,7 +38,7 @@ internal sealed class GatheredGroup : IOutcomeReader
     {
         long[] due = Array.ConvertAll(Members, member => member.Due.Nanoseconds);
         Array.Sort(due);
-        return new TransactionGroup(due, _content, this) { IsVerified = true };
+        return new TransactionGroup(due, _content, this) { IsVerified = true, GatheredFor = Granularity.SubmissionPause };
     }
 
     /// <inheritdoc/>
