@@ -27,6 +27,28 @@ public sealed class ProcessBudgetTests
     }
 
     [Fact]
+    public void With_whole_checkpoints_a_larger_write_buffer_takes_no_room_from_the_mempool()
+    {
+        Assert.Equal(OpenWith("8MB"), OpenWith("128MB"));
+
+        static long OpenWith(string buffer) => ProcessBudget.Of(
+            ScenarioReader.Read("million", [$"storage.writeBuffer={buffer}"]).Experiment!, [NodeId.Business(1)]).OpenTransactions;
+    }
+
+    [Fact]
+    public void A_validator_that_admits_transactions_gives_them_the_room_that_its_log_cannot_fill()
+    {
+        (ProcessBudget shortLog, ProcessBudget longLog) = (With(retained: "1K"), With(retained: "1M"));
+
+        Assert.InRange((double)shortLog.OpenTransactions / longLog.OpenTransactions, 1.3, 2);
+        Assert.Equal(1_000, shortLog.RetainedEntries);
+
+        static ProcessBudget With(string retained) => ProcessBudget.Of(
+            ScenarioReader.Read("live-4-validators", ["workload.submitTo=validator", $"consensus.retainedEntries={retained}"]).Experiment!,
+            [NodeId.Validator(1)]);
+    }
+
+    [Fact]
     public void A_lower_limit_of_the_system_shrinks_the_stores_until_nothing_fits()
     {
         ExperimentDefinition experiment = Read("option-b");

@@ -1,11 +1,14 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Aurigraph.Storage.States;
+using Aurigraph.Storage.Writing;
 
 namespace Aurigraph.Storage;
 
 /// <summary>What the stores of one node have done since they were opened. Thread-safe.</summary>
 public sealed class StorageCounters
 {
+    private readonly ConcurrentQueue<ThreadClock> _writers = new();
     private long _bytesWritten;
     private long _syncs;
     private long _writes;
@@ -39,6 +42,13 @@ public sealed class StorageCounters
 
     /// <summary>Bytes of all these blocks, as stored.</summary>
     public long BlockBytesRead => Interlocked.Read(ref _blockBytes);
+
+    /// <summary>CPU time of the running threads that write log, archive and checkpoints, nanoseconds; 0 where the system does not
+    /// tell.</summary>
+    public long WriterNanoseconds => _writers.Sum(clock => clock.Nanoseconds);
+
+    /// <summary>Counts the calling thread as a writer. A store has a fixed number of them.</summary>
+    internal void AddWriter() => _writers.Enqueue(new ThreadClock());
 
     internal void LookedUp(long accounts, LookupCost cost)
     {

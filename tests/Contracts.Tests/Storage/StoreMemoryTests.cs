@@ -32,20 +32,17 @@ public sealed class StoreMemoryTests : IDisposable
     }
 
     [Fact]
-    public void Stores_that_share_a_cache_stay_within_its_size_together()
+    public void Each_store_fills_a_cache_of_its_own_up_to_its_size()
     {
-        using var cache = new StoreCache(new(400_000));
-        var settings = new StateStoreSettings { SharedCache = cache };
-        Assert.Equal(0, cache.Used.Bytes);
+        var settings = new StateStoreSettings { Cache = new(400_000) };
         using var first = RocksDatabase.Open(Path.Combine(_folder, "a"), settings);
         using var second = RocksDatabase.Open(Path.Combine(_folder, "b"), settings);
 
         ReadAll(first, new InitialRows(100, 1, RowSize));
-        long ofFirst = cache.Used.Bytes;
         ReadAll(second, new InitialRows(2_000, 2, RowSize));
 
-        Assert.InRange(ofFirst, 100 * RowSize, 200 * RowSize);
-        Assert.InRange(cache.Used.Bytes, 300_000, cache.Size.Bytes);
+        Assert.InRange(first.Memory().CacheBytes, 100 * RowSize, 200 * RowSize);
+        Assert.InRange(second.Memory().CacheBytes, 300_000, 400_000);
     }
 
     private static void ReadAll(RocksDatabase database, InitialRows rows)

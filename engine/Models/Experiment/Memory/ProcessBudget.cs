@@ -19,6 +19,9 @@ public sealed record ProcessBudget
     private const long CacheBytesMin = 1_000_000;
     private const long WriteBufferBytesMin = 256_000;
 
+    /// <summary>Beside whole checkpoints, a store takes only the rest of the ledger's state, which is about a megabyte at most.</summary>
+    private const long WriteBufferBytesWithoutAccounts = 4_000_000;
+
     /// <summary>While it is written, a checkpoint exists about four times: in a batch, in the store's log and in a write buffer. That
     /// may take this part of the limit. A checkpoint has at most half of a node's <see cref="StateBuffer"/>.</summary>
     private const int CheckpointsPerLimit = 32;
@@ -36,6 +39,9 @@ public sealed record ProcessBudget
     /// <summary>Room for a validator's log that goes before the stores. With a shorter log, every brief outage would need a
     /// snapshot.</summary>
     private const long LogBytes = 4_000_000;
+
+    /// <summary>While a node lags, a log grows to this multiple of <c>consensus.retainedEntries</c>.</summary>
+    private const double RetainedWithLaggards = 4.25;
 
     private const int LogEntriesMin = 1_500;
     private const long BatchBytesMin = 64_000;
@@ -73,7 +79,7 @@ public sealed record ProcessBudget
     /// <summary>The part of <see cref="Heap"/> that bodies, mempools, logs and their garbage may fill.</summary>
     public required ByteCount HeapForLoad { get; init; }
 
-    /// <summary>Size of the block cache that the stores share.</summary>
+    /// <summary>Size of the block caches of all its stores.</summary>
     public required ByteCount Cache { get; init; }
 
     /// <summary>The part of the stated caches and write buffers that fits, in (0, 1].</summary>
@@ -114,6 +120,16 @@ public sealed record ProcessBudget
         long stated = WriteBuffersPerNode(container);
         return new ByteCount(!experiment.ModelsProcessMemory || experiment.Storage.Engine == StateEngine.Memory ? stated
             : Math.Min(stated, Waiting(MemoryPerNode(container) / CheckpointsPerLimit, 1)));
+    }
+
+    /// <summary>The size of a write buffer that a process of a container has use for: at most the stated one. What whole checkpoints
+    /// leave unused goes to mempools and logs.</summary>
+    public static ByteCount WriteBufferOf(ExperimentDefinition experiment, Container container)
+    {
+        if (WholeCheckpoint.Of(experiment, container) is null)
+            return container.WriteBuffer;
+        int nodes = container.Nodes.Count / container.Processes;
+        return ByteCount.Min(container.WriteBuffer, new ByteCount(nodes * WriteBufferBytesWithoutAccounts));
     }
 
     /// <summary>What a process sets aside for its runtime, its nodes and their stores, without caches and write buffers. It takes the
@@ -161,7 +177,8 @@ public sealed record ProcessBudget
         long heapLeast = HeapBytes + containers.Sum(
             c => NodeHeapBytes + BalanceBytes(experiment, c) + InFlightBytes(experiment, c) + ReplayBytes(experiment, c));
         long cache = stores == 0 ? 0 : containers.Sum(c => CachePerNode(experiment, c));
-        long buffers = stores == 0 ? 0 : containers.Sum(WriteBuffersPerNode);
+        long buffers = stores == 0 ? 0
+            : containers.Sum(c => WriteBuffersPerNode(c with { WriteBuffer = WriteBufferOf(experiment, c) }));
         long storeWanted = (long)((cache + buffers) * AllocatorFactor);
         long storeLeast = Math.Min(storeWanted, stores * (CacheBytesMin + WriteBufferBytesMin));
         long checkpoints = Math.Min(limit / CheckpointsPerLimit, 2 * buffers);
@@ -172,6 +189,7 @@ public sealed record ProcessBudget
 
         int origins = nodes.Count(n => n.Role == experiment.Workload.SubmitTo);
         double share = 0.7 * (heap - heapLeast) / Math.Max(1, validators + origins);
+        double originShare = share + (containers.Sum(c => UnusedByLog(experiment, c, share)) / Math.Max(1, origins));
         long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
         long submissionsMin = Math.Clamp(SubmissionsMinBytes / size, 1, SubmissionsMin);
         int logEntries = (int)Math.Clamp(share / LogEntryBytes, LogEntriesMin, int.MaxValue);
@@ -186,7 +204,7 @@ public sealed record ProcessBudget
             StoreShare = storeShare,
             StateBuffer = new ByteCount(stores == 0 ? long.MaxValue : Waiting(checkpoints, stores)),
             // A transaction is held twice: as it arrived, and in its batch.
-            OpenTransactions = Math.Max(submissionsMin, (long)(0.75 * share / ((2 * size) + SubmissionBytes))),
+            OpenTransactions = Math.Max(submissionsMin, (long)(0.75 * originShare / ((2 * size) + SubmissionBytes))),
             RememberedSubmissions = (int)Math.Clamp(0.25 * share / (size + SubmissionBytes), submissionsMin, RememberedMax),
             // A log is compacted in steps of a quarter, and only behind its checkpoint.
             RetainedEntries = (int)Math.Min(experiment.Consensus.RetainedEntries, logEntries / 1.5),
@@ -206,6 +224,13 @@ public sealed record ProcessBudget
         ];
         ExperimentDefinition changed = experiment with { Deployment = experiment.Deployment with { Containers = resized } };
         return Of(changed, ProcessesOf(container).First()).Least * container.Processes;
+    }
+
+    /// <summary>The bytes of its share that the log of a node can never fill. Mempools of the same process get them.</summary>
+    private static double UnusedByLog(ExperimentDefinition experiment, Container container, double share)
+    {
+        double entriesMax = (RetainedWithLaggards * experiment.Consensus.RetainedEntries) + LoadWindows.CatchUpEntries(container);
+        return container.Role == NodeRole.Validator ? Math.Max(0, share - (entriesMax * LogEntryBytes)) : 0;
     }
 
     private static long Waiting(long checkpointBytes, int stores) => Math.Max(WriteBufferBytesMin, checkpointBytes / 2 / stores);

@@ -51,14 +51,14 @@ internal sealed partial class LiveNode
         double share = _shared.Budget.StoreShare;
         Container fitted = container with
         {
-            StateCache = new ByteCount((long)(container.StateCache.Bytes * share)),
-            WriteBuffer = new ByteCount((long)(container.WriteBuffer.Bytes * share)),
+            StateCache = experiment.Storage.IsOnDisk ? new ByteCount((long)(container.StateCache.Bytes * share)) : ByteCount.Zero,
+            WriteBuffer = new ByteCount((long)(ProcessBudget.WriteBufferOf(experiment, container).Bytes * share)),
         };
         var stored = NodeStorageSettings.Of(
             experiment.Live.Cluster, Id, fitted, experiment.Storage, AccountsOnDisk(experiment, settings),
             experiment.Workload.Accounts.AtStart);
         AccountSettings? whole = settings.WholeCheckpointEntries is null ? null : settings.Accounts;
-        stored = stored with { Disk = _faults?.Disk, State = stored.State with { SharedCache = _shared.Cache, WholeAccounts = whole } };
+        stored = stored with { Disk = _faults?.Disk, State = stored.State with { WholeAccounts = whole } };
         return stored with { Ledger = FolderSettings.Of(experiment) };
     }
 

@@ -224,7 +224,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
         system.ActorOf(entry.Props, "node");
         _entry = entry;
-        var counters = new NodeCounters(meter, memory, network, storage, _shared.Membership.View, Id, _options.Nodes.Count);
+        var counters = new NodeCounters(meter, memory, network, storage, _shared.Membership.View, Id);
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         SingleSubmissions? submissions =

@@ -11,8 +11,7 @@ namespace Aurigraph.Live.Nodes;
 
 /// <summary>Combines the counters of a node's parts.</summary>
 internal sealed class NodeCounters(
-    NodeMeter meter, CountedMemory memory, SocketNetwork network, NodeStorage storage, MembershipView membership, NodeId node,
-    int nodesInProcess)
+    NodeMeter meter, CountedMemory memory, SocketNetwork network, NodeStorage storage, MembershipView membership, NodeId node)
 {
     /// <summary>Reads all measurements for the endpoints.</summary>
     public NodeReading Read()
@@ -52,6 +51,7 @@ internal sealed class NodeCounters(
             DiskBusyNanoseconds = storage.Counters.SyncNanoseconds,
             Memory = Held(counts),
             Store = StoreUsed(),
+            Runtime = new RuntimeUse { WriterNanoseconds = storage.Counters.WriterNanoseconds },
         };
     }
 
@@ -73,8 +73,7 @@ internal sealed class NodeCounters(
             long? bytes = account switch
             {
                 MemoryAccount.Runtime => null,
-                // The nodes of a process share one cache, and a sum over nodes must count it once.
-                MemoryAccount.StateCache => store?.CacheBytes / nodesInProcess,
+                MemoryAccount.StateCache => store?.CacheBytes,
                 MemoryAccount.WriteBuffer => store?.WriteBufferBytes,
                 _ => held[(int)account],
             };

@@ -11,12 +11,11 @@ using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Transactions;
 using Aurigraph.Storage;
-using Aurigraph.Storage.States;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Nodes;
 
-/// <summary>Runs the live nodes of one process. They share a memory budget, the cache of their stores, the threads for long work and one
+/// <summary>Runs the live nodes of one process. They share a memory budget, the threads for long work and one
 /// membership of the cluster. Each has its own loop, stores and ports, so it can start and crash alone.
 /// <para>Calls for different nodes may overlap; those for one node must not.</para></summary>
 /// <param name="options">The nodes and their settings.</param>
@@ -108,7 +107,6 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
         int threads = Math.Min(Environment.ProcessorCount, containers.Sum(c => Math.Min(c.WholeCores, c.Threads)));
         return new SharedParts(
             budget,
-            _opened.Add(new StoreCache(budget.Cache)),
             _opened.Add(new ThreadedCompute(threads, BreakAll)),
             Verifier(nodes),
             _opened.Add(new ClusterMembership(experiment, nodes, addresses, credentials, options.Logs.For(nodes))),

@@ -63,7 +63,8 @@ internal sealed class UsageSampler : IDisposable
             {
                 Sampled node = _nodes[i];
                 node.Cpu += (long)(weights[i] * cpuPerWeight);
-                node.Runtime += collected with { LoopNanoseconds = weights[i] - 1 };
+                long writing = Math.Max(0, samples[i].Runtime.WriterNanoseconds - node.Runtime.WriterNanoseconds);
+                node.Runtime += collected with { LoopNanoseconds = weights[i] - 1, WriterNanoseconds = writing };
                 node.Journal.On(new ResourcesUsed(node.Id, samples[i] with
                 {
                     CpuNanoseconds = node.Cpu,

@@ -1,5 +1,6 @@
 using Akka.Dispatch;
 using Aurigraph.Live.Time;
+using Aurigraph.Storage.Writing;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Threads;

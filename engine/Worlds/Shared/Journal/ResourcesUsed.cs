@@ -28,7 +28,8 @@ public sealed record ResourcesUsed(NodeId Node, UsageSample Sample) : NodeEvent(
         DiskBusyNanoseconds = fields.Long(),
         Memory = fields.Longs(),
         Store = new StoreUse(fields.Long(), fields.Long(), fields.Long(), fields.Long(), fields.Long()),
-        Runtime = new RuntimeUse(fields.Long(), fields.Long(), fields.Long()),
+        // Nodes of release 0.2.0 do not record their writers.
+        Runtime = new RuntimeUse(fields.Long(), fields.Long(), fields.Long(), fields.IsAtEnd ? 0 : fields.Long()),
     });
 
     /// <inheritdoc/>
@@ -37,5 +38,6 @@ public sealed record ResourcesUsed(NodeId Node, UsageSample Sample) : NodeEvent(
         .Long(Sample.WrittenBytes).Long(Sample.DiskBusyNanoseconds).Longs([.. Sample.Memory])
         .Long(Sample.Store.Applied).Long(Sample.Store.Lookups).Long(Sample.Store.DataBlocks).Long(Sample.Store.OtherBlocks)
         .Long(Sample.Store.BlockBytes)
-        .Long(Sample.Runtime.LoopNanoseconds).Long(Sample.Runtime.AllocatedBytes).Long(Sample.Runtime.PauseNanoseconds);
+        .Long(Sample.Runtime.LoopNanoseconds).Long(Sample.Runtime.AllocatedBytes).Long(Sample.Runtime.PauseNanoseconds)
+        .Long(Sample.Runtime.WriterNanoseconds);
 }

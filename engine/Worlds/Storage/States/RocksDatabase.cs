@@ -25,15 +25,13 @@ internal sealed class RocksDatabase : IKeyValueDatabase
     /// <exception cref="StorageException">The database cannot be opened.</exception>
     public static RocksDatabase Open(string folder, StateStoreSettings settings) => Translate(folder, () =>
     {
-        using var own = new StoreCache(settings.Cache);
-        StoreCache cache = settings.SharedCache ?? own;
         try
         {
-            return Open(folder, settings, RocksOptions.Of(settings, cache, isDirect: true));
+            return Open(folder, settings, RocksOptions.Of(settings, isDirect: true));
         }
         catch (IOException refused) when (refused.Message.Contains("irect I/O", StringComparison.Ordinal))
         {
-            return Open(folder, settings, RocksOptions.Of(settings, cache, isDirect: false));
+            return Open(folder, settings, RocksOptions.Of(settings, isDirect: false));
         }
     });
 

@@ -59,9 +59,6 @@ internal static unsafe partial class RocksLibrary
     [LibraryImport(Name, EntryPoint = "rocksdb_cache_create_lru")]
     internal static partial nint CreateCache(nuint bytes);
 
-    [LibraryImport(Name, EntryPoint = "rocksdb_cache_get_usage")]
-    internal static partial nuint CachedBytes(nint cache);
-
     [LibraryImport(Name, EntryPoint = "rocksdb_cache_destroy")]
     internal static partial void ReleaseCache(nint cache);
 

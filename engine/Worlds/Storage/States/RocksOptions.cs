@@ -28,14 +28,15 @@ internal sealed class RocksOptions : IDisposable
 
     /// <summary>Creates the options of a store.</summary>
     /// <param name="settings">Sizes, filters, compression.</param>
-    /// <param name="cache">The cache.</param>
     /// <param name="isDirect">Whether reads bypass the page cache.</param>
     /// <exception cref="IOException">The library refuses an option.</exception>
-    public static RocksOptions Of(StateStoreSettings settings, StoreCache cache, bool isDirect)
+    public static RocksOptions Of(StateStoreSettings settings, bool isDirect)
     {
         using var basis = new RocksOptions();
         nint table = RocksLibrary.CreateTableOptions();
-        cache.AttachTo(table);
+        nint cache = RocksLibrary.CreateCache((nuint)settings.Cache.Bytes);
+        RocksLibrary.SetCache(table, cache);
+        RocksLibrary.ReleaseCache(cache); // The options keep it, and then the store.
         RocksLibrary.SetTableOptions(basis.Handle, table);
         RocksLibrary.DestroyTableOptions(table);
         var options = new RocksOptions();

@@ -10,10 +10,6 @@ public sealed record StateStoreSettings
     /// <summary>Size of the block cache, which also holds index and filter blocks.</summary>
     public ByteCount Cache { get; init; } = new(64_000_000);
 
-    /// <summary>A block cache that RocksDB uses in place of one of its own; null for none. LevelDB always has its own, of size
-    /// <see cref="Cache"/>.</summary>
-    public StoreCache? SharedCache { get; init; }
-
     /// <summary>Size of one write buffer.</summary>
     public ByteCount WriteBuffer { get; init; } = new(64_000_000);
 

@@ -96,6 +96,7 @@ internal sealed class GroupWriter : IDisposable
     {
         try
         {
+            _counters.AddWriter();
             while (TakeGroup())
             {
                 long began = Stopwatch.GetTimestamp();

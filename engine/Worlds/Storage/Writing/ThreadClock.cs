@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 
-namespace Aurigraph.Live.Threads;
+namespace Aurigraph.Storage.Writing;
 
 /// <summary>The CPU time of one thread. Other threads can read it. Always zero on systems other than 64-bit Linux.</summary>
-internal sealed partial class ThreadClock
+public sealed partial class ThreadClock
 {
     private readonly int? _clock;
 
