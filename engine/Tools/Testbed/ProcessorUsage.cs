@@ -25,6 +25,9 @@ public sealed class ProcessorUsage
     /// <param name="until">End of the span, measured from the start of the run.</param>
     public double Nodes(Duration from, Duration until) => _nodes.Values.Sum(n => Cores(n, from, until));
 
+    /// <summary>The nodes that ran.</summary>
+    internal IEnumerable<NodeId> Ids => _nodes.Keys;
+
     /// <summary>What one node used.</summary>
     /// <param name="node">A node that ran.</param>
     /// <param name="from">Start of the span, measured from the start of the run.</param>

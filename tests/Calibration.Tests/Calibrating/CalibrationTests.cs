@@ -73,6 +73,34 @@ public class CalibrationTests
     }
 
     [Fact]
+    public void What_other_threads_take_is_not_charged_to_the_writers()
+    {
+        CostTable truth = Read("large").Costs;
+        ReferenceRun large = Measured(Read("large"), truth);
+        ReferenceRun[] runs =
+            [Measured(Read("alone"), truth), large with { Nodes = large.Nodes.ToDictionary(n => n.Key, n => Compiling(n.Value)) }];
+
+        NodeCosts fitted = ReferenceCosts.Of(runs, truth, CancellationToken.None).Table.Node;
+
+        // Spread over the 48 MB that each log takes, the time for compiling would be 12 ns per byte.
+        Assert.InRange(fitted.Of(NodeCost.WritePerByte), 0, 2 * truth.Node.Of(NodeCost.WritePerByte));
+
+        static NodeUse Compiling(NodeUse node) =>
+            node with { InWindow = node.InWindow with { CpuNanoseconds = node.InWindow.CpuNanoseconds + 600_000_000 } };
+    }
+
+    [Fact]
+    public void What_a_host_takes_for_a_read_is_found_from_an_overload()
+    {
+        CostTable timed = Read("missed").Costs;
+        CostTable truth = timed with { Node = timed.Node.With(NodeCost.HostPerRead, 25e3) };
+
+        var fit = ReferenceCosts.Of([Measured(Read("missed"), truth)], timed, CancellationToken.None);
+
+        Assert.InRange(fit.Table.Node.Of(NodeCost.HostPerRead), 20e3, 30e3);
+    }
+
+    [Fact]
     public void All_signature_schemes_get_the_factor_of_the_one_that_ran_live()
     {
         MeasuredCost[] timed = [Cost("verifySignature.ed25519", 40), Cost("verifySignature.ml-dsa-44", 100), Cost("messageConstant", 3)];
@@ -107,13 +135,22 @@ public class CalibrationTests
             result.Finality.P50!.Value,
             end.Nodes.ToDictionary(n => n.Key, n =>
                 new NodeUse(Duration.Zero, Used(start.Nodes[n.Key], truth), Used(n.Value.Since(start.Nodes[n.Key]), truth))),
-            end.Driver!.Since(start.Driver!).Busy.Seconds / experiment.Duration.Seconds);
+            end.Driver!.Since(start.Driver!).Busy.Seconds / experiment.Duration.Seconds)
+        {
+            OutsideCores = end.Hosts.Zip(start.Hosts).Sum(host => host.First.Since(host.Second).Busy.Seconds) / experiment.Duration.Seconds,
+        };
     }
 
-    /// <summary>A live node reports the CPU time of its loop apart, so its stand-in does too.</summary>
+    private static bool IsOfWriters(string cost) =>
+        cost is "syncCpu" or "coldSync" or "writePerByte" or "checkpointConstant" or "checkpointPerByte" or "storeWritePerAccount";
+
+    private static long Price(IEnumerable<KeyValuePair<string, double>> counts, CostTable costs) =>
+        (long)counts.Sum(count => count.Value * CostKey.Named(count.Key).In(costs));
+
+    /// <summary>A live node reports the CPU time of its loop and its writers apart, so its stand-in does too.</summary>
     private static UsageSample Used(WorkCounts work, CostTable truth) => new()
     {
-        Runtime = new RuntimeUse((long)work.OnLoop.Sum(count => count.Value * CostKey.Named(count.Key).In(truth)), 0, 0),
+        Runtime = new RuntimeUse(Price(work.OnLoop, truth), 0, 0, Price(work.Elsewhere.Where(count => IsOfWriters(count.Key)), truth)),
         CpuNanoseconds = work.Busy.Nanoseconds,
         ResidentBytes = 0,
         SentBytes = 0,

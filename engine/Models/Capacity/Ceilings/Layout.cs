@@ -101,7 +101,15 @@ internal sealed class Layout
     /// <summary>Cores that all containers of a host and the load driver on it keep busy.</summary>
     public double CoresOnHost(Demand demand, int host) =>
         Enumerable.Range(0, Containers.Count).Where(c => Machine[c] == host).Sum(c => demand.Cores(c, withFollowing: true))
-        + (HostOf(host)!.Id == Experiment.Workload.ClientHost ? demand.DriverCores : 0);
+        + (HostOf(host)!.Id == Experiment.Workload.ClientHost ? demand.DriverCores : 0) + CoresForDisk(demand, host);
+
+    /// <summary>The part of <see cref="CoresOnHost"/> that the host takes for its disk, outside all containers.</summary>
+    public double CoresForDisk(Demand demand, int host)
+    {
+        NodeCosts costs = Experiment.Costs.Node;
+        double written = demand.Durable[host] + demand.Background[host];
+        return ((demand.Blocks[host] * costs.Of(NodeCost.HostPerRead)) + (written * costs.Of(NodeCost.HostPerWrittenByte))) / 1e9;
+    }
 
     /// <summary>The store of each node in a container.</summary>
     public StoreModel StoreOf(int container) => _stores[container] ??=

@@ -144,7 +144,8 @@ internal sealed partial class ResourceList
             Where = _ => _experiment.Deployment.Hosts[host].Id,
             Formula = d => $"{Figures.Cores(cores)} / {Split(d, here, true)}"
                 + (_layout.HostOf(host)!.Id == _experiment.Workload.ClientHost && d.DriverCores > 0
-                    ? $", beside {Figures.Cores(d.DriverCores)} for the load driver" : ""),
+                    ? $", beside {Figures.Cores(d.DriverCores)} for the load driver" : "")
+                + (_layout.CoresForDisk(d, host) is > 0 and var forDisk ? $", beside {Figures.Cores(forDisk)} for the disk" : ""),
         };
     }
 

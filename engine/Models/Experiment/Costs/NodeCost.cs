@@ -159,6 +159,12 @@ public enum NodeCost
     /// <summary>Its threads for HTTP and gRPC wake.</summary>
     DriverWakeUp,
 
+    /// <summary>A host reads a block for one of its containers.</summary>
+    HostPerRead,
+
+    /// <summary>It writes a byte for one.</summary>
+    HostPerWrittenByte,
+
     /// <summary>A process holds its runtime and compiled code.</summary>
     MemoryPerProcess,
 
@@ -182,4 +188,7 @@ public enum NodeCost
 
     /// <summary>A node holds the status of a transaction.</summary>
     MemoryPerStatus,
+
+    /// <summary>Bodies pass through a node so fast that they outlive collections of new objects.</summary>
+    MemoryPerBodyRate,
 }

@@ -62,6 +62,8 @@ public sealed record NodeCostKey(NodeCost Cost, NodeCostUnit Unit, string Meanin
         Cpu(NodeCost.DriverPerGrpc, "CPU time of the load driver for the gRPC calls of a transaction."),
         Cpu(NodeCost.DriverPerGrpcBatch, "CPU time of the load driver for a batch of `SubmitBatches`."),
         Cpu(NodeCost.DriverWakeUp, "CPU time of the load driver to wake its threads for HTTP and gRPC."),
+        Cpu(NodeCost.HostPerRead, "CPU time that one of `deployment.hosts` takes outside its containers for a random read from its disk."),
+        Cpu(NodeCost.HostPerWrittenByte, "The same for each byte written to that disk."),
         Size(NodeCost.MemoryPerProcess, "Memory of a process without nodes. If it is missing, `runtime.base` is a stated budget."),
         Size(NodeCost.MemoryPerNode, "Memory of a running node without connections."),
         Size(NodeCost.MemoryPerConnection, "Memory of a node for each peer that it exchanges batches or entries with."),
@@ -70,6 +72,8 @@ public sealed record NodeCostKey(NodeCost Cost, NodeCostUnit Unit, string Meanin
         Size(NodeCost.MemoryBodyGarbage, "Most memory that dead bodies of batches take until they are collected, per node."),
         Size(NodeCost.MemoryLedgerGarbage, "Most memory that the garbage of ledgers takes until it is collected, per process."),
         Size(NodeCost.MemoryPerStatus, "Memory of the objects of a status that a node keeps, beside the bytes of its transaction."),
+        new(NodeCost.MemoryPerBodyRate, NodeCostUnit.Number,
+            "Further bytes of garbage for each byte per second of bodies that a node receives or copies."),
     ];
 
     /// <summary>The key in cost tables.</summary>

@@ -22,6 +22,9 @@ public readonly record struct FootprintParts
     /// <summary>How many nodes' worth of dead bodies wait for collection: from 0 to <see cref="Nodes"/>.</summary>
     public double BodyGarbage { get; init; }
 
+    /// <summary>The most bytes of bodies per second that all nodes have received and copied so far.</summary>
+    public double BodyRate { get; init; }
+
     /// <summary>The share of the most garbage of ledgers that waits for collection, from 0 to 1.</summary>
     public double LedgerGarbage { get; init; }
 
@@ -41,5 +44,6 @@ public readonly record struct FootprintParts
     /// <summary>Bytes of the managed heap that the load adds to the accounts of the nodes, if nothing limits the heap.</summary>
     public double HeapBytes(NodeCosts costs) => (LogEntries * costs.Of(NodeCost.MemoryPerLogEntry))
         + (QueuedTransactions * costs.Of(NodeCost.MemoryPerQueuedTransaction)) + (Statuses * costs.Of(NodeCost.MemoryPerStatus))
-        + (BodyGarbage * costs.Of(NodeCost.MemoryBodyGarbage)) + (LedgerGarbage * costs.Of(NodeCost.MemoryLedgerGarbage));
+        + (BodyGarbage * costs.Of(NodeCost.MemoryBodyGarbage)) + (LedgerGarbage * costs.Of(NodeCost.MemoryLedgerGarbage))
+        + (BodyRate * costs.Of(NodeCost.MemoryPerBodyRate));
 }

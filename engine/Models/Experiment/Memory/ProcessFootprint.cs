@@ -4,10 +4,11 @@ namespace Aurigraph.Experiment;
 
 /// <summary>Follows what a real process holds in memory while load passes through it, within its <see cref="ProcessBudget"/>. Pure. The
 /// simulation prices the parts, and calibration finds their prices from live runs.
-/// <para>The cache fills with the blocks that lookups touch. The nodes of a process share the blocks of the state that they start with,
-/// but not those that they flush. A write buffer fills with checkpoints, and is emptied when it is full.</para>
+/// <para>Each node's cache fills with the blocks that its lookups touch. A write buffer fills with checkpoints, and is emptied when it is
+/// full.</para>
 /// <para>Garbage: a collection of new objects moves the bodies in hand to an older generation, where they die and wait for a full
-/// collection. So it grows with collections times the size of a batch, and levels off. The model gives its upper envelope.</para>
+/// collection. So it grows with collections times the size of a batch, and levels off. At high rates, all bodies that are not final yet
+/// are moved, so a second part grows with their bytes per second. The model gives the upper envelope.</para>
 /// <para>Not modelled: a node that lags applies later than the others, and a snapshot is a copy of the balances.</para></summary>
 public sealed class ProcessFootprint
 {
@@ -15,6 +16,12 @@ public sealed class ProcessFootprint
     // Both were chosen to fit the reference networks, whose error hardly depends on them.
     private const double BodyGarbageBytes = 1_000_000;
     private const double LedgerGarbageTransactions = 30_000;
+
+    /// <summary>Transactions become final in bursts, so the rate of bodies is a moving mean over this time.</summary>
+    private const double BodyRateSeconds = 3;
+
+    /// <summary>An origin also holds its own transactions as they arrived, and in their batch.</summary>
+    private const int OriginCopies = 2;
 
     /// <summary>Beside the write buffer, a checkpoint is in the ledger, in a batch of the store and in the store's log.</summary>
     private const int CheckpointCopies = 3;
@@ -29,8 +36,8 @@ public sealed class ProcessFootprint
     private readonly bool _getsBodies;
     private readonly bool _keepsAccounts;
 
-    /// <summary>The share of all transactions whose status one node keeps.</summary>
-    private readonly double _statusShare;
+    /// <summary>The share of all transactions that one node admits.</summary>
+    private readonly double _admittedShare;
 
     // Of one node: its write buffers together, and what one holds before it is flushed.
     private readonly double _buffersBytes;
@@ -40,6 +47,7 @@ public sealed class ProcessFootprint
     private double _transactions;
     private double _recentTransactions;
     private double _promotedBytes;
+    private (double Recent, double Highest) _bodyRate;
     private double _bufferedBytes;
     private double _flushedBytes;
 
@@ -54,8 +62,8 @@ public sealed class ProcessFootprint
         _transactionBytes = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
         _peers = PeersOf(experiment, container);
         _keepsAccounts = container.Role != NodeRole.Slim;
-        if (experiment.Workload.Protocol.Polls() && container.Role == experiment.Workload.SubmitTo)
-            _statusShare = experiment.Workload.ToLeader ? 1 : 1.0 / experiment.Deployment.Nodes(container.Role).Count();
+        if (container.Role == experiment.Workload.SubmitTo)
+            _admittedShare = experiment.Workload.ToLeader ? 1 : 1.0 / experiment.Deployment.Nodes(container.Role).Count();
         _getsBodies = _keepsAccounts || container.Follow == StreamContent.Full;
         double share = Budget.StoreShare * container.Processes / container.Nodes.Count;
         _buffersBytes = (container.WriteBuffer * container.WriteBuffers).Bytes * share;
@@ -76,6 +84,7 @@ public sealed class ProcessFootprint
         if (nodes == 0)
         {
             (_transactions, _recentTransactions, _promotedBytes, _bufferedBytes, _flushedBytes) = (0, 0, 0, 0, 0);
+            _bodyRate = default;
             return default;
         }
         _transactions += load.Transactions;
@@ -92,6 +101,7 @@ public sealed class ProcessFootprint
             QueuedTransactions = queued,
             Statuses = statuses,
             BodyGarbage = nodes * Filled(_promotedBytes / BodyGarbageBytes),
+            BodyRate = nodes * HighestBodyRate(bodies * (1 + (OriginCopies * _admittedShare)), load.Seconds),
             LedgerGarbage = _keepsAccounts ? Filled(nodes * _transactions / LedgerGarbageTransactions) : 0,
             CopyBytes = ((queued + statuses) * _transactionBytes) + (CheckpointCopies * checkpoint * nodes),
             StateBytes = StateBytes(nodes),
@@ -139,10 +149,20 @@ public sealed class ProcessFootprint
         return (checkpoint, load.FlushesWait ? _buffersBytes : Math.Min(most, _flushBytes));
     }
 
+    /// <summary>Takes in the bodies of a period. A heap keeps the size that they once needed.</summary>
+    private double HighestBodyRate(double bytes, double seconds)
+    {
+        double recent = (_bodyRate.Recent * Math.Max(0, 1 - (seconds / BodyRateSeconds))) + (bytes / Math.Max(seconds, BodyRateSeconds));
+        _bodyRate = (recent, Math.Max(recent, _bodyRate.Highest));
+        return _bodyRate.Highest;
+    }
+
     private double Statuses(in ProcessLoad load)
     {
-        double recent = _statusShare * load.Transactions / Math.Max(1e-9, load.Seconds) * ProcessBudget.StatusRetention.Seconds;
-        return Math.Min(_statusShare * _transactions, Math.Clamp(recent, Budget.RememberedSubmissions, Budget.StatusesMax));
+        if (!_experiment.Workload.Protocol.Polls())
+            return 0;
+        double recent = _admittedShare * load.Transactions / Math.Max(1e-9, load.Seconds) * ProcessBudget.StatusRetention.Seconds;
+        return Math.Min(_admittedShare * _transactions, Math.Clamp(recent, Budget.RememberedSubmissions, Budget.StatusesMax));
     }
 
     private double StateBytes(int nodes)
@@ -157,7 +177,6 @@ public sealed class ProcessFootprint
         double untouched = 1 - (touched.Among(_transactions * _store.ReadsPerTransaction) / accounts.Count);
         double perBlock = Math.Max(1, StoreModel.BlockBytes / storage.AccountSize);
         double read = storage.DataSize.Bytes * (1 - (untouched > 0 ? DeterministicMath.Pow(untouched, perBlock) : 0));
-        int copies = storage.Engine == StateEngine.LevelDb ? nodes : 1;
-        return Math.Min(Budget.Cache.Bytes, (read * accounts.Existing * copies) + (nodes * Math.Min(read, _flushedBytes)));
+        return Math.Min(Budget.Cache.Bytes, nodes * ((read * accounts.Existing) + Math.Min(read, _flushedBytes)));
     }
 }

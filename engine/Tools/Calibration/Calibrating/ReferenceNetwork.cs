@@ -19,21 +19,21 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("batches", (3, 1), 1, 600, 3) { Accounts = 10_000 },
         new("alone", (1, 1), 1, 1_500, 1) { Accounts = 1_000 },
         new("tiny", (1, 3), 1, 6_000, 5) { BatchMax = 3, Accounts = 1_000 },
-        new("many", (1, 3), 1, 25_000, 50) { Size = 100, Accounts = 20_000, WriteBufferMB = 64 },
         new("large", (3, 1), 1, 2_000, 40) { Slim = 1, Size = 4_000, Accounts = 20_000 },
         new("observers", (1, 3), 3, 200, 25) { Slim = 5 },
         new("signed", (1, 1), 1, 6_000, 25) { IsSigned = true, Accounts = 1_000_000, WriteBufferMB = 64 },
         new("full", (1, 3), 1, 32_000, 15) { IsSigned = true, Accounts = 50_000 },
         new("flushed", (1, 3), 1, 80_000, 35) { Size = 100, Accounts = 600_000, WriteBufferMB = 10 },
-        new("cached", (1, 3), 1, 2_500, 30) { IsOnDisk = true, Accounts = 20_000 },
-        new("missed", (1, 1), 1, 2_500, 60) { IsOnDisk = true, Accounts = 500_000, CacheMB = 4, WriteBufferMB = 4 },
+        new("cached", (1, 3), 1, 6_000, 30) { IsOnDisk = true, Accounts = 20_000 },
+        new("missed", (1, 2), 1, 15_000, 25) { IsOnDisk = true, Accounts = 400_000, CacheMB = 12, WriteBufferMB = 12 },
         new("wide", (2, 8), 10, 20, 150) { Slim = 9, IsOnDisk = true, HeartbeatMs = 500, Accounts = 50_000 },
         new("distant", (1, 3), 1, 500, 8) { IsEmulated = true },
         new("requests", (1, 1), 1, 250, 20) { Protocol = ClientProtocol.Http, Size = 4_000, Accounts = 10_000 },
-        new("http", (1, 1), 1, 25_000, 30) { Protocol = ClientProtocol.Http, Accounts = 10_000 },
-        new("grpc", (1, 1), 1, 25_000, 30) { Protocol = ClientProtocol.Grpc, Accounts = 10_000 },
+        new("http", (3, 1), 1, 25_000, 10) { Protocol = ClientProtocol.Http, Accounts = 50_000 },
+        new("grpc", (1, 3), 1, 25_000, 15) { Protocol = ClientProtocol.Grpc, Accounts = 10_000 },
         new("stream", (1, 1), 1, 2_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 10_000 },
         new("bulk", (1, 1), 1, 300_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 1_000_000, IsWhole = true },
+        new("replicated", (3, 1), 1, 600_000, 30) { Slim = 1, Size = 150, Accounts = 1_500_000, IsWhole = true },
     ];
 
     private int Slim { get; init; }
@@ -60,6 +60,14 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
 
     private ClientProtocol Protocol { get; init; }
 
+    /// <summary>The web server has more to compile, and code that runs once for each large batch becomes hot late.</summary>
+    private int WarmupSeconds => (Protocol.Polls(), IsWhole) switch
+    {
+        (true, _) => 16,
+        (_, true) => 13,
+        _ => 7,
+    };
+
     /// <summary>Whether it measures only costs that an experiment can have.</summary>
     public bool IsNeededFor(ExperimentDefinition experiment) => (!IsSigned || experiment.Crypto.Scheme != SignatureScheme.None)
         && (!IsOnDisk || experiment.Storage.IsOnDisk) && (!IsEmulated || experiment.Live.EmulateNetwork)
@@ -72,13 +80,12 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         string Containers(string role, int count, int nodes) => FormattableString.Invariant(
             $"{{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores}, memory: 1GB, host: here, cpuLimit: quota }}");
         string slim = Slim > 0 ? $", {Containers("slim", 1, Slim)}" : "";
-        int warmup = Protocol.Polls() ? 15 : 7; // The web server takes some seconds more to compile.
         string whole = IsWhole ? ", checkpointInterval: 3s, nonces: ordered" : "";
         string latency = IsEmulated ? "2ms" : "10us";
         return FormattableString.Invariant($$"""
             schema: aurigraph.sim/1
             name: {{Name}}
-            warmup: {{warmup}}s
+            warmup: {{WarmupSeconds}}s
             duration: 6s
             drain: 3s
             deployment:

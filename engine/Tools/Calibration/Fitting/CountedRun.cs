@@ -47,6 +47,9 @@ internal sealed class CountedRun
     /// <summary>The work of the load driver in the window. The driver must share a host with the nodes.</summary>
     public CostCounts Driver => Typed(_atEnd.Driver!.Since(_atStart.Driver!).Elsewhere);
 
+    /// <summary>The work of hosts outside their containers in the window.</summary>
+    public CostCounts Hosts => OnAllThreads(_atEnd.Hosts.Zip(_atStart.Hosts, (end, start) => end.Since(start)));
+
     /// <summary>Whether nodes, real or simulated, fell behind in the window of this experiment. Rates are per second.</summary>
     public bool FallsBehind(double committedTps, double offeredTps)
     {

@@ -3,6 +3,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Runs;
 using Aurigraph.Testbed.Hosts;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Journal;
 
 namespace Aurigraph.Testbed.Sessions;
 
@@ -15,6 +16,10 @@ public sealed class ForeignLoad
 
     /// <summary>Guess: a run counts as disturbed if others took more than this share of the machine.</summary>
     public const double ShareMax = 0.08;
+
+    // Guesses of the most that kernel and hypervisor take for the run's own disk. Repeating the run would not remove that.
+    private const double OwnNanosecondsPerRead = 20_000;
+    private const double OwnNanosecondsPerWrittenByte = 1;
 
     private readonly RemoteHost[] _hosts;
     private (Duration At, ProcessorTicks Ticks, TimeSpan OwnCpu)? _first;
@@ -41,19 +46,32 @@ public sealed class ForeignLoad
     /// <summary>Adds their share to the outcome of the run, with a warning if it is too large.</summary>
     internal LiveOutcome AddTo(LiveOutcome seen)
     {
-        double share = Share(seen.Usage);
+        int processors = _last?.Ticks.Processors ?? 1;
+        double outside = Share(seen.Usage) * processors;
+        double share = Math.Max(0, outside - CoresForOwnDisk(seen.Usage)) / processors;
         string machine = _hosts.Length == 0 ? "this machine" : $"the machine of {string.Join(", ", _hosts.Select(h => h.Machine.Id))}";
         var busy = new Warning(WarningCode, FormattableString.Invariant(
             $"Other programs or virtual machines took {share * 100:0} % of {machine}, so the nodes were slower than they can be."));
         return seen with
         {
             ForeignShare = Math.Max(seen.ForeignShare, share),
+            OutsideCores = Math.Max(seen.OutsideCores, outside),
             Result = share > ShareMax ? seen.Result with { Warnings = [.. seen.Result.Warnings, busy] } : seen.Result,
         };
     }
 
     /// <summary>The counters are those of a whole kernel, whichever of its processors a host may use.</summary>
     private static string KernelOf(string hardware) => hardware.Split('/')[0];
+
+    private double CoresForOwnDisk(ProcessorUsage own)
+    {
+        if (_first?.At is not { } from || _last?.At is not { } until || from == until)
+            return 0;
+        IEnumerable<NodeId> here = _hosts.Length == 0 ? own.Ids : own.Ids.Intersect(_hosts.SelectMany(host => host.Nodes));
+        UsageSample[] used = [.. here.Select(node => own.Of(node, from, until))];
+        double reads = used.Sum(node => node.Store.DataBlocks + node.Store.OtherBlocks), written = used.Sum(node => node.WrittenBytes);
+        return ((reads * OwnNanosecondsPerRead) + (written * OwnNanosecondsPerWrittenByte)) / (until - from).Nanoseconds;
+    }
 
     /// <summary>Time that the host stole is measured against the time that was wanted, since an idle core loses none. It is added apart,
     /// because the CPU time of a process can include it.</summary>

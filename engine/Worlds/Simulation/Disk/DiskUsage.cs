@@ -17,6 +17,9 @@ public sealed record DiskUsage
     /// <summary>Bytes read since the start of the run.</summary>
     public required ByteCount BytesRead { get; init; }
 
+    /// <summary>Blocks that lookups have asked for since the start of the run.</summary>
+    public long RandomReads { get; init; }
+
     /// <summary>Syncs since the start of the run. With group commit there are fewer syncs than durable writes.</summary>
     public required long Syncs { get; init; }
 

@@ -10,6 +10,7 @@ public sealed partial class VirtualDisk
     private VirtualTime _busyCountedAt;
     private long _busyTime;
     private long _bytesRead;
+    private long _randomReads;
     private long _syncs;
     private long _completed;
     private long _accepted;
@@ -35,6 +36,7 @@ public sealed partial class VirtualDisk
         Busy = new Duration(BusyTime),
         BytesWritten = new ByteCount(_users.Sum(u => u.Written)),
         BytesRead = new ByteCount(_bytesRead),
+        RandomReads = _randomReads,
         Syncs = _syncs,
         Completed = _completed,
         WaitedArea = new Duration(WaitedArea),

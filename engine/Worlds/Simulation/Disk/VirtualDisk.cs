@@ -111,6 +111,7 @@ public sealed partial class VirtualDisk : IKernelEvent
     {
         DiskOperation operation = Accept(node, bytes, completion, 0, reads: true);
         (operation.BytesPerBlock, operation.NotBeforeNs) = ((double)bytes / blocks, ClockOf(node) + latency.Nanoseconds);
+        _randomReads += blocks;
         Enqueue(DiskTraffic.Read, operation);
     }
 

@@ -31,6 +31,7 @@ internal sealed class SimulatedHost
         ByteCount reserved = new(_deployment.Infrastructure.Where(r => r.Host == definition.Id).Sum(r => r.Memory.Bytes));
         Memory = new HostMemory(definition.Memory - reserved);
         Network = network.AddHost(definition.Id, definition.Nic);
+        Overhead = HostOverhead.Start(kernel, Cores, Disk, experiment.Costs);
     }
 
     /// <summary>The host's definition in the scenario.</summary>
@@ -41,6 +42,9 @@ internal sealed class SimulatedHost
 
     /// <summary>The host's disk.</summary>
     public VirtualDisk Disk { get; }
+
+    /// <summary>What the disk takes of the cores; null if the costs state nothing.</summary>
+    public HostOverhead? Overhead { get; }
 
     /// <summary>The memory available to containers.</summary>
     public HostMemory Memory { get; }

@@ -140,7 +140,8 @@ internal sealed class SimulatedWorld : IDisposable
         && Recorder.Commits.AppliedBy(n.Id).Index < Recorder.Commits.Committed);
 
     /// <summary>The work so far. The cost table must describe this project's node.</summary>
-    public CountedWork CountWork() => new(Nodes.ToDictionary(n => n.Id, n => n.Work!), _driver?.Read());
+    public CountedWork CountWork() => new(
+        Nodes.ToDictionary(n => n.Id, n => n.Work!), _driver?.Read(), [.. Hosts.Select(h => h.Overhead?.Read()).OfType<WorkCounts>()]);
 
     /// <summary>Finds a node by its ID.</summary>
     public SimulatedNode Find(NodeId id) => _byId[id] ?? throw new KeyNotFoundException($"The deployment has no {id}.");

@@ -13,6 +13,7 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     private const double NoiseShare = 0.1;
     private const double NoiseNsPerProcess = 15e6;
     private const double NoiseBytesPerRole = 4e6;
+    private const double NoiseCoresOutside = 0.04;
 
     /// <summary>A live run that commits less was idle or had no leader, so its commits are no measure of its work.</summary>
     private const double ScaledTpsMin = 100;
@@ -20,6 +21,13 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     /// <summary>Costs whose counts follow the time or the offered load, whatever is committed.</summary>
     private static readonly CostKey[] OfTheLoad =
         [NodeCost.IdlePerProcess, NodeCost.IdlePerNode, NodeCost.Submission, NodeCost.DriverIdle, NodeCost.DriverPerSubmission];
+
+    /// <summary>Costs that the writers of log, archive and checkpoints pay, unless a loop does.</summary>
+    private static readonly CostKey[] OfWriters =
+    [
+        NodeCost.SyncCpu, NodeCost.ColdSync, NodeCost.WritePerByte, NodeCost.CheckpointConstant, NodeCost.CheckpointPerByte,
+        NodeCost.CheckpointCopyPerByte, NodeCost.StoreWritePerAccount,
+    ];
 
     /// <summary>Whether the live nodes or the simulated ones fell behind.</summary>
     public bool IsOverloaded => Live.CommittedTps > ScaledTpsMin
@@ -29,14 +37,36 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     public Observation Driver =>
         Cpu("the load driver", AsCommitted(Counted.Driver), Live.DriverCores * Live.Experiment.Duration.Nanoseconds, processes: 1);
 
+    /// <summary>The CPU time that went to no process of the run.</summary>
+    public Observation Host
+    {
+        get
+        {
+            double window = Live.Experiment.Duration.Nanoseconds;
+            return new Observation(NameOf("the host"), AsCommitted(Counted.Hosts), Live.OutsideCores * window, NoiseCoresOutside * window);
+        }
+    }
+
     /// <summary>The bytes that the nodes of each role allocated.</summary>
     public IEnumerable<Observation> Allocation => Roles.Select(AllocationOf);
 
-    /// <summary>The CPU time of the nodes of each role: of their loops and of their other threads in the window, and in the
-    /// warm-up.</summary>
+    /// <summary>The CPU time of the nodes of each role: by thread in the window, and in the warm-up.</summary>
     public IEnumerable<Observation> Nodes => Roles.SelectMany(CpuOf);
 
     private IEnumerable<IGrouping<NodeRole, NodeId>> Roles => Live.Experiment.Deployment.AllNodes.GroupBy(node => node.Role);
+
+    /// <summary>The work of the live run over that of the simulation. Overloaded nodes commit in bursts of seconds, so what all of them
+    /// have applied is the steadier measure.</summary>
+    private double Pace
+    {
+        get
+        {
+            NodeId[] executing = [.. Live.Nodes.Keys.Where(node => node.Role != NodeRole.Slim)];
+            double live = executing.Sum(node => Live.Nodes[node].InWindow.Store.Applied);
+            double simulated = Counted.InWindow(executing)[CostKey.ApplyPerTransaction];
+            return live > 0 && simulated > 0 ? live / simulated : Live.CommittedTps / Math.Max(1, Counted.CommittedTps);
+        }
+    }
 
     private Observation AllocationOf(IGrouping<NodeRole, NodeId> role)
     {
@@ -47,17 +77,8 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     private IEnumerable<Observation> CpuOf(IGrouping<NodeRole, NodeId> role)
     {
         int processes = Live.Experiment.Deployment.Containers.Where(c => c.Role == role.Key).Sum(c => c.Processes);
-        double all = role.Sum(node => (double)Live.Nodes[node].InWindow.CpuNanoseconds);
-        double loops = role.Sum(node => (double)Live.Nodes[node].InWindow.Runtime.LoopNanoseconds);
-        if (loops > 0)
-        {
-            yield return Cpu($"{role.Key} loops", AsCommitted(Counted.OnLoops(role)), loops, processes);
-            yield return Cpu($"other {role.Key} threads", AsCommitted(Counted.OffLoops(role)), all - loops, processes);
-        }
-        else
-        {
-            yield return Cpu($"{role.Key} nodes", AsCommitted(Counted.InWindow(role)), all, processes);
-        }
+        foreach ((string threads, CostCounts counts, double nanoseconds) in ByThread(role))
+            yield return Cpu(threads, AsCommitted(counts), nanoseconds, processes);
         if (IsOverloaded)
             yield break;
         // When a process compiles what depends on how busy the machine is, so this says little about the other costs.
@@ -66,16 +87,44 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
         yield return warmup with { Error = 2 * warmup.Error };
     }
 
+    /// <summary>The work of a role in the window, divided as far as the system has told the times of its threads. Otherwise a cost of one
+    /// thread could stand in for that of another, and the ceilings of both would be wrong.</summary>
+    private IEnumerable<(string Threads, CostCounts Counts, double Nanoseconds)> ByThread(IGrouping<NodeRole, NodeId> role)
+    {
+        double all = role.Sum(node => (double)Live.Nodes[node].InWindow.CpuNanoseconds);
+        double loops = role.Sum(node => (double)Live.Nodes[node].InWindow.Runtime.LoopNanoseconds);
+        double writers = role.Sum(node => (double)Live.Nodes[node].InWindow.Runtime.WriterNanoseconds);
+        if (loops == 0)
+        {
+            yield return ($"{role.Key} nodes", Counted.InWindow(role), all);
+            yield break;
+        }
+        yield return ($"{role.Key} loops", Counted.OnLoops(role), loops);
+        CostCounts others = Counted.OffLoops(role);
+        if (writers > 0)
+        {
+            yield return ($"{role.Key} writers", others.Only(OfWriters.Contains), writers);
+            others = others.Only(cost => !OfWriters.Contains(cost));
+        }
+        yield return ($"other {role.Key} threads", others, all - loops - writers);
+    }
+
     /// <summary>Overloaded, the two runs commit different amounts, so the counts are scaled to the live one. Otherwise costs that are too
     /// high would lower the counts, and so rise further.</summary>
     private CostCounts AsCommitted(CostCounts counts)
     {
-        double ratio = IsOverloaded ? Live.CommittedTps / Math.Max(1, Counted.CommittedTps) : 1;
+        double ratio = IsOverloaded ? Pace : 1;
         return counts.Changed((cost, count) => OfTheLoad.Contains(cost) ? count : count * ratio);
     }
 
-    private Observation Cpu(string part, CostCounts counts, double nanoseconds, int processes) => new(NameOf(part),
-        counts.Only(cost => cost.Unit == NodeCostUnit.Cpu), nanoseconds, (NoiseShare * nanoseconds) + (NoiseNsPerProcess * processes));
+    /// <summary>The noise is a share of what the latest costs expect. As a share of the measurement, it would give runs that were fast by
+    /// chance more weight, and all costs would come out too low.</summary>
+    private Observation Cpu(string part, CostCounts counts, double nanoseconds, int processes)
+    {
+        CostCounts ofCpu = counts.Only(cost => cost.Unit == NodeCostUnit.Cpu);
+        double expected = ofCpu.Price(cost => cost.In(Counted.Experiment.Costs));
+        return new Observation(NameOf(part), ofCpu, nanoseconds, (NoiseShare * expected) + (NoiseNsPerProcess * processes));
+    }
 
     private string NameOf(string part) => $"{part.ToLowerInvariant()} of `{Live.Experiment.Name}`";
 }

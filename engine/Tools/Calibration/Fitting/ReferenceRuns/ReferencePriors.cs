@@ -22,14 +22,20 @@ internal static class ReferencePriors
     private static readonly (CostKey Cost, double Times)[] InLoops =
     [
         (CostKey.MessageConstant, 10), (CostKey.MessagePerByte, 20), (CostKey.VerifySignature, 1), (CostKey.BatchPerTransaction, 20),
-        (CostKey.ApplyPerTransaction, 20), (CostKey.StoreReadCpu, 3), (CostKey.StoreMissCpu, 1),
+        (CostKey.ApplyPerTransaction, 20), (CostKey.StoreReadCpu, 3),
     ];
+
+    /// <summary>Timed costs that a busy node can beat. A loop that waits for the disk pays for waking an idle core each time.</summary>
+    private static readonly CostKey[] WaitingForDisk = [CostKey.StoreMissCpu, CostKey.StoreMergePerByte];
 
     /// <summary>CPU times of the load driver, in nanoseconds.</summary>
     public static IReadOnlyList<NormalPrior> Driver { get; } = Rough(
         (NodeCost.DriverIdle, 20e6), (NodeCost.DriverPerSubmission, 50e3), (NodeCost.DriverPerBatch, 100e3),
         (NodeCost.DriverPerTransaction, 1e3), (NodeCost.DriverPerHttp, 70e3), (NodeCost.DriverPerGrpc, 70e3),
         (NodeCost.DriverPerGrpcBatch, 60e3), (NodeCost.DriverWakeUp, 100e3));
+
+    /// <summary>CPU times of a host outside its containers, in nanoseconds.</summary>
+    public static IReadOnlyList<NormalPrior> Host { get; } = Rough((NodeCost.HostPerRead, 10e3), (NodeCost.HostPerWrittenByte, 0.5));
 
     /// <summary>Sizes of allocations, in bytes.</summary>
     public static IReadOnlyList<NormalPrior> Allocation { get; } = Rough(
@@ -40,7 +46,7 @@ internal static class ReferencePriors
     public static IReadOnlyList<NormalPrior> Memory { get; } = Rough(
         (NodeCost.MemoryPerProcess, 50e6), (NodeCost.MemoryPerNode, 2e6), (NodeCost.MemoryPerConnection, 50e3),
         (NodeCost.MemoryPerLogEntry, 450), (NodeCost.MemoryPerQueuedTransaction, 500), (NodeCost.MemoryBodyGarbage, 10e6),
-        (NodeCost.MemoryLedgerGarbage, 10e6), (NodeCost.MemoryPerStatus, 400));
+        (NodeCost.MemoryLedgerGarbage, 10e6), (NodeCost.MemoryPerStatus, 400), (NodeCost.MemoryPerBodyRate, 1));
 
     /// <summary>CPU times of nodes, in nanoseconds.</summary>
     /// <param name="timed">The costs as they were timed in loops, with that of Ed25519 signatures.</param>
@@ -51,6 +57,10 @@ internal static class ReferencePriors
            let time = loop.Cost.In(timed)
            where time > 0
            select new NormalPrior(loop.Cost, Expected: time, Spread: time * loop.Times, Least: time),
+        .. from cost in WaitingForDisk
+           let time = cost.In(timed)
+           where time > 0
+           select new NormalPrior(cost, Expected: time, Spread: time / 2),
     ];
 
     private static NormalPrior[] Rough(params (NodeCost Cost, double Expected)[] guesses) =>

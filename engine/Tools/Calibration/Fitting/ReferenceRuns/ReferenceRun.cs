@@ -17,6 +17,9 @@ public sealed record ReferenceRun(
     /// <summary>The peak memory of each container for which it was measured, in bytes.</summary>
     public IReadOnlyList<Observation> Memory { get; init; } = [];
 
+    /// <inheritdoc cref="LiveOutcome.OutsideCores"/>
+    public double OutsideCores { get; init; }
+
     /// <summary>Takes the figures of a live run in which something became final.</summary>
     public static ReferenceRun Of(ExperimentDefinition experiment, LiveOutcome seen) => new(
         experiment,
@@ -29,6 +32,7 @@ public sealed record ReferenceRun(
         seen.Usage.Driver(experiment.Warmup, experiment.LoadTime))
     {
         Memory = [.. MemoryPeaks.Of(experiment, seen.Result)],
+        OutsideCores = seen.OutsideCores,
     };
 }
 

@@ -15,8 +15,9 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
     private readonly IReadOnlyList<NormalPrior> _nodes = ReferencePriors.Nodes(timed);
 
     /// <inheritdoc/>
-    public IEnumerable<CostEstimate> Expected => _nodes.Concat(ReferencePriors.Driver).Concat(ReferencePriors.Allocation)
-        .Select(prior => CostEstimate.Around(prior.Cost, prior.Expected)).Append(CostEstimate.Around(NodeCost.WakeUpLatency, FirstDelayNs));
+    public IEnumerable<CostEstimate> Expected => _nodes.Concat(ReferencePriors.Driver).Concat(ReferencePriors.Host)
+        .Concat(ReferencePriors.Allocation).Select(prior => CostEstimate.Around(prior.Cost, prior.Expected))
+        .Append(CostEstimate.Around(NodeCost.WakeUpLatency, FirstDelayNs));
 
     /// <inheritdoc/>
     public int RecountsBeforeDelay => 2;
@@ -40,6 +41,8 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
     [
         new CostGroup.Normal(_nodes, CpuOfNodes(runs)),
         new CostGroup.Normal(ReferencePriors.Driver, [.. Pairs(runs).Select(pair => pair.Driver)]),
+        // A hypervisor that finds an idle core takes nothing that the machine could see.
+        new CostGroup.Normal(ReferencePriors.Host, [.. Pairs(runs).Where(pair => pair.IsOverloaded).Select(pair => pair.Host)]),
         new CostGroup.Normal(ReferencePriors.Allocation, [.. Pairs(runs).SelectMany(pair => pair.Allocation)]),
         new CostGroup.Normal(ReferencePriors.Memory, [.. live.SelectMany(run => run.Memory)]),
     ];
