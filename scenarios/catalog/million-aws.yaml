@@ -274,6 +274,7 @@ costs:
     value: 12.6MB
     uncertainty: 0.43
     source: "measured: fitted to the peak memory of 41 containers of live runs"
+  memoryPerBodyRate: { value: 1.4MB, uncertainty: 0.19, source: "measured: fitted to the peak memory of 56 containers of live runs" }
   memoryPerStatus:
     value: 759B
     uncertainty: 0.36

@@ -91,7 +91,7 @@ driverPerHttp: { value: 93.3us, uncertainty: 0.35, source: "measured: fitted to 
 driverPerGrpc: { value: 87.9us, uncertainty: 0.37, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
 driverPerGrpcBatch: { value: 0ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; known only together with driverWakeUp; version 0.3.0, on a machine a third slower" }
 driverWakeUp: { value: 151us, uncertainty: 0.82, source: "measured: fitted to live reference networks; known only together with driverPerGrpcBatch; version 0.3.0, on a machine a third slower" }
-hostPerRead: 0ns  # a disk that is not emulated on the cores of its host
+hostPerRead: 0ns  # guess: a server does not emulate its disk on the cores of its containers
 hostPerWrittenByte: 0ns
 memoryPerProcess: { value: 52.1MB, uncertainty: 0.06, source: "measured: fitted to the peak memory of 41 containers of live runs" }
 memoryPerNode: { value: 2.45MB, uncertainty: 0.42, source: "measured: fitted to the peak memory of 41 containers of live runs" }
@@ -101,4 +101,4 @@ memoryPerQueuedTransaction: { value: 563B, uncertainty: 0.32, source: "measured:
 memoryBodyGarbage: { value: 15.9MB, uncertainty: 0.24, source: "measured: fitted to the peak memory of 41 containers of live runs" }
 memoryLedgerGarbage: { value: 12.6MB, uncertainty: 0.43, source: "measured: fitted to the peak memory of 41 containers of live runs" }
 memoryPerStatus: { value: 759B, uncertainty: 0.36, source: "measured: fitted to the peak memory of 51 containers of live runs; version 0.3.0, on a machine a third slower" }
-memoryPerBodyRate: 1
+memoryPerBodyRate: { value: 1.4MB, uncertainty: 0.19, source: "measured: fitted to the peak memory of 56 containers of live runs; version 0.3.0" }

@@ -115,7 +115,7 @@ public class CalibrationTests
 
     [Theory]
     [InlineData(500e6, 9e9, "1500MB of memory, and this process may use 500MB; raise its limit")]
-    [InlineData(9e9, 100e6, "2000MB on the disk of data, which has 100MB free; free some space")]
+    [InlineData(9e9, 100e6, "4000MB on the disk of data, which has 100MB free; free some space")]
     public void A_machine_without_room_is_refused_with_a_remedy(double memory, double disk, string message) => Assert.Contains(
         message, Assert.Throws<LiveRunException>(() => ReferenceRunner.RequireRoom((long)memory, (long)disk, "data")).Message,
         StringComparison.Ordinal);
@@ -132,7 +132,7 @@ public class CalibrationTests
         return new ReferenceRun(
             experiment,
             result.Throughput.CommittedTps,
-            result.Finality.P50!.Value,
+            result.Finality.P50.GetValueOrDefault(),
             end.Nodes.ToDictionary(n => n.Key, n =>
                 new NodeUse(Duration.Zero, Used(start.Nodes[n.Key], truth), Used(n.Value.Since(start.Nodes[n.Key]), truth))),
             end.Driver!.Since(start.Driver!).Busy.Seconds / experiment.Duration.Seconds)

@@ -47,7 +47,7 @@ public sealed class FootprintLawTests
     }
 
     [Theory]
-    [InlineData("200MB", 60.1e6)] // 20,000 lookups in 1M x 125 B / 4,096 B = 30,518 blocks touch 48.1 % of them.
+    [InlineData("200MB", 3 * 60.1e6)] // On each node, 20,000 lookups in 1M x 125 B / 4,096 B = 30,518 blocks touch 48.1 % of them.
     [InlineData("20MB", 20e6)]
     public void The_cache_fills_with_the_blocks_that_lookups_touch(string cache, double cached)
     {

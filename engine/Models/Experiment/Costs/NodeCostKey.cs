@@ -72,8 +72,7 @@ public sealed record NodeCostKey(NodeCost Cost, NodeCostUnit Unit, string Meanin
         Size(NodeCost.MemoryBodyGarbage, "Most memory that dead bodies of batches take until they are collected, per node."),
         Size(NodeCost.MemoryLedgerGarbage, "Most memory that the garbage of ledgers takes until it is collected, per process."),
         Size(NodeCost.MemoryPerStatus, "Memory of the objects of a status that a node keeps, beside the bytes of its transaction."),
-        new(NodeCost.MemoryPerBodyRate, NodeCostUnit.Number,
-            "Further bytes of garbage for each byte per second of bodies that a node receives or copies."),
+        Size(NodeCost.MemoryPerBodyRate, "Further memory of dead bodies for each MB/s of them that a node receives or copies."),
     ];
 
     /// <summary>The key in cost tables.</summary>

@@ -45,5 +45,5 @@ public readonly record struct FootprintParts
     public double HeapBytes(NodeCosts costs) => (LogEntries * costs.Of(NodeCost.MemoryPerLogEntry))
         + (QueuedTransactions * costs.Of(NodeCost.MemoryPerQueuedTransaction)) + (Statuses * costs.Of(NodeCost.MemoryPerStatus))
         + (BodyGarbage * costs.Of(NodeCost.MemoryBodyGarbage)) + (LedgerGarbage * costs.Of(NodeCost.MemoryLedgerGarbage))
-        + (BodyRate * costs.Of(NodeCost.MemoryPerBodyRate));
+        + (BodyRate / 1e6 * costs.Of(NodeCost.MemoryPerBodyRate));
 }

@@ -19,7 +19,7 @@ public sealed record ProcessBudget
     private const long CacheBytesMin = 1_000_000;
     private const long WriteBufferBytesMin = 256_000;
 
-    /// <summary>Beside whole checkpoints, a store takes only the rest of the ledger's state, which is about a megabyte at most.</summary>
+    /// <summary>Beside whole checkpoints, a store takes only the rest of the ledger's state, such as contracts of at most 1 MB.</summary>
     private const long WriteBufferBytesWithoutAccounts = 4_000_000;
 
     /// <summary>While it is written, a checkpoint exists about four times: in a batch, in the store's log and in a write buffer. That

@@ -17,7 +17,7 @@ public sealed class ProcessFootprint
     private const double BodyGarbageBytes = 1_000_000;
     private const double LedgerGarbageTransactions = 30_000;
 
-    /// <summary>Transactions become final in bursts, so the rate of bodies is a moving mean over this time.</summary>
+    /// <summary>Transactions become final in bursts, so the rate of bodies is a moving mean. Its time is a guess.</summary>
     private const double BodyRateSeconds = 3;
 
     /// <summary>An origin also holds its own transactions as they arrived, and in their batch.</summary>

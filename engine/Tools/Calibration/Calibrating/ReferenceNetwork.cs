@@ -33,7 +33,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("grpc", (1, 3), 1, 25_000, 15) { Protocol = ClientProtocol.Grpc, Accounts = 10_000 },
         new("stream", (1, 1), 1, 2_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 10_000 },
         new("bulk", (1, 1), 1, 300_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 1_000_000, IsWhole = true },
-        new("replicated", (3, 1), 1, 600_000, 30) { Slim = 1, Size = 150, Accounts = 1_500_000, IsWhole = true },
+        new("replicated", (3, 1), 1, 300_000, 30) { Slim = 1, Size = 150, Accounts = 1_500_000, IsWhole = true },
     ];
 
     private int Slim { get; init; }

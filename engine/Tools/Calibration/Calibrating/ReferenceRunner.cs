@@ -14,7 +14,7 @@ namespace Aurigraph.Calibration.Calibrating;
 internal sealed class ReferenceRunner : IDisposable
 {
     private const long MemoryNeeded = 1_500_000_000;
-    private const long DiskNeeded = 2_000_000_000;
+    private const long DiskNeeded = 4_000_000_000;
 
     /// <summary>No repetition starts later than this, so that a calibration ends within 10 minutes.</summary>
     private static readonly TimeSpan RepeatsUntil = TimeSpan.FromSeconds(420);
@@ -100,7 +100,8 @@ internal sealed class ReferenceRunner : IDisposable
         _cancellation.ThrowIfCancellationRequested();
         if (seen.Result.Safety.Violations is [var violation, ..])
             throw new LiveRunException(Failed(network, $"{violation}.")) { IsRefusal = true };
-        if (seen.Result.Finality.P50 is null)
+        // Under overload, most transactions of the window may still be open at the end, so a run need not have a median.
+        if (seen.Result.Throughput.Final == 0)
             throw new LiveRunException(Failed(network, "nothing became final.")) { IsRefusal = true };
         return new Attempt(scenario.Experiment, seen);
     }

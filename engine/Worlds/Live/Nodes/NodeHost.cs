@@ -15,8 +15,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Live.Nodes;
 
-/// <summary>Runs the live nodes of one process. They share a memory budget, the threads for long work and one
-/// membership of the cluster. Each has its own loop, stores and ports, so it can start and crash alone.
+/// <summary>Runs the live nodes of one process. They share a memory budget, the threads for long work and one membership of the
+/// cluster. Each has its own loop, stores and ports, so it can start and crash alone.
 /// <para>Calls for different nodes may overlap; those for one node must not.</para></summary>
 /// <param name="options">The nodes and their settings.</param>
 public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable

@@ -46,7 +46,7 @@ internal static class ReferencePriors
     public static IReadOnlyList<NormalPrior> Memory { get; } = Rough(
         (NodeCost.MemoryPerProcess, 50e6), (NodeCost.MemoryPerNode, 2e6), (NodeCost.MemoryPerConnection, 50e3),
         (NodeCost.MemoryPerLogEntry, 450), (NodeCost.MemoryPerQueuedTransaction, 500), (NodeCost.MemoryBodyGarbage, 10e6),
-        (NodeCost.MemoryLedgerGarbage, 10e6), (NodeCost.MemoryPerStatus, 400), (NodeCost.MemoryPerBodyRate, 1));
+        (NodeCost.MemoryLedgerGarbage, 10e6), (NodeCost.MemoryPerStatus, 400), (NodeCost.MemoryPerBodyRate, 1e6));
 
     /// <summary>CPU times of nodes, in nanoseconds.</summary>
     /// <param name="timed">The costs as they were timed in loops, with that of Ed25519 signatures.</param>

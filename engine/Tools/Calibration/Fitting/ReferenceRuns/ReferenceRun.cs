@@ -8,7 +8,7 @@ namespace Aurigraph.Calibration.Fitting.ReferenceRuns;
 /// <summary>What a live run of a reference network used.</summary>
 /// <param name="Experiment">The network.</param>
 /// <param name="CommittedTps">Transactions per second that became final in the measurement window.</param>
-/// <param name="FinalityMs">Their median finality in milliseconds.</param>
+/// <param name="FinalityMs">Their median finality in milliseconds; 0 if most were still open at the end.</param>
 /// <param name="Nodes">What each node used.</param>
 /// <param name="DriverCores">Cores that the load driver used in the window.</param>
 public sealed record ReferenceRun(

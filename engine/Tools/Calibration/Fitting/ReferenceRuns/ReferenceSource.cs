@@ -62,7 +62,7 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
         List<ComparedFinality> loads = [];
         foreach ((int index, PairedRun pair) in Pairs(runs).Index())
         {
-            if (!pair.IsOverloaded && FinalityMs(pair.Counted) is { } simulated)
+            if (!pair.IsOverloaded && pair.Live.FinalityMs > 0 && FinalityMs(pair.Counted) is { } simulated)
                 loads.Add(new ComparedFinality(pair.Live.FinalityMs, simulated, index));
         }
         return new FinalityComparison(loads, NoiseMs: 0);
