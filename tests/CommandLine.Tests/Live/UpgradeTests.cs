@@ -40,7 +40,7 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         string[] asOld = old is null ? Held : [];
         output.WriteLine($"The upgrade starts from {old ?? $"this build at protocol version {Previous}: AURIGRAPH_OLD_PROGRAM is not set"}.");
         await using var network = new OperatedNetwork(5);
-        IReadOnlyList<Container> all = network.Write("a.yaml", Scenario);
+        IReadOnlyList<Container> all = network.Write("a.yaml", WithCostsOfRelease(Scenario));
         foreach (Container container in all)
             network.Start(container, "a.yaml", old, asOld);
         await network.UntilReadyAsync(all);
@@ -100,5 +100,14 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         await network.StopAsync([large[0], large[1]]);
         await network.ServesAsync("two of the three founders are down");
         output.WriteLine(await network.AuditAsync([.. large.Skip(2)]));
+    }
+
+    /// <summary>A network that is upgraded has the cost table that its release wrote, without the keys of later ones.</summary>
+    private static string WithCostsOfRelease(string scenario)
+    {
+        string written = Path.Combine(RepositoryFolder.Root, "tests", "Releases", "32976a76", "result", "scenario.yaml");
+        IEnumerable<string> costs = File.ReadLines(written).SkipWhile(line => line != "costs:").Skip(1)
+            .TakeWhile(line => line.StartsWith(' '));
+        return string.Join('\n', [scenario, "costs:", .. costs]);
     }
 }
