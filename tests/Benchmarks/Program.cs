@@ -13,6 +13,8 @@
 //       our consensus and that of DotNext, three processes each on the disk of FOLDER; about ten minutes
 //   etcd PROGRAM FOLDER [--seconds S] [--idle S] [--sides NAME,...] [--etcd PATH] ...
 //       CPU time and finality of three live nodes beside three members of etcd; two minutes
+//   roles FOLDER [COSTS]
+//       each role of `million` alone at its full rate, and the CPU time of its threads beside the simulation; 7 GB, two minutes
 //   stores FOLDER [NAME...]
 //       our log of batches and logs of other libraries on the disk of FOLDER; some minutes
 //   history FILE|CONNECTION
@@ -43,6 +45,7 @@ using Aurigraph.Benchmarks.Learning;
 using Aurigraph.Benchmarks.Network;
 using Aurigraph.Benchmarks.Projection;
 using Aurigraph.Benchmarks.Replication;
+using Aurigraph.Benchmarks.Roles;
 using Aurigraph.Benchmarks.Speed;
 using Aurigraph.Benchmarks.Stores;
 using BenchmarkDotNet.Columns;
@@ -61,6 +64,8 @@ if (args is ["learn-etcd", .. var ofEtcd])
     return await EtcdStudy.RunAsync(ofEtcd).ConfigureAwait(false);
 if (args is ["learn-options", .. var ofOptions])
     return await ScaleModelStudy.RunAsync(ofOptions).ConfigureAwait(false);
+if (args is ["roles", .. var roles])
+    return RoleStudy.Run(roles);
 if (args is ["drawn", .. var drawn])
     return DrawnStudy.Run(drawn);
 if (args is ["kills", .. var kills])

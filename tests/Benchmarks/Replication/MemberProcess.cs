@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Aurigraph.Experiment;
 
 namespace Aurigraph.Benchmarks.Replication;
 
@@ -18,18 +17,8 @@ internal sealed class MemberProcess : IAsyncDisposable
     /// <exception cref="InvalidOperationException">The member did not start; its messages are on standard error.</exception>
     public static async Task<MemberProcess> StartAsync(string side, int number, IReadOnlyList<int> ports, string folder, Load load)
     {
-        string self = Environment.ProcessPath
-            ?? throw new InvalidOperationException("The path of this program is unknown; start it from its executable file.");
-        var start = new ProcessStartInfo(self) { RedirectStandardInput = true, RedirectStandardOutput = true, UseShellExecute = false };
-        // If this process was started as "dotnet program.dll", start the member in the same way.
-        if (Path.GetFileNameWithoutExtension(self) == "dotnet")
-            start.ArgumentList.Add(typeof(MemberProcess).Assembly.Location);
-        foreach (string argument in (string[])["consensus-member", side, number.ToString(CultureInfo.InvariantCulture),
-            string.Join(',', ports), folder, load.Name])
-            start.ArgumentList.Add(argument);
-        foreach ((string name, string value) in NodeVariables.All)
-            start.Environment[name] = value;
-        Process process = Process.Start(start) ?? throw new InvalidOperationException($"{self} could not be started.");
+        Process process = OwnProgram.Start(
+            "consensus-member", side, number.ToString(CultureInfo.InvariantCulture), string.Join(',', ports), folder, load.Name);
         var member = new MemberProcess(process, $"{side} {number}");
         string answer = await member.ReadAsync().ConfigureAwait(false);
         return answer == "up" ? member : throw new InvalidOperationException($"Member {member._name} answered '{answer}' instead of 'up'.");

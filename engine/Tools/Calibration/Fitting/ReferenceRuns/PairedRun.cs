@@ -18,12 +18,15 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     /// <summary>A live run that commits less was idle or had no leader, so its commits are no measure of its work.</summary>
     private const double ScaledTpsMin = 100;
 
+    /// <summary>From this utilisation on, the cores of the machine are the bottleneck.</summary>
+    private const double FullShare = 0.9;
+
     /// <summary>Costs whose counts follow the time or the offered load, whatever is committed.</summary>
     private static readonly CostKey[] OfTheLoad =
         [NodeCost.IdlePerProcess, NodeCost.IdlePerNode, NodeCost.Submission, NodeCost.DriverIdle, NodeCost.DriverPerSubmission];
 
     /// <summary>Costs that the writers of log, archive and checkpoints pay, unless a loop does.</summary>
-    private static readonly CostKey[] OfWriters =
+    public static readonly CostKey[] OfWriters =
     [
         NodeCost.SyncCpu, NodeCost.ColdSync, NodeCost.WritePerByte, NodeCost.CheckpointConstant, NodeCost.CheckpointPerByte,
         NodeCost.CheckpointCopyPerByte, NodeCost.StoreWritePerAccount,
@@ -33,17 +36,25 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     public bool IsOverloaded => Live.CommittedTps > ScaledTpsMin
         && Counted.FallsBehind(Math.Min(Live.CommittedTps, Counted.CommittedTps), Live.Experiment.Workload.PeakRate);
 
-    /// <summary>The CPU time of the load driver.</summary>
-    public Observation Driver =>
-        Cpu("the load driver", AsCommitted(Counted.Driver), Live.DriverCores * Live.Experiment.Duration.Nanoseconds, processes: 1);
+    /// <summary>The CPU time of the load driver. With single requests, cores also idle while driver and node wait for each other.</summary>
+    public Observation Driver
+    {
+        get
+        {
+            double cores = Live.DriverCores + (Live.Experiment.Workload.Protocol.Polls() ? IdleCores : 0);
+            return Cpu("the load driver", AsCommitted(Counted.Driver), cores * Live.Experiment.Duration.Nanoseconds, processes: 1);
+        }
+    }
 
-    /// <summary>The CPU time that went to no process of the run.</summary>
+    /// <summary>The CPU time that went to no process of the run. A core whose threads wait for reads looks idle, although a hypervisor
+    /// may be doing these reads on it.</summary>
     public Observation Host
     {
         get
         {
             double window = Live.Experiment.Duration.Nanoseconds;
-            return new Observation(NameOf("the host"), AsCommitted(Counted.Hosts), Live.OutsideCores * window, NoiseCoresOutside * window);
+            double cores = Live.OutsideCores + (Live.Experiment.Storage.IsOnDisk ? IdleCores : 0);
+            return new Observation(NameOf("the host"), AsCommitted(Counted.Hosts), cores * window, NoiseCoresOutside * window);
         }
     }
 
@@ -54,6 +65,20 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     public IEnumerable<Observation> Nodes => Roles.SelectMany(CpuOf);
 
     private IEnumerable<IGrouping<NodeRole, NodeId>> Roles => Live.Experiment.Deployment.AllNodes.GroupBy(node => node.Role);
+
+    /// <summary>The cores that an overloaded live run left idle, although its simulation fills the machine. They are lost to any run
+    /// like it. 0 if something else limits the simulation, such as a disk or a single thread.</summary>
+    private double IdleCores
+    {
+        get
+        {
+            bool isLiveOverloaded = Counted.FallsBehind(Live.CommittedTps, Live.Experiment.Workload.PeakRate);
+            if (!isLiveOverloaded || Counted.Result.Hosts is not [{ CpuUtilisation: >= FullShare } host])
+                return 0;
+            double nodes = Live.Nodes.Values.Sum(node => (double)node.InWindow.CpuNanoseconds) / Live.Experiment.Duration.Nanoseconds;
+            return Math.Max(0, (host.CpuUtilisation * host.Cores) - nodes - Live.DriverCores - Live.OutsideCores);
+        }
+    }
 
     /// <summary>The work of the live run over that of the simulation. Overloaded nodes commit in bursts of seconds, so what all of them
     /// have applied is the steadier measure.</summary>
