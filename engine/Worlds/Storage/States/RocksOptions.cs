@@ -17,6 +17,10 @@ internal sealed class RocksOptions : IDisposable
 
     private const long LevelMultiplier = 4;
 
+    /// <summary>A Bloom filter takes a hundredth of each write buffer. Searching large buffers for accounts that they lack would be half
+    /// of a cached lookup.</summary>
+    private const string BufferFilter = "memtable_whole_key_filtering=true;memtable_prefix_bloom_size_ratio=0.01;";
+
     /// <summary>Size of the buffer for each file that a flush or compaction reads or writes, bytes.</summary>
     private const int FileBufferBytes = 256 << 10;
 
@@ -70,6 +74,7 @@ internal sealed class RocksOptions : IDisposable
             + Option("max_write_buffer_number", buffers)
             + Option("max_bytes_for_level_base", LevelMultiplier * settings.WriteBuffer.Bytes)
             + Option("target_file_size_base", settings.WriteBuffer.Bytes)
+            + (settings.BloomFilterBits > 0 ? BufferFilter : "")
             + "level_compaction_dynamic_level_bytes=true;max_background_compactions=1;";
     }
 
