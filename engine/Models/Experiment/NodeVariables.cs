@@ -4,7 +4,12 @@ namespace Aurigraph.Experiment;
 /// and the C library read them before any code runs, so they are environment variables. Numbers for .NET are hexadecimal.</summary>
 public static class NodeVariables
 {
-    /// <summary>Names and values, in a fixed order.</summary>
+    private const string YoungName = "DOTNET_GCgen0size";
+    private const long YoungBytesPerCore = 4 << 20;
+    private const long YoungBytesMax = 64 << 20;
+    private const int YoungGenerationsPerLimit = 128;
+
+    /// <summary>Names and values for a small or unknown container, in a fixed order.</summary>
     public static IReadOnlyList<KeyValuePair<string, string>> All { get; } =
     [
         // Start from precompiled code, and compile again with all optimizations only what is hot.
@@ -25,7 +30,7 @@ public static class NodeVariables
         new("DOTNET_gcServer", "0"),
         new("DOTNET_gcConcurrent", "0"),
         // 8 MiB of new objects between collections, so that the same memory is used again.
-        new("DOTNET_GCgen0size", "800000"),
+        new(YoungName, Hexadecimal(NodeCosts.CollectionBytes)),
         // Keep memory that a collection has emptied: getting it from the system again costs a fault for each page.
         new("DOTNET_GCRetainVM", "1"),
         // 256 GiB of addresses for the heap, as without a memory limit. Under a limit the runtime reserves only a small multiple of it,
@@ -35,4 +40,19 @@ public static class NodeVariables
         new("MALLOC_ARENA_MAX", "2"),
         new("MALLOC_MMAP_THRESHOLD_", "131072"),
     ];
+
+    /// <summary>The same for a process of a container.</summary>
+    public static IEnumerable<KeyValuePair<string, string>> Of(Container container) =>
+        All.Select(variable => variable.Key == YoungName ? new(YoungName, Hexadecimal(YoungBytes(container))) : variable);
+
+    /// <summary>Bytes of new objects between two collections, from 8 to 64 MiB. Each collection stops all cores, so many of them need
+    /// fewer collections.</summary>
+    public static long YoungBytes(Container container)
+    {
+        long wanted = container.WholeCores * YoungBytesPerCore;
+        long affordable = container.Memory.Bytes / YoungGenerationsPerLimit;
+        return Math.Clamp(Math.Min(wanted, affordable) / container.Processes, NodeCosts.CollectionBytes, YoungBytesMax);
+    }
+
+    private static string Hexadecimal(long number) => FormattableString.Invariant($"{number:X}");
 }

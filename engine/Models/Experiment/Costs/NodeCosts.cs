@@ -3,7 +3,8 @@ namespace Aurigraph.Experiment;
 /// <summary>A value for each <see cref="NodeCost"/>, in the unit of its key. Immutable.</summary>
 public sealed record NodeCosts
 {
-    /// <summary>Bytes that a process allocates between two garbage collections.</summary>
+    /// <summary>Bytes that a process allocates between two garbage collections. The model does not count on the larger
+    /// <see cref="NodeVariables.YoungBytes"/> of a large container.</summary>
     public const long CollectionBytes = 8 << 20;
 
     /// <summary>After a pause of this length, caches have lost half of some code. Chosen for the best fit to the reference

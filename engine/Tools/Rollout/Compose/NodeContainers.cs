@@ -43,8 +43,10 @@ internal static class NodeContainers
     private static ServiceDefinition Of(Container container, IReadOnlyList<PlannedAddress> nodes, ServicePlan servers)
     {
         List<PasswordFile> passwords = [.. servers.PasswordsOf(container)];
+        var beyondImage = NodeVariables.Of(container).Except(NodeVariables.All).ToDictionary(StringComparer.Ordinal);
         ServiceDefinition service = new(ImageFile.Tag)
         {
+            Environment = beyondImage.Count > 0 ? beyondImage : null,
             PullPolicy = "never",
             Command =
             [

@@ -45,7 +45,7 @@ internal static class SystemdUnits
         settings.AddRange(passwords.Select(p => p.Path).Prepend(SecretFiles.Path).Select(path => Credential(host, path)));
         // The program as a single file unpacks its libraries, and the user has no home. The folder is private to the unit.
         settings.Add("Environment=DOTNET_BUNDLE_EXTRACT_BASE_DIR=/var/tmp");
-        settings.AddRange(NodeVariables.All.Select(v => $"Environment={v.Key}={v.Value}"));
+        settings.AddRange(NodeVariables.Of(placed.Container).Select(v => $"Environment={v.Key}={v.Value}"));
         return Unit(host, placed.Container.Id, command, (placed.Container.Cores, placed.Container.Memory), settings);
     }
 

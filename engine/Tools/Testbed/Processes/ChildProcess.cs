@@ -169,7 +169,7 @@ internal sealed class ChildProcess(ChildProcessOptions options) : INodeProcess
             RedirectStandardError = true,
             UseShellExecute = false,
         };
-        NodeEnvironment.AddTo(start.Environment);
+        NodeEnvironment.AddTo(start.Environment, options.Container);
         _log.Begin();
         Process process = Process.Start(start)
             ?? throw new LiveRunException($"{options.Command.Executable} could not be started for {options.Name}.");

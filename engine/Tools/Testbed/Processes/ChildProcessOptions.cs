@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Aurigraph.Experiment;
 using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Processes;
@@ -11,6 +12,9 @@ internal sealed record ChildProcessOptions
 
     /// <summary>The nodes that belong to it.</summary>
     public required IReadOnlyList<NodeId> Nodes { get; init; }
+
+    /// <summary>Its container, which sizes the runtime; null for the smallest size.</summary>
+    public Container? Container { get; init; }
 
     /// <summary>The whole command that starts it.</summary>
     public required ProgramCommand Command { get; init; }

@@ -55,6 +55,7 @@ internal sealed class RunProcesses
         {
             Name = name,
             Nodes = nodes,
+            Container = container,
             Command = program with
             {
                 Arguments =

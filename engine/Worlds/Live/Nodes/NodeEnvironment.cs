@@ -9,9 +9,11 @@ namespace Aurigraph.Live.Nodes;
 public static partial class NodeEnvironment
 {
     /// <summary>Adds the settings to the environment of a process that is about to start.</summary>
-    public static void AddTo(IDictionary<string, string?> environment)
+    /// <param name="environment">Its variables.</param>
+    /// <param name="container">Its container; null if that is not known.</param>
+    public static void AddTo(IDictionary<string, string?> environment, Container? container = null)
     {
-        foreach ((string name, string value) in NodeVariables.All)
+        foreach ((string name, string value) in container is null ? NodeVariables.All : NodeVariables.Of(container))
             environment.TryAdd(name, value);
     }
 
