@@ -203,8 +203,7 @@ public sealed record ProcessBudget
             Cache = new ByteCount(Math.Max(stores * CacheBytesMin, (long)(cache * storeShare))),
             StoreShare = storeShare,
             StateBuffer = new ByteCount(stores == 0 ? long.MaxValue : Waiting(checkpoints, stores)),
-            // A transaction is held twice: as it arrived, and in its batch.
-            OpenTransactions = Math.Max(submissionsMin, (long)(0.75 * originShare / ((2 * size) + SubmissionBytes))),
+            OpenTransactions = Math.Max(submissionsMin, OpenWithin(0.75 * originShare, size, OwnWindowBytes(experiment, containers))),
             RememberedSubmissions = (int)Math.Clamp(0.25 * share / (size + SubmissionBytes), submissionsMin, RememberedMax),
             // A log is compacted in steps of a quarter, and only behind its checkpoint.
             RetainedEntries = (int)Math.Min(experiment.Consensus.RetainedEntries, logEntries / 1.5),
@@ -231,6 +230,20 @@ public sealed record ProcessBudget
     {
         double entriesMax = (RetainedWithLaggards * experiment.Consensus.RetainedEntries) + LoadWindows.CatchUpEntries(container);
         return container.Role == NodeRole.Validator ? Math.Max(0, share - (entriesMax * LogEntryBytes)) : 0;
+    }
+
+    /// <summary>A transaction is held twice: as it arrived, and in its batch. The batch may lie in a window with its own room.</summary>
+    private static long OpenWithin(double room, long size, long window) =>
+        (long)Math.Min((room + window) / ((2 * size) + SubmissionBytes), room / (size + SubmissionBytes));
+
+    /// <summary>The part of <see cref="InFlightBytes"/> that an admitting validator has for its own batches, which it does not
+    /// copy.</summary>
+    private static long OwnWindowBytes(ExperimentDefinition experiment, Container[] containers)
+    {
+        if (experiment.Workload.SubmitTo != NodeRole.Validator)
+            return 0;
+        long share = containers.Min(LoadWindows.SparePerNode) / experiment.Deployment.Nodes(NodeRole.Validator).Count();
+        return Math.Clamp(share, 0, LoadWindows.OfBodies(experiment).Bytes);
     }
 
     private static long Waiting(long checkpointBytes, int stores) => Math.Max(WriteBufferBytesMin, checkpointBytes / 2 / stores);
