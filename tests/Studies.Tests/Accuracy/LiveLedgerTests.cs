@@ -33,6 +33,18 @@ public sealed class LiveLedgerTests : IDisposable
 
     private PredictedRow Throughput => _folder.Rows().Single(r => r.Row.Metric == LedgerMetric.Throughput.Path);
 
+    [Theory]
+    [InlineData(1_500)]
+    [InlineData(12_000)]
+    public void A_stall_or_a_burst_in_the_first_simulation_does_not_decide_the_load(double first)
+    {
+        _worlds.FirstProjectedTps = first;
+
+        _ledger.Add(Loaded, repeats: false);
+
+        Assert.Equal("measure 5000", _worlds.Calls[^1]);
+    }
+
     [Fact]
     public void A_design_gets_its_share_of_the_projected_highest_rate_and_is_projected_before_it_runs()
     {
@@ -144,13 +156,16 @@ public sealed class LiveLedgerTests : IDisposable
 
         public double ProjectedTpsMax { get; set; } = 10_000;
 
+        public double? FirstProjectedTps { get; set; }
+
         public double MeasuredTpsMax { get; set; } = 8_000;
 
         public IReadOnlyList<Warning> Warnings { get; set; } = [];
 
         public Exception? Failure { get; set; }
 
-        public RunResult Project(LoadedScenario scenario) => Run("project", scenario, ProjectedTpsMax, 10);
+        public RunResult Project(LoadedScenario scenario) =>
+            Run("project", scenario, Calls.Count == 0 && FirstProjectedTps is { } first ? first : ProjectedTpsMax, 10);
 
         public RunResult Measure(LoadedScenario scenario) =>
             Failure is null ? Run("measure", scenario, MeasuredTpsMax, _measuredP50 += 10) : throw Failure;

@@ -24,8 +24,11 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
     /// <summary>A design gets an overload only if the driver can offer this multiple of its projected highest rate.</summary>
     private const double OverloadMin = 1.25;
 
-    /// <summary>The simulation for the highest rate: long enough for an election, and with compiled code as in the window.</summary>
+    /// <summary>The first simulation for the highest rate: long enough for an election, and with compiled code as in the window.</summary>
     private static readonly string[] Short = ["warmup=6s", "duration=2s", "drain=1s", "runtime.start=warm"];
+
+    /// <summary>An overloaded store first fills its write buffers, and then stalls for seconds at a time.</summary>
+    private static readonly string[] Steady = ["warmup=10s", "duration=10s", "drain=1s", "runtime.start=warm"];
 
     private readonly List<MeasuredRow> _rows = [];
     private readonly List<string> _failures = [];
@@ -93,10 +96,7 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
     private (DrawnDesign Design, long Tps) Loaded(DrawnDesign design)
     {
         long most = machine.DriverTpsMax(design);
-        double highest = Committed(design, most);
-        // Making and rejecting far too much takes CPU time from the nodes.
-        if (highest * 4 < most)
-            highest = Math.Max(highest, Committed(design, (long)Math.Max(TpsMin, highest * 2)));
+        double highest = Highest(design, most);
         if (design.IsOverloaded && highest * OverloadMin > most)
             return Loaded(design.IsSigned ? design with { LoadShare = DesignDraw.ShareMax } : design with { IsSigned = true });
         return (design, Math.Clamp((long)(highest * design.LoadShare), TpsMin, most));
@@ -112,8 +112,22 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         return Safe(worlds.Measure(scenario));
     }
 
-    private double Committed(DrawnDesign design, long tps) =>
-        Safe(worlds.Project(folder.Put(design.Name, design.Yaml(machine, tps), Short))).Throughput.CommittedTps;
+    /// <summary>Making and rejecting far too much takes CPU time from the nodes. So a rate far below the offered one is only a start, and
+    /// is doubled until it is an overload.</summary>
+    private double Highest(DrawnDesign design, long most)
+    {
+        double highest = Project(design, most, Short).Throughput.CommittedTps;
+        for (bool mayBeHigher = true; mayBeHigher && highest * 4 < most;)
+        {
+            RunResult doubled = Project(design, (long)Math.Max(TpsMin, highest * 2), Steady);
+            mayBeHigher = IsCarried(doubled) && doubled.Throughput.CommittedTps > highest;
+            highest = doubled.Throughput.CommittedTps;
+        }
+        return highest;
+    }
+
+    private RunResult Project(DrawnDesign design, long tps, string[] times) =>
+        Safe(worlds.Project(folder.Put(design.Name, design.Yaml(machine, tps), times)));
 
     /// <summary>Projects and measures. If the nodes carry what was meant as an overload, the load is doubled: to leave such a design out
     /// would hide the projections that are furthest too low.</summary>
