@@ -79,7 +79,7 @@ public sealed class ScenarioSearch
         if (!idle.IsSustained)
         {
             Estimate(0);
-            return WithoutKnee(idle) with { FallbackReason = _settings.IsThorough ? null : "a short, nearly idle run failed" };
+            return WithoutKnee(idle) with { FallbackReason = _settings.IsThorough ? null : "it did not sustain even a nearly idle load" };
         }
         ShortRuns? pace = _settings.IsThorough ? null : ShortRuns.Of(_scenario, idle.Finality.P95 ?? 0);
         FirstKnee first = await FirstAsync(pace, cancellation).ConfigureAwait(false);

@@ -56,6 +56,8 @@ internal sealed class RecommendedDesign : IAsyncDisposable
             return study;
         }
         Plan? design = answer.Order?.Design ?? answer.Nearest;
+        if (design is null)
+            display?.Say("No design was found.");
         // The folder of the report is not known here, so the text must not refer to other files.
         string anywhere = Path.Combine("recommended", "design", "recommended.yaml");
         return study with
