@@ -243,9 +243,9 @@ costs:
     uncertainty: 0.95
     source: "measured: fitted to live reference networks; known only together with driverWakeUp; version 0.3.0, on a machine a third slower"
   driverWakeUp:
-    value: 151us
+    value: 613us
     uncertainty: 0.82
-    source: "measured: fitted to live reference networks; known only together with driverPerGrpcBatch; version 0.3.0, on a machine a third slower"
+    source: "measured: fitted to live reference networks; known only together with driverPerGrpcBatch; version 0.3.0"
   memoryPerProcess:
     value: 52.1MB
     uncertainty: 0.06

@@ -63,9 +63,9 @@ public sealed class ClientTraffic
     public double ServingNs(double transactions, Func<NodeCost, double, double> price) =>
         price(_shape.PerMessage, Messages(transactions)) + price(_shape.PerByte, transactions * _size) + TlsNs(transactions, price);
 
-    /// <summary>The same for the load driver.</summary>
+    /// <summary>The same for the load driver. A byte costs it as much as the node.</summary>
     public double DrivingNs(double transactions, Func<NodeCost, double, double> price) =>
-        price(_shape.Driver, Messages(transactions)) + TlsNs(transactions, price);
+        price(_shape.Driver, Messages(transactions)) + price(_shape.PerByte, transactions * _size) + TlsNs(transactions, price);
 
     /// <summary>The bytes that the node allocates for the requests, beside those of the transactions.</summary>
     public double Allocated(double transactions, Func<NodeCost, double, double> price) => price(_shape.Allocation, Messages(transactions));

@@ -90,7 +90,7 @@ allocationPerGrpc: { value: 7920B, uncertainty: 0.49, source: "measured: fitted 
 driverPerHttp: { value: 93.3us, uncertainty: 0.35, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
 driverPerGrpc: { value: 87.9us, uncertainty: 0.37, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
 driverPerGrpcBatch: { value: 0ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; known only together with driverWakeUp; version 0.3.0, on a machine a third slower" }
-driverWakeUp: { value: 151us, uncertainty: 0.82, source: "measured: fitted to live reference networks; known only together with driverPerGrpcBatch; version 0.3.0, on a machine a third slower" }
+driverWakeUp: { value: 613us, uncertainty: 0.82, source: "measured: fitted to live reference networks; known only together with driverPerGrpcBatch; version 0.3.0" }
 hostPerRead: 0ns  # guess: a server does not emulate its disk on the cores of its containers
 hostPerWrittenByte: 0ns
 memoryPerProcess: { value: 52.1MB, uncertainty: 0.06, source: "measured: fitted to the peak memory of 41 containers of live runs" }

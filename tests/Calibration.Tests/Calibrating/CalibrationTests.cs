@@ -28,6 +28,20 @@ public class CalibrationTests
         Assert.Empty(Aurigraph.Testbed.Sessions.LiveSession.Refusals(new LoadedScenario("network.yaml", [], reading.Experiment!, reading)));
     });
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(8)]
+    [InlineData(64)]
+    public void One_reference_network_fills_a_machine_with_these_threads(int threads)
+    {
+        ExperimentDefinition full = ScenarioReader.ReadText(ReferenceNetwork.All.Single(n => n.Name == "full").Yaml(threads),
+            "network.yaml", ["warmup=5s", "duration=1s", "drain=0s"]).Experiment!;
+
+        RunResult result = SimulationRun.Execute(full, Identity).Result;
+
+        Assert.InRange(result.Containers.Sum(c => c.CpuUtilisation * c.Cores) / threads, 0.85, 1);
+    }
+
     [Fact]
     public void A_comparison_leaves_out_the_networks_whose_costs_it_does_not_need()
     {

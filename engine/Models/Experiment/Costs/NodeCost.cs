@@ -156,7 +156,7 @@ public enum NodeCost
     /// <summary>It sends a batch over gRPC.</summary>
     DriverPerGrpcBatch,
 
-    /// <summary>Its threads for HTTP and gRPC wake.</summary>
+    /// <summary>Its threads for HTTP and gRPC wake after a long sleep.</summary>
     DriverWakeUp,
 
     /// <summary>A host reads a block for one of its containers.</summary>

@@ -61,7 +61,7 @@ public sealed record NodeCostKey(NodeCost Cost, NodeCostUnit Unit, string Meanin
         Cpu(NodeCost.DriverPerHttp, "CPU time of the load driver for the HTTP requests of a transaction."),
         Cpu(NodeCost.DriverPerGrpc, "CPU time of the load driver for the gRPC calls of a transaction."),
         Cpu(NodeCost.DriverPerGrpcBatch, "CPU time of the load driver for a batch of `SubmitBatches`."),
-        Cpu(NodeCost.DriverWakeUp, "CPU time of the load driver to wake its threads for HTTP and gRPC."),
+        Cpu(NodeCost.DriverWakeUp, "CPU time of the load driver to wake its threads for HTTP and gRPC after a long sleep."),
         Cpu(NodeCost.HostPerRead, "CPU time that one of `deployment.hosts` takes outside its containers for a random read from its disk."),
         Cpu(NodeCost.HostPerWrittenByte, "The same for each byte written to that disk."),
         Size(NodeCost.MemoryPerProcess, "Memory of a process without nodes. If it is missing, `runtime.base` is a stated budget."),

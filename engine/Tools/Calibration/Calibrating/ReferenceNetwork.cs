@@ -2,8 +2,8 @@ using Aurigraph.Experiment;
 
 namespace Aurigraph.Calibration.Calibrating;
 
-/// <summary>A small network that a calibration runs live. Each stresses other costs, so that together they separate them. They are the
-/// same on every machine, and never follow from a user's design.</summary>
+/// <summary>A small network that a calibration runs live. Each stresses other costs, so that together they separate them. They never
+/// follow from a user's design. One grows with the machine, so that it fills all hardware threads.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Validators">Its processes of validators, and the nodes in each.</param>
 /// <param name="Business">Nodes in its process of business nodes.</param>
@@ -11,6 +11,10 @@ namespace Aurigraph.Calibration.Calibrating;
 /// <param name="BatchMs">The age at which a batch closes, in milliseconds.</param>
 public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Validators, int Business, int Rate, int BatchMs)
 {
+    /// <summary>More threads are not filled: the load driver could not prepare their load.</summary>
+    private const int FilledCoresMax = 128;
+    private const int CheckingValidatorsMax = 15;
+
     /// <summary>All networks.</summary>
     public static IReadOnlyList<ReferenceNetwork> All { get; } =
     [
@@ -22,10 +26,10 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("large", (3, 1), 1, 2_000, 40) { Slim = 1, Size = 4_000, Accounts = 20_000 },
         new("observers", (1, 3), 3, 200, 25) { Slim = 5 },
         new("signed", (1, 1), 1, 6_000, 25) { IsSigned = true, Accounts = 1_000_000, WriteBufferMB = 64 },
-        new("full", (1, 3), 1, 32_000, 15) { IsSigned = true, Accounts = 50_000 },
+        new("full", (1, 3), 1, 32_000, 15) { IsSigned = true, Accounts = 50_000, FillsMachine = true },
         new("flushed", (1, 3), 1, 80_000, 35) { Size = 100, Accounts = 600_000, WriteBufferMB = 10 },
-        new("cached", (1, 3), 1, 6_000, 30) { IsOnDisk = true, Accounts = 20_000 },
-        new("missed", (1, 2), 1, 15_000, 25) { IsOnDisk = true, Accounts = 400_000, CacheMB = 12, WriteBufferMB = 12 },
+        new("cached", (1, 3), 1, 6_000, 30) { IsOnDisk = true, Accounts = 250_000, CacheMB = 200, WriteBufferMB = 48 },
+        new("missed", (1, 4), 1, 10_000, 25) { IsOnDisk = true, Accounts = 400_000, CacheMB = 12, WriteBufferMB = 12 },
         new("wide", (2, 8), 10, 20, 150) { Slim = 9, IsOnDisk = true, HeartbeatMs = 500, Accounts = 50_000 },
         new("distant", (1, 3), 1, 500, 8) { IsEmulated = true },
         new("requests", (1, 1), 1, 250, 20) { Protocol = ClientProtocol.Http, Size = 4_000, Accounts = 10_000 },
@@ -60,6 +64,10 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
 
     private ClientProtocol Protocol { get; init; }
 
+    private bool FillsMachine { get; init; }
+
+    private bool ValidatorsCheck { get; init; }
+
     /// <summary>The web server has more to compile, and code that runs once for each large batch becomes hot late.</summary>
     private int WarmupSeconds => (Protocol.Polls(), IsWhole) switch
     {
@@ -75,7 +83,17 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
 
     /// <summary>The scenario on a machine, without its costs.</summary>
     /// <param name="cores">Cores of the machine.</param>
-    public string Yaml(int cores)
+    public string Yaml(int cores) => (FillsMachine && cores > 2 ? Filling(Math.Min(cores, FilledCoresMax)) : this).Text(cores);
+
+    /// <summary>The rate is meant for two cores. More of them get as many signatures each. Validators check them too, and transactions
+    /// are small, so that neither the driver nor the disk becomes the limit.</summary>
+    private ReferenceNetwork Filling(int cores)
+    {
+        int validators = Math.Clamp((cores / 4) - 1, Validators.Nodes, CheckingValidatorsMax);
+        return this with { Validators = (1, validators), ValidatorsCheck = true, Size = 64, Rate = Rate / 2 * cores / (validators + 1) };
+    }
+
+    private string Text(int cores)
     {
         string Containers(string role, int count, int nodes) => FormattableString.Invariant(
             $"{{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores}, memory: 1GB, host: here, cpuLimit: quota }}");
@@ -98,7 +116,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
             batching: { maxDelay: {{BatchMs}}ms, maxTransactions: {{BatchMax}} }
             runtime: { start: cold }
             storage: { state: {{(IsOnDisk ? "disk" : "memory")}}, cache: {{CacheMB}}MB, writeBuffer: {{WriteBufferMB}}MB{{whole}} }
-            crypto: { scheme: {{(IsSigned ? "ed25519" : "none")}} }
+            crypto: { scheme: {{(IsSigned ? "ed25519" : "none")}}, verify: {{(ValidatorsCheck ? "every-validator" : "ingress")}} }
             workload:
               transactionSize: {{Size}}B
               accounts: { count: {{Accounts}} }

@@ -4,8 +4,8 @@ using static System.FormattableString;
 
 namespace Aurigraph.Calibration.Machines;
 
-/// <summary>Makes a cost table hold on a machine whose hardware threads are all busy. The reference networks fill a small machine, so
-/// their costs include what threads of one core take from each other. On a large machine they leave the siblings idle.</summary>
+/// <summary>Makes a cost table hold on a machine whose hardware threads are all busy. Costs that are fitted on a full machine
+/// include what threads of one core take from each other. The others lack it.</summary>
 /// <param name="Yield">The speed of a thread while all are busy, relative to running alone; in (0, 1].</param>
 /// <param name="Busiest">The share of all threads that the busiest reference network used, from 0 to 1.</param>
 internal sealed record SiblingEffect(double Yield, double Busiest)

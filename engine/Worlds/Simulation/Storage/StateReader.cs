@@ -68,8 +68,9 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
         double reads = transactions * model.ReadsPerTransaction;
         double lookups = reads * model.LookupShare(_held, transactions);
         (Reads, Lookups) = (Reads + reads, Lookups + lookups);
-        Hits += reads * model.HitRatio;
-        _owed += transactions * model.DiskReadsPerTransaction;
+        double coldMisses = Math.Max(0, (shape.ColdCache?.Add(lookups) ?? 0) - (reads * (1 - model.HitRatio)));
+        Hits += (reads * model.HitRatio) - coldMisses;
+        _owed += (transactions * model.DiskReadsPerTransaction) + coldMisses;
         long blocks = (long)_owed;
         _owed -= blocks;
         Blocks += blocks;

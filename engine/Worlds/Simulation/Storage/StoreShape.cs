@@ -24,9 +24,13 @@ internal sealed class StoreShape
     {
         Accounts accounts = experiment.Workload.Accounts;
         (_experiment, _container, _existing) = (experiment, container, accounts.Existing);
+        ColdCache = CacheFill.Of(experiment, container);
         if (_existing < 1 && model.ReadsPerTransaction > 0)
             _touched = new TouchedAccounts(new AccountPopularity(accounts.Count, accounts.Zipf));
     }
+
+    /// <summary>The cache while it fills; null if it is warm from the start.</summary>
+    public CacheFill? ColdCache { get; }
 
     /// <summary>The current costs.</summary>
     public StoreModel Model { get; private set; }

@@ -21,6 +21,7 @@ internal sealed class SimulatedDriver : IKernelEvent
     private readonly CorePool _cores;
     private readonly WorkMeter _meter;
     private readonly JobThreads _requests;
+    private readonly Warmth _warmth = new();
     private double _owed;
     private bool _isWorking;
 
@@ -44,7 +45,7 @@ internal sealed class SimulatedDriver : IKernelEvent
     public void Send(ClientTraffic traffic, int transactions, double wakeUps, IKernelEvent completion)
     {
         double cost = traffic.DrivingNs(transactions, (of, amount) => _meter.Cost(of, amount))
-            + _meter.Cost(NodeCost.DriverWakeUp, wakeUps);
+            + _meter.Cost(NodeCost.DriverWakeUp, wakeUps * _warmth.Run(_kernel.Now));
         _requests.Submit(0, WorkMeter.Time(Math.Max(1, cost)), parallelism: 1, completion, 0);
     }
 

@@ -21,18 +21,20 @@ internal static class ReferencePriors
     /// <summary>Costs that are also timed in a loop, which no node can beat, with a guess of how many times more a node may pay.</summary>
     private static readonly (CostKey Cost, double Times)[] InLoops =
     [
-        (CostKey.MessageConstant, 10), (CostKey.MessagePerByte, 20), (CostKey.VerifySignature, 1), (CostKey.BatchPerTransaction, 20),
+        (CostKey.MessageConstant, 10), (CostKey.VerifySignature, 1), (CostKey.BatchPerTransaction, 20),
         (CostKey.ApplyPerTransaction, 20), (CostKey.StoreReadCpu, 3),
     ];
 
-    /// <summary>Timed costs that a busy node can beat. A loop that waits for the disk pays for waking an idle core each time.</summary>
-    private static readonly CostKey[] WaitingForDisk = [CostKey.StoreMissCpu, CostKey.StoreMergePerByte];
+    /// <summary>Timed costs that a busy node can beat. A loop that waits for the disk pays for waking an idle core each time, and
+    /// nodes send larger messages than the loop.</summary>
+    private static readonly (CostKey Cost, double Times)[] Beatable =
+        [(CostKey.StoreMissCpu, 0.5), (CostKey.StoreMergePerByte, 0.5), (CostKey.MessagePerByte, 20)];
 
     /// <summary>CPU times of the load driver, in nanoseconds.</summary>
     public static IReadOnlyList<NormalPrior> Driver { get; } = Rough(
         (NodeCost.DriverIdle, 20e6), (NodeCost.DriverPerSubmission, 50e3), (NodeCost.DriverPerBatch, 100e3),
         (NodeCost.DriverPerTransaction, 1e3), (NodeCost.DriverPerHttp, 70e3), (NodeCost.DriverPerGrpc, 70e3),
-        (NodeCost.DriverPerGrpcBatch, 60e3), (NodeCost.DriverWakeUp, 100e3));
+        (NodeCost.DriverPerGrpcBatch, 60e3), (NodeCost.DriverWakeUp, 600e3));
 
     /// <summary>CPU times of a host outside its containers, in nanoseconds.</summary>
     public static IReadOnlyList<NormalPrior> Host { get; } = Rough((NodeCost.HostPerRead, 10e3), (NodeCost.HostPerWrittenByte, 0.5));
@@ -57,10 +59,10 @@ internal static class ReferencePriors
            let time = loop.Cost.In(timed)
            where time > 0
            select new NormalPrior(loop.Cost, Expected: time, Spread: time * loop.Times, Least: time),
-        .. from cost in WaitingForDisk
-           let time = cost.In(timed)
+        .. from loop in Beatable
+           let time = loop.Cost.In(timed)
            where time > 0
-           select new NormalPrior(cost, Expected: time, Spread: time / 2),
+           select new NormalPrior(loop.Cost, Expected: time, Spread: time * loop.Times),
     ];
 
     private static NormalPrior[] Rough(params (NodeCost Cost, double Expected)[] guesses) =>

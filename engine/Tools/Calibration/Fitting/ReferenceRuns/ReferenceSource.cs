@@ -40,7 +40,7 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
     public IEnumerable<CostGroup> Observe(IReadOnlyList<CountedRun> runs) =>
     [
         new CostGroup.Normal(_nodes, CpuOfNodes(runs)),
-        new CostGroup.Normal(ReferencePriors.Driver, [.. Pairs(runs).Select(pair => pair.Driver)]),
+        new CostGroup.Normal(ReferencePriors.Driver, [.. Pairs(runs).Select(CpuOfDriver)]),
         // A hypervisor that finds an idle core takes nothing that the machine could see.
         new CostGroup.Normal(ReferencePriors.Host, [.. Pairs(runs).Where(pair => pair.IsOverloaded).Select(pair => pair.Host)]),
         new CostGroup.Normal(ReferencePriors.Allocation, [.. Pairs(runs).SelectMany(pair => pair.Allocation)]),
@@ -70,6 +70,14 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
 
     /// <inheritdoc/>
     public double? FinalityMs(CountedRun run) => run.Result.Finality.P50;
+
+    /// <summary>The costs that the driver shares with nodes are known from the last round.</summary>
+    private static Observation CpuOfDriver(PairedRun pair)
+    {
+        Observation time = pair.Driver;
+        CostCounts shared = time.Counts.Only(cost => ReferencePriors.Driver.All(prior => prior.Cost != cost));
+        return time with { Known = shared.Price(cost => cost.In(pair.Counted.Experiment.Costs)) };
+    }
 
     private IEnumerable<PairedRun> Pairs(IReadOnlyList<CountedRun> runs) => live.Zip(runs, (run, counted) => new PairedRun(run, counted));
 

@@ -1,0 +1,31 @@
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Storage;
+
+/// <summary>The block cache of a node that starts cold. Until it is full, a lookup reads every block that none has read before.
+/// <para>Blocks count as equally popular. With popular accounts, a real cache makes the same reads over a longer time.</para></summary>
+/// <param name="stateBlocks">The blocks of the state.</param>
+/// <param name="cacheBlocks">The blocks that the cache holds.</param>
+internal sealed class CacheFill(double stateBlocks, double cacheBlocks)
+{
+    private double _filled;
+
+    /// <summary>The empty cache of a node in a container; null if the experiment starts warm.</summary>
+    public static CacheFill? Of(ExperimentDefinition experiment, Container container)
+    {
+        double state = experiment.Storage.DataSize.Bytes * experiment.Workload.Accounts.Existing;
+        double cache = (double)container.StateCache.Bytes * container.Processes / container.Nodes.Count;
+        double block = Math.Max(StoreModel.BlockBytes, experiment.Storage.AccountSize);
+        return experiment.StartsCold && state > 0 ? new CacheFill(state / block, cache / block) : null;
+    }
+
+    /// <summary>Returns how many blocks the next lookups add to the cache; 0 once it is full.</summary>
+    public double Add(double lookups)
+    {
+        double unseen = (stateBlocks - _filled) * (1 - DeterministicMath.Exp(-lookups / stateBlocks));
+        double added = Math.Min(unseen, cacheBlocks - _filled);
+        _filled += added;
+        return added;
+    }
+}
