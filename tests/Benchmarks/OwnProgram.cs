@@ -13,7 +13,12 @@ internal static class OwnProgram
         string self = Environment.ProcessPath
             ?? throw new InvalidOperationException("The path of this program is unknown; start it from its executable file.");
         string[] assembly = Path.GetFileNameWithoutExtension(self) == "dotnet" ? [typeof(OwnProgram).Assembly.Location] : [];
-        var start = new ProcessStartInfo(self, [.. assembly, .. arguments]) { RedirectStandardInput = true, RedirectStandardOutput = true };
+        var start = new ProcessStartInfo(self, [.. assembly, .. arguments])
+        {
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        };
         NodeEnvironment.AddTo(start.Environment);
         return Process.Start(start) ?? throw new InvalidOperationException($"{self} could not be started.");
     }
