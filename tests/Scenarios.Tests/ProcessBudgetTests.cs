@@ -27,6 +27,29 @@ public sealed class ProcessBudgetTests
     }
 
     [Fact]
+    public void The_window_of_a_lone_validator_holds_its_own_batches_and_so_takes_no_room_from_them()
+    {
+        Assert.InRange((double)OpenWith("37MB") / OpenWith("1MB"), 1, 2);
+
+        static long OpenWith(string window) => ProcessBudget.Of(
+            ScenarioReader.Read("million", ["workload.submitTo=validator", $"network.window={window}",
+                "deployment.containers=[{role: validator, cores: 2, memory: 512MB}]"]).Experiment!, [NodeId.Validator(1)]).OpenTransactions;
+    }
+
+    [Theory]
+    [InlineData(2, "64GB", "800000")]
+    [InlineData(48, "1GB", "800000")]
+    [InlineData(8, "64GB", "2000000")]
+    [InlineData(48, "64GB", "4000000")]
+    public void Only_a_container_with_many_cores_and_much_memory_gets_a_larger_young_generation(int cores, string memory, string size)
+    {
+        string[] changes = [$"deployment.containers[0].cores={cores}", $"deployment.containers[0].memory={memory}"];
+        Container container = ScenarioReader.Read("million", changes).Experiment!.Deployment.Containers[0];
+
+        Assert.Equal(size, NodeVariables.Of(container).Single(variable => variable.Key == "DOTNET_GCgen0size").Value);
+    }
+
+    [Fact]
     public void With_whole_checkpoints_a_larger_write_buffer_takes_no_room_from_the_mempool()
     {
         Assert.Equal(OpenWith("8MB"), OpenWith("128MB"));

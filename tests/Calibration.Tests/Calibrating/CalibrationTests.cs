@@ -43,6 +43,29 @@ public class CalibrationTests
     }
 
     [Fact]
+    public void Cores_that_idle_during_an_overload_of_reads_count_as_the_work_of_the_host()
+    {
+        CostTable timed = Read("missed").Costs;
+        CostTable truth = timed with { Node = timed.Node.With(NodeCost.HostPerRead, 25e3) };
+        ReferenceRun withoutSteal = Measured(Read("missed"), truth) with { OutsideCores = 0 };
+
+        var fit = ReferenceCosts.Of([withoutSteal], timed, CancellationToken.None);
+
+        Assert.InRange(fit.Table.Node.Of(NodeCost.HostPerRead), 20e3, 30e3);
+    }
+
+    [Fact]
+    public void A_network_whose_state_fits_into_its_caches_reads_blocks_only_if_it_starts_cold()
+    {
+        Assert.Equal(0, Blocks(startsCold: false));
+        // 250K accounts of 125 B.
+        Assert.Equal(7_629, Blocks(startsCold: true), tolerance: 400);
+
+        static double Blocks(bool startsCold) => SimulationRun.Count(Read("cached") with { StartsCold = startsCold }, Identity, default)
+            .Item3.Nodes[NodeId.Business(1)].Elsewhere.GetValueOrDefault("storeMissCpu");
+    }
+
+    [Fact]
     public void A_comparison_leaves_out_the_networks_whose_costs_it_does_not_need()
     {
         ExperimentDefinition plain = Read("alone");

@@ -28,7 +28,8 @@ public readonly record struct FootprintParts
     /// <summary>The share of the most garbage of ledgers that waits for collection, from 0 to 1.</summary>
     public double LedgerGarbage { get; init; }
 
-    /// <summary>Bytes of copies: of transactions that are queued or have a status, and of the checkpoints that are being written.</summary>
+    /// <summary>Bytes of copies: of transactions that are queued or have a status, and of the checkpoints that are being written. It also
+    /// has the garbage of a larger young generation.</summary>
     public double CopyBytes { get; init; }
 
     /// <summary>Bytes in the block cache, or of the balances if they are in memory.</summary>

@@ -33,6 +33,9 @@ public sealed class ProcessFootprint
     private readonly StoreModel _store;
     private readonly double _transactionBytes;
     private readonly double _peers;
+
+    /// <summary>What its young generation has beyond that of the processes whose size was measured.</summary>
+    private readonly double _youngBytes;
     private readonly bool _getsBodies;
     private readonly bool _keepsAccounts;
 
@@ -61,6 +64,7 @@ public sealed class ProcessFootprint
         Budget = ProcessBudget.Of(experiment, ProcessBudget.ProcessesOf(container).First());
         _transactionBytes = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
         _peers = PeersOf(experiment, container);
+        _youngBytes = NodeVariables.YoungBytes(container) - NodeCosts.CollectionBytes;
         _keepsAccounts = container.Role != NodeRole.Slim;
         if (container.Role == experiment.Workload.SubmitTo)
             _admittedShare = experiment.Workload.ToLeader ? 1 : 1.0 / experiment.Deployment.Nodes(container.Role).Count();
@@ -103,7 +107,7 @@ public sealed class ProcessFootprint
             BodyGarbage = nodes * Filled(_promotedBytes / BodyGarbageBytes),
             BodyRate = nodes * HighestBodyRate(bodies * (1 + (OriginCopies * _admittedShare)), load.Seconds),
             LedgerGarbage = _keepsAccounts ? Filled(nodes * _transactions / LedgerGarbageTransactions) : 0,
-            CopyBytes = ((queued + statuses) * _transactionBytes) + (CheckpointCopies * checkpoint * nodes),
+            CopyBytes = ((queued + statuses) * _transactionBytes) + (CheckpointCopies * checkpoint * nodes) + _youngBytes,
             StateBytes = StateBytes(nodes),
             BufferBytes = nodes * buffered,
         };
