@@ -9,9 +9,9 @@ namespace Aurigraph.Calibration;
 /// <param name="DiskTime">Time for these samples. They are taken in rounds, and a round is always completed.</param>
 public sealed record CalibrationEffort(int Rounds, TimeSpan ProcessorTime, TimeSpan KernelTime, int DiskSamples, TimeSpan DiskTime)
 {
-    /// <summary>Takes about 90 s, even on a busy machine.</summary>
+    /// <summary>Takes about a minute, even on a busy machine.</summary>
     public static CalibrationEffort Full { get; } =
-        new(300, TimeSpan.FromSeconds(50), TimeSpan.FromSeconds(10), 30, TimeSpan.FromSeconds(20));
+        new(300, TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(5), 30, TimeSpan.FromSeconds(15));
 
     /// <summary>Takes about 30 s, for a table that serves one comparison.</summary>
     public static CalibrationEffort Short { get; } =

@@ -16,7 +16,7 @@ internal sealed class LoopbackExchange : IDisposable
     private const int BufferBytes = 1 << 20;
     private const long SliceNs = 6_000_000;
 
-    private readonly Socket _sender = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+    private readonly Socket _sender;
     private readonly Socket _receiver;
     private readonly byte[] _message = SampleTransaction.Bytes(0, Long);
     private readonly byte[] _outgoing = new byte[Prefix + Long];
@@ -24,19 +24,24 @@ internal sealed class LoopbackExchange : IDisposable
     private readonly byte[] _received = new byte[Long];
 
     /// <summary>Connects both ends.</summary>
-    public LoopbackExchange()
+    public LoopbackExchange() => (_sender, _receiver) = Connect();
+
+    /// <summary>Makes a connection whose buffers hold a whole message, so that one thread can serve both ends.</summary>
+    public static (Socket Sender, Socket Receiver) Connect()
     {
         using Socket listener = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         listener.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         listener.Listen(1);
-        _sender.Connect(listener.LocalEndPoint!);
-        _receiver = listener.Accept();
-        foreach (Socket end in new[] { _sender, _receiver })
+        Socket sender = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        sender.Connect(listener.LocalEndPoint!);
+        Socket receiver = listener.Accept();
+        foreach (Socket end in new[] { sender, receiver })
         {
             end.NoDelay = true;
             end.SendBufferSize = BufferBytes;
             end.ReceiveBufferSize = BufferBytes;
         }
+        return (sender, receiver);
     }
 
     /// <summary>Measures the constant and the time per byte of a message at one end, nanoseconds: half of what both ends take.</summary>

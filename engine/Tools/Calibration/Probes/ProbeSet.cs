@@ -72,6 +72,8 @@ internal sealed class ProbeSet : IDisposable
     {
         yield return Add(new MessageConstantProbe());
         yield return Add(new MessagePerByteProbe());
+        yield return Add(new TlsPerRequestProbe());
+        yield return Add(new TlsPerByteProbe());
         yield return Add(new VerifySignatureProbe(SignatureScheme.Ed25519, "ed25519"));
         yield return Add(new VerifySignatureProbe(SignatureScheme.EcdsaP256, "ecdsa-p256"));
         yield return Add(new VerifySignatureProbe(SignatureScheme.MlDsa44, "ml-dsa-44"));
