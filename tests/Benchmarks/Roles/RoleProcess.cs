@@ -16,6 +16,9 @@ namespace Aurigraph.Benchmarks.Roles;
 /// keep no accounts and have no disk.</summary>
 internal static class RoleProcess
 {
+    /// <summary>Batches are small while the load rises, so the node under test can be many behind.</summary>
+    private const int BodiesKept = 1_000;
+
     private static readonly TimeSpan Warmup = TimeSpan.FromSeconds(14);
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ReportInterval = TimeSpan.FromMilliseconds(20);
@@ -51,7 +54,7 @@ internal static class RoleProcess
             NodeSettings settings = SettingsOf(experiment, id);
             // A submission that is a whole batch needs no copy.
             OriginSettings origin = settings.Origin with { BatchTransactions = DueWithin(experiment, experiment.Batching.MaxDelay) };
-            var disk = new StandInDisk(kept: 100);
+            var disk = new StandInDisk(BodiesKept);
             return new RoleNode(settings with { Origin = origin }, disk, new MemoryStateStore(), disk, compute);
         }
         long applied = 0;
