@@ -34,7 +34,7 @@ internal static class CalibrateCommand
         };
         var folder = new Option<string>("--dir")
         {
-            Description = "Folder on the disk to measure. Temporary files there take up to 2 GB. Default: the current folder.",
+            Description = "Folder on the disk to measure. Temporary files there take up to 4 GB. Default: the current folder.",
             HelpName = "DIR",
         };
         var quick = new Option<bool>("--quick")

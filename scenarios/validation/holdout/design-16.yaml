@@ -1,0 +1,24 @@
+schema: aurigraph.sim/1
+name: design-16
+seed: 16
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 10ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
+crypto: { scheme: none }
+costs: costs.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here, protocol: http }
+  transactionSize: 128B
+  accounts: { count: 100000 }
+  stages: [ { rate: 902/s, for: rest } ]

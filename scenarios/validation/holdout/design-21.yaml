@@ -1,0 +1,23 @@
+schema: aurigraph.sim/1
+name: design-21
+seed: 21
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 38ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
+crypto: { scheme: ed25519 }
+costs: costs.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here, protocol: driver }
+  transactionSize: 600B
+  accounts: { count: 300000 }
+  stages: [ { rate: 20/s, for: rest } ]

@@ -1,0 +1,25 @@
+schema: aurigraph.sim/1
+name: design-31
+seed: 31
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 10ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: none }
+costs: costs.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here, protocol: grpc-batch }
+  transactionSize: 600B
+  accounts: { count: 1000000 }
+  stages: [ { rate: 2274/s, for: rest } ]
+live: { emulateNetwork: true }
