@@ -43,6 +43,18 @@ public sealed class OrderTests
     }
 
     [Fact]
+    public void A_target_that_packet_loss_forbids_names_the_links_as_the_remedy()
+    {
+        PlanTarget target = new(20_000, [new Threshold("finality.p95 < 1s", "finality.p95", "<", 1_000)]);
+        var study = new PlanStudy(Load(Plain with { Regions = 3 }), target, Kept with { IsForOrder = true, Machines = Aws });
+
+        PlanObstacle obstacle = study.Planner.Recommend(Margin.Usual, near: null).Obstacle!;
+
+        Assert.Equal(Resources.TcpLoss, obstacle.Resource);
+        Assert.Contains("state their `loss`", obstacle.Condition, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_traffic_of_a_bill_is_that_of_a_run_with_the_dearest_leader()
     {
         ExperimentDefinition design = Load(Shared, "duration=3s", "workload.arrival=constant", "batching.maxDelay=50ms").Experiment;

@@ -263,8 +263,12 @@ public sealed class Planner
                 "syncs keep a disk too busy; state a limit on finality, so that batches may wait longer, or offer a faster disk");
         }
         var obstacle = new PlanObstacle(lowest!.Law, lowest.Resource, lowest.Tps, $"{lowest.Formula} = {Figures.Rate(lowest.Tps)}");
-        return obstacle.Resource == Resources.Apply && !Rules.IsForOrder
-            ? obstacle with { Condition = Lanes(obstacle.Limit, headroom) } : obstacle;
+        return obstacle.Resource switch
+        {
+            Resources.Apply when !Rules.IsForOrder => obstacle with { Condition = Lanes(obstacle.Limit, headroom) },
+            Resources.TcpLoss => obstacle with { Condition = "links that lose fewer packets, such as private lines; state their `loss`" },
+            _ => obstacle,
+        };
     }
 
     /// <summary>Lanes for applying transactions are software, so they are never bought but reported as a condition.</summary>
