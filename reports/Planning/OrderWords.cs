@@ -27,7 +27,8 @@ public static class OrderWords
             return $"No design qualifies for {rate}. The nearest takes {Purchase(bill)}, but {order.Shortfall}.";
         string verb = bill.Lines.Any(l => l is { Kind: BillKind.Machine, Price: not null }) ? "Order" : "Order nothing, and use";
         string loss = rules.Survive is { } unit ? $", also after the loss of any one {Tolerance.Word(unit)}" : "";
-        return $"{verb} {Purchase(bill)}. That carries {rate}{loss}.";
+        string claim = order.Design.Trial is null ? "By calculation, that carries" : "That carries";
+        return $"{verb} {Purchase(bill)}. {claim} {rate}{loss}.";
     }
 
     internal static string Split(Bill bill) => $"machines {NumberFormat.Count(bill.PriceOf(BillKind.Machine))}, disks "

@@ -12,7 +12,7 @@ internal sealed class HorizonOption
     private readonly Option<string> _option = new("--horizon")
     {
         Description = "How long the load must hold, such as 48h, 7d or 90min: fails with exit code 3 if a disk or memory is full, or a " +
-            "node falls out of the log before. Default: looks 48h ahead and only warns.",
+            "node falls out of the log before. Default: looks 48h ahead, or as far as a longer retention, and only warns.",
         HelpName = "TIME",
     };
 

@@ -16,6 +16,9 @@ public static class Horizon
     /// <summary>A time of failure is found to this part of itself.</summary>
     private const double Resolution = 1e-3;
 
+    /// <summary>The horizon where none is stated: <see cref="Default"/>, or the time until archives are full.</summary>
+    public static Duration DefaultFor(ExperimentDefinition scenario) => Duration.Max(Default, scenario.Storage.Retention ?? Duration.Zero);
+
     /// <summary>Judges a load.</summary>
     /// <param name="experiment">A steady load, as <see cref="Search.SteadyLoad.At"/> makes it, with the service level.</param>
     /// <param name="result">Its simulated run. A window of a few seconds is enough; a longer one finds slower lag.</param>

@@ -82,7 +82,7 @@ public sealed record DesignTrial(
             run = await Run(Warmup * 2L, first + (Window * 2L)).ConfigureAwait(false);
         string? failure = FailureOf(run.Experiment, run.Result);
         HorizonVerdict? horizon = failure is not null ? null
-            : Horizons.Horizon.Judge(run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.Default);
+            : Horizons.Horizon.Judge(run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.DefaultFor(design));
         // More headroom mends every end but a full disk, which can only be a fixed one.
         if (rules.Horizon is not null && horizon?.Ends.FirstOrDefault(e => e.Limit != HorizonLimit.Disk) is { } end)
             failure = $"after {NumberFormat.Span(end.Seconds)}, {end.Cause}";

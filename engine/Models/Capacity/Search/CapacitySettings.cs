@@ -20,7 +20,7 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     /// <summary>Whether each seed gets a search of its own. Otherwise a short overload shows how far its knee differs.</summary>
     public bool SearchesEachSeed { get; init; }
 
-    /// <summary>How long a load must hold; null to look <see cref="Horizons.Horizon.Default"/> ahead and only warn.</summary>
+    /// <summary>How long a load must hold; null to look <see cref="Horizons.Horizon.DefaultFor"/> ahead and only warn.</summary>
     public Duration? Horizon { get; init; }
 
     /// <summary>The seed used for bisection: the scenario's own.</summary>

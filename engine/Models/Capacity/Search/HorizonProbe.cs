@@ -26,6 +26,6 @@ internal static class HorizonProbe
             await (probe with { Sustained = run => judged = run })
                 .AskAsync(scenario, planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
         }
-        return Horizon.Judge(judged.Experiment, judged.Result, settings.Horizon ?? Horizon.Default);
+        return Horizon.Judge(judged.Experiment, judged.Result, settings.Horizon ?? Horizon.DefaultFor(judged.Experiment));
     }
 }
