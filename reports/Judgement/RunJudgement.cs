@@ -39,13 +39,17 @@ internal static class RunJudgement
     public static bool CommittedLess(Throughput t) => t.OfferedTps > 0 && t.CommittedTps < Findings.CarriedShare * t.OfferedTps;
 
     /// <summary>Whether everything due in the window became final, the last transactions as fast as the others. If a queue had grown, the
-    /// slowest would have waited for the missing share of the window.</summary>
+    /// slowest would have waited for the missing share of the window, beyond the wait for a batch.</summary>
     private static bool KeptUp(RunResult result)
     {
         (Throughput t, Distribution finality) = (result.Throughput, result.Finality);
         return t is { Rejected: 0, Abandoned: 0 } && finality is { Unfinished: 0, P50: { } half, Max: { } max }
-            && max - Math.Max(half, FirstWaitMs(result)) <= (1 - Findings.CarriedShare) / 2 * (finality.Count / t.OfferedTps * 1e3);
+            && max - Math.Max(half + BatchWaitMs(result.Batches.ClosedBy.Waiting, result.Phases.Batching.P95), FirstWaitMs(result))
+                <= (1 - Findings.CarriedShare) / 2 * (finality.Count / t.OfferedTps * 1e3);
     }
+
+    /// <summary>How long transactions waited for their batch; 0 if batches waited for earlier ones, because that is a queue.</summary>
+    internal static double BatchWaitMs(double closedByWaiting, double? batchingP95) => closedByWaiting > 0 ? 0 : batchingP95 ?? 0;
 
     /// <summary>How long the first transactions of the window waited for the first leader; 0 if a warm-up covered that time. If none
     /// waited longer, no queue grew.</summary>

@@ -50,8 +50,10 @@ public sealed record Shortfall(string Word, string Cause)
         if (offered <= 0)
             return null;
         double missing = Math.Max(0, 1 - (Number(t?["committedTps"]) / offered)), lossMax = 1 - LoadShares.Carried;
+        double batchWait = RunJudgement.BatchWaitMs(
+            Number(summary["batches"]?["closedBy"]?["waiting"]), Number(summary["phases"]?["batching"]?["p95"]));
         bool keptUp = Number(t?["rejected"]) + Number(t?["abandoned"]) + notFinal == 0 && due > 0
-            && Number(finality?["max"]) - Number(finality?["p50"]) <= lossMax / 2 * (due / offered * 1e3);
+            && Number(finality?["max"]) - Number(finality?["p50"]) - batchWait <= lossMax / 2 * (due / offered * 1e3);
         if ((missing <= lossMax || keptUp) && notFinal <= lossMax * due)
             return null;
         double unreached = Number(t?["rejections"]?["unreachable"]);

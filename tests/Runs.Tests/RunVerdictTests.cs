@@ -117,6 +117,43 @@ public sealed class RunVerdictTests
         Assert.DoesNotContain(ResultCompletion.Complete(killed, Read(Restart).Experiment).Warnings, w => w.Code == "faults.restart-of-running");
     }
 
+    [Theory]
+    [InlineData("1ms")]
+    [InlineData("300ms")]
+    [InlineData("2s")]
+    [InlineData("4s")]
+    [InlineData("13s")]
+    [InlineData("30s")]
+    public void A_light_load_is_carried_without_an_outage_however_slow_its_batches_are(string delay)
+    {
+        RunResult result = Run(Blocks(delay)).Result;
+
+        Assert.True(RunJudgement.Holds(result));
+        Assert.Null(Shortfall.Of(result));
+        Assert.Equal(0, result.Consensus.StandstillMs);
+    }
+
+    [Theory]
+    [InlineData("1ms", 7_900)]
+    [InlineData("2s", 5_900)]
+    [InlineData("30s", 2_900)]
+    public void An_outage_counts_from_when_a_batch_waits_for_it(string delay, double leastMs)
+    {
+        const string Outage =
+            "faults=[{ at: 25s, crash: validator-1, restartAfter: 8s }, { at: 25s, crash: validator-2, restartAfter: 8s }]";
+
+        RunResult result = Run([.. Blocks(delay), Outage]).Result;
+
+        Assert.InRange(result.Consensus.LongestStandstillMs, leastMs, 11_000);
+    }
+
+    [Fact]
+    public void Slow_batches_do_not_hide_an_overload() =>
+        Assert.False(RunJudgement.IsCarried(Run("batching.maxDelay=500ms", "drain=10s", Overload).Result));
+
+    private static string[] Blocks(string delay) =>
+        [$"batching.maxDelay={delay}", "warmup=5s", "duration=30s", "drain=10s", "workload.stages=[{ rate: 40/s, for: rest }]"];
+
     private static string Advised(IReadOnlyList<string> lines) =>
         $"thresholds=[{lines.Single(l => l.StartsWith("  thresholds", StringComparison.Ordinal)).Split('`')[1]}]";
 

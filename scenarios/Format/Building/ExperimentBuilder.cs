@@ -25,7 +25,7 @@ internal static class ExperimentBuilder
             Seed = root.Get(ScenarioKeys.Seed),
             Warmup = warmup,
             Duration = duration,
-            Drain = root.Get(ScenarioKeys.Drain),
+            Drain = DrainFor(root.Get(ScenarioKeys.Drain), batching.Get(NodeKeys.BatchMaxDelay)),
             Deployment = deployment,
             Network = NetworkBuilder.Build(root.Get(ScenarioKeys.Network), ConsensusKeys.Settings(root.Get(ScenarioKeys.Consensus))),
             Consensus = ConsensusKeys.Settings(root.Get(ScenarioKeys.Consensus)),
@@ -66,4 +66,8 @@ internal static class ExperimentBuilder
 
     private static MachineFactors Machine(KeyValues machine) =>
         new(machine.Get(NodeKeys.CoreSpeed), machine.Get(NodeKeys.CryptoSpeed), machine.Get(NodeKeys.Uncertainty));
+
+    /// <summary>The last batch must have time to close. The value decides, because a resolved scenario states every default.</summary>
+    private static Duration DrainFor(Duration drain, Duration batchDelay) =>
+        drain.Seconds == ScenarioKeys.UsualDrainSeconds && batchDelay * 2L > drain ? drain + batchDelay : drain;
 }

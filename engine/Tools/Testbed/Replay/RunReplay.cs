@@ -48,6 +48,7 @@ internal sealed class RunReplay
         {
             Log = log,
             AppendDelay = experiment.Consensus.AppendDelay,
+            Standstills = { BatchDelay = experiment.Batching.MaxDelay },
         };
         Resources = new ResourceRecorder(Recorder, experiment.Deployment.Containers);
         _replay = new JournalReplay(Recorder, _clock, start);

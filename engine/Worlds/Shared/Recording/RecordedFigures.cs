@@ -94,10 +94,14 @@ public sealed class RecordedFigures(Recorder recorder)
     }
 
     /// <summary>Returns the times in which transactions waited and none became final. Ignores times up to twice the median finality, which
-    /// are normal.</summary>
+    /// are normal. The wait for a slow batch is no part of either.</summary>
     /// <param name="end">The end of the run.</param>
-    public IReadOnlyList<StandstillSpan> Standstills(VirtualTime end) =>
-        recorder.Standstills.Spans(end, (recorder.Transactions.Steadiness.Whole().Percentile(50) ?? Duration.Zero) * 2);
+    public IReadOnlyList<StandstillSpan> Standstills(VirtualTime end)
+    {
+        LatencyHistogram waits = recorder.Standstills.HasSlowBatches ? recorder.Transactions.AfterClosing
+            : recorder.Transactions.Steadiness.Whole();
+        return recorder.Standstills.Spans(end, (waits.Percentile(50) ?? Duration.Zero) * 2);
+    }
 
     /// <summary>Returns the figures about elections and commits.</summary>
     /// <param name="window">The measurement window.</param>

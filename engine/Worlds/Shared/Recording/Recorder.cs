@@ -152,6 +152,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 break;
             case BatchClosed closed:
                 Batches.OnClosed(closed.Batch, closed.Cause, now);
+                Standstills.OnUnbatchedWork(now);
                 break;
             case BatchFinal { Batch: var batch } final:
                 _tail.MayStandStill();

@@ -6,7 +6,7 @@ namespace Aurigraph.Worlds.Recording;
 /// <summary>Records standstills: times in which admitted transactions waited and none became final. Neither a known leader nor commits of
 /// other entries end a standstill, since both can go on while transactions wait for a slow disk.</summary>
 /// <remarks>Ignores pauses of up to two heartbeats. A lost round of messages is normal, and this limits the number of recorded
-/// spans.</remarks>
+/// spans. Nor is the wait for a slow batch a standstill, until that batch is closed or overdue.</remarks>
 /// <param name="heartbeat">The leader's heartbeat interval.</param>
 public sealed class StandstillRecorder(Duration heartbeat)
 {
@@ -25,6 +25,15 @@ public sealed class StandstillRecorder(Duration heartbeat)
     private VirtualTime _waitingSince = VirtualTime.Never;
     private Duration _waited;
 
+    // When the first batch was closed, or a client found no node, since the last batch became final.
+    private VirtualTime _unbatchedSince = VirtualTime.Never;
+
+    /// <summary>The longest time that a transaction waits for its batch; not negative.</summary>
+    public Duration BatchDelay { get; set; }
+
+    /// <summary>Whether that delay is longer than the pauses which are ignored anyway.</summary>
+    public bool HasSlowBatches => BatchDelay > _shortest;
+
     /// <summary>Whether transactions wait.</summary>
     public bool IsWaiting => _waitingSince != VirtualTime.Never;
 
@@ -37,6 +46,9 @@ public sealed class StandstillRecorder(Duration heartbeat)
             Close(now);
         _waitingSince = waits ? now : VirtualTime.Never;
     }
+
+    /// <summary>Transactions wait that no open batch holds: their batch was closed, or they found no node.</summary>
+    public void OnUnbatchedWork(VirtualTime now) => _unbatchedSince = VirtualTime.Min(_unbatchedSince, now);
 
     /// <summary>A leader committed an entry with transactions or client operations.</summary>
     public void OnCommit(VirtualTime now) => _lastCommit = now;
@@ -75,6 +87,7 @@ public sealed class StandstillRecorder(Duration heartbeat)
     private void Close(VirtualTime now)
     {
         VirtualTime since = Since(_lastFinal, now);
+        _unbatchedSince = VirtualTime.Never;
         if (now - since > _shortest)
             _spans.Add((since, now));
         if (_spans.Count == PausesMax)
@@ -107,6 +120,14 @@ public sealed class StandstillRecorder(Duration heartbeat)
         return Duration.Zero;
     }
 
-    private VirtualTime Since(VirtualTime last, VirtualTime now) =>
-        _waitingSince == VirtualTime.Never ? now : VirtualTime.Max(last, _waitingSince);
+    private VirtualTime Since(VirtualTime last, VirtualTime now)
+    {
+        if (_waitingSince == VirtualTime.Never)
+            return now;
+        var waiting = VirtualTime.Max(last, _waitingSince);
+        if (!HasSlowBatches)
+            return waiting;
+        var due = VirtualTime.Min(VirtualTime.Max(waiting, _unbatchedSince), waiting + BatchDelay);
+        return VirtualTime.Min(due, now);
+    }
 }

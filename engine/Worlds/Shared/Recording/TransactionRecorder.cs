@@ -20,6 +20,9 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     private long _admittedInWindow;
     private long _finalInWindow;
 
+    /// <summary>For each batch of the whole run, the time from its closing until it was final.</summary>
+    public LatencyHistogram AfterClosing { get; } = new();
+
     /// <summary>Records whether the run is steady, and the finality in the measurement window.</summary>
     public SteadinessRecorder Steadiness { get; } = new(window);
 
@@ -141,8 +144,11 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
         Rejected += transactions;
         _rejections[(int)reason] += transactions;
         _seconds.Rejected(now, transactions);
-        if (reason == RejectionReason.Unreachable)
-            standstills.OnWork(waits: true, now); // Clients wait, although no node has admitted anything.
+        if (reason != RejectionReason.Unreachable)
+            return;
+        // Clients wait, although no node has admitted anything.
+        standstills.OnWork(waits: true, now);
+        standstills.OnUnbatchedWork(now);
     }
 
     /// <summary>A node died. Its admitted transactions that are not final are abandoned.</summary>
@@ -165,6 +171,7 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
             _finalInWindow += batch.Count;
         _seconds.Committed(now, batch.Count);
         Steadiness.OnFinal(now);
+        AfterClosing.Record(now - VirtualTime.Min(batch.ClosedAt, now));
         standstills.OnFinal(now);
         standstills.OnWork(InFlight > 0, now);
         Span<Duration> phases = stackalloc Duration[Phases.Length];

@@ -49,6 +49,7 @@ internal sealed class SimulatedWorld : IDisposable
         {
             Log = log,
             AppendDelay = experiment.Consensus.AppendDelay,
+            Standstills = { BatchDelay = experiment.Batching.MaxDelay },
         };
         Hosts = [.. experiment.Deployment.Hosts.Select(h => new SimulatedHost(Kernel, h, experiment, Network))];
         var traffic = ClientTraffic.Of(experiment);
