@@ -18,6 +18,7 @@ internal static class ConsoleSummary
 
     private const int ThresholdsMax = 4;
     private const int WarningsMax = 3;
+    private const string NoLimits = "live.budgets-not-enforced";
     private const double NearLimit = 0.5;
 
     /// <summary>The summary. Thresholds and warnings share the lines that the other facts leave, and get one each at least.</summary>
@@ -155,8 +156,17 @@ internal static class ConsoleSummary
         int shown = result.Warnings.Count > linesMax ? linesMax - 1 : result.Warnings.Count;
         foreach (Warning warning in result.Warnings.Take(shown))
             yield return new Fact("warning", $"{warning.Code}: {warning.Text}");
-        if (shown < result.Warnings.Count)
+        // Without limits, no figure is that of the design. So this warning is never among those that are only counted.
+        int place = result.Warnings.TakeWhile(w => w.Code != NoLimits).Count();
+        if (place >= shown && place < result.Warnings.Count)
+        {
+            yield return new Fact("warning",
+                $"{NoLimits}: {result.Warnings[place].Text} ({result.Warnings.Count - shown - 1} more in the report)");
+        }
+        else if (shown < result.Warnings.Count)
+        {
             yield return new Fact("warning", $"{result.Warnings.Count - shown}{(shown > 0 ? " more" : "")} in the report");
+        }
     }
 
     private static string Speed(RunResult result, long? peakMemory)

@@ -46,6 +46,24 @@ public class ConsoleSummaryTests
         Assert.Contains(lines, l => l.Contains("50 do not, the first are", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    [InlineData(8)]
+    public void Missing_limits_are_shown_however_many_warnings_come_first(int place)
+    {
+        List<Warning> warnings = [.. Enumerable.Range(1, 8).Select(i => new Warning($"w{i}", "text"))];
+        warnings.Insert(place, new Warning("live.budgets-not-enforced", "No limits."));
+
+        IReadOnlyList<string> lines =
+            TerminalWriter.Lines(RunReport.Of(SampleResult.Result with { Warnings = warnings }, SampleResult.Experiment, ""));
+
+        Assert.Single(lines, l => l.Contains("live.budgets-not-enforced: No limits.", StringComparison.Ordinal));
+        int shown = lines.Count(l => l.Contains(": text", StringComparison.Ordinal));
+        Assert.Single(lines, l => l.Contains($"{8 - shown} more in the report", StringComparison.Ordinal));
+        Assert.InRange(lines.Count, 1, ConsoleSummary.LinesMax);
+    }
+
     [Fact]
     public void Scenario_text_cannot_control_the_terminal()
     {
