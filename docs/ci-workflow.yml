@@ -1,4 +1,4 @@
-# A sample workflow for GitHub Actions. Copy it to .github/workflows/ci.yml.
+# A sample workflow for GitHub Actions, where it has not run yet. Copy it to .github/workflows/ci.yml.
 name: ci
 
 on:
@@ -22,8 +22,12 @@ jobs:
         run: .ci/run
 
   scenario:
-    runs-on: ubuntu-latest
-    timeout-minutes: 15
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [ubuntu-latest, windows-latest, macos-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4
@@ -31,3 +35,5 @@ jobs:
           global-json-file: global.json
       - name: Compare a run with its golden file
         run: dotnet run --project scenarios/CommandLine -c Release -- check samples/quickstart.yaml
+      - name: Run real nodes
+        run: dotnet run --project scenarios/CommandLine -c Release --no-build -- run samples/live-4-validators.yaml --live

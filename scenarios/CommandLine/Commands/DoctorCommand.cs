@@ -27,17 +27,18 @@ internal static class DoctorCommand
             Console.Out.Write(JsonText.Of(new JsonArray([.. findings.Select(f => new JsonObject
             {
                 ["name"] = f.Name, ["value"] = f.Value, ["ok"] = f.IsFine, ["advice"] = f.IsFine ? null : f.Advice,
+                ["required"] = f.IsRequired,
             })])));
         }
         else
         {
             foreach (MachineFinding finding in findings)
             {
-                Terminal.Print($"{(finding.IsFine ? "ok  " : "mend")}  {finding.Name,-11} {finding.Value}");
+                Terminal.Print($"{(finding.IsFine ? "ok  " : finding.IsRequired ? "mend" : "note")}  {finding.Name,-11} {finding.Value}");
                 if (!finding.IsFine)
                     Terminal.Print($"      {finding.Advice}");
             }
         }
-        return findings.All(f => f.IsFine) ? ExitCode.Done : ExitCode.Failed;
+        return findings.All(f => f.IsFine || !f.IsRequired) ? ExitCode.Done : ExitCode.Failed;
     }
 }

@@ -4,10 +4,16 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Tests.Budgets;
 
-/// <summary>Tests both versions of the cgroup interface on simulated folders, and the real one of this machine.</summary>
+/// <summary>Tests version 1 of the cgroup interface on simulated folders, and the real one of this machine.</summary>
 public sealed class ControlGroupsTests : IDisposable
 {
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("aurigraph-groups-");
+
+    public ControlGroupsTests()
+    {
+        _root.CreateSubdirectory("cpu");
+        _root.CreateSubdirectory("memory");
+    }
 
     /// <summary>Why control groups cannot be made here; null if they can.</summary>
     public static string? Obstacle
@@ -44,38 +50,11 @@ public sealed class ControlGroupsTests : IDisposable
     }
 
     [Fact]
-    public void Version_2_delegates_its_controllers_and_has_one_folder()
-    {
-        IControlGroup group = new ControlGroupsV2(_root.FullName).Make("two", 1.5, new ByteCount(64_000_000));
-        group.Enter(78);
-        Assert.Equal("+cpu +memory", Read("cgroup.subtree_control"));
-        Assert.Equal("150000 100000", Read("two/cpu.max"));
-        Assert.Equal("64000000", Read("two/memory.max"));
-        Assert.Equal("78", Read("two/cgroup.procs"));
-
-        Write("two/cpu.stat", "usage_usec 9\nnr_throttled 2\nthrottled_usec 7000\n");
-        Write("two/memory.events", "low 0\noom 1\noom_kill 1\noom_group_kill 0\n");
-        Assert.Equal((7, 1), (group.ThrottledMs, group.MemoryKills));
-    }
-
-    [Fact]
-    public void The_memory_limit_includes_swap_where_there_is_any()
-    {
-        Directory.CreateDirectory(Path.Combine(_root.FullName, "two"));
-        Write("two/memory.swap.max", "max");
-        new ControlGroupsV2(_root.FullName).Make("two", 1, new ByteCount(64_000_000));
-        Assert.Equal("0", Read("two/memory.swap.max"));
-    }
-
-    [Fact]
     public void A_group_without_a_memory_limit_limits_only_cores()
     {
-        IControlGroup one = new ControlGroupsV1(_root.FullName).Make("one", 2, null),
-            two = new ControlGroupsV2(_root.FullName).Make("two", 2, null);
-        Assert.False(Directory.Exists(Path.Combine(_root.FullName, "memory")));
-        Assert.Equal("+cpu", Read("cgroup.subtree_control"));
+        IControlGroup one = new ControlGroupsV1(_root.FullName).Make("one", 2, null);
+        Assert.False(Directory.Exists(Path.Combine(_root.FullName, "memory", "one")));
         Assert.Null(one.MemoryKills);
-        Assert.Null(two.MemoryKills);
     }
 
     [Fact]
@@ -86,14 +65,13 @@ public sealed class ControlGroupsTests : IDisposable
     }
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    public void No_group_is_created_without_a_hierarchy(int version)
+    [InlineData("cpu")]
+    [InlineData("memory")]
+    public void Nothing_is_created_without_a_hierarchy(string controller)
     {
-        string nowhere = Path.Combine(_root.FullName, "a-file");
-        File.WriteAllText(nowhere, "");
-        IControlGroups groups = version == 1 ? new ControlGroupsV1(nowhere) : new ControlGroupsV2(nowhere);
-        Assert.ThrowsAny<IOException>(() => groups.Make("one", 1, null));
+        Directory.Delete(Path.Combine(_root.FullName, controller));
+        Assert.Throws<IOException>(() => new ControlGroupsV1(_root.FullName).Make("one", 1, new ByteCount(64_000_000)));
+        Assert.Single(_root.GetFileSystemInfos("*", SearchOption.AllDirectories));
     }
 
     [Requires(typeof(ControlGroupsTests))]

@@ -1,14 +1,14 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Aurigraph.Calibration.Clocks;
 using Aurigraph.Calibration.Probes;
+using Aurigraph.Testbed.Systems;
 using Aurigraph.Units;
 
 namespace Aurigraph.Calibration.Machines;
 
 /// <summary>Checks whether this machine can run simulations and live nodes. Takes about a second.</summary>
-public static partial class MachineCheck
+public static class MachineCheck
 {
     private const int CoresMin = 2;
     private const double MemoryMin = 2e9;
@@ -22,12 +22,24 @@ public static partial class MachineCheck
     /// <summary>Checks the machine.</summary>
     /// <param name="folder">Folder on the disk where results are written; it must exist.</param>
     public static IReadOnlyList<MachineFinding> Run(string folder) =>
-        [Cores(), Memory(), Clock(), Files(), Loopback(), .. Disk(folder)];
+        [Cores(), Memory(), Clock(), Files(), Loopback(), .. Disk(folder), Limits(SystemCalls.Current),
+            .. NativeLibraryCheck.All.Select(library => library.Run())];
 
-    /// <summary>Reads the limit of open files from the text of <c>/proc/self/limits</c>; null if it is not limited.</summary>
-    internal static long? OpenFiles(string limits) =>
-        long.TryParse(FileLimit().Match(limits).Groups["soft"].Value, NumberStyles.None, CultureInfo.InvariantCulture, out long files)
-            ? files : null;
+    /// <summary>Creates a control group as a live run does, and removes it.</summary>
+    internal static MachineFinding Limits(SystemCalls system)
+    {
+        string? failure = null;
+        try
+        {
+            system.FindControlGroups().Make($"aurigraph-{Environment.ProcessId}-doctor", 1, new ByteCount(100_000_000)).Remove();
+        }
+        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+        {
+            failure = problem.Message.TrimEnd('.');
+        }
+        return new("limits", failure is null ? "cores and memory can be limited" : $"none: {failure}", failure is null,
+            $"Live runs work, but containers may exceed their cores and memory. {system.LimitsAdvice}") { IsRequired = false };
+    }
 
     private static MachineFinding Cores()
     {
@@ -56,8 +68,7 @@ public static partial class MachineCheck
 
     private static MachineFinding Files()
     {
-        const string Limits = "/proc/self/limits";
-        long? files = File.Exists(Limits) ? OpenFiles(File.ReadAllText(Limits)) : null;
+        long? files = SystemCalls.Current.ReadOpenFilesLimit();
         return new("open files", files is { } known ? $"{NumberFormat.Count(known)} allowed" : "not limited", files is null or >= FilesMin,
             $"Live nodes need more for their stores and connections. Run `ulimit -n {FilesMin}` before the program.");
     }
@@ -97,9 +108,4 @@ public static partial class MachineCheck
         }
         yield return sync;
     }
-
-    [GeneratedRegex(@"^Max open files\s+(?<soft>\S+)",
-        RegexOptions.Multiline | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
-        1_000)]
-    private static partial Regex FileLimit();
 }

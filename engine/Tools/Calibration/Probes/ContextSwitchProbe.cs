@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.IO.Pipes;
 using Aurigraph.Calibration.Clocks;
+using Aurigraph.Testbed.Systems;
 using Aurigraph.Units;
 
 namespace Aurigraph.Calibration.Probes;
@@ -57,20 +58,20 @@ internal sealed class ContextSwitchProbe : ICostProbe
 
     private double Try()
     {
-        int core = CoreAffinity.Current;
+        int core = SystemCalls.Current.CurrentCore;
         double[] alone = [];
         double[] ping = [];
         double[] pong = [];
         Exception? problem = null;
         var first = new Thread(() => Guard(() =>
         {
-            CoreAffinity.Bind(core);
+            SystemCalls.Current.BindToCore(core);
             alone = Timed(() => _self.Pass(_self));
             ping = Timed(() => _request.Pass(_response));
         }));
         var second = new Thread(() => Guard(() =>
         {
-            CoreAffinity.Bind(core);
+            SystemCalls.Current.BindToCore(core);
             pong = Timed(() => _response.Answer(_request));
         }));
         first.Start();

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Testbed.Systems;
 
 namespace Aurigraph.Calibration.Probes;
 
@@ -52,8 +53,8 @@ internal sealed class ProbeSet : IDisposable
         yield return Add(new DiskSyncLatencyProbe(folder));
         yield return Add(new DiskSyncSpreadProbe(folder));
         yield return Add(new DiskBandwidthProbe(folder));
-        // Only Linux can drop a file from the page cache. Elsewhere these probes would measure memory.
-        if (OperatingSystem.IsLinux())
+        // Where a file stays in the page cache, these probes would measure memory.
+        if (SystemCalls.Current.CanUncache)
         {
             yield return Add(new DiskReadBandwidthProbe(folder));
             yield return Add(new DiskReadIopsProbe(folder));

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Testbed.Systems;
 
 namespace Aurigraph.Testbed.Budgets;
 
@@ -14,8 +15,8 @@ internal sealed class ContainerBudgets : IDisposable
     /// <param name="coreShare">Share of its cores that each container gets; 1 is all of them.</param>
     /// <param name="isolated">Whether containers have their own processes. Otherwise nothing can be limited.</param>
     /// <param name="machineCores">Number of cores of this machine.</param>
-    /// <param name="groups">Creates control groups; null for the version that this machine's kernel uses.</param>
-    public ContainerBudgets(Deployment deployment, double coreShare, bool isolated, int machineCores, IControlGroups? groups = null)
+    /// <param name="system">The operating system.</param>
+    public ContainerBudgets(Deployment deployment, double coreShare, bool isolated, int machineCores, SystemCalls system)
     {
         if (!isolated)
         {
@@ -24,9 +25,9 @@ internal sealed class ContainerBudgets : IDisposable
                 + "The CPU and memory figures of a node are its share of the whole process, including the load driver."));
             return;
         }
-        groups ??= ControlGroups.Detect();
         try
         {
+            IControlGroups groups = system.FindControlGroups();
             foreach (Container container in deployment.Containers)
             {
                 _groups[container.Id] = groups.Make($"aurigraph-{Environment.ProcessId}-{container.Id}", container.Cores * coreShare,
@@ -37,9 +38,9 @@ internal sealed class ContainerBudgets : IDisposable
         {
             Dispose();
             _groups.Clear();
-            _warnings.Add(new Warning("live.budgets-not-enforced",
-                $"Control groups cannot be created on this machine ({problem.Message}), "
-                + "so the core and memory limits of containers are not enforced."));
+            Failure = new Warning("live.budgets-not-enforced",
+                $"The core and memory limits of containers are not enforced: {problem.Message.TrimEnd('.')}. {system.LimitsAdvice}");
+            _warnings.Add(Failure);
         }
         double asked = deployment.Containers.Sum(c => c.Cores) * coreShare;
         if (asked > machineCores)
@@ -49,6 +50,9 @@ internal sealed class ContainerBudgets : IDisposable
 
     /// <summary>Warnings for the report: limits that are not enforced, and containers that share cores.</summary>
     public IReadOnlyList<Warning> Warnings => _warnings;
+
+    /// <summary>The warning that control groups cannot be created; null if they were, or if none were tried.</summary>
+    public Warning? Failure { get; }
 
     /// <summary>The folders of the control groups.</summary>
     public IEnumerable<string> Folders => _groups.Values.SelectMany(g => g.Folders);

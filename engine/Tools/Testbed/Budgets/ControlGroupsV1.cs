@@ -10,13 +10,13 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
     /// <inheritdoc/>
     public IControlGroup Make(string name, double cores, ByteCount? memory)
     {
-        string cpu = Path.Combine(root, "cpu", name);
+        string cpu = Path.Combine(Hierarchy("cpu"), name);
+        string? held = memory is null ? null : Path.Combine(Hierarchy("memory"), name);
         Directory.CreateDirectory(cpu);
         GroupFile.Write(cpu, "cpu.cfs_period_us", GroupFile.PeriodMicroseconds);
         GroupFile.Write(cpu, "cpu.cfs_quota_us", GroupFile.Quota(cores));
-        if (memory is not { } limit)
+        if (held is null || memory is not { } limit)
             return new Group(cpu, null);
-        string held = Path.Combine(root, "memory", name);
         try
         {
             Directory.CreateDirectory(held);
@@ -31,6 +31,10 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
         }
         return new Group(cpu, held);
     }
+
+    /// <summary>Where a hierarchy is not mounted, a group would be a plain folder that limits nothing.</summary>
+    private string Hierarchy(string controller) => Directory.Exists(Path.Combine(root, controller))
+        ? Path.Combine(root, controller) : throw new IOException($"no control groups are mounted for `{controller}`");
 
     private sealed class Group(string cpu, string? memory) : IControlGroup
     {

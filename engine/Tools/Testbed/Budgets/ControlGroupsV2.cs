@@ -3,40 +3,126 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Budgets;
 
-/// <summary>Creates control groups of version 2, which has a single hierarchy (Linux: Documentation/admin-guide/cgroup-v2.rst). A group has
-/// only the controllers that its parent enables for it.</summary>
-/// <param name="root">Folder that the hierarchy is mounted in.</param>
-internal sealed class ControlGroupsV2(string root) : IControlGroups
+/// <summary>Creates control groups of version 2 below a group that is ours (Linux: Documentation/admin-guide/cgroup-v2.rst). A group has
+/// only the controllers that its parent enables for it, and a parent that enables any must have no processes. So those wait in a leaf
+/// until the last group is removed.</summary>
+/// <param name="home">Folder of the group that <see cref="OwnGroup"/> has found.</param>
+/// <param name="tree">Changes the hierarchy.</param>
+internal sealed class ControlGroupsV2(string home, IGroupTree tree) : IControlGroups
 {
-    /// <summary>File in the root folder that lists the controllers. It exists only in version 2.</summary>
-    public const string Controllers = "cgroup.controllers";
+    /// <summary>Name of the leaf. All runs in one group share it.</summary>
+    public const string Leaf = "aurigraph-outside";
+
+    private const string Enabled = "cgroup.subtree_control";
+    private const int NoSuchProcess = 3;
+    private const int Busy = 16;
+    private const int MovesMax = 10;
+
+    private static readonly Lock Gate = new();
+
+    private string LeafFolder => Path.Combine(home, Leaf);
 
     /// <inheritdoc/>
     public IControlGroup Make(string name, double cores, ByteCount? memory)
     {
-        GroupFile.Write(root, "cgroup.subtree_control", memory is null ? "+cpu" : "+cpu +memory");
-        string folder = Path.Combine(root, name);
-        Directory.CreateDirectory(folder);
-        try
+        string[] controllers = memory is null ? ["cpu"] : ["cpu", "memory"];
+        if (controllers.Except(Words(home, GroupFile.Controllers), StringComparer.Ordinal).FirstOrDefault() is { } missing)
         {
-            GroupFile.Write(folder, "cpu.max",
-                string.Create(CultureInfo.InvariantCulture, $"{GroupFile.Quota(cores)} {GroupFile.PeriodMicroseconds}"));
-            if (memory is { } limit)
+            throw new IOException($"the control group {Path.GetFileName(home)} lacks the controller `{missing}`, "
+                + "which root gives to users with `Delegate=cpu memory` in user@.service");
+        }
+        string folder = Path.Combine(home, name);
+        lock (Gate)
+        {
+            try
             {
-                GroupFile.Write(folder, "memory.max", limit.Bytes);
-                if (File.Exists(Path.Combine(folder, "memory.swap.max")))
-                    GroupFile.Write(folder, "memory.swap.max", 0);
+                // It comes first, so that a run in another process that ends now sees that the controllers are still needed.
+                tree.Create(folder);
+                Enable(controllers);
+                Limit(folder, cores, memory);
+            }
+            catch (Exception problem) when (problem is IOException or UnauthorizedAccessException && Directory.Exists(folder))
+            {
+                Remove(folder);
+                throw;
             }
         }
-        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
-        {
-            Directory.Delete(folder);
-            throw;
-        }
-        return new Group(folder, memory is not null);
+        return new Group(this, tree, folder, memory is not null);
     }
 
-    private sealed class Group(string folder, bool holdsMemory) : IControlGroup
+    private static string[] Words(string folder, string file) =>
+        File.ReadAllText(Path.Combine(folder, file)).Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
+
+    private void Enable(string[] controllers)
+    {
+        // Only the root of the whole hierarchy has no type. It may have both processes and controllers.
+        if (File.Exists(Path.Combine(home, "cgroup.type")))
+        {
+            tree.Create(LeafFolder);
+            MoveAll(home, LeafFolder);
+        }
+        tree.Write(home, Enabled, string.Join(' ', controllers.Select(controller => $"+{controller}")));
+    }
+
+    private void Limit(string folder, double cores, ByteCount? memory)
+    {
+        tree.Write(folder, "cpu.max",
+            string.Create(CultureInfo.InvariantCulture, $"{GroupFile.Quota(cores)} {GroupFile.PeriodMicroseconds}"));
+        if (memory is not { } limit)
+            return;
+        tree.Write(folder, "memory.max", limit.Bytes.ToString(CultureInfo.InvariantCulture));
+        if (File.Exists(Path.Combine(folder, "memory.swap.max")))
+            tree.Write(folder, "memory.swap.max", "0");
+    }
+
+    /// <summary>Moves this process and those that share its group, such as the shell that started it. They may start others
+    /// meanwhile.</summary>
+    private void MoveAll(string from, string to)
+    {
+        for (int i = 0; i < MovesMax && Words(from, GroupFile.Processes) is [_, ..] processes; i++)
+        {
+            foreach (string process in processes)
+            {
+                try
+                {
+                    tree.Write(to, GroupFile.Processes, process);
+                }
+                catch (IOException ended) when (ended.HResult == NoSuchProcess)
+                {
+                    // It has left by itself.
+                }
+            }
+        }
+    }
+
+    /// <summary>Removes a group. After the last one, our own group is as it was found.</summary>
+    private void Remove(string folder)
+    {
+        lock (Gate)
+        {
+            if (Directory.Exists(folder))
+                tree.Remove(folder);
+            if (Directory.GetDirectories(home) is [var only] && Path.GetFileName(only) is Leaf)
+                RemoveLeaf();
+        }
+    }
+
+    private void RemoveLeaf()
+    {
+        try
+        {
+            if (Words(home, Enabled) is [_, ..] enabled)
+                tree.Write(home, Enabled, string.Join(' ', enabled.Select(controller => $"-{controller}")));
+            MoveAll(LeafFolder, home);
+            tree.Remove(LeafFolder);
+        }
+        catch (IOException busy) when (busy.HResult == Busy)
+        {
+            // A process in it is just ending, or another run has begun. The leaf limits nothing, and goes with the next run or the unit.
+        }
+    }
+
+    private sealed class Group(ControlGroupsV2 groups, IGroupTree tree, string folder, bool holdsMemory) : IControlGroup
     {
         public IEnumerable<string> Folders => [folder];
 
@@ -44,12 +130,8 @@ internal sealed class ControlGroupsV2(string root) : IControlGroups
 
         public long? MemoryKills => holdsMemory ? GroupFile.Counted(folder, "memory.events", "oom_kill") : null;
 
-        public void Enter(int process) => GroupFile.Write(folder, GroupFile.Processes, process);
+        public void Enter(int process) => tree.Write(folder, GroupFile.Processes, process.ToString(CultureInfo.InvariantCulture));
 
-        public void Remove()
-        {
-            if (Directory.Exists(folder))
-                Directory.Delete(folder);
-        }
+        public void Remove() => groups.Remove(folder);
     }
 }

@@ -8,6 +8,9 @@ internal static class GroupFile
     /// <summary>File that lists the processes of a group.</summary>
     public const string Processes = "cgroup.procs";
 
+    /// <summary>File that lists the controllers which a group can enable. It exists only in version 2.</summary>
+    public const string Controllers = "cgroup.controllers";
+
     /// <summary>Length of a CPU quota period in microseconds.</summary>
     public const long PeriodMicroseconds = 100_000;
 

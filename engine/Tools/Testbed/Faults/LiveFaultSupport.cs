@@ -1,6 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
-using Aurigraph.Testbed.Processes;
+using Aurigraph.Testbed.Systems;
 
 namespace Aurigraph.Testbed.Faults;
 
@@ -20,7 +20,7 @@ public static class LiveFaultSupport
     {
         if (fault is PauseFault && inProcess)
             return "nodes that share a process cannot be paused one by one; remove --in-process";
-        if (fault is PauseFault && !ProcessSignal.IsSupported)
+        if (fault is PauseFault && !SystemCalls.Current.CanFreeze)
             return "live runs can pause processes only on Linux and macOS";
         if (fault.ApplierIn(LiveFaultAppliers.Instance) is not null)
             return null;

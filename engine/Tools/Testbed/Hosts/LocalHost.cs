@@ -12,6 +12,7 @@ using Aurigraph.Storage.Faults;
 using Aurigraph.Testbed.Audits;
 using Aurigraph.Testbed.Budgets;
 using Aurigraph.Testbed.Processes;
+using Aurigraph.Testbed.Systems;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
@@ -39,7 +40,9 @@ public sealed class LocalHost : IRunHost
     {
         (_options, _experiment, _folder) = (options, options.Experiment, new RunFolder(options.WorkFolder));
         _budgets = new ContainerBudgets(_experiment.Deployment with { Containers = containers }, _experiment.Live.CoreShare,
-            isolated: options.Command is not null, Environment.ProcessorCount);
+            isolated: options.Command is not null, Environment.ProcessorCount, SystemCalls.Current);
+        if (_budgets.Failure is { } unlimited)
+            options.Log($"warning: {unlimited.Text}");
         _janitor = new Janitor(options.KeepsFolder ? null : options.WorkFolder, _budgets.Folders);
         _launches = new RunProcesses(options, containers, _budgets);
         _processes = new ProcessGroup<INodeProcess>(_launches.All);

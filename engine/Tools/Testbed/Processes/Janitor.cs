@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Aurigraph.Testbed.Systems;
 
 namespace Aurigraph.Testbed.Processes;
 
@@ -22,8 +23,6 @@ internal sealed class Janitor : IDisposable
         done
         """;
 
-    private const string NewSession = "/usr/bin/setsid";
-
     private readonly Process? _shell;
 
     /// <summary>Starts to wait.</summary>
@@ -31,11 +30,9 @@ internal sealed class Janitor : IDisposable
     /// <param name="groups">The folders of the run's control groups.</param>
     public Janitor(string? folder, IEnumerable<string> groups)
     {
-        if (!File.Exists("/bin/sh"))
+        if (SystemCalls.Current.DetachedShell is not [_, ..] shell)
             return;
-        // In a session of its own, it survives a signal to the whole process group of the run.
-        string[] command = [.. File.Exists(NewSession) ? [NewSession] : Array.Empty<string>(), "/bin/sh", "-c", Script, "janitor"];
-        _shell = Process.Start(new ProcessStartInfo(command[0], [.. command[1..], folder ?? "", .. groups])
+        _shell = Process.Start(new ProcessStartInfo(shell[0], [.. shell.Skip(1), "-c", Script, "janitor", folder ?? "", .. groups])
         {
             RedirectStandardInput = true,
             UseShellExecute = false,

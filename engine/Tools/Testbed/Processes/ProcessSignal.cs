@@ -1,30 +1,20 @@
 using System.Diagnostics;
-using System.Runtime.InteropServices;
+using Aurigraph.Testbed.Systems;
 
 namespace Aurigraph.Testbed.Processes;
 
-/// <summary>Freezes processes and lets them continue.</summary>
-internal static partial class ProcessSignal
+/// <summary>Freezes processes and lets them continue. A process that has ended gets no signal: another may have its number.</summary>
+internal static class ProcessSignal
 {
-    /// <summary>Whether this system can freeze a process.</summary>
-    public static bool IsSupported => OperatingSystem.IsLinux() || OperatingSystem.IsMacOS();
-
-    private static int StopSignal => OperatingSystem.IsMacOS() ? 17 : 19;
-
-    private static int ContinueSignal => OperatingSystem.IsMacOS() ? 19 : 18;
-
     /// <summary>Freezes a process (SIGSTOP). It keeps its memory and connections.</summary>
-    public static void Freeze(Process process) => Send(process, StopSignal);
+    public static void Freeze(Process process) => Send(process, isFrozen: true);
 
     /// <summary>Lets a frozen process continue (SIGCONT).</summary>
-    public static void Continue(Process process) => Send(process, ContinueSignal);
+    public static void Continue(Process process) => Send(process, isFrozen: false);
 
-    private static void Send(Process process, int signal)
+    private static void Send(Process process, bool isFrozen)
     {
         if (!process.HasExited)
-            _ = Kill(process.Id, signal); // It fails only if the process has just ended.
+            SystemCalls.Current.SetFrozen(process.Id, isFrozen);
     }
-
-    [LibraryImport("libc", EntryPoint = "kill")]
-    private static partial int Kill(int process, int signal);
 }

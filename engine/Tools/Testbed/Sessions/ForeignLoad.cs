@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
 using Aurigraph.Testbed.Hosts;
+using Aurigraph.Testbed.Systems;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
@@ -37,7 +38,7 @@ public sealed class ForeignLoad
         Duration at = time - VirtualTime.Zero;
         // What a silent host used is not known, and would count as foreign.
         if (at < experiment.Warmup || (at - (_last?.At ?? Duration.Zero)).Seconds < 0.5 || _hosts.Any(h => h.State.Silence.Seconds > 0.5)
-            || (_hosts.Length == 0 ? ProcessorTicks.Read() : _hosts[0].Ticks) is not { } ticks)
+            || (_hosts.Length == 0 ? SystemCalls.Current.ReadTicks() : _hosts[0].Ticks) is not { } ticks)
             return;
         _last = (at, ticks, Environment.CpuUsage.TotalTime);
         _first ??= _last;

@@ -1,6 +1,6 @@
 using Aurigraph.Live.Journal;
 using Aurigraph.Measurement;
-using Aurigraph.Testbed.Sessions;
+using Aurigraph.Testbed.Systems;
 using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
@@ -66,7 +66,8 @@ internal sealed class HostReporter : IDisposable
             bool isFull = _reports++ % ReportsPerHistogram == 0;
             LatencyHistogram? finality = isFull ? _host.TakeRecentFinality() : null;
             Send(new HostMessage.Report(
-                parts, state, acknowledged, ended, finality is { Count: > 0 } ? finality : null, isFull ? ProcessorTicks.Read() : null));
+                parts, state, acknowledged, ended, finality is { Count: > 0 } ? finality : null,
+                isFull ? SystemCalls.Current.ReadTicks() : null));
         }
     }
 
