@@ -50,7 +50,7 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         RuntimeMemory.Complete(root);
         PauseChecks.Complete(root, context);
         if (root.TryGet(ScenarioKeys.Workload, out KeyValues? workload))
-            WorkloadBuilder.Complete(workload, context);
+            WorkloadBuilder.Complete(workload, root, context);
         if (root.TryGet(ScenarioKeys.Storage, out KeyValues? storage))
             StorageBuilder.Complete(storage, context);
         Deployment? deployment = DeploymentChecks.Fits(root, context) ? DeploymentBuilder.Build(root) : null;

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Units;
@@ -6,7 +5,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Scenarios;
 
 /// <summary>Reads thresholds of the form METRIC OP VALUE.</summary>
-public static partial class ThresholdReader
+public static class ThresholdReader
 {
     /// <summary>Reads a threshold.</summary>
     /// <param name="text">For example <c>finality.p95 &lt; 200ms</c>.</param>
@@ -38,17 +37,14 @@ public static partial class ThresholdReader
         threshold = null;
         if (text.Length > 500)
             return "a threshold has at most 500 characters";
-        Match match = Expression().Match(text);
-        if (!match.Success)
+        if (Split(text) is not var (metric, comparison, value))
             return $"`{Yaml.ScalarNode.Shorten(text)}` is not a threshold; METRIC OP VALUE was expected, such as `{example}`, " +
                 "where OP is one of `<`, `<=`, `>`, `>=`, `==`";
-        string metric = match.Groups["metric"].Value;
         if (find(metric) is not { } found)
             return fault(metric);
-        string value = match.Groups["value"].Value;
         if (Limit(found.Unit, value, out double limit) is { } error)
             return $"{error}, because `{metric}` is {UnitName(found.Unit)}";
-        threshold = new Threshold(text.Trim(), name(metric, found), match.Groups["op"].Value, limit);
+        threshold = new Threshold(text.Trim(), name(metric, found), comparison, limit);
         return null;
     }
 
@@ -71,7 +67,14 @@ public static partial class ThresholdReader
         _ => "a plain number",
     };
 
-    [GeneratedRegex(@"^\s*(?<metric>[^\s<>=]+)\s*(?<op><=|>=|==|<|>)\s*(?<value>[^\s<>=]+)\s*$",
-        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1000)]
-    private static partial Regex Expression();
+    private static (string Metric, string Comparison, string Value)? Split(string text)
+    {
+        (int first, int last) = (text.AsSpan().IndexOfAny('<', '>', '='), text.AsSpan().LastIndexOfAny('<', '>', '='));
+        if (first < 0)
+            return null;
+        (string metric, string comparison, string value) = (text[..first].Trim(), text[first..(last + 1)], text[(last + 1)..].Trim());
+        return comparison is "<" or "<=" or ">" or ">=" or "==" && IsWord(metric) && IsWord(value) ? (metric, comparison, value) : null;
+    }
+
+    private static bool IsWord(string text) => text.Length > 0 && !text.Any(char.IsWhiteSpace);
 }

@@ -94,6 +94,14 @@ public sealed class ScenarioWarningsTests
     [InlineData("observers={ dissemination: direct, fanOut: 8 }")]
     public void A_fan_out_is_fine_in_a_tree_or_at_its_default(string setting) => Assert.Empty(Warnings(Quiet, [setting]));
 
+    [Theory]
+    [InlineData("validator", "30")]
+    [InlineData("leader", "90")]
+    public void The_leader_admits_the_whole_load_if_clients_submit_to_it(string target, string admitted) => Assert.StartsWith(
+        $"A node admits at most {admitted} transactions per second",
+        Warnings(Quiet, $"workload.submitTo={target}", "workload.stages[0].rate=90/s", "batching={ maxDelay: 2s, maxTransactions: 1K }")
+            .Single(warning => warning.Code == "batching.never-fills").Text);
+
     [Fact]
     public void The_timeout_is_compared_with_the_slowest_quorum_rather_than_the_slowest_validator()
     {

@@ -19,8 +19,9 @@ internal static class LoadAdvice
         if (peak == 0)
             return;
         List<Container> admitting = [.. experiment.Deployment.Containers.Where(c => c.Role == workload.SubmitTo)];
-        Batches(experiment, peak * LargestShare(workload, admitting.Sum(c => c.Nodes.Count)), warnings);
-        Cores(experiment, peak, admitting, warnings);
+        Batches(experiment, peak * LargestShare(workload, workload.ToLeader ? 1 : admitting.Sum(c => c.Nodes.Count)), warnings);
+        // Any validator may be the leader, so only a load that is too much for the largest container is sure to be too much.
+        Cores(experiment, peak, workload.ToLeader ? [.. admitting.OrderByDescending(c => c.Cores).Take(1)] : admitting, warnings);
         Stages(experiment, root, warnings);
     }
 
@@ -28,7 +29,7 @@ internal static class LoadAdvice
     private static double Peak(Workload workload, Duration loadTime)
     {
         double peak = workload.PeakRate * (workload.Burst?.Factor ?? 1);
-        if (workload.Trace?.Take((int)Math.Ceiling(loadTime.Seconds)).ToList() is { } trace)
+        if (workload.Trace?.Take((int)Math.Ceiling(loadTime.Seconds / workload.TraceStep.Seconds)).ToList() is { } trace)
             peak *= trace.Max() / trace.Average();
         return workload.Closed is { } closed && closed.Think > Duration.Zero ? Math.Min(peak, closed.Clients / closed.Think.Seconds) : peak;
     }

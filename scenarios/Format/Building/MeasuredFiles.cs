@@ -11,16 +11,16 @@ namespace Aurigraph.Scenarios.Building;
 /// <summary>Replaces references to files with measurements by their content, so that a resolved scenario is self-contained.</summary>
 internal static class MeasuredFiles
 {
-    /// <summary>The rates of a trace, one per second; null on errors.</summary>
-    public static IReadOnlyList<double>? ReadTrace(KeyValues group, ReadContext context)
+    /// <summary>The rates of a trace for a load of some length; null on errors.</summary>
+    public static SteppedLoad? ReadTrace(KeyValues group, Duration loadTime, ReadContext context)
     {
         TableSource source = SourceOf(group, WorkloadKeys.Trace, TableKeys.LoadColumn, context);
-        LoadTrace? trace = Read(group, WorkloadKeys.Trace, context, text => LoadTrace.Read(text, source,
+        SteppedLoad? load = Read(group, WorkloadKeys.Trace, context, text => LoadTrace.Read(text, source,
             group.TryGet(TableKeys.Values, out LoadValues values) ? values : null,
-            group.TryGet(TableKeys.IsDayFirst, out bool isDayFirst) ? isDayFirst : null));
-        if (trace is not null)
-            context.Tables.Add(trace.Reading);
-        return trace?.Rates;
+            group.TryGet(TableKeys.IsDayFirst, out bool isDayFirst) ? isDayFirst : null, group.GetOr(TableKeys.Sum, false)))?.For(loadTime);
+        if (load is not null)
+            context.Tables.Add(load.Reading);
+        return load;
     }
 
     /// <summary>Replaces the file of an empirical distribution by its samples.</summary>
@@ -28,12 +28,14 @@ internal static class MeasuredFiles
     {
         Key key = LatencyKeys.File;
         LatencySource source = LatenciesOf(distribution, key, context);
-        if (Read(distribution, key, context, text => LatencySamples.Read(text, source)) is not { } read)
+        HistogramForm? form = distribution.TryGet(TableKeys.Histogram, out HistogramForm stated) ? stated : null;
+        string? counts = distribution.GetOr(TableKeys.Counts, null);
+        if (Read(distribution, key, context, text => LatencySamples.Read(text, source, form, counts)) is not { } read)
             return;
         context.Tables.Add(read.Reading);
         var reference = (ScalarNode)distribution.At(key);
         string path = distribution.PathOf(key);
-        foreach (Key used in TableKeys.OfLatencies.Append(key))
+        foreach (Key used in TableKeys.OfSamples.Append(key))
             distribution.Remove(used);
         distribution.Set(LatencyKeys.Samples,
             (IReadOnlyList<ListItem<Duration>>)[.. read.Samples.Select(s => new ListItem<Duration>(s, reference, path))], reference);

@@ -133,7 +133,7 @@ internal static class NetworkBuilder
             context.Errors.Add(values.Node, path, "an empirical distribution takes either `file` or `samples`");
         else if (values.TryGet(LatencyKeys.File, out string? _))
             MeasuredFiles.ReadSamples(values, context);
-        else if (TableKeys.OfLatencies.FirstOrDefault(values.Has) is { } idle)
+        else if (TableKeys.OfSamples.FirstOrDefault(values.Has) is { } idle)
             context.Errors.Add(values.At(idle), values.PathOf(idle), $"`{idle.Name}` describes a `file`; `samples` are used as they are");
     }
 }

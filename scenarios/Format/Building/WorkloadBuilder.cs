@@ -14,6 +14,7 @@ internal static class WorkloadBuilder
     {
         Burst = BurstOf(workload),
         Trace = TraceOf(workload),
+        TraceStep = StepOf(workload.Get(WorkloadKeys.Arrival).Group),
         Closed = ClosedOf(workload),
         Retry = workload.Get(WorkloadKeys.Retry).Group is { } retry
             ? new RetryPolicy(retry.Get(WorkloadKeys.RetryAfter), retry.Get(WorkloadKeys.RetryMax),
@@ -42,20 +43,27 @@ internal static class WorkloadBuilder
         };
 
     /// <summary>Replaces a trace file by its rates, so that a resolved scenario is self-contained.</summary>
-    public static void Complete(KeyValues workload, ReadContext context)
+    public static void Complete(KeyValues workload, KeyValues root, ReadContext context)
     {
         if (!workload.TryGet(WorkloadKeys.Arrival, out Either<ArrivalProcess>? arrival) || arrival.Group is not { } group
             || !VariantShape.Is(group, WorkloadKeys.TraceForm))
             return;
         var reference = (ScalarNode)group.At(WorkloadKeys.Trace);
-        if (MeasuredFiles.ReadTrace(group, context) is not { } rates)
+        Duration loadTime = root.GetOr(ScenarioKeys.Warmup, Duration.Zero) + root.GetOr(ScenarioKeys.Duration, Duration.Zero);
+        if (MeasuredFiles.ReadTrace(group, loadTime, context) is not { } load)
             return;
         KeyValues read = new(WorkloadKeys.RatesForm, group.Node, group.Path);
         string path = read.PathOf(WorkloadKeys.Rates);
-        read.Set(WorkloadKeys.Rates, (IReadOnlyList<ListItem<double>>)[.. rates.Select(r => new ListItem<double>(r, reference, path))],
-            reference);
+        read.Set(WorkloadKeys.Rates,
+            (IReadOnlyList<ListItem<double>>)[.. load.Rates.Select(r => new ListItem<double>(r, reference, path))], reference);
+        if (load.Step != StepOf(null))
+            read.Set(WorkloadKeys.Step, load.Step, reference);
         workload.Set(WorkloadKeys.Arrival, new Either<ArrivalProcess>(default, read), workload.At(WorkloadKeys.Arrival));
     }
+
+    /// <summary>How long each rate of an arrival process lasts.</summary>
+    public static Duration StepOf(KeyValues? arrival) =>
+        arrival is not null && arrival.TryGet(WorkloadKeys.Step, out Duration step) ? step : Duration.FromSeconds(1);
 
     private static Burst? BurstOf(KeyValues workload) =>
         workload.Get(WorkloadKeys.Arrival).Group is { } group && group.TryGet(WorkloadKeys.Burst, out KeyValues? burst)

@@ -46,15 +46,17 @@ internal static class ArrivalChecks
     private static void Trace(KeyValues group, IReadOnlyList<ListItem<double>> rates, Duration loadTime, ReadContext context)
     {
         string path = group.PathOf(group.At(WorkloadKeys.Rates) is Yaml.ScalarNode ? WorkloadKeys.Trace : WorkloadKeys.Rates);
-        long needed = (loadTime.Nanoseconds + 999_999_999) / 1_000_000_000;
+        Duration step = Building.WorkloadBuilder.StepOf(group);
+        long needed = (loadTime.Nanoseconds + step.Nanoseconds - 1) / step.Nanoseconds;
+        string Seconds(int steps) => FormattableString.Invariant($"{steps * step.Seconds:0.###}s");
         if (rates.Count < needed)
             context.Errors.Add(group.At(WorkloadKeys.Rates), path,
-                $"the trace ends after {rates.Count}s; it must cover warmup and duration, {loadTime}");
+                $"the trace ends after {Seconds(rates.Count)}; it must cover warmup and duration, {loadTime}");
         else if (rates.Take((int)needed).All(r => r.Value == 0))
             context.Errors.Add(group.At(WorkloadKeys.Rates), path,
                 $"the trace is 0 throughout warmup and duration, {loadTime}; at least one rate must be above 0"
                 + (rates.TakeWhile(r => r.Value == 0).Count() is var idle && idle < rates.Count
-                    ? $". Its load begins after {idle}s, so make `duration` longer" : ""));
+                    ? $". Its load begins after {Seconds(idle)}, so make `duration` longer" : ""));
     }
 
     private static void Retry(KeyValues workload, ReadContext context)

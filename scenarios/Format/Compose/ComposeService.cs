@@ -130,6 +130,6 @@ internal sealed partial class ComposeService
             ? value : null;
 
     [GeneratedRegex(@"^(?<number>-1|[0-9.][0-9._]{0,24}([eE]\+?[0-9]{1,2})?) ?(?<unit>[a-zA-Z]{0,3})$",
-        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex Quantity();
 }

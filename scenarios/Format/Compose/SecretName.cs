@@ -9,10 +9,10 @@ internal static partial class SecretName
     public static bool Matches(string name) => Secret().IsMatch(name) && !Location().IsMatch(name);
 
     [GeneratedRegex("PASSW|PASSPHRASE|SECRET|TOKEN|CREDENTIAL|MNEMONIC|(KEY|PASS|.PWD|[_-](AUTH|PIN|PW|SALT|SEED))([^A-Z]|$)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex Secret();
 
     [GeneratedRegex("_(DIR|FOLDER|PATH|FILE)$",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex Location();
 }

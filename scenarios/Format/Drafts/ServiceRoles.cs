@@ -1,11 +1,10 @@
-using System.Text.RegularExpressions;
 using Aurigraph.Scenarios.Compose;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Drafts;
 
 /// <summary>Decides which services of a Compose project are nodes, and which of those vote.</summary>
-internal static partial class ServiceRoles
+internal static class ServiceRoles
 {
     /// <summary>Software that replicates a log. It is the ledger only if nothing else is.</summary>
     private static readonly string[] Clusters =
@@ -92,7 +91,14 @@ internal static partial class ServiceRoles
     }
 
     /// <summary>The words of a name in lower case, without digits.</summary>
-    public static string[] WordsOf(string name) => [.. Word().Matches(name).Select(m => m.Value.ToLowerInvariant())];
+    public static string[] WordsOf(string name)
+    {
+        // A capital begins a word after a small letter, and before one: HTTPServer has two words.
+        bool Begins(int i) => char.IsAsciiLetterUpper(name[i])
+            && ((i > 0 && char.IsAsciiLetterLower(name[i - 1])) || (i + 1 < name.Length && char.IsAsciiLetterLower(name[i + 1])));
+        return string.Concat(name.Select((c, i) => !char.IsAsciiLetter(c) ? " " : Begins(i) ? $" {c}" : $"{c}")).ToLowerInvariant()
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    }
 
     /// <summary>The image without its registry, tag and digits; empty for one that is built.</summary>
     public static string ImageOf(ComposeService service)
@@ -154,7 +160,4 @@ internal static partial class ServiceRoles
     private static ComposeService[] Largest(IEnumerable<IEnumerable<ComposeService>> groups) => [.. groups.MaxBy(Containers) ?? []];
 
     private static int Containers(IEnumerable<ComposeService> services) => services.Sum(s => s.Replicas ?? 1);
-
-    [GeneratedRegex("[A-Z]?[a-z]+|[A-Z]+(?![a-z])", RegexOptions.CultureInvariant, 1_000)]
-    private static partial Regex Word();
 }

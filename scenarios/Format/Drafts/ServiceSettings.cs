@@ -158,6 +158,6 @@ internal sealed partial class ServiceSettings
         + ServiceRoles.WordsOf(value.Source).Count(w => w != "aurigraph" && Prefixes.Contains(w));
 
     [GeneratedRegex(@"^(?<number>([1-9][0-9]{0,2}([,_][0-9]{3}){1,4}|[0-9]{1,15})(\.[0-9]{1,9})?) ?(?<unit>[a-zA-Z]{0,7})$",
-        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex Quantity();
 }

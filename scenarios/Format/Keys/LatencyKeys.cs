@@ -35,10 +35,11 @@ internal static class LatencyKeys
     public static readonly GroupShape Pareto = Distribution("pareto", Scale, ParetoShape);
 
     public static readonly Key<string> File = new("file", TextShape.File,
-        "CSV file with a column of samples, in milliseconds unless it says otherwise. The path is relative to the file that names it.");
+        "CSV file with a column of samples or a histogram, in milliseconds unless it says otherwise. " +
+        "The path is relative to the file that names it.");
     public static readonly Key<IReadOnlyList<ListItem<Duration>>> Samples = new("samples",
         new ListShape<Duration>(Quantities.Latency, 1, MaxSamples), "The samples themselves, instead of a file.");
-    public static readonly GroupShape Empirical = Distribution("empirical", [File, .. TableKeys.OfLatencies, Samples]);
+    public static readonly GroupShape Empirical = Distribution("empirical", [File, .. TableKeys.OfSamples, Samples]);
 
     public static readonly VariantShape Distributions = new("a distribution", "distribution", ("uniform", Uniform), ("normal", Normal),
         ("exponential", Exponential), ("lognormal", Lognormal), ("pareto", Pareto), ("empirical", Empirical));

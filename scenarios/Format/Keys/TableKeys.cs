@@ -1,3 +1,4 @@
+using Aurigraph.Scenarios.Latencies;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Scenarios.Traces;
 
@@ -17,6 +18,15 @@ internal static class TableKeys
         "Unit of the cells that have none. If the file names none either, it is `ms`.") { DefaultNote = Found };
     public static readonly Key<bool> AreRoundTrips = new("roundTrip", new SwitchShape(),
         "Whether the latencies are round trips. Each direction then takes half.") { DefaultNote = Found };
+    public static readonly Key<HistogramForm> Histogram = new("histogram", new ChoiceShape<HistogramForm>(
+        ("plain", HistogramForm.Plain), ("cumulative", HistogramForm.Cumulative), ("none", HistogramForm.None)),
+        "Whether a count is that of its row, or includes all shorter latencies. With `none`, each row is one sample.")
+        { DefaultNote = Found };
+    public static readonly Key<string> Counts = new("counts", TextShape.Words,
+        "Column of the file that says how often each latency occurred.") { DefaultNote = Found };
+    public static readonly Key<bool> Sum = new("sum", new SwitchShape(),
+        "Whether the load is the sum of several columns or series, such as one for each node. `column` is then a text that their " +
+        "columns have in their names.") { DefaultNote = "`false`" };
     public static readonly Key<string> LoadColumn = new("column", TextShape.Words,
         "Column of the file that has the load.") { DefaultNote = Found };
     public static readonly Key<LoadValues> Values = new("values",
@@ -27,4 +37,7 @@ internal static class TableKeys
 
     /// <summary>The keys of a table of latencies.</summary>
     public static readonly IReadOnlyList<Key> OfLatencies = [AreRoundTrips, LatencyColumn, LatencyUnit, DecimalMark];
+
+    /// <summary>The keys of a table of samples.</summary>
+    public static readonly IReadOnlyList<Key> OfSamples = [.. OfLatencies, Histogram, Counts];
 }

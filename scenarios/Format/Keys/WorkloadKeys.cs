@@ -18,8 +18,11 @@ internal static class WorkloadKeys
     public static readonly GroupShape Ramp = new("a stage", RampTo, Over) { Flow = true };
     public static readonly VariantShape Stage = new("a stage", null, ("rate", Steady), ("rampTo", Ramp));
 
-    /// <summary>Most seconds in a trace.</summary>
-    public const int MaxTraceSeconds = 50_000;
+    /// <summary>Most rates in a trace.</summary>
+    public const int MaxTraceRates = 50_000;
+
+    /// <summary>Longest step of a trace, in seconds.</summary>
+    public const int MaxStepSeconds = 86_400;
 
     public static readonly Key<double> BurstFactor = new("factor", Quantities.Number.Between(1, 1e6),
         "High rate divided by the rate of the stage. At most (on + off) / on: the low rate is then 0.") { IsRequired = true };
@@ -36,12 +39,15 @@ internal static class WorkloadKeys
         "the rest of it is ignored. The load in a second is the rate of the stage, times that second's rate in the file divided by the " +
         "mean rate. Gaps between transactions are exponential.") { IsRequired = true };
     public static readonly GroupShape TraceForm = new("an arrival process",
-        Trace, TableKeys.LoadColumn, TableKeys.Values, TableKeys.IsDayFirst, TableKeys.DecimalMark) { Flow = true };
+        Trace, TableKeys.LoadColumn, TableKeys.Sum, TableKeys.Values, TableKeys.IsDayFirst, TableKeys.DecimalMark) { Flow = true };
 
     public static readonly Key<IReadOnlyList<ListItem<double>>> Rates = new("rates",
-        new ListShape<double>(Quantities.Relative, 1, MaxTraceSeconds),
-        "The rates of a trace, second by second, instead of a file.") { IsRequired = true };
-    public static readonly GroupShape RatesForm = new("an arrival process", Rates) { Flow = true };
+        new ListShape<double>(Quantities.Relative, 1, MaxTraceRates),
+        "The rates of a trace, one for each `step`, instead of a file.") { IsRequired = true };
+    public static readonly Key<Duration> Step = new("step",
+        Quantities.Time.Between(Duration.FromSeconds(1), Duration.FromSeconds(MaxStepSeconds)),
+        "How long each of the `rates` lasts.") { DefaultNote = "`1s`" };
+    public static readonly GroupShape RatesForm = new("an arrival process", Rates, Step) { Flow = true };
 
     public static readonly Key<int> Clients = new("clients", Quantities.Count.Between(1, 10_000_000),
         "Number of clients, over all admitting nodes.") { IsRequired = true };

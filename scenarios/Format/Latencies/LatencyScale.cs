@@ -17,18 +17,13 @@ internal sealed class LatencyScale
     /// <summary>No network is slower; this tells decimals from thousands.</summary>
     private const double PlausibleMilliseconds = 5_000;
 
+    private const string GuessedUnit = "ms (no unit is named)";
+
     /// <summary>The symbol for each name of a unit up to the second. In a table of latencies, <c>min</c> is the minimum.</summary>
     private static readonly Dictionary<string, string> Units = DurationText.Names.Where(unit => unit.Nanoseconds <= 1_000_000_000)
         .DistinctBy(unit => unit.Name, StringComparer.OrdinalIgnoreCase)
         .ToDictionary(unit => unit.Name, unit => DurationText.Symbols.First(symbol => symbol.Nanoseconds == unit.Nanoseconds).Name,
             StringComparer.OrdinalIgnoreCase);
-
-    private static readonly string[] BesideUnits =
-    [
-        "in", "latency", "latencies", "lat", "rtt", "ping", "trip", "trips", "delay", "way", "avg", "average", "mean", "median", "min",
-            "max",
-        "time", "duration", "p50", "unit", "value", "sample", "samples",
-    ];
 
     private readonly TableSource _source;
     private readonly NumberForm _form;
@@ -44,21 +39,22 @@ internal sealed class LatencyScale
     /// <param name="column">The column whose heading describes the cells.</param>
     /// <param name="cells">The cells.</param>
     /// <param name="isMatrix">Whether the other headings are regions.</param>
-    public LatencyScale(Table table, LatencySource stated, int column, IEnumerable<Cell> cells, bool isMatrix = false)
+    public LatencyScale(Table table, LatencySource stated, int column, IReadOnlyList<Cell> cells, bool isMatrix = false)
     {
         _source = stated.Source;
         Heading heading = table.HeadingOf(column);
         Heading[] beside = isMatrix ? [] : [.. Enumerable.Range(0, table.Width).Select(table.HeadingOf)];
-        _unit = stated.Unit ?? UnitOf(heading) ?? UnitInTitles(table);
+        _unit = stated.Unit ?? FindUnit(table, heading, cells);
         _areRoundTrips = stated.AreRoundTrips ?? FindRoundTrips(table, heading, beside);
         _form = _source.Numbers(table, cells, PlausibleMilliseconds / Milliseconds(_unit ?? "ms"));
     }
 
-    /// <summary>The unit that a heading names; null if it names none. "us" is also a country, so it counts only alone, in brackets, or
-    /// beside a word such as "latency".</summary>
-    public static string? UnitOf(Heading heading) => heading.Words.FirstOrDefault(word => Units.ContainsKey(word) && (word != "us"
-        || heading.Words.Count == 1 || heading.Has(BesideUnits) || heading.Text.EndsWith("_us", StringComparison.OrdinalIgnoreCase)
-        || heading.Text.AsSpan().ContainsAny("(["))) is { } unit ? Units[unit] : null;
+    /// <summary>Whether a cell was read as milliseconds because nothing names its unit.</summary>
+    public bool HasGuessedUnit => _used.Contains(GuessedUnit);
+
+    /// <summary>The unit that a heading names; null if it names none.</summary>
+    public static string? UnitOf(Heading heading) =>
+        UnitWord.In(heading, Units.ContainsKey) is { IsUsed: true } unit ? Units[unit.Word] : null;
 
     /// <summary>Whether a heading says that latencies are one-way.</summary>
     public static bool SaysOneWay(Heading heading) => heading.Says("one way", "oneway", "owd", "rtt 2", "half");
@@ -77,7 +73,7 @@ internal sealed class LatencyScale
         if (milliseconds < 0 || milliseconds > LatencyModel.LatencyMax.Milliseconds)
             return Refuse(cell.Error($"{cell.Shown} is out of range; use a latency from 0 to {LatencyModel.LatencyMax.Milliseconds} ms"));
         Duration latency = _areRoundTrips ? Duration.FromMilliseconds(milliseconds) * 0.5 : Duration.FromMilliseconds(milliseconds);
-        _used.Add(own.Length == 0 && _unit is null ? "ms (no unit is named)" : unit);
+        _used.Add(own.Length == 0 && _unit is null ? GuessedUnit : unit);
         _range = (Math.Min(_range.Min, latency.Milliseconds), Math.Max(_range.Max, latency.Milliseconds));
         return latency;
     }
@@ -107,11 +103,23 @@ internal sealed class LatencyScale
         return null;
     }
 
+    private string? FindUnit(Table table, Heading heading, IReadOnlyList<Cell> cells)
+    {
+        string? unit = UnitOf(heading) ?? UnitInTitles(table);
+        if (UnitWord.In(heading, Units.ContainsKey) is { Certainty: < Certainty.Sure } open && (open.IsUsed || unit is null))
+        {
+            _source.Doubt(Units[open.Word] != "ms" && table.IndexOf("unit") < 0 && cells.Any(c => Numeral.Of(c.Text) is { Unit: "" }),
+                $"`{open.Word}` in `{Yaml.ScalarNode.Shorten(heading.Text)}` may be a unit or part of a name; "
+                    + $"the latencies are read in {unit ?? "ms"}", $"unit: {unit ?? "ms"}");
+        }
+        return unit;
+    }
+
     /// <summary>A title counts only with words such as "in us" or "(us)", since it may also say "every 10 s" or "EU and US".</summary>
     private string? UnitInTitles(Table table)
     {
         string? unit = table.Titles.SelectMany(title => title.Words.Where(word => Units.ContainsKey(word)
-            && !(word == "us" && title.Text.Contains("US", StringComparison.Ordinal))
+            && UnitWord.In(title, other => other == word) is { IsUsed: true }
             && (title.Says($"in {word}", $"unit {word}", $"units {word}") || title.Words.Count <= 2
                 || title.Text.Contains($"({word})", StringComparison.Ordinal) || title.Text.Contains($"[{word}]",
                     StringComparison.Ordinal))))

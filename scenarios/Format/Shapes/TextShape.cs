@@ -14,12 +14,12 @@ internal sealed class TextShape : Shape<string>
     private readonly string _term;
     private readonly string? _pattern;
     private readonly int _maxLength;
-    private readonly Predicate<string>? _isPossible;
-    private Regex? _regex;
+    private readonly Predicate<string>? _isValid;
 
-    private TextShape(string expected, string term, string? pattern, int maxLength, Predicate<string>? isPossible = null)
+    // The pattern is for the JSON Schema. Texts are checked by hand, because building regular expressions would slow every start.
+    private TextShape(string expected, string term, string? pattern, int maxLength, Predicate<string>? isValid = null)
     {
-        (_expected, _term, _maxLength, _isPossible) = (expected, term, maxLength, isPossible);
+        (_expected, _term, _maxLength, _isValid) = (expected, term, maxLength, isValid);
         _pattern = pattern;
     }
 
@@ -27,33 +27,35 @@ internal sealed class TextShape : Shape<string>
     public static TextShape Free { get; } = new("text", "text", null, 10_000);
 
     /// <summary>Text that says something.</summary>
-    public static TextShape Words { get; } = new("text", "text", @"\S", 10_000);
+    public static TextShape Words { get; } = new("text", "text", @"\S", 10_000, text => !string.IsNullOrWhiteSpace(text));
 
     /// <summary>A name that is also a valid folder name.</summary>
     public static TextShape Name { get; } = new("a name of lower-case letters, digits and hyphens such as `option-b-lan`", "name",
-        "^[a-z0-9-]+$", 100);
+        "^[a-z0-9-]+$", 100, IsName);
 
     /// <summary>A region of containers.</summary>
-    public static TextShape Region { get; } = new("a region such as `eu-central`", "name", "^[a-z0-9-]+$", 100);
+    public static TextShape Region { get; } = new("a region such as `eu-central`", "name", "^[a-z0-9-]+$", 100, IsName);
 
     /// <summary>A path to a file.</summary>
-    public static TextShape File { get; } = new("the path of a file such as `samples.csv`", "path", "^[^\\u0000-\\u001f]+$", 1_000);
+    public static TextShape File { get; } = new("the path of a file such as `samples.csv`", "path", "^[^\\u0000-\\u001f]+$", 1_000,
+        text => text.Length > 0 && text.All(c => c >= ' '));
 
     /// <summary>A node, a container, a host, a region, or <c>leader</c>, which is resolved when the fault fires.</summary>
     public static TextShape Target { get; } = new(
         "a node such as `validator-3`, a container such as `validator-container-1`, a host, a region, `leader` or `follower`",
-        "target", "^[a-z0-9-]+$", 100);
+        "target", "^[a-z0-9-]+$", 100, IsName);
 
     /// <summary>A region or a node.</summary>
     public static TextShape Place { get; } = new("a region such as `eu-central` or a node such as `validator-3`", "region or node",
-        "^[a-z0-9-]+$", 100);
+        "^[a-z0-9-]+$", 100, IsName);
 
     /// <summary>A node.</summary>
-    public static TextShape Node { get; } = new("a node such as `validator-3`", "node", "^[a-z0-9-]+$", 100);
+    public static TextShape Node { get; } = new("a node such as `validator-3`", "node", "^[a-z0-9-]+$", 100, IsName);
 
     /// <summary>An address to listen on.</summary>
     public static TextShape Listen { get; } = new("an address of this machine such as `127.0.0.1` or `0.0.0.0`", "address",
-        "^[0-9A-Fa-f.:]+$", 45, text => IPAddress.TryParse(text, out _) && (text.Contains(':') || text.Count(c => c == '.') == 3));
+        "^[0-9A-Fa-f.:]+$", 45, text => text.All(c => char.IsAsciiHexDigit(c) || c is '.' or ':')
+            && IPAddress.TryParse(text, out _) && (text.Contains(':') || text.Count(c => c == '.') == 3));
 
     /// <summary>The address of one machine, without a port.</summary>
     public static TextShape Machine { get; } = new(
@@ -62,15 +64,15 @@ internal sealed class TextShape : Shape<string>
 
     /// <summary>Host and port of a node.</summary>
     public static TextShape Endpoint { get; } = new("a host with its port such as `10.0.0.4:7600`", "host:port",
-        "^[A-Za-z0-9.\\-\\[\\]:]+:[0-9]{1,5}$", 300,
-        text => text[..text.LastIndexOf(':')] is var host && (host.Any(char.IsAsciiLetter) || IPAddress.TryParse(host, out _)));
+        "^[A-Za-z0-9.\\-\\[\\]:]+:[0-9]{1,5}$", 300, IsEndpoint);
 
     /// <summary>A comparison of a metric with a value.</summary>
     public static TextShape Threshold { get; } = new("a comparison such as `finality.p95 < 200ms`", "METRIC OP VALUE", null, 500);
 
     /// <summary>A date.</summary>
     public static TextShape Date { get; } = new("a date such as `2026-11-30`", "date", "^[0-9]{4}-[0-9]{2}-[0-9]{2}$", 10,
-        text => DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _));
+        text => text.All(c => char.IsAsciiDigit(c) || c == '-')
+            && DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _));
 
     /// <inheritdoc/>
     public override string Expected => _expected;
@@ -79,7 +81,8 @@ internal sealed class TextShape : Shape<string>
     public override string Term => _term;
 
     /// <summary>Exactly one valid text.</summary>
-    public static TextShape Exactly(string text) => new($"`{text}`", $"`{text}`", "^" + Regex.Escape(text) + "$", 100);
+    public static TextShape Exactly(string text) =>
+        new($"`{text}`", $"`{text}`", "^" + Regex.Escape(text) + "$", 100, read => read == text);
 
     /// <inheritdoc/>
     public override bool TryRead(SourceNode node, string path, ReadContext context, [MaybeNull] out string value)
@@ -92,7 +95,7 @@ internal sealed class TextShape : Shape<string>
             context.Errors.Add(node, path, $"the text has {scalar.Text.Length} characters; at most {_maxLength} are allowed");
             return false;
         }
-        if (!Matches(scalar.Text))
+        if (_isValid?.Invoke(scalar.Text) == false)
         {
             string near = this == Name ? Repaired(scalar.Text) : "";
             context.Errors.Add(node, path,
@@ -104,7 +107,8 @@ internal sealed class TextShape : Shape<string>
     }
 
     /// <summary>Whether a text is a valid name.</summary>
-    public static bool IsName(string text) => text.Length <= 100 && Name.Matches(text);
+    public static bool IsName(string text) =>
+        text.Length is > 0 and <= 100 && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
 
     /// <inheritdoc/>
     public override OutputNode Write(string value) => new OutputScalar(value, true);
@@ -118,16 +122,21 @@ internal sealed class TextShape : Shape<string>
         return schema;
     }
 
-    /// <summary>Checks the pattern. <c>$</c> also matches before a final line break, so line breaks are refused separately.</summary>
-    private bool Matches(string text) => _pattern is null
-        || ((_regex ??= new Regex(_pattern, RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1))).IsMatch(text)
-            && (this == Words || !text.Contains('\n', StringComparison.Ordinal))
-            && _isPossible?.Invoke(text) != false);
+    private static bool IsEndpoint(string text)
+    {
+        int colon = text.LastIndexOf(':');
+        (string host, string port) = (text[..Math.Max(0, colon)], text[(colon + 1)..]);
+        return port.Length is >= 1 and <= 5 && port.All(char.IsAsciiDigit)
+            && host.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '[' or ']' or ':')
+            && (host.Any(char.IsAsciiLetter) || IPAddress.TryParse(host, out _));
+    }
 
     /// <summary>Resolvers read `10.4`, `010.0.0.4` and `0x7f` as addresses too, so only the usual notation passes. Addresses from 224
     /// on, and those that begin with 0, name no single machine.</summary>
     private static bool IsMachine(string text)
     {
+        if (!text.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-'))
+            return false;
         if (IPAddress.TryParse(text, out IPAddress? address))
             return address.ToString() == text && address.GetAddressBytes()[0] is > 0 and < 224;
         string[] labels = text.Split('.');

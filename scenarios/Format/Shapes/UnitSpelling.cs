@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Aurigraph.Scenarios.Tables;
 
 namespace Aurigraph.Scenarios.Shapes;
 
@@ -11,22 +10,24 @@ internal static partial class UnitSpelling
     public static string? Of(string spelling)
     {
         string text = string.Concat(spelling.Where(c => !char.IsWhiteSpace(c)));
-        if (Data().Match(text) is { Success: true } data)
+        if (Data().Match(text) is { Success: true } data && (data.Groups["per"].Success || !data.Groups["letter"].Success))
         {
             string prefix = data.Groups["prefix"].Value.ToUpperInvariant() + (data.Groups["binary"].Success ? "i" : "");
             bool isPerSecond = data.Groups["per"].Success;
-            return prefix + (data.Groups["bits"].Success ? isPerSecond ? "bps" : "bit" : isPerSecond ? "B/s" : "B");
+            bool areBits = data.Groups["bits"].Success || data.Groups["letter"].Success;
+            return prefix + (areBits ? isPerSecond ? "bps" : "bit" : isPerSecond ? "B/s" : "B");
         }
         if (Rate().Match(text) is { Success: true } rate)
             return rate.Groups["prefix"].Value.ToUpperInvariant() + "/s";
         return text.Equals("percent", StringComparison.OrdinalIgnoreCase) ? "%" : null;
     }
 
-    [GeneratedRegex("^(?:(?<prefix>[kKmMgGtT])(?<binary>i)?)?(?:(?<bits>(?i:bits?)|b(?=ps|/))|B|(?i:bytes?))(?<per>ps|/s|/sec|/second)?$",
-        RegexOptions.None, TableLines.MatchMilliseconds)]
+    [GeneratedRegex(
+        "^(?:(?<prefix>[kKmMgGtT])(?<binary>i)?)?(?:(?<bits>(?i:bits?))|(?<letter>b)|B|(?i:bytes?))(?<per>ps|/s|/sec|/second)?$",
+        RegexOptions.NonBacktracking)]
     private static partial Regex Data();
 
     [GeneratedRegex("^(?<prefix>[kKM])?(?i:[trq]ps|(?:tx|txs|txn|transactions|ops|req|requests)?(?:/s|/sec|/second|persecond))$",
-        RegexOptions.None, TableLines.MatchMilliseconds)]
+        RegexOptions.NonBacktracking)]
     private static partial Regex Rate();
 }

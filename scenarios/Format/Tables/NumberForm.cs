@@ -52,7 +52,7 @@ public sealed class NumberForm
         if (Proven(table.Rows.Take(1_000).SelectMany(row => row.Cells).Select(cell => Numeral.Of(cell.Text)).OfType<Numeral>()
             .Where(number => number.Unit.Length == 0)) is { } nearby && (nearby == mark || !isUsual || table.Separator != ','))
             return new NumberForm(nearby);
-        double[] whole = [.. numbers.Where(n => n.Number.OpenMark is null).Select(n => n.Number.Value('.')).Where(v => v > 0)];
+        double[] whole = [.. numbers.Where(n => n.Number.OpenMark is null).Select(n => n.Number.Size('.')).Where(v => v > 0)];
         bool areThousands = !isUsual && (table.Separator == ',' || open.All(n => n.Number.EndsWithZero));
         return whole.Length > 0 ? BySize(open, whole, isUsual, table.Separator)
             : new NumberForm(areThousands ? other : mark, isUsual || isScaleFree ? null : open[0].Cell);
@@ -84,7 +84,7 @@ public sealed class NumberForm
     {
         char mark = open[0].Number.OpenMark!.Value, other = Numeral.Other(mark);
         (double low, double high) = (Math.Log10(whole.Min()), Math.Log10(whole.Max()));
-        double Decades(char decimalMark) => open.Select(n => Math.Log10(Math.Abs(n.Number.Value(decimalMark))))
+        double Decades(char decimalMark) => open.Select(n => Math.Log10(Math.Abs(n.Number.Size(decimalMark))))
             .Min(size => Math.Max(0, Math.Max(low - size, size - high)));
         bool endsWithZero = open.Any(n => n.Number.EndsWithZero);
         double forThousands = Decades(mark) - Decades(other) + (endsWithZero ? 1 : 0);

@@ -25,7 +25,8 @@ internal readonly partial record struct Numeral
     {
         if (text.Length > 0 && !text.AsSpan().ContainsAnyExceptInRange('0', '9'))
             return new Numeral { Digits = text, Unit = "" };
-        if (text.Length > 100 || Parts().Match(text.Replace('\u2212', '-')) is not { Success: true } parts)
+        if (text is "" or { Length: > 100 } || char.IsLetter(text[0])
+            || Parts().Match(text.Replace('\u2212', '-')) is not { Success: true } parts)
             return null;
         string written = parts.Groups["digits"].Value, exponent = parts.Groups["exponent"].Value;
         string digits = string.Concat(written.Where(c => char.IsAsciiDigit(c) || c is '.' or ','));
@@ -55,16 +56,19 @@ internal readonly partial record struct Numeral
     /// <summary>The value; infinite if it is too large.</summary>
     public double Value(char decimalMark) => double.Parse(Plain(decimalMark), NumberStyles.Float, CultureInfo.InvariantCulture);
 
+    /// <summary>The value with its multiple, if it has one such as <c>K</c>.</summary>
+    public double Size(char decimalMark) => Value(decimalMark) * (Amount.Of(Unit)?.Factor ?? 1);
+
     [GeneratedRegex(
         @"^(?<sign>[-+]?)(?<digits>[.,]?[0-9]+(?:[.,'\u2019\s][0-9]+)*\.?)(?<exponent>[eE][-+]?[0-9]+)?\s*(?<unit>[\p{L}%/€].*)?$",
-        RegexOptions.None, TableLines.MatchMilliseconds)]
+        RegexOptions.NonBacktracking)]
     private static partial Regex Parts();
 
     // Groups have three digits; in India, all but the last have two.
     [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}(?:[,'\u2019\s][0-9]{3})+|[1-9][0-9]?(?:,[0-9]{2})+,[0-9]{3})(?:\.[0-9]*)?$",
-        RegexOptions.None, TableLines.MatchMilliseconds)]
+        RegexOptions.NonBacktracking)]
     private static partial Regex WithPoint();
 
-    [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}(?:[.'\u2019\s][0-9]{3})+)(?:,[0-9]+)?$", RegexOptions.None, TableLines.MatchMilliseconds)]
+    [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}(?:[.'\u2019\s][0-9]{3})+)(?:,[0-9]+)?$", RegexOptions.NonBacktracking)]
     private static partial Regex WithComma();
 }

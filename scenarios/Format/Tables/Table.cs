@@ -68,7 +68,8 @@ public sealed class Table
     internal Table Where(Func<Row, bool> isKept) => new(Separator, Header, [.. Rows.Where(isKept)]) { _units = _units, Titles = Titles };
 
     /// <summary>The name of a column together with its unit, if a row below the header has one.</summary>
-    internal Heading HeadingOf(int column) => new($"{Header?[column].Text} {_units?[column].Text}".Trim());
+    internal Heading HeadingOf(int column) =>
+        new(_units?[column].Text is { Length: > 0 } unit ? $"{Header?[column].Text} ({unit})" : Header?[column].Text ?? "");
 
     /// <summary>The name of a column for messages, or its number.</summary>
     internal string NameOf(int column) => Header?[column].Text is { Length: > 0 } name ? Yaml.ScalarNode.Shorten(name) : $"{column + 1}";

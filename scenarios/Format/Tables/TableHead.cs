@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace Aurigraph.Scenarios.Tables;
@@ -8,7 +9,8 @@ internal static partial class TableHead
     private const int TitlesMax = 30;
 
     /// <summary>Whether a cell is a number, a time, a date, or says that there is none. Such cells are no names.</summary>
-    public static bool IsValue(Cell cell) => cell.Text.Length is > 0 and <= 100 && (cell.IsMissing || Value().IsMatch(cell.Text));
+    public static bool IsValue(Cell cell) => cell.Text.Length is > 0 and <= 100 && !IsAddress(cell.Text)
+        && (cell.IsMissing || (Numeral.Of(cell.Text) is { } number && Amount.Of(number.Unit) is not null) || Value().IsMatch(cell.Text));
 
     /// <summary>The index of the first row with two of some known names; else that of the first row with several cells.</summary>
     public static int ByNames(IReadOnlyList<Row> rows, IReadOnlyCollection<string> names)
@@ -49,6 +51,10 @@ internal static partial class TableHead
     /// <summary>Whether two names are the same but for letter case, spaces, hyphens and underscores.</summary>
     public static bool IsSame(string one, string other) => Bare(one).Equals(Bare(other), StringComparison.OrdinalIgnoreCase);
 
+    // Dashboards name the column of a node by its address.
+    private static bool IsAddress(string text) => text.AsSpan().Count('.') == 3
+        && text.Split('.').All(part => part is "0" or [not '0', ..] && byte.TryParse(part, CultureInfo.InvariantCulture, out _));
+
     private static string Bare(string name) => string.Concat(name.Where(c => !char.IsWhiteSpace(c) && c is not ('_' or '-')));
 
     // A name may say that nothing is there, as the corner of a matrix does, or be a percentile such as 99%.
@@ -70,16 +76,16 @@ internal static partial class TableHead
         + @"|[0-9]{1,4}[-/.][0-9]{1,2}[-/.][0-9]{1,4}(?:[T ,].*)?|[0-9]{1,3}:[0-9]{2}.*"
         + @"|(?i:(?:\p{L}{3},? )?(?:[0-9]{1,2}[-/. ]+(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}*"
         + @"|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}* [0-9]{1,2})[-/., ]+[0-9]{2}.*|[-+]?inf(?:inity)?))$",
-        RegexOptions.None, TableLines.MatchMilliseconds)]
+        RegexOptions.NonBacktracking)]
     private static partial Regex Value();
 
     [GeneratedRegex(@"^(?:\(.*\)|\[.*\]|(?:in )?(?:[nu\u00b5\u03bcm]?s(?:ec)?|(?:nano|micro|milli)?seconds|min|h|%|utc|[trq]ps|per \w+"
-        + @"|\w* ?/ ?(?:s|sec|min|h)|hh:mm.*|yyyy.*))$", RegexOptions.IgnoreCase, TableLines.MatchMilliseconds)]
+        + @"|\w* ?/ ?(?:s|sec|min|h)|hh:mm.*|yyyy.*))$", RegexOptions.IgnoreCase | RegexOptions.NonBacktracking)]
     private static partial Regex UnitName();
 
-    [GeneratedRegex("^(?:(?:grand )?totals?|sum|summe|gesamt|average|mean):?$", RegexOptions.IgnoreCase, TableLines.MatchMilliseconds)]
+    [GeneratedRegex("^(?:(?:grand )?totals?|sum|summe|gesamt|average|mean):?$", RegexOptions.IgnoreCase | RegexOptions.NonBacktracking)]
     private static partial Regex TotalName();
 
-    [GeneratedRegex(@"^#|^\S{0,10} ?(?<![\p{L}0-9_])[0-9][0-9.,]*\S{0,3}$", RegexOptions.None, TableLines.MatchMilliseconds)]
+    [GeneratedRegex(@"^#|^(?:\S{0,9}[^\s\p{L}0-9_]|\S{0,10} )?[0-9][0-9.,]*\S{0,3}$", RegexOptions.NonBacktracking)]
     private static partial Regex Spoilt();
 }

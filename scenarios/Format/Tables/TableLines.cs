@@ -22,10 +22,9 @@ internal static partial class TableLines
     /// <summary>Most bytes in a cell.</summary>
     public const int CellBytesMax = 32_767;
 
-    /// <summary>Time limit of the patterns that read tables. Their input is bounded, so only a stalled machine comes near it.</summary>
-    public const int MatchMilliseconds = 600_000;
-
     private const int SampleCharacters = 32_000;
+
+    private static readonly string[] SpreadsheetErrors = ["#DIV/0!", "#VALUE!", "#REF!", "#NUM!", "#NAME?", "#N/A"];
 
     /// <summary>The separator that yields the most whole cells in the first lines. Commas come last, since numbers and names have them,
     /// too.</summary>
@@ -33,7 +32,8 @@ internal static partial class TableLines
     /// <param name="mayBeOneColumn">Whether a single column is a table of this kind. If not, spaces may separate columns.</param>
     public static char SeparatorOf(string text, bool mayBeOneColumn)
     {
-        if (Hint().Match(text) is { Success: true } hint)
+        if (text.AsSpan().TrimStart('"').StartsWith("sep=", StringComparison.OrdinalIgnoreCase)
+            && Hint().Match(text) is { Success: true } hint)
             return hint.Groups["separator"].Value[0];
         string sample = text[..Math.Min(text.Length, SampleCharacters)];
         (char separator, int cells) = "\t;|,".Select(s => (s, WholeCells(sample, s))).MaxBy(found => found.Item2);
@@ -49,7 +49,12 @@ internal static partial class TableLines
         CheckSize(text, separator);
         List<Row> rows = [];
         // An error of a spreadsheet at the start of a line is no comment.
-        using CsvReader csv = Open(SpreadsheetError().Replace(text, " #"), separator);
+        foreach (string error in SpreadsheetErrors)
+        {
+            text = text.Replace($"\n{error}", $"\n {error}", StringComparison.Ordinal)
+                .Replace($"\r{error}", $"\r {error}", StringComparison.Ordinal);
+        }
+        using CsvReader csv = Open(text, separator);
         while (csv.Read())
         {
             if (RowOf(csv, separator) is { } row && row.Extent > 0 && !IsDecoration(row))
@@ -89,7 +94,11 @@ internal static partial class TableLines
     }
 
     private static bool IsWhole(string raw) => raw is ['"', .., '"'] && !raw.AsSpan(1, raw.Length - 2).Contains('"')
-        || (raw.Length > 0 && !OtherSeparator().IsMatch(raw));
+        || (raw.Length > 0 && !HasSeparator(raw));
+
+    /// <summary>A comma between digits may be part of a number.</summary>
+    private static bool HasSeparator(string raw) => raw.Where((c, i) => c is '\t' or ';' or '|' or '"'
+        || (c == ',' && !(i > 0 && i + 1 < raw.Length && char.IsAsciiDigit(raw[i - 1]) && char.IsAsciiDigit(raw[i + 1])))).Any();
 
     private static void CheckSize(string text, char separator)
     {
@@ -147,15 +156,9 @@ internal static partial class TableLines
                 c.Text.Length > 2 && !c.Text.AsSpan().ContainsAnyExcept("-:=")));
     }
 
-    [GeneratedRegex("\\A\"?(?i:sep)=(?<separator>[\t ,;|:~^])\"?[,;\t]*(?:\r|\n|\\z)", RegexOptions.None, MatchMilliseconds)]
+    [GeneratedRegex("\\A\"?(?i:sep)=(?<separator>[\t ,;|:~^])\"?[,;\t]*(?:\r|\n|\\z)", RegexOptions.NonBacktracking)]
     private static partial Regex Hint();
 
-    [GeneratedRegex(@"(?<=[\r\n])#(?=DIV/0!|VALUE!|REF!|NUM!|NAME\?|N/A)", RegexOptions.None, MatchMilliseconds)]
-    private static partial Regex SpreadsheetError();
-
-    [GeneratedRegex("[\t;|\"]|(?<![0-9]),|,(?![0-9])", RegexOptions.None, MatchMilliseconds)]
-    private static partial Regex OtherSeparator();
-
-    [GeneratedRegex("[0-9a-z] +[0-9][0-9.]* *(?:\r|\n|\\z)", RegexOptions.None, MatchMilliseconds)]
+    [GeneratedRegex("[0-9a-z] +[0-9][0-9.]* *(?:\r|\n|\\z)", RegexOptions.NonBacktracking)]
     private static partial Regex NumbersBetweenSpaces();
 }

@@ -32,8 +32,13 @@ internal sealed record TableSource(string Name, string Path, WarningList Warning
 
     /// <summary>The index of the column that the scenario names; null if it names none.</summary>
     /// <exception cref="TableException">The table has no such column.</exception>
-    public int? StatedColumn(Table table) => Column is null ? null : table.IndexOf(Column.Trim()) is >= 0 and var index ? index
-        : throw new TableException(table.Start.Error($"there is no column `{Yaml.ScalarNode.Shorten(Column)}`, which `column` names; "
+    public int? StatedColumn(Table table) => IndexOf(table, Column, "column");
+
+    /// <summary>The index of the column that a key names; null if the name is.</summary>
+    /// <exception cref="TableException">The table has no such column.</exception>
+    public static int? IndexOf(Table table, string? name, string key) => name is null ? null
+        : table.IndexOf(name.Trim()) is >= 0 and var index ? index
+        : throw new TableException(table.Start.Error($"there is no column `{Yaml.ScalarNode.Shorten(name)}`, which `{key}` names; "
             + (table.Header is null ? "name the columns in the first line"
                 : $"the file has {table.List(Enumerable.Range(0, table.Width))}")));
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Aurigraph.Scenarios.Tables;
 
 namespace Aurigraph.Scenarios.Traces;
 
@@ -15,7 +14,7 @@ internal static partial class ClockTimes
     };
 
     /// <summary>Whether a text is a time without a date.</summary>
-    public static bool IsTimeOfDay(string text) => Clock().IsMatch(text);
+    public static bool IsTimeOfDay(string text) => text.Contains(':', StringComparison.Ordinal) && Clock().IsMatch(text);
 
     /// <summary>Whether a date could have its day or its month first.</summary>
     public static bool HasOpenOrder(string text) => YearLast().Match(text) is { Success: true } date && date.Groups["mark"].Value != ".";
@@ -47,42 +46,46 @@ internal static partial class ClockTimes
     /// <param name="isDayFirst">The order of a date that ends with its year. With points, the day is always first.</param>
     public static long? Date(string text, bool isDayFirst)
     {
-        if (text.Length > 100 || !HasDate().IsMatch(text))
+        if (text.Length > 100 || !text.AsSpan().ContainsAnyExceptInRange('0', '9') || !HasDate().IsMatch(text))
             return null;
         if (YearLast().Match(text) is { Success: true } date)
         {
             (string first, string second, string year) =
                 (date.Groups["first"].Value, date.Groups["second"].Value, date.Groups["year"].Value);
             text = $"{(year.Length == 2 ? "20" : "")}{year}-"
-                + (isDayFirst || date.Groups["mark"].Value == "." ? $"{second}-{first}" : $"{first}-{second}") + text[date.Length..];
+                + (isDayFirst || date.Groups["mark"].Value == "." ? $"{second}-{first}" : $"{first}-{second}") + date.Groups["rest"].Value;
         }
         if (Zone().Match(text) is { Success: true } zone && Zones.TryGetValue(zone.Groups["name"].Value, out string? offset))
             text = text[..zone.Index] + (zone.Groups["offset"].Success ? zone.Groups["offset"].Value : offset);
-        text = BeforeTime().Replace(FractionComma().Replace(text, "."), " ").Replace('\u202f', ' ');
+        if (text.Contains(',', StringComparison.Ordinal))
+            text = FractionComma().Replace(text, "${seconds}.${digit}");
+        if (text.AsSpan().ContainsAny('/', '@'))
+            text = BeforeTime().Replace(text, "${year} ");
+        text = text.Replace('\u202f', ' ');
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out DateTimeOffset read)
             ? read.UtcTicks : null;
     }
 
     [GeneratedRegex(@"^(?<first>[0-9]{1,3}):(?<second>[0-5]?[0-9])(?::(?<third>[0-5]?[0-9]))?(?<fraction>[.,][0-9]{1,12})?"
-        + @"\s*(?:(?<half>[aApP])\.?[mM]\.?|Z|UTC)?$", RegexOptions.None, TableLines.MatchMilliseconds)]
+        + @"\s*(?:(?<half>[aApP])\.?[mM]\.?|Z|UTC)?$", RegexOptions.NonBacktracking)]
     private static partial Regex Clock();
 
-    [GeneratedRegex("^(?<first>[0-9]{1,2})(?<mark>[-/.])(?<second>[0-9]{1,2})[-/.](?<year>[0-9]{4}|[0-9]{2})(?![0-9])",
-        RegexOptions.None, TableLines.MatchMilliseconds)]
+    [GeneratedRegex("^(?<first>[0-9]{1,2})(?<mark>[-/.])(?<second>[0-9]{1,2})[-/.](?<year>[0-9]{4}|[0-9]{2})(?<rest>[^0-9].*)?$",
+        RegexOptions.NonBacktracking)]
     private static partial Regex YearLast();
 
     // The parser would take today for a date or a year that is left out.
     [GeneratedRegex(@"^[0-9]{1,4}[-/.][0-9]{1,2}[-/.][0-9]{1,4}|\p{L}{3}.*[0-9]{4}|[0-9]{4}.*\p{L}{3}|^[0-9]{1,2}-\p{L}{3}-[0-9]{2}",
-        RegexOptions.None, TableLines.MatchMilliseconds)]
+        RegexOptions.NonBacktracking)]
     private static partial Regex HasDate();
 
-    [GeneratedRegex("(?<offset> [-+][0-9]{2}:?[0-9]{2})? (?<name>[A-Z]{3,4})$", RegexOptions.None, TableLines.MatchMilliseconds)]
+    [GeneratedRegex("(?<offset> [-+][0-9]{2}:?[0-9]{2})? (?<name>[A-Z]{3,4})$", RegexOptions.NonBacktracking)]
     private static partial Regex Zone();
 
-    [GeneratedRegex("(?<=:[0-9]{2}),(?=[0-9])", RegexOptions.None, TableLines.MatchMilliseconds)]
+    [GeneratedRegex("(?<seconds>:[0-9]{2}),(?<digit>[0-9])", RegexOptions.NonBacktracking)]
     private static partial Regex FractionComma();
 
     // Access logs have a colon there, and Kibana has an at sign.
-    [GeneratedRegex("(?<=/[0-9]{4}):| @ ", RegexOptions.None, TableLines.MatchMilliseconds)]
+    [GeneratedRegex("(?<year>/[0-9]{4}):| @ ", RegexOptions.NonBacktracking)]
     private static partial Regex BeforeTime();
 }

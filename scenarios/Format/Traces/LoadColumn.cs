@@ -27,7 +27,7 @@ internal static class LoadColumn
     public static bool IsNamed(Heading heading) => Rank(heading) > 0;
 
     /// <summary>Whether a name says that cells are rates, and not counts.</summary>
-    public static bool SaysRate(Heading heading) => heading.Has(RateWords);
+    public static bool SaysRate(Heading heading) => WithoutNames(heading).Has(RateWords);
 
     /// <summary>Finds the column. Warns if others are as likely and have another shape.</summary>
     /// <exception cref="TableException">No column is a load.</exception>
@@ -47,17 +47,41 @@ internal static class LoadColumn
         // Load tools write a running total beside the rate.
         likely = values.Keys.Where(i => !Counter.Rises(values[i])).ToArray() is { Length: > 0 } plain ? plain : [.. values.Keys];
         int[] rivals = [.. likely.Where(i => i == likely[0] || !AreProportional(values[likely[0]], values[i]))];
-        source.Doubt(rivals.Length > 1, $"the columns {table.List(rivals)} may each be the load; the first is used",
-            $"column: {table.NameOf(likely[0])}");
+        source.Doubt(rivals.Length > 1, $"the columns {table.List(rivals)} may each be the load, or parts of it; the first is used",
+            $"column: {table.NameOf(likely[0])}` or `sum: true");
         return likely[0];
     }
+
+    /// <summary>Finds the columns whose sum is the load: those with a text in their names, or else all that are not named like something
+    /// else. A total beside its parts is left out.</summary>
+    /// <exception cref="TableException">There is none.</exception>
+    public static int[] Parts(Table table, string? shared, TraceTimes times)
+    {
+        // A node may join late, so its column may begin with any number of empty cells.
+        int[] numeric = [.. Enumerable.Range(0, table.Width).Where(i => !times.Uses(i)
+            && table.Rows.Select(row => row[i]).Where(cell => !cell.IsMissing).Take(20).Any(TableHead.IsValue))];
+        int[] parts = [.. numeric.Where(i => shared is null ? Rank(table.HeadingOf(i)) >= 0
+            : table.HeadingOf(i).Text.Contains(shared.Trim(), StringComparison.OrdinalIgnoreCase))];
+        if (parts.Length == 0)
+        {
+            throw new TableException(table.Start.Error(
+                $"`sum` finds no column to add among {table.List(Enumerable.Range(0, table.Width))}; "
+                + "set `column` to a text that the columns of the load have in their names"));
+        }
+        int[] own = [.. parts.Where(i => table.HeadingOf(i).Words is not ["total" or "sum" or "all" or "aggregated"])];
+        return own.Length > 0 ? own : parts;
+    }
+
+    /// <summary>Leaves out what is spelled like a unit in names such as <c>ms-office</c> or <c>s-1</c>.</summary>
+    private static Heading WithoutNames(Heading heading) => new(string.Join(' ', heading.Words.Where((word, i) =>
+        word is not ("ms" or "s" or "sec" or "min" or "kb" or "mb") || heading.Before(i) == "/" || !UnitWord.BeginsName(heading, i))));
 
     /// <summary>2 for names such as <c>requests</c> or <c>total</c>, 1 for such as <c>web_count</c>, 0 if a name says nothing, -1 if it
     /// names something else.</summary>
     private static int Rank(Heading heading)
     {
         // A query of Prometheus has labels that are not its name.
-        var name = new Heading(heading.Text.Split('{')[0]);
+        Heading name = WithoutNames(new Heading(heading.Text.Split('{')[0]));
         return name.Has(OtherThings) || name.HasPercentile ? -1
             : name.Has(Things) || (name.Has(Amounts[..5]) && name.Words.All(Amounts.Contains)) ? 2 : name.Has(Amounts[..6]) ? 1 : 0;
     }
@@ -82,7 +106,8 @@ internal static class LoadColumn
         throw new TableException(table.Start.Error(table.Header is null
             ? $"the file has {table.Width} columns and no header; name them in its first line, such as `time,total`"
             : $"none of the columns {table.List(Enumerable.Range(0, table.Width))} is named like a load, such as `total`; choose one with "
-                + $"`arrival: {{ trace: {source.Name}, column: {table.NameOf(possible.LastOrDefault(table.Width - 1))} }}`"));
+                + $"`arrival: {{ trace: {source.Name}, column: {table.NameOf(possible.LastOrDefault(table.Width - 1))} }}`"
+                + (possible.Length > 1 ? $", or add them with `arrival: {{ trace: {source.Name}, sum: true }}`" : "")));
     }
 
     private static bool AreProportional(double[] one, double[] other)

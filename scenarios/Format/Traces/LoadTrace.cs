@@ -1,140 +1,137 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Tables;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Traces;
 
-/// <summary>The load in each second, from a table with a column of times and one of loads. A line describes the interval from its time to
-/// that of the next line.</summary>
-/// <param name="Rates">Transactions per second, from the first line on.</param>
-/// <param name="Reading">What was read.</param>
-internal sealed partial record LoadTrace(IReadOnlyList<double> Rates, TableReading Reading)
+/// <summary>The load over time, from a table with a column of times and one or several of loads.</summary>
+internal sealed class LoadTrace
 {
     private const long Second = TimeSpan.TicksPerSecond;
-    private const double RateMax = 1e9;
     private const int RateDigits = 9;
+
+    private readonly List<LoadInterval> _intervals = [];
+    private readonly long _start;
+    private readonly long _length;
+    private readonly long _usual;
+    private readonly bool _isExact;
+    private readonly TableReading _reading;
+
+    private LoadTrace(Table table, TableSource source, LoadLines[] series, LoadValues kind, bool areSeconds)
+    {
+        long[] distances = [.. series.SelectMany(lines => lines.Distances).Order()];
+        _usual = distances.Length == 0 || (areSeconds && distances[0] == Second) ? Second : distances[distances.Length / 2];
+        _start = series.Min(lines => lines.Range.First);
+        _length = series.Max(lines => lines.Range.Last) - _start + (kind == LoadValues.Counter ? 0 : _usual);
+        // A list of rates by second is taken as it is, to the last digit.
+        _isExact = areSeconds && kind == LoadValues.Rates && series.Length == 1 && distances.All(d => d == Second);
+        (long Missing, int First)[] gaps = [.. series.Select(lines => lines.AddTo(_intervals, _usual, kind))];
+        long missing = gaps.Max(gap => gap.Missing);
+        source.Warnings.When(missing > 0, "workload.trace-gaps", $"{source.Name} has no load for "
+            + $"{Counted.Of((int)Math.Min(missing, int.MaxValue), "interval")}{(series.Length > 1 ? " of a series" : "")}, "
+            + $"the first at line {gaps.Min(gap => gap.First)}: it counts as 0.");
+        int[] columns = [.. series.Select(lines => lines.Column).Distinct()];
+        bool isPerMinute = kind == LoadValues.Rates && !series[0].HasRateUnits && table.HeadingOf(columns[0]).Has("min", "minute");
+        string names = string.Join(" + ", columns.Take(8).Select(table.NameOf)) + (columns.Length > 8 ? " + ..." : "");
+        _reading = new TableReading(source.Name, names, table.Rows.Count, 0, 0, isPerMinute ? "/min" : "/s",
+            (kind == LoadValues.Counter ? "a counter" : kind == LoadValues.Rates ? "rates" : "counts")
+            + (series.Length > 1 ? $" of {series.Length} series" : "")
+            + string.Create(CultureInfo.InvariantCulture, $", {_usual / (double)Second:0.###} s apart"));
+    }
 
     /// <summary>Reads a table.</summary>
     /// <param name="text">The text of the file.</param>
     /// <param name="source">What the scenario states about it.</param>
     /// <param name="stated">What the cells are; null to find it out.</param>
     /// <param name="isDayFirst">The order of dates; null to find it out.</param>
+    /// <param name="isSum">Whether the load is the sum of several columns or series.</param>
     /// <exception cref="TableException">The text is no trace.</exception>
-    public static LoadTrace Read(string text, TableSource source, LoadValues? stated = null, bool? isDayFirst = null)
+    public static LoadTrace Read(string text, TableSource source, LoadValues? stated = null, bool? isDayFirst = null, bool isSum = false)
     {
         var table = Table.Read(text, decimalMark: source.DecimalMark);
         if (table.Rows.Count == 0 || table.Width < 2)
             throw new TableException(table.Start.Error($"the trace {(table.Rows.Count == 0 ? "is empty" : "has one column")}; "
                 + "write a header such as `time,requests`, then a line with a time and a number for each interval"));
-        table = TraceSeries.One(table);
-        var times = new TraceTimes(table, source);
-        int column = LoadColumn.Find(table, source, times);
-        long[] ticks = times.Read(isDayFirst);
-        (Line[] lines, bool hasRateUnits) = Lines(table, source, column, ticks);
-        // Only full dates and Unix times are certain enough to be sorted.
-        if (ticks[0] >= 1e8 * Second)
-            lines = [.. lines.OrderBy(line => line.Time)];
-        CheckOrder(lines, times);
+        table = TraceSeries.One(table, isSum);
+        var times = new TraceTimes(table, isSum ? source with { Column = null } : source);
+        int[] columns = isSum ? LoadColumn.Parts(table, source.Column, times) : [LoadColumn.Find(table, source, times)];
+        (Row Row, long Time)[] rows = [.. table.Rows.Zip(times.Read(isDayFirst))];
+        NumberForm form = source.Numbers(table, columns.SelectMany(table.Column), isScaleFree: true);
+        (Row Row, long Time)[][] groups = isSum ? [.. TraceSeries.Split(table).Select(own => own.Select(i => rows[i]).ToArray())] : [rows];
+        LoadLines[] series = [.. groups.SelectMany(group => columns.Select(column => new LoadLines(group, column, form, times)))];
+        // The counter of an idle node does not rise, so the others decide.
+        LoadLines telling = series.MaxBy(lines => lines.Values.Distinct().Count())!;
         LoadValues kind = stated
-            ?? Counter.Decide([.. lines.Select(l => l.Load).OfType<double>()], table.HeadingOf(column), hasRateUnits, source);
-        if (kind == LoadValues.Counter)
-            lines = Differences(lines, table);
-        TableException.ThrowIfAny(
-            [.. lines.Where(l => l.Load > RateMax).Take(TableException.ErrorsMax).Select(l => OutOfRange(l.Row[column]))]);
-        long[] distances = [.. lines.Zip(lines.Skip(1), (a, b) => b.Time - a.Time).Order()];
-        long usual = distances.Length == 0 || (times.AreSeconds && distances[0] == Second) ? Second : distances[distances.Length / 2];
-        double[] rates = PerSecond(lines, usual, kind, source);
-        // A list of rates by second is taken as it is, to the last digit.
-        if (times.AreSeconds && kind == LoadValues.Rates && distances.All(d => d == Second))
-            rates = [.. lines.Take(rates.Length).Select(l => l.Load ?? 0)];
-        string every = (usual / (double)Second).ToString("0.###", CultureInfo.InvariantCulture);
-        string per = kind == LoadValues.Rates && table.HeadingOf(column).Has("min", "minute") ? "/min" : "/s";
-        return new LoadTrace(rates, new TableReading(source.Name, table.NameOf(column), table.Rows.Count, rates.Min(), rates.Max(), per,
-            $"{(kind == LoadValues.Counter ? "a counter" : kind == LoadValues.Rates ? "rates" : "counts")}, {every} s apart"));
+            ?? Counter.Decide(telling.Values, table.HeadingOf(telling.Column), series.Any(lines => lines.HasRateUnits), source);
+        return new LoadTrace(table, source, Prepared(series, kind, table), kind, times.AreSeconds);
     }
 
-    /// <summary>The lines, oldest first, and whether cells have units such as <c>req/s</c>.</summary>
-    private static (Line[] Lines, bool HasRateUnits) Lines(Table table, TableSource source, int column, long[] ticks)
+    /// <summary>The mean rate in each step. A step is a second, unless the load and the trace both last longer than a scenario can
+    /// hold in seconds.</summary>
+    /// <param name="loadTime">How long the load lasts.</param>
+    public SteppedLoad For(Duration loadTime)
     {
-        NumberForm form = source.Numbers(table, table.Column(column), isScaleFree: true);
-        var lines = new Line[ticks.Length];
-        List<TableError> errors = [];
-        bool hasRateUnits = false;
-        for (int i = 0; i < lines.Length && errors.Count < TableException.ErrorsMax; i++)
+        long needed = Math.Min(_length / Second, (long)Math.Ceiling(loadTime.Seconds));
+        long seconds = StepSeconds(needed), step = seconds * Second;
+        long count = seconds > 1 && needed >= loadTime.Seconds ? (needed + seconds - 1) / seconds : _length / step;
+        double[] rates = new double[Math.Clamp(count, 1, WorkloadKeys.MaxTraceRates)];
+        foreach (LoadInterval interval in _intervals)
+            Spread(rates, step, interval with { Start = interval.Start - _start });
+        // The trace may end within the last step.
+        if (seconds > 1 && rates.Length * step > _length)
+            rates[^1] *= (double)step / (_length - ((rates.Length - 1) * step));
+        rates = _isExact && seconds == 1 ? [.. _intervals.Take(rates.Length).Select(interval => interval.Rate)]
+            : [.. rates.Select(rate => Math.Round(rate, RateDigits))];
+        return new SteppedLoad(rates, Duration.FromSeconds(seconds), _reading with
         {
-            Row row = table.Rows[i];
-            lines[i] = new Line(row, ticks[i], null);
-            if (row[column].IsMissing)
-                continue;
-            if (!form.TryRead(row[column], out double load, out string unit) || (unit.Length > 0 && !LoadUnit().IsMatch(unit)))
-                errors.Add(row[column].Error($"{row[column].Shown} was found where a number was expected, such as 250"));
-            else if (load < 0)
-                errors.Add(OutOfRange(row[column]));
-            lines[i] = lines[i] with { Load = load * (unit is ['k' or 'K', ..] ? 1e3 : unit is ['M', ..] ? 1e6 : 1) };
-            hasRateUnits |= unit.Length > 1;
+            Min = rates.Min(),
+            Max = rates.Max(),
+            ReadAs = _reading.ReadAs + (seconds > 1 && step > _usual ? $", averaged over {seconds} s" : ""),
+        });
+    }
+
+    private static LoadLines[] Prepared(LoadLines[] series, LoadValues kind, Table table)
+    {
+        if (kind != LoadValues.Counter && series.Length == 1)
+            return series;
+        LoadLines[] filled = [.. series.Where(lines => lines.Values.Count >= (kind == LoadValues.Counter ? 2 : 1))];
+        if (filled.Length == 0)
+        {
+            throw new TableException(table.Start.Error(
+                kind == LoadValues.Counter ? "a counter needs two lines with a value; add one" : "no series has a value; add one"));
         }
-        TableException.ThrowIfAny(errors.Count == lines.Length ? errors[..1] : errors);
-        if (ticks.Zip(ticks.Skip(1)).Count(t => t.Second < t.First) * 2 > ticks.Length - 1)
-            Array.Reverse(lines);
-        return (lines, hasRateUnits);
-    }
-
-    private static TableError OutOfRange(Cell cell) => cell.Error($"the load is {cell.Text}; it must be from 0 to 1000000000");
-
-    private static void CheckOrder(Line[] lines, TraceTimes times) => TableException.ThrowIfAny([.. lines.Skip(1)
-        .Where((line, before) => line.Time <= lines[before].Time).Take(1).Select(line => times.Of(line.Row))
-        .Select(cell =>
-            cell.Error($"{cell.Shown} is out of order, or the time of two lines; sort the lines by time, and add up those of one time"))]);
-
-    /// <summary>Gives each line the count until the next. A counter that falls has started again at 0.</summary>
-    private static Line[] Differences(Line[] lines, Table table)
-    {
-        Line[] read = [.. lines.Where(l => l.Load is not null)];
-        return read.Length < 2 ? throw new TableException(table.Start.Error("a counter needs two lines with a value; add one"))
-            : [.. read.Zip(read.Skip(1), (a, b) => a with { Load = b.Load < a.Load ? b.Load : b.Load - a.Load }),
-                read[^1] with { Load = 0 }];
-    }
-
-    /// <summary>The mean rate in each second. The last interval has the usual length. A longer distance is a gap without load, except
-    /// for a counter, which has counted meanwhile and ends with its last line.</summary>
-    private static double[] PerSecond(Line[] lines, long usual, LoadValues kind, TableSource source)
-    {
-        bool isCounter = kind == LoadValues.Counter;
-        long end = lines[^1].Time - lines[0].Time + (isCounter ? 0 : usual);
-        double[] rates = new double[Math.Clamp(end / Second, 1, WorkloadKeys.MaxTraceSeconds)];
-        (long missing, int first) = (0, int.MaxValue);
-        for (int i = 0; i < lines.Length; i++)
+        foreach (LoadLines lines in filled)
         {
-            long distance = i + 1 < lines.Length ? lines[i + 1].Time - lines[i].Time : usual;
-            bool isGap = !isCounter && distance > usual * 3 / 2;
-            missing += (isGap ? (distance - (usual / 2)) / usual : 0) + (lines[i].Load is null ? 1 : 0);
-            first = isGap || lines[i].Load is null ? Math.Min(first, lines[i].Row.Line) : first;
-            long length = isGap ? usual : distance;
-            double load = lines[i].Load ?? 0;
-            Spread(rates, lines[i].Time - lines[0].Time, length, kind == LoadValues.Rates ? load : load * Second / length);
+            if (kind == LoadValues.Counter)
+                lines.TakeDifferences();
+            else
+                lines.Trim();
         }
-        source.Warnings.When(missing > 0, "workload.trace-gaps", $"{source.Name} has no load for "
-            + $"{Counted.Of((int)Math.Min(missing, int.MaxValue), "interval")}, the first at line {first}: it counts as 0.");
-        return [.. rates.Select(rate => Math.Round(rate, RateDigits))];
+        return filled;
     }
 
-    private static void Spread(double[] rates, long start, long length, double rate)
+    private static void Spread(double[] rates, long step, LoadInterval interval)
     {
-        for (long at = start; at < start + length && at / Second < rates.Length;)
+        long end = interval.Start + interval.Length;
+        for (long at = interval.Start; at < end && at / step < rates.Length;)
         {
-            long second = at / Second;
-            long next = Math.Min(start + length, (second + 1) * Second);
-            rates[second] += rate * (next - at) / Second;
+            long index = at / step;
+            long next = Math.Min(end, (index + 1) * step);
+            rates[index] += interval.Rate * (next - at) / step;
             at = next;
         }
     }
 
-    // Dashboards export values as they show them, such as "1.2 K req/s".
-    [GeneratedRegex(@"^[kKM]?\s*(?:(?i:[trq]ps|(?:reqs?|requests|ops?|tx|c)?\s*/\s*s(?:ec)?))?$",
-        RegexOptions.None, TableLines.MatchMilliseconds)]
-    private static partial Regex LoadUnit();
-
-    private readonly record struct Line(Row Row, long Time, double? Load);
+    /// <summary>A step that divides the distance of the lines keeps their peaks. If all lines are that far apart, the longest such step
+    /// loses nothing.</summary>
+    private long StepSeconds(long needed)
+    {
+        int least = (int)((needed + WorkloadKeys.MaxTraceRates - 1) / WorkloadKeys.MaxTraceRates);
+        if (least <= 1)
+            return 1;
+        IEnumerable<int> divisors = Enumerable.Range(least, WorkloadKeys.MaxStepSeconds - least + 1).Where(s => _usual % (s * Second) == 0);
+        return _intervals.TrueForAll(interval => (interval.Start - _start) % _usual == 0 && interval.Length % _usual == 0)
+            ? divisors.LastOrDefault(least) : divisors.FirstOrDefault(least);
+    }
 }

@@ -68,7 +68,7 @@ internal sealed class TraceTimes
         double[] values = [.. _table.Rows.Take(20).Select(row => Numeral.Of(row[column].Text)?.Value('.') ?? double.NaN)];
         bool isOrdered = values.Zip(values.Skip(1)).All(v => v.First < v.Second) || values.Zip(values.Skip(1)).All(v => v.First > v.Second);
         bool isNamed = !heading.Has(OtherWords) && !LoadColumn.IsNamed(heading)
-            && (heading.Has(TimeWords) || heading.Words.Any(SecondsPerUnit.ContainsKey));
+            && (heading.Has(TimeWords) || UnitWord.In(heading, SecondsPerUnit.ContainsKey) is { IsUsed: true });
         return _table.Header is null ? 0 : (isNamed ? 4 : LoadColumn.IsNamed(heading) ? -4 : 0) + (isNamed && isOrdered ? 2 : 0)
             + (values[0] is > 1e9 and < 4e9 or > 1e12 and < 4e12 ? 1 : 0) - (heading.Words.Count == 0 ? 1 : 0);
     }
@@ -112,8 +112,8 @@ internal sealed class TraceTimes
             return compact;
         NumberForm form = _source.Numbers(_table, cells);
         Heading heading = _table.HeadingOf(_column);
-        decimal? named = heading.Words.FirstOrDefault(SecondsPerUnit.ContainsKey) is { } word && !heading.Has("of")
-            ? SecondsPerUnit[word] : null;
+        UnitWord? word = heading.Has("of") ? null : UnitWord.In(heading, SecondsPerUnit.ContainsKey);
+        decimal? named = word is { IsUsed: true } used ? SecondsPerUnit[used.Word] : null;
         (decimal Number, decimal? Unit)?[] numbers = [.. cells.Select(cell => Number(cell, form))];
         decimal[] values = [.. numbers.Select(n => n?.Number).OfType<decimal>()];
         if (values.Length == 0)

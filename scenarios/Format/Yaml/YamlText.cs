@@ -1,10 +1,9 @@
 using System.Text;
-using System.Text.RegularExpressions;
 
 namespace Aurigraph.Scenarios.Yaml;
 
 /// <summary>Writes values as YAML.</summary>
-internal static partial class YamlText
+internal static class YamlText
 {
     /// <summary>Writes a document.</summary>
     public static string Write(OutputMapping root)
@@ -53,12 +52,10 @@ internal static partial class YamlText
     }
 
     private static string Scalar(OutputScalar scalar) =>
-        !scalar.Free || (PlainText().IsMatch(scalar.Text) && !OtherMeaning().IsMatch(scalar.Text))
+        !scalar.Free || IsPlain(scalar.Text.EndsWith('\n') ? scalar.Text[..^1] : scalar.Text)
             ? scalar.Text : YamlString.Quoted(scalar.Text);
 
-    [GeneratedRegex("^[A-Za-z](?:[A-Za-z0-9 ._/()<>=%+-]*[A-Za-z0-9._/()<>=%+-])?$", RegexOptions.CultureInvariant, 1000)]
-    private static partial Regex PlainText();
-
-    [GeneratedRegex("^(?:true|false|null|yes|no|on|off|y|n)$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, 1000)]
-    private static partial Regex OtherMeaning();
+    private static bool IsPlain(string text) => text is [var first, ..] && char.IsAsciiLetter(first) && text[^1] != ' '
+        && text.All(c => char.IsAsciiLetterOrDigit(c) || " ._/()<>=%+-".Contains(c, StringComparison.Ordinal))
+        && text.ToLowerInvariant() is not ("true" or "false" or "null" or "yes" or "no" or "on" or "off" or "y" or "n");
 }

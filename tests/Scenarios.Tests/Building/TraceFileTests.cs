@@ -75,6 +75,24 @@ public sealed class TraceFileTests
         Assert.Equal([10, 20, 60], Rates(trace));
 
     [Fact]
+    public void A_trace_of_days_covers_a_load_of_days_also_in_the_resolved_scenario()
+    {
+        using TemporaryFolder folder = new();
+        string trace = "hour,requests\n" + string.Concat(Enumerable.Range(0, 72).Select(hour => $"{hour},{3_600 * (1 + (hour % 24))}\n"));
+        ScenarioReading reading = Read(folder, trace, duration: "71h");
+        Assert.Empty(reading.Errors);
+        Workload workload = reading.Experiment!.Workload;
+        Assert.Equal(3_600, workload.TraceStep.Seconds);
+        Assert.Equal(Enumerable.Range(0, 72).Select(hour => 1.0 + (hour % 24)), workload.Trace!);
+        Assert.Equal(ExperimentText.Of(reading.Experiment),
+            ExperimentText.Of(ScenarioReader.ReadText(reading.ResolvedYaml, "resolved.yaml").Experiment));
+        Assert.StartsWith("the trace ends after 259200s;", Assert.Single(Read(folder, trace, duration: "72h").Errors).Message);
+    }
+
+    [Fact]
+    public void The_scenario_can_add_the_columns() => Assert.Equal([3, 7, 5], Rates("time,a,b\n0,1,2\n1,3,4\n2,5,0\n", ", sum: true"));
+
+    [Fact]
     public void The_scenario_can_name_the_column() =>
         Assert.Equal([9, 8, 7], Rates("time,total,web shop\n0,1,9\n1,1,8\n2,1,7\n", ", column: Web Shop"));
 
@@ -100,7 +118,7 @@ public sealed class TraceFileTests
 
     [Theory]
     [InlineData("time,a,b\n0,1,2\n1,3,4\n2,3,4\n", "1:1", "none of the columns `time`, `a`, `b` is named like a load, such as `total`; " +
-        "choose one with `arrival: { trace: load.csv, column: b }`")]
+        "choose one with `arrival: { trace: load.csv, column: b }`, or add them with `arrival: { trace: load.csv, sum: true }`")]
     [InlineData("0,1,2\n1,3,4\n2,3,4\n", "1:1", "the file has 3 columns and no header; name them in its first line, such as `time,total`")]
     [InlineData("time,total\nnoon,1\none,2\ntwo,2\n", "2:1",
         "`noon` was found where a time was expected, such as `2031-05-06T07:08:00Z`, a Unix time, or the seconds since the start")]
@@ -148,14 +166,14 @@ public sealed class TraceFileTests
         return reading.Experiment!.Workload.Trace!;
     }
 
-    private static ScenarioReading Read(TemporaryFolder folder, string trace, string column = "")
+    private static ScenarioReading Read(TemporaryFolder folder, string trace, string column = "", string duration = "2s")
     {
         folder.Write("load.csv", trace);
         return ScenarioReader.Read(folder.Write("scenario.yaml", $$"""
             schema: aurigraph.sim/1
             name: traced
             warmup: 1s
-            duration: 2s
+            duration: {{duration}}
             deployment: option-b
             workload: { arrival: { trace: load.csv{{column}} }, stages: [ { rate: 1K/s, for: rest } ] }
             """));

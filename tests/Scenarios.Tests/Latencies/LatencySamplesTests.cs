@@ -24,6 +24,51 @@ public class LatencySamplesTests
         Assert.Empty(_warnings.Warnings);
     }
 
+    [Theory]
+    [InlineData("delay us-east-1", 8)]
+    [InlineData("delay (us-west-2)", 8)]
+    [InlineData("delay us_west", 8)]
+    [InlineData("delay_us_west", 8)]
+    [InlineData("delay US East", 8)]
+    [InlineData("delay eu-us", 8)]
+    [InlineData("delay to us", 8)]
+    [InlineData("delay s-1", 8)]
+    [InlineData("delay ns1", 8)]
+    [InlineData("delay ns-1.example.org", 8)]
+    [InlineData("Bob's delay", 8)]
+    [InlineData("delay{region=us}", 8)]
+    [InlineData("ms-office delay (s)", 8_000)]
+    [InlineData("ms-office delay_us", 0.008)]
+    [InlineData("delay us-east-1 (us)", 0.008)]
+    [InlineData("delay US (ms)", 8)]
+    [InlineData("delay_us", 0.008)]
+    [InlineData("DELAY_US", 0.008)]
+    [InlineData("delayUs", 0.008)]
+    [InlineData("delay_us_avg", 0.008)]
+    [InlineData("delay [\u00b5s] Oslo", 0.008)]
+    [InlineData("fsync_us", 0.008)]
+    [InlineData("latency us", 0.008)]
+    [InlineData("latency/s", 8_000)]
+    [InlineData("peer_delay_seconds{to=us-east-1}", 8_000)]
+    [InlineData("Pings in us-east-1, one way\ndelay", 8)]
+    public void A_unit_is_never_taken_from_part_of_a_name(string header, double milliseconds)
+    {
+        Assert.Equal(milliseconds, Read($"{header}\n8\n").Samples[0].Milliseconds);
+        Assert.Empty(_warnings.Warnings);
+    }
+
+    [Theory]
+    [InlineData("delay_us_oslo", 8, "unit: ms")]
+    [InlineData("delay prod_us", 8, "unit: ms")]
+    [InlineData("delay (US)", 8, "unit: ms")]
+    [InlineData("delay web-s", 8, "unit: ms")]
+    [InlineData("delay_commit_us", 0.008, "unit: us")]
+    public void A_word_that_may_be_a_unit_or_a_name_is_named_with_its_key(string header, double milliseconds, string key)
+    {
+        Assert.Equal(milliseconds, Read($"{header}\n8\n").Samples[0].Milliseconds);
+        Assert.Contains($"`{key}`", Assert.Single(_warnings.Warnings).Text);
+    }
+
     [Fact]
     public void It_says_what_it_read() => Assert.Equal(
         "samples.csv: 3 rows of column `rtt_us` as round trips in us; 39.5 to 40.5 ms one way",

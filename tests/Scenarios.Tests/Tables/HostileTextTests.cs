@@ -41,7 +41,7 @@ public class HostileTextTests
     [Fact]
     [Trait("Category", "property")]
     public void Edited_traces_are_read_or_refused_with_a_place() =>
-        Edited(Traces).Sample(text => ReadsOrNamesAPlace(() => LoadTrace.Read(text, Source)), iter: 10_000);
+        Edited(Traces).Sample(text => ReadsOrNamesAPlace(() => LoadTrace.Read(text, Source).For(default)), iter: 10_000);
 
     private static TableSource Source => new("file.csv", "key", new WarningList());
 

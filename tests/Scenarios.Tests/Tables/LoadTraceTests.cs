@@ -1,6 +1,7 @@
 using Aurigraph.Scenarios.Advice;
 using Aurigraph.Scenarios.Tables;
 using Aurigraph.Scenarios.Traces;
+using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Tests.Tables;
 
@@ -30,6 +31,8 @@ public class LoadTraceTests
     [InlineData("time,requests\n59:58.0,900\n59:59.0,900\n00:00.0,8100\n00:01.0,900\n")]
     [InlineData("ts,sum\n1900000002,8100\n1900000000,900\n1900000003,900\n1900000001,900\n")]
     [InlineData("time,name,rps\n0,/a,1\n0,Aggregated,900\n1,/a,1\n1,Aggregated,900\n2,Aggregated,8100\n3,Aggregated,900\n")]
+    [InlineData("requests ms-office,time us-east-1\n900,0\n900,1\n8100,2\n900,3\n")]
+    [InlineData("s-1,t\n900,0\n900,1\n8100,2\n900,3\n")]
     [InlineData("time  requests\n0  900\n1  900\n2 8100\n3  900\n")]
     public void An_ordinary_file_gives_its_load_without_a_word(string text)
     {
@@ -50,11 +53,77 @@ public class LoadTraceTests
         Assert.Matches($"^load.csv: .* `{key}`", Assert.Single(_warnings.Warnings).Text);
     }
 
+    [Theory]
+    [InlineData("950 K", 950e3)]
+    [InlineData("1.20 Mil", 1.2e6)]
+    [InlineData("1.250 Mil", 1.25e6)]
+    [InlineData("0.5 Bil", 5e8)]
+    [InlineData("1.2 Mio.", 1.2e6)]
+    [InlineData("1.20M req/s", 1.2e6)]
+    [InlineData("0.25B ops/s", 2.5e8)]
+    [InlineData("12 kops/s", 12e3)]
+    [InlineData("7 msg/s", 7)]
+    [InlineData("7 TPS", 7)]
+    [InlineData("1.2K req/min", 20)]
+    public void A_rate_may_be_written_as_a_dashboard_shows_it(string cell, double rate)
+    {
+        Assert.Equal([rate, rate, 800e3], Read($"Time,web,errors\n0,{cell},0\n1,{cell},0\n2,800 K,0\n").Rates);
+        Assert.DoesNotContain(_warnings.Warnings, warning => warning.Text.Contains("decimalMark", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("5 B")]
+    [InlineData("5 B/s")]
+    [InlineData("5 MB/s")]
+    [InlineData("5 kbps")]
+    [InlineData("5 ms")]
+    [InlineData("5 m")]
+    public void A_size_or_a_time_is_no_load(string cell) =>
+        Assert.Contains("a number was expected", Assert.Throws<TableException>(() => Read($"time,tps\n0,1\n1,{cell}\n")).Message);
+
+    [Theory]
+    [InlineData("Time,10.1.0.1:80,10.1.0.2:80\n0,10,20\n1,0,90\n2,25,5\n")]
+    [InlineData("Time,10.1.0.1,10.1.0.2\n0,10,20\n1,0,90\n2,25,5\n")]
+    [InlineData("time,node-1,node-2,errors,total\n0,10,20,1,30\n1,0,90,7,90\n2,25,5,0,30\n")]
+    [InlineData("time,old pod,new pod,empty\n0,30,,\n1,40,50,\n2,,30,\n")]
+    [InlineData("time,instance,tps\n0,a,10\n0,b,20\n1,a,0\n1,b,90\n2,a,25\n2,b,5\n")]
+    [InlineData("time,instance,tps\n0,a,10\n1,a,0\n2,a,25\n0,b,20\n1,b,90\n2,b,5\n")]
+    [InlineData("time,a_total,b_total,c_total\n0,7,5000,9000\n1,7,5010,9020\n2,7,5060,40\n3,7,5070,60\n")]
+    public void The_loads_of_nodes_can_be_added(string text)
+    {
+        Assert.Equal([30, 90, 30], Read(text, isSum: true).Rates);
+        Assert.Empty(_warnings.Warnings);
+    }
+
+    [Fact]
+    public void A_text_in_their_names_chooses_the_columns_to_add() => Assert.Equal(
+        "load.csv: 2 rows of column `web-1 + Web-2` as counts of 2 series, 1 s apart; 3 to 7/s",
+        $"{LoadTrace.Read("time,web-1,db,Web-2\n0,1,50,2\n1,3,50,4\n", Source with { Column = "web" }, isSum: true).For(default).Reading}");
+
+    [Theory]
+    [InlineData("time,a,b\n0,1,2\n1,2,1\n")]
+    [InlineData("time,pod,tps\n0,a,1\n0,b,2\n1,a,2\n1,b,1\n")]
+    public void The_refusal_of_several_series_names_the_way_to_add_them(string text) =>
+        Assert.Contains("sum: true", Assert.Throws<TableException>(() => Read(text)).Message);
+
+    [Fact]
+    public void The_count_of_an_hour_may_exceed_the_highest_rate() =>
+        Assert.Equal(1e6, Read("hour,requests\n0,3600000000\n1,1800000000\n").Rates[0]);
+
+    [Fact]
+    public void Days_of_seconds_are_averaged_over_the_shortest_step_that_fits()
+    {
+        string text = "time,tps\n" + string.Concat(Enumerable.Range(0, 100_001).Select(second => $"{second},{second % 3 * 10}\n"));
+        SteppedLoad load = LoadTrace.Read(text, Source).For(Duration.FromSeconds(100_001));
+        Assert.Equal((Duration.FromSeconds(3), 33_334, 10.0, 5.0), (load.Step, load.Rates.Count, load.Rates[0], load.Rates[^1]));
+        Assert.EndsWith("averaged over 3 s", load.Reading.ReadAs, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Keys_settle_each_choice()
     {
-        var trace = LoadTrace.Read("day\trate\ttps\n01/02/2031\t1\t100\n02/02/2031\t9\t8,125\n",
-            Source with { Column = "TPS", DecimalMark = '.' }, LoadValues.Counter, isDayFirst: false);
+        SteppedLoad trace = LoadTrace.Read("day\trate\ttps\n01/02/2031\t1\t100\n02/02/2031\t9\t8,125\n",
+            Source with { Column = "TPS", DecimalMark = '.' }, LoadValues.Counter, isDayFirst: false).For(Duration.Zero);
         Assert.Equal(8025 / (31 * 86_400.0), trace.Rates[0], 8);
         Assert.Empty(_warnings.Warnings);
     }
@@ -86,5 +155,5 @@ public class LoadTraceTests
 
     private TableSource Source => new("load.csv", "workload.arrival", _warnings);
 
-    private LoadTrace Read(string text) => LoadTrace.Read(text, Source);
+    private SteppedLoad Read(string text, bool isSum = false) => LoadTrace.Read(text, Source, isSum: isSum).For(Duration.Zero);
 }

@@ -4,6 +4,7 @@ using Aurigraph.Scenarios.Latencies;
 using Aurigraph.Scenarios.Tables;
 using Aurigraph.Scenarios.Traces;
 using Aurigraph.Scenarios.Validation;
+using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Tests.Tables;
 
@@ -26,7 +27,7 @@ public class TableFormTests
         double[] loads = [.. Enumerable.Range(0, 6).Select(i => form.Draw(i, 3_000_000))];
         IEnumerable<string[]> rows = loads.Select((load, i) => new[] { Time(i), form.Number(load), form.Number(i / 4.0), "web" });
         string text = form.SaveAndLoad(["time", "requests per second", "error rate", "service"], form.Pick(rows, rows.Reverse()));
-        return (text, () => Assert.Equal(loads, LoadTrace.Read(text, source).Rates));
+        return (text, () => Assert.Equal(loads, LoadTrace.Read(text, source).For(Duration.Zero).Rates));
     });
 
     [Fact]
