@@ -54,6 +54,10 @@ internal static class PostgresLogin
             PostgresException { SqlState: PostgresErrorCodes.DiskFull } => "has a full disk; free space there, and keep the database",
             PostgresException { SqlState: PostgresErrorCodes.TooManyConnections } =>
                 "has too many connections; close some, or raise its max_connections",
+            PostgresException { SqlState: PostgresErrorCodes.OutOfMemory } server =>
+                $"is out of memory ({server.MessageText}); give it more, and keep the database",
+            PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } server =>
+                $"holds a lock against the export ({server.MessageText}); end the session that has it, or raise lock_timeout",
             PostgresException { SqlState: PostgresErrorCodes.QueryCanceled } server =>
                 $"has cancelled the export ({server.MessageText}); raise statement_timeout for {settings.User}",
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } =>

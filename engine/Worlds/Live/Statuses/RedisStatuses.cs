@@ -13,6 +13,7 @@ internal sealed class RedisStatuses : IAsyncDisposable
     private const int LifetimeSeconds = 3_600;
     private const int TimeoutMilliseconds = 2_000;
     private const int ConnectTimeoutMilliseconds = 4_000;
+    private const string Probe = "redis.call('GET', KEYS[1]) redis.call('SET', KEYS[1], 1, 'EX', ARGV[1])";
 
     private readonly ConnectionMultiplexer _connection;
     private readonly IDatabase _database;
@@ -36,7 +37,7 @@ internal sealed class RedisStatuses : IAsyncDisposable
     /// <param name="settings">The server.</param>
     /// <param name="password">Its password; null for none.</param>
     /// <param name="scope">Part of all keys. It must differ between ledgers: an equal transaction has the same ID in each.</param>
-    /// <exception cref="ServiceException">The server refuses the password or the write.</exception>
+    /// <exception cref="ServiceException">The server refuses the password, scripts or the write, or is a cluster.</exception>
     /// <exception cref="IOException">The server does not answer.</exception>
     public static async Task<RedisStatuses> OpenAsync(RedisSettings settings, string? password, string scope)
     {
@@ -58,7 +59,7 @@ internal sealed class RedisStatuses : IAsyncDisposable
             await statuses.ProbeAsync();
             return statuses;
         }
-        catch (Exception failure) when (failure is RedisException or TimeoutException or IOException)
+        catch (Exception failure) when (failure is RedisException or RedisCommandException or TimeoutException or IOException)
         {
             if (statuses is not null)
                 await statuses.DisposeAsync();
@@ -73,6 +74,12 @@ internal sealed class RedisStatuses : IAsyncDisposable
         RedisException when IsAboutPassword(failure) => new ServiceException(Service.Of(settings).Says(settings.PasswordFile is null
             ? "wants a password; put it into a file, and name that as `live.redis.password`"
             : "refuses the password; correct the file `live.redis.password`")),
+        // The library itself refuses to send keys of several slots to a cluster.
+        RedisCommandException or RedisServerException when failure.Message.Contains("slot", StringComparison.OrdinalIgnoreCase) =>
+            new ServiceException(Service.Of(settings).Says(
+                "is a cluster, which cannot write several statuses at once; name a single server as `live.redis.at`")),
+        RedisServerException when IsAboutScripts(failure.Message) => new ServiceException(Service.Of(settings).Says(
+            "forbids the script that writes statuses; allow the commands EVAL, EVALSHA and SCRIPT, or name another server")),
         RedisServerException => new ServiceException(Service.Of(settings).Says(
             $"refuses statuses ({failure.Message.TrimEnd('.')}); name a single server that takes writes and has memory left")),
         RedisConnectionException => new IOException("no connection"),
@@ -80,11 +87,12 @@ internal sealed class RedisStatuses : IAsyncDisposable
         _ => failure,
     };
 
-    /// <summary>Writes a key of no meaning. A ping would also succeed on a server that is full or read-only.</summary>
+    /// <summary>Writes a key of no meaning as statuses are written: with a script that names keys of different slots. A ping would also
+    /// succeed on a cluster, and on a server that is full, read-only or without scripts.</summary>
     /// <exception cref="IOException">The connection was lost at some time, so the server may have restarted without its data.</exception>
     public async Task ProbeAsync()
     {
-        await _database.ExecuteAsync("SET", (RedisKey)(_prefix + "probe"), 1, "EX", LifetimeSeconds);
+        await _database.ScriptEvaluateAsync(Probe, [_prefix + "probe", _prefix + "{a}", _prefix + "{b}"], [LifetimeSeconds]);
         if (_wasInterrupted)
             throw new IOException("the connection was lost");
     }
@@ -105,6 +113,10 @@ internal sealed class RedisStatuses : IAsyncDisposable
         await _connection.CloseAsync(allowCommandsToComplete: false);
         await _connection.DisposeAsync();
     }
+
+    /// <summary>The server quotes a command that it does not know or permit, and its versions differ in the quotes.</summary>
+    private static bool IsAboutScripts(string message) => ((string[])["'eval", "`eval", "'script", "`script"])
+        .Any(command => message.Contains(command, StringComparison.OrdinalIgnoreCase));
 
     private static bool IsAboutPassword(Exception? failure) => failure is not null
         && (failure is RedisConnectionException { FailureType: ConnectionFailureType.AuthenticationFailure }

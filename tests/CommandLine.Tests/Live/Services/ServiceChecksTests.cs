@@ -3,9 +3,12 @@ using System.Net;
 using System.Net.Sockets;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Export;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Scenarios;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
+using Npgsql;
 
 namespace Aurigraph.CommandLine.Tests.Live.Services;
 
@@ -64,6 +67,31 @@ public sealed class ServiceChecksTests
 
         await NamesPasswordProblemsAsync(server, "redis");
     }
+
+    [RequiresTheory("redis-server")]
+    [InlineData("cluster-enabled yes\ncluster-port 0", "is a cluster")]
+    [InlineData("rename-command EVAL ''\nrename-command EVALSHA ''", "forbids the script")]
+    [InlineData("maxmemory 1", "has memory left")]
+    public async Task A_Redis_that_cannot_keep_statuses_fails_the_check(string settings, string cause)
+    {
+        string bus = $"cluster-port {FreePorts.Find(1)}";
+        using var server = new TestRedis(settings.Replace("cluster-port 0", bus, StringComparison.Ordinal));
+        await server.StartAsync();
+
+        Assert.Contains(cause, Assert.Single(await CheckAsync($"live.redis.at={server.At}", $"live.redis.password={server.PasswordFile}")),
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("53100", "free space")]
+    [InlineData("53200", "is out of memory")]
+    [InlineData("53300", "max_connections")]
+    [InlineData("55P03", "lock_timeout")]
+    [InlineData("57014", "statement_timeout")]
+    [InlineData("25006", "name the primary")]
+    public void An_error_of_PostgreSQL_gets_the_remedy_of_its_code(string code, string remedy) => Assert.Contains(remedy,
+        PostgresLogin.RefusalOf(new PostgresException("no", "ERROR", "ERROR", code),
+            new PostgresSettings(new NodeAddress("127.0.0.1", 1), "d", "u", null, NodeId.None))?.Message, StringComparison.Ordinal);
 
     [Fact]
     public async Task A_node_starts_while_services_are_down_and_loads_only_the_libraries_that_it_uses()
