@@ -7,8 +7,6 @@ public sealed class RolloutWarningsTests
     [Theory]
     [InlineData("address: 127.0.0.2", "address: 127.0.0.2, disk: { size: 9GB }", "disk.size is not enforced: the nodes of host a may")]
     [InlineData("follow: headers", "follow: headers, disk: { size: 9GB }", "disk.size is not enforced: the nodes of slim-container-1")]
-    [InlineData("grpcPort: 9100", "token: t", "live.token is not included")]
-    [InlineData("grpcPort: 9100", "certificates: { certificate: c, key: k, authority: a }", "live.certificates are not included")]
     [InlineData("grpcPort: 9100", "redis: { at: 'r.example.org:6379' }", "live.redis.at is replaced")]
     [InlineData("400MB", "50MB", "PostgreSQL will probably be killed")]
     public void What_the_rollout_does_not_give_is_named_in_a_warning_and_in_the_guide(string old, string changed, string warning)

@@ -2,6 +2,7 @@ using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Addresses;
 using Aurigraph.Rollout.Compose;
+using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Services;
@@ -17,13 +18,15 @@ internal static class RolloutGuide
     public const string Path = "README.md";
 
     /// <summary>The content of the file.</summary>
-    public static string Text(
-        ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, IReadOnlyList<HostPlan> hosts, ServicePlan servers)
+    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, IReadOnlyList<HostPlan> hosts,
+        ServicePlan servers, bool hasAuthorityKey)
     {
         Deployment deployment = experiment.Deployment;
         StringBuilder text = new();
         text.Append("# ").Append(QuotedText.Markdown(experiment.Name))
             .Append(FormattableString.Invariant($": {deployment.AllNodes.Count()} nodes in {deployment.Containers.Count} containers\n\n"));
+        if (RolloutWarnings.ExposureOf(experiment) is { } exposure)
+            text.Append("**Warning.** ").Append(QuotedText.Markdown(exposure)).Append("\n\n");
         if (experiment.Description.Length > 0)
             text.Append(QuotedText.Markdown(experiment.Description)).Append("\n\n");
         text.Append("Generated from a scenario. Do not edit these files; generate them again. ")
@@ -31,17 +34,24 @@ internal static class RolloutGuide
         string grpc = experiment.Live.Services.GrpcPort is null ? "" : FormattableString.Invariant(
             $"\n| 127.0.0.1:{GatewayPorts.Grpc} | gRPC, by round robin over the admitting nodes; a connection stays with its node |") +
             "\n| 127.0.0.1:G | one admitting node over gRPC; G is its `grpcPort` there |";
-        Commands(text, Targets(experiment, addresses.Select(a => a with { Host = "127.0.0.1" })), grpc);
+        Commands(text, experiment, Targets(experiment, addresses.Select(a => a with { Host = "127.0.0.1" })), grpc);
         if (hosts.Count > 0)
             text.Append(HostGuide.Text(hosts, Targets(experiment, hosts[0].AllNodes)));
-        text.Append(CredentialsGuide.Text(experiment, hosts)).Append(ServiceGuide.Text(servers, hosts.Count > 0));
+        text.Append(CredentialsGuide.Text(experiment, hasAuthorityKey)).Append(ServiceGuide.Text(servers, hosts.Count > 0));
         Files(text);
         Needs(text, experiment);
         Notes(text, experiment);
         return text.ToString();
     }
 
-    private static void Commands(StringBuilder text, string targets, string grpc) => text.Append(FormattableString.Invariant($$"""
+    private static string Gateway(ExperimentDefinition experiment) =>
+        FormattableString.Invariant($"{(experiment.Workload.UsesTls ? "https" : "http")}://127.0.0.1:{GatewayPorts.Http}");
+
+    private static string Trust(ExperimentDefinition experiment) =>
+        experiment.Workload.UsesTls && experiment.Live.Certificates is { } files ? $"--cacert {files.Authority} " : "";
+
+    private static void Commands(StringBuilder text, ExperimentDefinition experiment, string targets, string grpc) =>
+        text.Append(FormattableString.Invariant($$"""
         ## Start, watch, stop
 
         You need Compose 2.6 or later. `HOST` is a registry with the official .NET images: that of Microsoft, or your mirror of it.
@@ -50,7 +60,7 @@ internal static class RolloutGuide
         docker build -t {{ImageFile.Tag}} --build-arg REGISTRY=HOST -f Dockerfile PATH_OF_THE_SOURCES
         docker compose up -d                     # all containers
         docker compose ps                        # healthy: all nodes of a container are ready
-        curl http://127.0.0.1:{{GatewayPorts.Http}}/q/health/ready
+        curl {{Trust(experiment)}}{{Gateway(experiment)}}/q/health/ready
         aurigraph-sim drive scenario.yaml --for 30s --target {{targets}}
         docker compose stop validator-container-1   # stops a container; `start` brings it back
         docker compose down                      # keeps the data; -v deletes it
@@ -58,7 +68,7 @@ internal static class RolloutGuide
 
         | address on the host | what answers |
         | --- | --- |
-        | http://127.0.0.1:{{GatewayPorts.Http}} | business nodes over HTTP, by round robin |
+        | {{Gateway(experiment)}} | business nodes over HTTP, by round robin |
         | 127.0.0.1:{{GatewayPorts.Clients}} | the first admitting node, for `aurigraph-sim drive` with this one target |
         | http://127.0.0.1:{{GatewayPorts.Statistics}} | HAProxy statistics |
         | http://127.0.0.1:{{GatewayPorts.Prometheus}} | Prometheus |

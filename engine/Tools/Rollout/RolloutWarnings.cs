@@ -16,6 +16,20 @@ public static class RolloutWarnings
         return [.. Dropped(experiment), .. OfServers(new ServicePlan(experiment), experiment.Live.Services)];
     }
 
+    /// <summary>What strangers can do with a rollout that listens beyond loopback without a token; null for any other rollout. It comes
+    /// before everything else that is said about the rollout.</summary>
+    /// <param name="experiment">The experiment as it is rolled out.</param>
+    public static string? ExposureOf(ExperimentDefinition experiment)
+    {
+        ArgumentNullException.ThrowIfNull(experiment);
+        Deployment deployment = experiment.Deployment;
+        Host? open = deployment.Hosts.FirstOrDefault(h => h.Address is { } address && !IsLoopback(address)
+            && deployment.Containers.Any(c => c.Host == h.Id && c.Role == experiment.Workload.SubmitTo));
+        return open is null || experiment.Live.Token is not null ? null
+            : $"Whoever reaches a node can spend from any account: nodes listen on {open.Address} without a token, and account keys " +
+                "are test keys. Run rollout with --secure to generate a token and certificates, or set live.token.";
+    }
+
     private static IEnumerable<string> Dropped(ExperimentDefinition experiment)
     {
         List<DiskRoom> sized = [.. DiskFootprint.Disks(experiment.Deployment).Where(d => d.Size is not null)];
@@ -23,10 +37,6 @@ public static class RolloutWarnings
             yield return $"disk.size is not enforced: the nodes of {sized[0].Owner}" +
                 (sized.Count > 1 ? $" and {Counted.Of(sized.Count - 1, "other")}" : "") +
                 " may fill the whole disk. For a limit, put their data on a file system of that size.";
-        if (experiment.Live.Token is not null)
-            yield return "live.token is not included: whoever reaches a node can submit transactions until you add it, as README.md says.";
-        if (experiment.Live.Certificates is not null)
-            yield return "live.certificates are not included: nodes talk without encryption until you add them, as README.md says.";
     }
 
     private static IEnumerable<string> OfServers(ServicePlan plan, LiveServices stated)

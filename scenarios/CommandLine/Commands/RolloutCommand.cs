@@ -3,12 +3,13 @@ using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
 using Aurigraph.Reports.Output;
 using Aurigraph.Rollout;
+using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Services;
-using Aurigraph.Runs;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -23,17 +24,21 @@ internal static class RolloutCommand
         Option<string> output = CommonArguments.Output("Files are written to DIR/<name>-rollout/.");
         Option<string[]> set = CommonArguments.Set();
         Option<bool> json = CommonArguments.Json();
+        Option<bool> secure = new("--secure")
+        {
+            Description = "Generates a token and certificates, unless the scenario names its own. Later rollouts keep them.",
+        };
         var command = new Command("rollout",
             "Writes the files that deploy the network of a scenario in containers, with limits, monitoring and gateway.")
         {
-            file, output, set, json,
+            file, output, set, secure, json,
         };
         command.SetAction(parsed => Write(parsed.GetValue(file)!, parsed.GetValue(output)!,
-            CommonArguments.Overrides(parsed.GetValue(set), null), parsed.GetValue(json)));
+            CommonArguments.Overrides(parsed.GetValue(set), null), parsed.GetValue(secure), parsed.GetValue(json)));
         return command;
     }
 
-    private static int Write(string file, string output, IReadOnlyList<string> overrides, bool json)
+    private static int Write(string file, string output, IReadOnlyList<string> overrides, bool secure, bool json)
     {
         if (ScenarioLoading.LoadAtFullSpeed(file, overrides) is not { } scenario)
             return ExitCode.Usage;
@@ -41,14 +46,15 @@ internal static class RolloutCommand
         try
         {
             string secret = SecretOf(Path.Combine(folder, SecretFiles.Path));
+            var credentials = RolloutCredentials.Of(scenario.Experiment, folder, secure, TimeProvider.System.GetUtcNow());
             IReadOnlyList<RolloutFile> files = RolloutFiles.Of(
-                scenario.Experiment, scenario.Reading.ResolvedYaml, secret, ServicePasswords.Of(scenario.Experiment, folder));
-            ResultFolder.Write(folder, RolloutManifest.Path, [.. files.Select(f => (f.Path, f.Content))],
-                [.. files.Where(f => f.IsSecret).Select(f => f.Path)]);
+                scenario.Experiment, scenario.Reading.ResolvedYaml, secret, ServicePasswords.Of(scenario.Experiment, folder), credentials);
+            RolloutFolder.Write(folder, files);
+            ExperimentDefinition rolledOut = credentials.AppliedTo(scenario.Experiment);
             if (json)
-                Console.Out.Write(JsonText.Of(Document(scenario, folder, files)));
+                Console.Out.Write(JsonText.Of(Document(rolledOut, folder, files)));
             else
-                Print(scenario, folder, files.Count);
+                Print(rolledOut, folder, files.Count);
             return ExitCode.Done;
         }
         catch (Exception problem) when (problem is RolloutException or ReportFolderException or ClusterSecretException)
@@ -66,24 +72,27 @@ internal static class RolloutCommand
         return InputFile.ReadText(path, InputFile.LengthOf(path)).Trim();
     }
 
-    private static JsonObject Document(LoadedScenario scenario, string folder, IReadOnlyList<RolloutFile> files) => new()
+    private static JsonObject Document(ExperimentDefinition experiment, string folder, IReadOnlyList<RolloutFile> files) => new()
     {
         ["folder"] = folder,
         ["files"] = new JsonArray([.. files.Select(f => JsonValue.Create(f.Path))]),
-        ["hosts"] = new JsonArray([.. HostNeed.Of(scenario.Experiment.Deployment).Select(n => new JsonObject
+        ["hosts"] = new JsonArray([.. HostNeed.Of(experiment.Deployment).Select(n => new JsonObject
         {
             ["host"] = n.Host, ["containers"] = n.Containers, ["cores"] = n.CoreLimits, ["memory"] = n.MemoryLimits.Bytes,
             ["warnings"] = new JsonArray([.. n.Warnings().Select(w => JsonValue.Create(w))]),
         })]),
-        ["warnings"] = new JsonArray([.. RolloutWarnings.Of(scenario.Experiment).Select(w => JsonValue.Create(w))]),
+        ["warnings"] = new JsonArray([.. RolloutWarnings.Of(experiment).Prepend(RolloutWarnings.ExposureOf(experiment)).OfType<string>()
+            .Select(w => JsonValue.Create(w))]),
     };
 
-    private static void Print(LoadedScenario scenario, string folder, int files)
+    private static void Print(ExperimentDefinition experiment, string folder, int files)
     {
-        Terminal.Print($"{scenario.Experiment.Name}: " +
-            $"{Counted.Of(scenario.Experiment.Deployment.AllNodes.Count(), "node")} in " +
-            $"{Counted.Of(scenario.Experiment.Deployment.Containers.Count, "container")}, {files} files");
-        foreach (HostNeed need in HostNeed.Of(scenario.Experiment.Deployment))
+        if (RolloutWarnings.ExposureOf(experiment) is { } exposure)
+            Terminal.Print($"warning: {exposure}");
+        Terminal.Print($"{experiment.Name}: " +
+            $"{Counted.Of(experiment.Deployment.AllNodes.Count(), "node")} in " +
+            $"{Counted.Of(experiment.Deployment.Containers.Count, "container")}, {files} files");
+        foreach (HostNeed need in HostNeed.Of(experiment.Deployment))
         {
             string limits = FormattableString.Invariant(
                 $"{need.CoreLimits} cores and {need.MemoryLimits.Bytes / 1e6:#,0} MB by their limits");
@@ -91,9 +100,11 @@ internal static class RolloutCommand
                 [$"  {need.Host ?? "hosts (not stated)"}: {Counted.Of(need.Containers, "container")}, {limits}",
                     .. need.Warnings().Select(w => $"  warning: {w}")]);
         }
-        foreach (string warning in RolloutWarnings.Of(scenario.Experiment))
+        foreach (string warning in RolloutWarnings.Of(experiment))
             Terminal.Print($"  warning: {warning}");
-        if (scenario.Experiment.Deployment.Hosts.Any(h => h.Address is not null))
+        if (experiment.Live.Token is { } token)
+            Terminal.Print($"Clients need the token in {Path.Combine(folder, token)}");
+        if (experiment.Deployment.Hosts.Any(h => h.Address is not null))
             Terminal.Print($"The files of each host are in {Path.Combine(folder, "hosts")}");
         Terminal.Print($"Read {Path.Combine(folder, "README.md")}");
     }

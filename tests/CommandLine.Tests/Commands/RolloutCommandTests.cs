@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
 
@@ -80,6 +81,46 @@ public sealed class RolloutCommandTests : IDisposable
         Assert.Contains("warning: disk.size is not enforced: the nodes of host a", said, StringComparison.Ordinal);
         if (!OperatingSystem.IsWindows())
             Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(path));
+    }
+
+    [Fact]
+    public async Task A_rollout_beyond_loopback_says_first_what_strangers_can_do_until_it_has_a_token()
+    {
+        const string Spend = "Whoever reaches a node can spend from any account";
+        await File.WriteAllTextAsync(_folder["open.yaml"], """
+            schema: aurigraph.sim/1
+            name: open
+            deployment:
+              hosts: [ { id: a, cores: 4, memory: 8GB, address: 192.0.2.4 } ]
+              containers: [ { role: validator, cores: 1, memory: 1GB, host: a }, { role: business, cores: 1, memory: 1GB, host: a } ]
+            workload: { stages: [ { rate: 100/s, for: rest } ] }
+            """);
+        string guide = _folder["results/open-rollout/README.md"];
+
+        Assert.StartsWith($"warning: {Spend}", (await _folder.RunAsync("rollout", "open.yaml")).Exits(0).Output, StringComparison.Ordinal);
+        Assert.StartsWith($"**Warning.** {Spend}", (await File.ReadAllLinesAsync(guide))[2], StringComparison.Ordinal);
+        Assert.Contains(Spend, (await _folder.RunAsync("rollout", "open.yaml", "--json")).Exits(0).Output, StringComparison.Ordinal);
+
+        string said = (await _folder.RunAsync("rollout", "open.yaml", "--secure")).Exits(0).Output + await File.ReadAllTextAsync(guide);
+
+        Assert.DoesNotContain(Spend, said, StringComparison.Ordinal);
+        Assert.DoesNotContain((await File.ReadAllTextAsync(_folder["results/open-rollout/token"])).Trim(), said, StringComparison.Ordinal);
+    }
+
+    [Requires(Need.Linux)]
+    [SupportedOSPlatform("linux")]
+    public async Task Under_a_strict_umask_containers_can_read_their_files_and_secrets_stay_with_their_owner()
+    {
+        using var process =
+            CommandProcess.StartThrough(["sh", "-c", "umask 027; exec \"$0\" \"$@\""], _folder["."], "rollout", "small.yaml", "--secure");
+        (await process.EndAsync()).Exits(0);
+
+        ILookup<UnixFileMode, string> files = Directory.GetFiles(_folder["results/small-rollout"], "*", SearchOption.AllDirectories)
+            .ToLookup(file => File.GetUnixFileMode(file), file => Path.GetFileName(file));
+        const UnixFileMode Owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        Assert.Equal([Owner, Owner | UnixFileMode.GroupRead | UnixFileMode.OtherRead], files.Select(mode => mode.Key).Order());
+        Assert.Equal([".env", "authority.key", "authority.pem", "cluster.secret", "nodes.pem", "nodes.pem.key", "token"],
+            files[Owner].Order(StringComparer.Ordinal));
     }
 
     [Fact]

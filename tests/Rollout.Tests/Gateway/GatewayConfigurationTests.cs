@@ -41,7 +41,7 @@ public sealed partial class GatewayConfigurationTests
 
             """);
 
-        Assert.Equal(4, Servers().Count(rollout.Files[ConfigurationPath]));
+        Assert.Equal(7, Servers().Count(rollout.Files[ConfigurationPath]));
         Assert.Contains("server validator-1 validator-container-1:7601 port 7602\n", rollout.Files[ConfigurationPath],
             StringComparison.Ordinal);
     }

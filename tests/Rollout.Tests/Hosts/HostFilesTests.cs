@@ -139,12 +139,17 @@ public sealed class HostFilesTests
     }
 
     [Fact]
-    public void The_guide_names_the_token_and_certificate_files_of_each_host()
+    public void The_gateway_of_a_host_resolves_names_through_the_C_library_alone()
     {
-        Assert.Contains("| a | token | authority.pem, nodes.pem, nodes.key | validator-1, validator-2, business-1, business-2 |",
-            Lines("README.md"));
-        Assert.Contains("| b | nothing | authority.pem, nodes.pem, nodes.key | validator-3 |", Lines("README.md"));
+        string gateway = _rollout.Files["hosts/b/haproxy/haproxy.cfg"];
+
+        Assert.DoesNotContain("resolvers", gateway, StringComparison.Ordinal);
+        Assert.Contains("init-addr libc", gateway, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void A_unit_unpacks_the_program_to_a_disk_and_not_to_its_memory() =>
+        Assert.Contains("PrivateTmp=yes", Lines("hosts/a/systemd/aurigraph-two-business-container-1.service"));
 
     private string[] Lines(string path) => _rollout.Files[path].Split('\n', StringSplitOptions.TrimEntries);
 

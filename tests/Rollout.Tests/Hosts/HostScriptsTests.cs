@@ -6,7 +6,7 @@ public sealed class HostScriptsTests : IDisposable
 {
     /// <summary>Functions that print their call take the place of every program that would change this machine.</summary>
     private const string Stubs = """
-        for name in docker systemctl install aurigraph-sim prometheus haproxy initdb redis-server jaeger-all-in-one; do
+        for name in docker systemctl install aurigraph-sim prometheus haproxy initdb redis-server jaeger; do
           eval "$name() { echo $name \"\$@\"; }"
         done
         id() { echo "${user:-0}"; }
@@ -57,7 +57,7 @@ public sealed class HostScriptsTests : IDisposable
         (int exit, string said) = await WithoutRedis(". hosts/b/start.sh systemd 1");
 
         Assert.Equal(0, exit);
-        Assert.Contains("install -m 644 scenario.yaml postgres.sh /etc/aurigraph/full/b\n", said, StringComparison.Ordinal);
+        Assert.Contains("install -m 644 scenario.yaml postgres.sh jaeger.yaml /etc/aurigraph/full/b\n", said, StringComparison.Ordinal);
         Assert.Contains("install -m 600 cluster.secret postgres.password /etc/aurigraph/full/b\n", said, StringComparison.Ordinal);
         Assert.EndsWith("b: PostgreSQL answers.\nb: Jaeger answers.\n", said, StringComparison.Ordinal);
 

@@ -71,16 +71,16 @@ public sealed partial class RealServersTests
         await HidesAsync(server, password);
     }
 
-    [Requires("jaeger-all-in-one")]
-    public async Task Jaeger_opens_no_port_that_its_unit_does_not_name()
+    [Requires("jaeger")]
+    public async Task Jaeger_opens_no_port_that_its_settings_do_not_name()
     {
         using WrittenRollout written = Write();
-        string unit = written["hosts/b/systemd/aurigraph-full-jaeger.service"];
-        int first = FreePorts.Find(JaegerVariables.Ports.Count())!.Value, next = first;
+        string file = written["hosts/b/jaeger.yaml"];
+        int first = FreePorts.Find(JaegerSettings.Ports.Count())!.Value, next = first;
         // Other tests may run a Jaeger on the usual ports.
-        await File.WriteAllTextAsync(unit, Port().Replace(await File.ReadAllTextAsync(unit), _ => $":{next++}\n"));
+        await File.WriteAllTextAsync(file, Port().Replace(await File.ReadAllTextAsync(file), _ => $":{next++}\""));
         await using RunningUnit server = await RunningUnit.StartAsync(written, "b", "jaeger");
-        await server.UntilItSaysAsync("\"status\":\"ready\"");
+        await server.UntilItSaysAsync("Everything is ready");
 
         // In these tables, a socket that listens has no remote port, and an address in 127/8 ends with 7F.
         HashSet<string?> own = [.. Directory.GetFiles($"/proc/{server.Id}/fd").Select(f => new FileInfo(f).LinkTarget)];
@@ -126,6 +126,6 @@ public sealed partial class RealServersTests
         return await command.ExecuteScalarAsync();
     }
 
-    [GeneratedRegex(":[0-9]+\n", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex(":[0-9]+\"", RegexOptions.CultureInvariant, 1000)]
     private static partial Regex Port();
 }

@@ -91,6 +91,34 @@ public sealed class ServicePlanTests
         Assert.Contains("Whoever reaches that address can send spans to Jaeger", _rollout.Files["README.md"], StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("", "0.0.0.0", "0.0.0.0")]
+    [InlineData("hosts/b/", "127.0.0.3", "127.0.0.1")]
+    public void Jaeger_2_gets_a_file_with_its_addresses_and_a_number_of_traces_that_fits_its_memory(
+        string folder, string spans, string pages)
+    {
+        YamlNode settings = _rollout.Yaml(folder + "jaeger.yaml");
+        YamlNode service = _rollout.Yaml(folder + "docker-compose.yml").At("services", "jaeger");
+
+        Assert.Equal($"{spans}:4318", settings.Text("receivers", "otlp", "protocols", "http", "endpoint"));
+        Assert.Equal($"{pages}:16686", settings.Text("extensions", "jaeger_query", "http", "endpoint"));
+        Assert.Equal("3000", settings.Text("extensions", "jaeger_storage", "backends", "latest", "memory", "max_traces"));
+        Assert.StartsWith("jaegertracing/jaeger:2.", service.Text("image"), StringComparison.Ordinal);
+        Assert.Equal(["--config", "/etc/aurigraph/jaeger.yaml"], service.List("command"));
+        Assert.Equal(["./jaeger.yaml:/etc/aurigraph/jaeger.yaml:ro"], service.List("volumes"));
+    }
+
+    [Fact]
+    public void The_shared_memory_of_PostgreSQL_follows_its_reservation_and_Grafana_downloads_nothing()
+    {
+        YamlNode services = _rollout.Yaml("docker-compose.yml").At("services");
+
+        Assert.Equal("400000000", services.Text("postgres", "shm_size"));
+        Assert.Equal("true", services.Text("grafana", "environment", "GF_PLUGINS_PREINSTALL_DISABLED"));
+        Assert.Equal("false", services.Text("grafana", "environment", "GF_ANALYTICS_CHECK_FOR_UPDATES"));
+        Assert.Equal("false", services.Text("grafana", "environment", "GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES"));
+    }
+
     [Fact]
     public void Servers_without_a_reservation_are_kept_and_not_started()
     {

@@ -55,7 +55,7 @@ public static class AddressPlan
         bool hasJaeger = StartedService.Of(experiment.Deployment).Any(s => s.IsJaeger);
         string? problem = last > PortMax ? $"ports end at {PortMax}"
             : first <= taken && last >= GatewayPorts.Http ? $"a rollout keeps {GatewayPorts.Http} to {taken} for its gateway and nodes"
-            : hasJaeger && JaegerVariables.Ports.FirstOrDefault(p => p >= first && p <= last) is > 0 and int port ? $"Jaeger uses {port}"
+            : hasJaeger && JaegerSettings.Ports.FirstOrDefault(p => p >= first && p <= last) is > 0 and int port ? $"Jaeger uses {port}"
             : null;
         return problem is null ? addresses : throw new RolloutException(
             $"live.grpcPort: the admitting nodes need the ports {first} to {last}, but {problem}. Choose another first port.");

@@ -13,11 +13,14 @@ internal static class LiveSection
     // In the combined file, nodes listen on all interfaces of their container, which only the network of the rollout can reach.
     private const string Everywhere = "0.0.0.0";
 
-    /// <summary>Adds the section to a resolved scenario, in place of an existing one.</summary>
+    /// <summary>Adds the section to a resolved scenario, in place of an existing one. Of the rollout's own settings, it takes the name
+    /// of the cluster, the token and the certificates.</summary>
     public static string Put(
-        string resolvedYaml, string cluster, IReadOnlyList<PlannedAddress> addresses, LiveServices services, string listen = Everywhere)
+        string resolvedYaml, LiveSettings own, IReadOnlyList<PlannedAddress> addresses, LiveServices services, string listen = Everywhere)
     {
-        Section live = new(cluster, listen, AddressPlan.BasePort, SecretFiles.Path,
+        Section live = new(own.Cluster, listen, AddressPlan.BasePort, SecretFiles.Path, own.Token,
+            Certificates: own.Certificates is { } files
+                ? new Pairs { ["certificate"] = files.Certificate, ["key"] = files.PrivateKey, ["authority"] = files.Authority } : null,
             Postgres: services.Postgres is { } postgres ? Database(postgres) : null,
             Redis: services.Redis is { } redis ? new Server(At(redis.Address), redis.PasswordFile) : null,
             Jaeger: services.Jaeger is { } jaeger ? new Server(At(jaeger), Password: null) : null,
@@ -56,8 +59,8 @@ internal static class LiveSection
 
     private sealed record Scenario(Section Live);
 
-    private sealed record Section(string Cluster, string Listen, int BasePort, string Secret, Server? Postgres, Server? Redis,
-        Server? Jaeger, int? GrpcPort, IReadOnlyList<Pairs> Addresses);
+    private sealed record Section(string Cluster, string Listen, int BasePort, string Secret, string? Token, Pairs? Certificates,
+        Server? Postgres, Server? Redis, Server? Jaeger, int? GrpcPort, IReadOnlyList<Pairs> Addresses);
 
     private sealed record Server(string At, string? Password) : IOneLine
     {

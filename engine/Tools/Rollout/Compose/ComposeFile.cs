@@ -29,7 +29,7 @@ internal sealed record ComposeFile(
     public static string Combined(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, ServicePlan servers)
     {
         Deployment deployment = experiment.Deployment;
-        ComposeFile file = new(experiment.Name, [], SecretFiles.Sources(servers.Passwords));
+        ComposeFile file = new(experiment.Name, [], SecretFiles.Sources(servers.Credentials));
         foreach (Container container in deployment.Containers)
         {
             bool admits = container.Role == experiment.Workload.SubmitTo;
@@ -49,7 +49,7 @@ internal sealed record ComposeFile(
     /// <summary>The file of one host.</summary>
     public static string Of(HostPlan host)
     {
-        ComposeFile file = new($"aurigraph-{host.Experiment.Name}-{host.Id}", [], SecretFiles.Sources(host.Passwords));
+        ComposeFile file = new($"aurigraph-{host.Experiment.Name}-{host.Id}", [], SecretFiles.Sources(host.Credentials));
         file.Add(host.Containers.Select(placed => (placed.Container.Id, NodeContainers.OnHost(host, placed))));
         if (host.HasMonitoring)
             file.Add(InfrastructureServices.OnHost(host.Experiment));

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Monitoring;
@@ -24,6 +25,10 @@ internal static class InfrastructureServices
     [
         ("GF_AUTH_ANONYMOUS_ENABLED", "true"), ("GF_AUTH_ANONYMOUS_ORG_ROLE", "Viewer"), ("GF_AUTH_DISABLE_LOGIN_FORM", "true"),
         ("GF_AUTH_BASIC_ENABLED", "false"), ("GF_ANALYTICS_REPORTING_ENABLED", "false"),
+        // The image is pinned, and these would fetch what is not.
+        ("GF_PLUGINS_PREINSTALL_DISABLED", "true"), ("GF_ANALYTICS_CHECK_FOR_UPDATES", "false"),
+        ("GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES", "false"), ("GF_PLUGINS_PUBLIC_KEY_RETRIEVAL_DISABLED", "true"),
+        ("GF_NEWS_NEWS_FEED_ENABLED", "false"),
     ];
 
     private static readonly (string Name, double Cores, ByteCount Memory)[] Known =
@@ -49,7 +54,7 @@ internal static class InfrastructureServices
         return Limited(experiment,
             ("prometheus", Prometheus(retention).OnBridge([(GatewayPorts.Prometheus, 9_090)])),
             ("grafana", Grafana().OnBridge([(GatewayPorts.Grafana, 3_000)])),
-            ("haproxy", Haproxy().OnBridge([GatewayPorts.Http, GatewayPorts.Clients, GatewayPorts.Statistics, .. grpc])));
+            ("haproxy", Haproxy(experiment).OnBridge([GatewayPorts.Http, GatewayPorts.Clients, GatewayPorts.Statistics, .. grpc])));
     }
 
     /// <summary>The services in the file of a host, by name. They listen on loopback.</summary>
@@ -57,7 +62,7 @@ internal static class InfrastructureServices
         ("prometheus", Prometheus(SystemdUnits.PrometheusOptions).OnHostNetwork()),
         ("grafana", Grafana(("GF_SERVER_HTTP_ADDR", HostFiles.Loopback), ("GF_SERVER_HTTP_PORT", $"{GatewayPorts.Grafana}"))
             .OnHostNetwork()),
-        ("haproxy", Haproxy().OnHostNetwork()));
+        ("haproxy", Haproxy(experiment).OnHostNetwork()));
 
     /// <summary>The limits of a service: those of its reservation, or else its defaults. The defaults of Grafana are the minimum that its
     /// makers state, so it never gets less.</summary>
@@ -116,6 +121,9 @@ internal static class InfrastructureServices
         ],
     };
 
-    private static ServiceDefinition Haproxy() =>
-        new(GatewayImage) { Volumes = [$"./{GatewayConfiguration.Path}:/usr/local/etc/haproxy/haproxy.cfg:ro"] };
+    private static ServiceDefinition Haproxy(ExperimentDefinition experiment) => new(GatewayImage)
+    {
+        Secrets = [.. CredentialFile.OfGateway(experiment).Select(file => file.Name)],
+        Volumes = [$"./{GatewayConfiguration.Path}:/usr/local/etc/haproxy/haproxy.cfg:ro"],
+    };
 }

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Addresses;
+using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Services;
 using Aurigraph.Rollout.Text;
@@ -42,7 +43,7 @@ internal static class NodeContainers
 
     private static ServiceDefinition Of(Container container, IReadOnlyList<PlannedAddress> nodes, ServicePlan servers)
     {
-        List<PasswordFile> passwords = [.. servers.PasswordsOf(container)];
+        IReadOnlyList<CredentialFile> credentials = servers.CredentialsOf(container);
         var beyondImage = NodeVariables.Of(container).Except(NodeVariables.All).ToDictionary(StringComparer.Ordinal);
         ServiceDefinition service = new(ImageFile.Tag)
         {
@@ -50,10 +51,10 @@ internal static class NodeContainers
             PullPolicy = "never",
             Command =
             [
-                "node", "--config", Scenario, "--data", DataFolder, .. SecretFiles.Options(passwords),
+                "node", "--config", Scenario, "--data", DataFolder, .. SecretFiles.Options(credentials),
                 .. nodes.SelectMany(n => (string[])["--id", n.Node.ToString()]),
             ],
-            Secrets = SecretFiles.Names(passwords),
+            Secrets = SecretFiles.Names(credentials),
             Volumes =
             [
                 $"./scenario.yaml:{Scenario}:ro", $"./{HealthProbe.Path}:{HealthProbe.InContainer}:ro", $"{container.Id}-data:{DataFolder}",

@@ -1,5 +1,4 @@
 using Aurigraph.Rollout.Gateway;
-using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Services;
 
 namespace Aurigraph.Rollout.Compose;
@@ -7,7 +6,8 @@ namespace Aurigraph.Rollout.Compose;
 /// <summary>PostgreSQL, Redis and Jaeger in a Compose file. No node depends on them, so none waits for them.</summary>
 internal static class ServiceContainers
 {
-    private const string Everywhere = "0.0.0.0";
+    /// <summary>Where a server of the combined file listens.</summary>
+    public const string Everywhere = "0.0.0.0";
 
     /// <summary>The image has this folder for its user, and a new volume takes over the owner.</summary>
     private const string DataFolder = "/var/lib/postgresql/data";
@@ -16,27 +16,31 @@ internal static class ServiceContainers
     public static ServiceDefinition OnBridge(ServicePlan plan, StartedService service)
     {
         int[] ports = service.IsJaeger ? [service.Port, GatewayPorts.JaegerPages] : [service.Port];
-        return Of(plan, service, listen: Everywhere, pages: Everywhere).OnBridge(ports);
+        return Of(plan, service, listen: Everywhere).OnBridge(ports);
     }
 
     /// <summary>A server in the file of its host, which has this address.</summary>
     public static ServiceDefinition OnHost(ServicePlan plan, StartedService service, string address) =>
-        Of(plan, service, listen: address, pages: HostFiles.Loopback).OnHostNetwork();
+        Of(plan, service, listen: address).OnHostNetwork();
 
-    private static ServiceDefinition Of(ServicePlan plan, StartedService service, string listen, string pages)
+    private static ServiceDefinition Of(ServicePlan plan, StartedService service, string listen)
     {
         ServiceDefinition limited =
             new ServiceDefinition(service.Image) { CapDrop = ["ALL"] }.LimitedWithoutSwap(service.Cores, service.Memory);
+        string file = $"/etc/aurigraph/{service.FilePath}";
+        limited = limited with { Volumes = [$"./{service.FilePath}:{file}:ro"] };
         if (plan.PasswordOf(service) is not { } password)
-            return limited with { Environment = JaegerVariables.Of(service, listen, pages).ToDictionary(StringComparer.Ordinal) };
-        string script = $"/etc/aurigraph/{service.ScriptPath}";
+            return limited with
+            {
+                Command = ["--config", file],
+                Environment = JaegerSettings.Variables(service).ToDictionary(StringComparer.Ordinal),
+            };
         ServiceDefinition scripted = limited with
         {
             // Both images have a user with the name of their program.
             User = service.Name,
             Secrets = [password.Service],
-            Entrypoint = ["bash", script, listen, password.InContainer],
-            Volumes = [$"./{service.ScriptPath}:{script}:ro"],
+            Entrypoint = ["bash", file, listen, password.InContainer],
         };
         if (!service.IsPostgres)
             return scripted;
@@ -44,6 +48,8 @@ internal static class ServiceContainers
         {
             Entrypoint = [.. scripted.Entrypoint, DataFolder],
             Volumes = [.. scripted.Volumes, $"postgres-data:{DataFolder}"],
+            // Parallel queries share memory through /dev/shm. What they use there counts against the limit.
+            ShmSize = service.Memory.Bytes,
             // After SIGTERM, PostgreSQL would wait for its clients to leave.
             StopSignal = "SIGINT",
             StopGracePeriod = "20s",

@@ -49,6 +49,8 @@ internal sealed record ServiceDefinition(string Image)
 
     public string? Cpuset { get; init; }
 
+    public long? ShmSize { get; init; }
+
     public long? MemswapLimit { get; init; }
 
     public DeploySettings? Deploy { get; init; }

@@ -1,49 +1,111 @@
 using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Addresses;
+using Aurigraph.Rollout.Credentials;
+using Aurigraph.Rollout.Hosts;
+using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
+using static System.FormattableString;
 
 namespace Aurigraph.Rollout.Gateway;
 
 /// <summary>HAProxy in front of the nodes, with round robin over those that are ready: HTTP from readers goes to business nodes, and
-/// gRPC and transactions over HTTP go to the admitting nodes. The question for the status of a transaction goes to the node that admitted
-/// it.</summary>
-internal static class GatewayConfiguration
+/// gRPC and transactions over HTTP go to the admitting nodes. A connection that fails is tried at another node. The question for the
+/// status of a transaction goes to the node that admitted it. The gateway adds no token: it passes on that of the client.</summary>
+internal sealed class GatewayConfiguration
 {
     /// <summary>Path within the rollout.</summary>
     public const string Path = "haproxy/haproxy.cfg";
 
     private const string Transactions = "/api/v11/transactions";
+    private const string AsksForStatus = $"METH_GET {{ path_beg {Transactions}/ }}";
 
     /// <summary>The ID is the fifth field of the path. The oldest entries make room, and all take less than 100 MB.</summary>
-    private const string StatusRouting = $$"""
-            # Only the node that admitted a transaction knows its status, so remember the node for each ID.
+    private const string StatusTable = """
+            # The node that admitted a transaction knows its status first, so remember the node for each ID.
             stick-table type string len 33 size 500k expire 24h
             stick store-response res.hdr(Location),field(5,/)
-            stick match path,field(5,/),lower if { path_beg {{Transactions}}/ }
 
         """;
 
+    private const string Resolvers = """
+        # Names are resolved again, because a restarted container can have another address.
+        resolvers containers
+            parse-resolv-conf
+            hold valid 10s
+
+
+        """;
+
+    private readonly StringBuilder _text = new();
+    private readonly ExperimentDefinition _experiment;
+    private readonly bool _isOnHost;
+
+    private GatewayConfiguration(ExperimentDefinition experiment, bool isOnHost) => (_experiment, _isOnHost) = (experiment, isOnHost);
+
+    /// <summary>On a host, no container network stands between the gateway and the interfaces.</summary>
+    private string Listen => _isOnHost ? HostFiles.Loopback : "*";
+
+    /// <summary>The name server alone does not know what /etc/hosts and search domains add to the names of hosts, so those are left to
+    /// the C library. Containers have one address for several nodes, which HAProxy would give to only one of them.</summary>
+    private string Resolution =>
+        (_isOnHost ? "" : "resolvers containers resolve-prefer ipv4 resolve-opts allow-dup-ip ") + "init-addr libc,none";
+
     /// <summary>The content of the file.</summary>
-    /// <param name="experiment">The experiment.</param>
+    /// <param name="experiment">The experiment as it is rolled out.</param>
     /// <param name="addresses">All nodes.</param>
-    /// <param name="listen">The address that the gateway listens on; <c>*</c> for all.</param>
+    /// <param name="isOnHost">Whether the gateway uses the network of a host, and not that of the combined Compose file.</param>
     /// <exception cref="RolloutException">No node admits transactions.</exception>
-    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, string listen = "*")
+    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, bool isOnHost = false) =>
+        new GatewayConfiguration(experiment, isOnHost).Write(addresses);
+
+    private string Write(IReadOnlyList<PlannedAddress> addresses)
     {
-        List<PlannedAddress> admitting = [.. addresses.Where(a => a.Node.Role == experiment.Workload.SubmitTo)];
+        List<PlannedAddress> admitting = [.. addresses.Where(a => a.Node.Role == _experiment.Workload.SubmitTo)];
         if (admitting.Count == 0)
             throw new RolloutException(
                 "No node admits transactions, so clients have nothing to connect to. " +
                 "Add containers of the role that `workload.submitTo` names to the deployment.");
         List<PlannedAddress> business = [.. addresses.Where(a => a.Node.Role == NodeRole.Business)];
-        bool readersAdmit = business.Count == 0 || experiment.Workload.SubmitTo == NodeRole.Business;
-        string routing = readersAdmit ? "" : $"use_backend transactions if {{ path_beg {Transactions} }}\n    ";
-        StringBuilder text = new(FormattableString.Invariant($"""
+        bool readersAdmit = business.Count == 0 || _experiment.Workload.SubmitTo == NodeRole.Business;
+        bool sharesStatuses = _experiment.Live.Services.Redis is not null
+            || StartedService.Of(_experiment.Deployment).Any(s => s.Name == StartedService.Redis.Name);
+        Head();
+        Frontends((sharesStatuses ? "" : $"use_backend statuses if {AsksForStatus}\n    ")
+            + (readersAdmit ? "" : $"use_backend transactions if {{ path_beg {Transactions} }}\n    "));
+        Backend("business", "http", business.Count > 0 ? business : admitting, a => a.HttpPort);
+        if (!readersAdmit)
+            Backend("transactions", "http", admitting, a => a.HttpPort);
+        _text.Append(StatusTable);
+        if (sharesStatuses)
+            _text.Append($"    stick match path,field(5,/),lower if {AsksForStatus}\n");
+        else
+            Statuses(readersAdmit ? "business" : "transactions", admitting);
+        _text.Append("\n# A driver names the node that it expects, and every other node refuses it. So there is only one.");
+        Backend("admission", "tcp", [admitting[0]], a => a.PeerPort);
+        if (_experiment.Live.Services.GrpcPort is not null)
+            Grpc(admitting);
+        return _text.ToString().ReplaceLineEndings("\n");
+    }
+
+    private void Head()
+    {
+        _text.Append("""
             # Round robin over the nodes that are ready.
             global
                 log stdout format raw local0
                 maxconn 8192
+
+            """);
+        if (_experiment.Live.Certificates is not null)
+            _text.Append($$"""
+                    # systemd names the folder with the certificates. Compose has a fixed one.
+                    presetenv CREDENTIALS_DIRECTORY {{CredentialFile.ContainerFolder}}
+                    ca-base "${CREDENTIALS_DIRECTORY}"
+                    crt-base "${CREDENTIALS_DIRECTORY}"
+
+                """);
+        _text.Append("""
 
             defaults
                 log global
@@ -54,73 +116,93 @@ internal static class GatewayConfiguration
                 timeout check 5s
                 retries 2
 
-            # Names are resolved again, because a restarted container can have another address.
-            resolvers containers
-                parse-resolv-conf
-                hold valid 10s
 
+            """).Append(_isOnHost ? "" : Resolvers);
+    }
+
+    private void Frontends(string routing)
+    {
+        string tls = _experiment.Workload.UsesTls && _experiment.Live.Certificates is { } files ? $" ssl crt {files.Certificate}" : "";
+        _text.Append(Invariant($$"""
             frontend readers
                 mode http
-                bind {listen}:{GatewayPorts.Http}
-                {routing}default_backend business
+                bind {{Listen}}:{{GatewayPorts.Http}}{{tls}}
+                {{routing}}default_backend business
 
             frontend clients
                 mode tcp
-                bind {listen}:{GatewayPorts.Clients}
+                bind {{Listen}}:{{GatewayPorts.Clients}}
                 default_backend admission
 
             frontend statistics
                 mode http
-                bind {listen}:{GatewayPorts.Statistics}
-                http-request use-service prometheus-exporter if {"{ path /metrics }"}
+                bind {{Listen}}:{{GatewayPorts.Statistics}}
+                http-request use-service prometheus-exporter if { path /metrics }
                 stats enable
                 stats uri /
                 stats refresh 10s
 
-
-            """).ReplaceLineEndings("\n"));
-        Backend(text, "business", "http", business.Count > 0 ? business : admitting, a => a.HttpPort);
-        if (!readersAdmit)
-            Backend(text.Append('\n'), "transactions", "http", admitting, a => a.HttpPort);
-        text.Append(StatusRouting.ReplaceLineEndings("\n"));
-        text.Append("\n# A driver names the node that it expects, and every other node refuses it. So there is only one.\n");
-        Backend(text, "admission", "tcp", [admitting[0]], a => a.PeerPort);
-        if (experiment.Live.Services.GrpcPort is not null)
-            Grpc(text, admitting, listen);
-        return text.ToString();
+            """));
     }
 
-    private static void Grpc(StringBuilder text, List<PlannedAddress> admitting, string listen)
+    private void Statuses(string admitted, List<PlannedAddress> admitting)
     {
-        text.Append(FormattableString.Invariant($"""
+        _text.Append($"""
+
+            # Another node would say that the transaction does not exist. So the question stays with its node, also if that is down.
+            backend statuses
+                mode http
+                balance roundrobin
+                option persist
+                stick match path,field(5,/),lower table {admitted}
+                default-server maxconn 1024 {Resolution}
+
+            """);
+        foreach (PlannedAddress node in admitting)
+            _text.Append(Invariant($"    server {node.Node} {node.Host}:{node.HttpPort} track {admitted}/{node.Node}{TlsTo(node)}\n"));
+    }
+
+    private void Grpc(List<PlannedAddress> admitting)
+    {
+        _text.Append(Invariant($"""
 
             # A connection stays with one node, which therefore knows the status of what was submitted over it. Streams may be silent.
             frontend grpc
                 mode tcp
-                bind {listen}:{GatewayPorts.Grpc}
+                bind {Listen}:{GatewayPorts.Grpc}
                 timeout client 1h
                 default_backend grpc-nodes
 
-
-            """).ReplaceLineEndings("\n"));
-        Backend(text, "grpc-nodes", "tcp", admitting, a => a.GrpcPort!.Value);
-        text.Append("    timeout server 1h\n");
+            """));
+        Backend("grpc-nodes", "tcp", admitting, a => a.GrpcPort!.Value);
+        _text.Append("    timeout server 1h\n");
     }
 
-    private static void Backend(
-        StringBuilder text, string name, string mode, IReadOnlyList<PlannedAddress> nodes, Func<PlannedAddress, int> port)
+    /// <summary>The nodes of a container or host die together, and other requests move the round robin on. So there are more retries
+    /// than nodes.</summary>
+    private void Backend(string name, string mode, List<PlannedAddress> nodes, Func<PlannedAddress, int> port)
     {
-        text.Append(FormattableString.Invariant($"""
+        _text.Append(Invariant($"""
+
             backend {name}
                 mode {mode}
                 balance roundrobin
+                option redispatch 1
+                retries {2 * nodes.Count}
                 option httpchk
                 http-check send meth GET uri /q/health/ready
                 http-check expect status 200
-                default-server check inter 5s fall 3 rise 2 maxconn 1024 resolvers containers init-addr libc,none
+                default-server check inter 5s fall 3 rise 2 maxconn 1024 {Resolution}
 
-            """).ReplaceLineEndings("\n"));
+            """));
         foreach (PlannedAddress node in nodes)
-            text.Append(FormattableString.Invariant($"    server {node.Node} {node.Host}:{port(node)} port {node.HttpPort}\n"));
+        {
+            string tls = mode is "http" ? TlsTo(node) : "";
+            _text.Append(Invariant($"    server {node.Node} {node.Host}:{port(node)} port {node.HttpPort}{tls}\n"));
+        }
     }
+
+    /// <summary>Requests carry the token, so they are encrypted whenever the nodes have certificates.</summary>
+    private string TlsTo(PlannedAddress node) =>
+        _experiment.Live.Certificates is { } files ? $" ssl verify required ca-file {files.Authority} verifyhost {node.Node}" : "";
 }

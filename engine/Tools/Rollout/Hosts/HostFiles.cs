@@ -19,7 +19,7 @@ internal static class HostFiles
 
     /// <summary>The files, with their paths within the rollout.</summary>
     public static IEnumerable<RolloutFile> Of(
-        HostPlan host, string resolvedYaml, string secret, IReadOnlyDictionary<string, string> passwords)
+        HostPlan host, string resolvedYaml, string secret, IReadOnlyDictionary<string, string> credentials)
     {
         ExperimentDefinition experiment = host.Experiment;
         LiveServices services = host.Servers.Settings(s => experiment.Deployment.Hosts.First(h => h.Id == s.Host).Address!);
@@ -27,11 +27,11 @@ internal static class HostFiles
         [
             new(ComposeFile.Path, ComposeFile.Of(host)),
             new("scenario.yaml",
-                LiveSection.Put(resolvedYaml, experiment.Live.Cluster, host.AllNodes, services, host.IsNamed ? Loopback : host.Address)),
+                LiveSection.Put(resolvedYaml, experiment.Live, host.AllNodes, services, host.IsNamed ? Loopback : host.Address)),
             .. SystemdUnits.Of(host).Select(u => new RolloutFile($"{SystemdUnits.Folder}/{u.Name}", u.Content)),
             .. HostScripts.Of(host),
-            .. ServiceScripts.Of(host.Servers, host.Started),
-            .. SecretFiles.Of(secret, host.Passwords, passwords),
+            .. ServiceScripts.Of(host.Servers, host.Started, spans: host.Address, pages: Loopback),
+            .. SecretFiles.Of(secret, host.Credentials, credentials),
         ];
         if (host.HasMonitoring)
         {
@@ -41,8 +41,7 @@ internal static class HostFiles
                 new RolloutFile(GrafanaProvisioning.DataSourcePath, GrafanaProvisioning.DataSourceText(PrometheusAddress)),
                 new RolloutFile(GrafanaProvisioning.DashboardsPath, GrafanaProvisioning.DashboardsText),
                 new RolloutFile(DashboardDocument.Path, DashboardDocument.Text(experiment.Name)),
-                // No container network stands between the gateway and the interfaces of the host.
-                new RolloutFile(GatewayConfiguration.Path, GatewayConfiguration.Text(experiment, host.AllNodes, Loopback)));
+                new RolloutFile(GatewayConfiguration.Path, GatewayConfiguration.Text(experiment, host.AllNodes, isOnHost: true)));
         }
         return files.Select(f => f with { Path = $"{host.Folder}/{f.Path}" });
     }

@@ -30,15 +30,19 @@ internal static class HostGuide
 
         Prometheus, Grafana and the gateway listen on loopback of their host, on the ports {GatewayPorts.Http} to {GatewayPorts.Grpc}.
 
-        **Nodes listen on the address of their host.** Whoever reaches it can read their state and submit transactions over HTTP, and
-        transactions travel between hosts without encryption. Use a private network or a firewall, or add a token and certificates as below.
+        **Nodes listen on the address of their host.** Whoever reaches it can read their state, so use a private network or a firewall.
+        {Encryption(hosts[0])}
 
 
         """).ReplaceLineEndings("\n");
 
+    private static string Encryption(HostPlan host) => host.Experiment.Live.Certificates is null
+        ? "Transactions travel between hosts without encryption. `rollout --secure` generates certificates and a token."
+        : "Nodes speak TLS with each other.";
+
     private static string Programs(IReadOnlyList<HostPlan> hosts) => string.Concat(hosts.SelectMany(h => h.Started).Select(s =>
         $"\nThe units of {s.Host} need " +
-        (s.IsJaeger ? "`jaeger-all-in-one` 1.35 or a later 1.x." : s.IsPostgres ? "the server of PostgreSQL." : "`redis-server`.")));
+        (s.IsJaeger ? "`jaeger` 2." : s.IsPostgres ? "the server of PostgreSQL." : "`redis-server`.")));
 
     private static string Row(HostPlan host)
     {

@@ -1,6 +1,7 @@
 using System.Net;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Addresses;
+using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Services;
 using static System.FormattableString;
 
@@ -21,9 +22,16 @@ internal sealed record HostPlan(
     /// <summary>The servers that it runs.</summary>
     public IReadOnlyList<StartedService> Started => [.. Servers.Started.Where(s => s.Host == Id)];
 
-    /// <summary>The passwords that its nodes and its servers need. It gets no others.</summary>
-    public IReadOnlyList<PasswordFile> Passwords => [.. Servers.Passwords.Where(
-        p => Started.Any(s => s.Name == p.Service) || Containers.Any(c => p.Containers.Contains(c.Container.Id)))];
+    /// <summary>Whether it gets the token and certificates: it does if it has nodes or the gateway.</summary>
+    public bool NeedsGuards => HasMonitoring || Containers.Count > 0;
+
+    /// <summary>The token, certificates and passwords that it needs. It gets no others.</summary>
+    public IReadOnlyList<CredentialFile> Credentials =>
+    [
+        .. NeedsGuards ? CredentialFile.OfNodes(Experiment.Live) : [],
+        .. Servers.Passwords.Where(
+            p => Started.Any(s => s.Name == p.Service) || Containers.Any(c => p.Containers.Contains(c.Container.Id))),
+    ];
 
     /// <summary>Its folder within the rollout.</summary>
     public string Folder => $"hosts/{Id}";

@@ -39,8 +39,8 @@ internal static class HostScripts
             programs.AddRange("prometheus", "haproxy");
             files.AddRange(PrometheusConfiguration.Path, AlertRules.Path, GatewayConfiguration.Path);
         }
-        programs.AddRange(host.Started.Where(s => !s.IsPostgres).Select(s => s.IsJaeger ? JaegerVariables.Program : "redis-server"));
-        files.AddRange(host.Started.Where(s => !s.IsJaeger).Select(s => s.ScriptPath));
+        programs.AddRange(host.Started.Where(s => !s.IsPostgres).Select(s => s.IsJaeger ? JaegerSettings.Program : "redis-server"));
+        files.AddRange(host.Started.Select(s => s.FilePath));
         // A name that is a loopback address on its own host would hide the servers from the other hosts.
         string checkName = host.IsNamed && host.Started.Count > 0 ? $"\nbash {ListenPath} true" : "";
         string ports = string.Join(' ', host.Containers.SelectMany(c => c.Nodes).Select(n => n.HttpPort));
@@ -67,7 +67,7 @@ internal static class HostScripts
               done{{(host.Started.Any(s => s.IsPostgres) ? FindPostgres : "")}}
               install -d -m 755 {{host.InstalledFolder}}
               install -m 644 {{string.Join(' ', files)}} {{host.InstalledFolder}}
-              install -m 600 {{string.Join(' ', host.Passwords.Select(p => p.Path).Prepend(SecretFiles.Path))}} {{host.InstalledFolder}}
+              install -m 600 {{string.Join(' ', host.Credentials.Select(p => p.Path).Prepend(SecretFiles.Path))}} {{host.InstalledFolder}}
               install -m 644 "${units[@]/#/{{SystemdUnits.Folder}}/}" /etc/systemd/system
               systemctl daemon-reload
               systemctl enable --now "${units[@]}"

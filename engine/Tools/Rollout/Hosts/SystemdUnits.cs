@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Compose;
+using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
 using static System.FormattableString;
@@ -27,23 +28,26 @@ internal static class SystemdUnits
         if (!host.HasMonitoring)
             yield break;
         yield return Service(host, "prometheus", $"--config.file={host.InstalledFolder}/prometheus.yml " +
-            $"--storage.tsdb.path=${{STATE_DIRECTORY}} {string.Join(' ', PrometheusOptions)}");
-        yield return Service(host, "haproxy", $"-db -f {host.InstalledFolder}/haproxy.cfg");
+            $"--storage.tsdb.path=${{STATE_DIRECTORY}} {string.Join(' ', PrometheusOptions)}", []);
+        yield return Service(host, "haproxy", $"-db -f {host.InstalledFolder}/haproxy.cfg",
+            [.. CredentialFile.OfGateway(host.Experiment).Select(file => Credential(host, file.Path))]);
     }
 
     private static (string, string) Nodes(HostPlan host, PlacedContainer placed)
     {
-        List<PasswordFile> passwords = [.. host.Servers.PasswordsOf(placed.Container)];
+        IReadOnlyList<CredentialFile> credentials = host.Servers.CredentialsOf(placed.Container);
         string command = (host.IsNamed ? $"bash {host.InstalledFolder}/{HostScripts.ListenPath} " : "") +
             $"aurigraph-sim node --config {host.InstalledFolder}/scenario.yaml --data ${{STATE_DIRECTORY}} " +
             $"--set live.secret=${{CREDENTIALS_DIRECTORY}}/{SecretFiles.Path} " +
-            string.Concat(passwords.Select(p => $"--set {p.Key}={p.InUnit} ")) +
+            string.Concat(credentials.Select(p => $"--set {p.Key}={p.InUnit} ")) +
             string.Join(' ', placed.Nodes.Select(n => $"--id {n.Node}"));
         List<string> settings = [Invariant($"CPUQuotaPeriodSec={host.Experiment.Deployment.QuotaPeriod.Seconds * 1e6:0}us")];
         if (placed.PinnedCores is { } cores)
             settings.Add($"AllowedCPUs={cores}");
-        settings.AddRange(passwords.Select(p => p.Path).Prepend(SecretFiles.Path).Select(path => Credential(host, path)));
+        settings.AddRange(credentials.Select(p => p.Path).Prepend(SecretFiles.Path).Select(path => Credential(host, path)));
         // The program as a single file unpacks its libraries, and the user has no home. The folder is private to the unit.
+        // Without PrivateTmp, systemd 257 would keep it in memory, where the libraries count against the limit.
+        settings.Add("PrivateTmp=yes");
         settings.Add("Environment=DOTNET_BUNDLE_EXTRACT_BASE_DIR=/var/tmp");
         settings.AddRange(NodeVariables.Of(placed.Container).Select(v => $"Environment={v.Key}={v.Value}"));
         return Unit(host, placed.Container.Id, command, (placed.Container.Cores, placed.Container.Memory), settings);
@@ -53,9 +57,9 @@ internal static class SystemdUnits
     {
         (double, ByteCount) limits = (service.Cores, service.Memory);
         if (host.Servers.PasswordOf(service) is not { } password)
-            return Unit(host, service.Name, JaegerVariables.Program, limits,
-                [.. JaegerVariables.Of(service, host.Address, HostFiles.Loopback).Select(v => $"Environment={v.Name}={v.Value}")]);
-        string command = $"bash {host.InstalledFolder}/{service.ScriptPath} {host.Address} {password.InUnit}";
+            return Unit(host, service.Name, $"{JaegerSettings.Program} --config {host.InstalledFolder}/{service.FilePath}", limits,
+                [.. JaegerSettings.Variables(service).Select(v => $"Environment={v.Name}={v.Value}")]);
+        string command = $"bash {host.InstalledFolder}/{service.FilePath} {host.Address} {password.InUnit}";
         string credential = Credential(host, password.Path);
         // After SIGTERM, PostgreSQL would wait for its clients to leave. It stops its other processes itself.
         return service.IsPostgres
@@ -66,8 +70,8 @@ internal static class SystemdUnits
     /// <summary>Only root can read a secret; systemd hands the user of the unit a copy.</summary>
     private static string Credential(HostPlan host, string path) => $"LoadCredential={path}:{host.InstalledFolder}/{path}";
 
-    private static (string, string) Service(HostPlan host, string program, string arguments) =>
-        Unit(host, program, $"{program} {arguments}", InfrastructureServices.Limits(host.Experiment, program), []);
+    private static (string, string) Service(HostPlan host, string program, string arguments, List<string> settings) =>
+        Unit(host, program, $"{program} {arguments}", InfrastructureServices.Limits(host.Experiment, program), settings);
 
     private static (string, string) Unit(
         HostPlan host, string id, string command, (double Cores, ByteCount Memory) limits, List<string> settings)

@@ -1,7 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
 using Aurigraph.Measurement;
-using Aurigraph.Reports.Output;
 using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Monitoring;
 using Aurigraph.Runs;
@@ -49,7 +48,7 @@ public static class Phases
             IReadOnlyList<RolloutFile> files = RolloutFiles.Of(
                 scenario.Experiment, scenario.Reading.ResolvedYaml, ClusterSecret.Draw());
             string folder = Path.Combine(scratch.FullName, "rollout");
-            ResultFolder.Write(folder, RolloutManifest.Path, [.. files.Select(f => (f.Path, f.Content))]);
+            RolloutFolder.Write(folder, files);
             int same = files.Count(f => File.ReadAllText(Path.Combine(folder, f.Path)) == f.Content);
             return new StepFindings($"{files.Count} files, {NumberFormat.Bytes(files.Sum(f => (double)f.Content.Length))}")
                 .Asks(same == files.Count, $"{Counted.With(files.Count - same, "file", "does", "do")} not read back as written");

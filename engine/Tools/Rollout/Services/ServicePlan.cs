@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Rollout.Credentials;
 using Aurigraph.Units;
 
 namespace Aurigraph.Rollout.Services;
@@ -50,8 +51,12 @@ internal sealed class ServicePlan
     /// <summary>Name of the user who owns it.</summary>
     public string User { get; }
 
-    /// <summary>The passwords that the nodes of a container need.</summary>
-    public IEnumerable<PasswordFile> PasswordsOf(Container container) => Passwords.Where(p => p.Containers.Contains(container.Id));
+    /// <summary>The token, the certificates and all passwords.</summary>
+    public IReadOnlyList<CredentialFile> Credentials => [.. CredentialFile.OfNodes(_experiment.Live), .. Passwords];
+
+    /// <summary>The token, the certificates and the passwords that the nodes of a container need.</summary>
+    public IReadOnlyList<CredentialFile> CredentialsOf(Container container) =>
+        [.. CredentialFile.OfNodes(_experiment.Live), .. Passwords.Where(p => p.Containers.Contains(container.Id))];
 
     /// <summary>The password of a server; null if it has none.</summary>
     public PasswordFile? PasswordOf(StartedService service) => Passwords.FirstOrDefault(p => p.Service == service.Name);

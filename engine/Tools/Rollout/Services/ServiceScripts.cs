@@ -17,9 +17,14 @@ internal static class ServiceScripts
         [[ $password =~ ^[0-9a-fA-F]{64}$ ]] || { echo "$2 does not hold a password: expected 64 hexadecimal digits." >&2; exit 2; }
         """;
 
-    /// <summary>The scripts of some services.</summary>
-    public static IEnumerable<RolloutFile> Of(ServicePlan plan, IEnumerable<StartedService> services) => services.Where(s => !s.IsJaeger)
-        .Select(s => new RolloutFile(s.ScriptPath, (s.IsPostgres ? Postgres(plan, s) : Redis(s)).ReplaceLineEndings("\n")));
+    /// <summary>The scripts of some services, and the settings of Jaeger.</summary>
+    /// <param name="plan">All servers.</param>
+    /// <param name="services">Those to write the files of.</param>
+    /// <param name="spans">The address on which Jaeger receives spans.</param>
+    /// <param name="pages">The address on which it shows them.</param>
+    public static IEnumerable<RolloutFile> Of(ServicePlan plan, IEnumerable<StartedService> services, string spans, string pages) =>
+        services.Select(s => new RolloutFile(s.FilePath,
+            (s.IsJaeger ? JaegerSettings.Text(s, spans, pages) : s.IsPostgres ? Postgres(plan, s) : Redis(s)).ReplaceLineEndings("\n")));
 
     /// <summary>A quarter of the memory for shared buffers is what PostgreSQL's manual suggests to start with.</summary>
     private static string Postgres(ServicePlan plan, StartedService service) => Invariant($$"""

@@ -22,7 +22,7 @@ internal sealed record StartedService(string Name, string Title, string Image, i
 
     /// <summary>Jaeger, without a reservation.</summary>
     public static StartedService Jaeger { get; } =
-        new("jaeger", "Jaeger", "jaegertracing/all-in-one:1.62.0", GatewayPorts.JaegerSpans, new(128_000_000));
+        new("jaeger", "Jaeger", "jaegertracing/jaeger:2.15.0", GatewayPorts.JaegerSpans, new(128_000_000));
 
     /// <summary>ID of its host.</summary>
     public string Host { get; private init; } = "";
@@ -39,8 +39,8 @@ internal sealed record StartedService(string Name, string Title, string Image, i
     /// <summary>Whether this is PostgreSQL, the only one that keeps data.</summary>
     public bool IsPostgres => Name == Postgres.Name;
 
-    /// <summary>Path of the script that runs it, within the rollout and within the folder of its host.</summary>
-    public string ScriptPath => $"{Name}.sh";
+    /// <summary>Path of the script that runs it or of its settings, within the rollout and within the folder of its host.</summary>
+    public string FilePath => IsJaeger ? $"{Name}.yaml" : $"{Name}.sh";
 
     /// <summary>The services of a deployment, each as the first reservation of its name says. A reservation that leaves out cores or
     /// memory gets a default for it.</summary>
