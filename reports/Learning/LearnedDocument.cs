@@ -15,17 +15,24 @@ public static class LearnedDocument
     /// <summary>The document as text, ending with a line feed.</summary>
     /// <param name="learned">What was learned.</param>
     /// <param name="files">Where it was written.</param>
-    public static string Text(LearnedNetwork learned, LearnedFiles files)
+    /// <param name="origin">How the load was read; null if that is unknown.</param>
+    public static string Text(LearnedNetwork learned, LearnedFiles files, LoadOrigin? origin = null)
     {
         ArgumentNullException.ThrowIfNull(learned);
         ArgumentNullException.ThrowIfNull(files);
+        (double Mean, double Low, double High)? load = LearnedWords.LoadOf(learned);
         return JsonText.Of(LearnedWords.CaveatsOf(learned).AddTo(new JsonObject
         {
             ["schema"] = Schema,
             ["version"] = ProgramRelease.Version,
             ["scenario"] = learned.Scenario,
-            ["verdict"] = LearnedWords.Verdict(learned),
-            ["wellDescribed"] = learned.Errors.Count == 0 ? null : learned.IsWellDescribed,
+            ["load"] = new JsonObject
+            {
+                ["meanTps"] = Number(load?.Mean), ["lowTps"] = Number(load?.Low), ["highTps"] = Number(load?.High),
+                ["counter"] = origin?.Counter, ["doubt"] = origin?.Doubt,
+            },
+            ["verdict"] = LearnedWords.Verdict(learned, origin),
+            ["wellDescribed"] = learned.Errors.Count == 0 || origin?.Doubt is not null ? null : learned.IsWellDescribed,
             ["fittedUntil"] = Time(learned.FittedUntil),
             ["errors"] = List(learned.Errors, Of),
             ["costs"] = List(learned.Costs, Of),

@@ -4,8 +4,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Learning;
 
-/// <summary>Reports what was learned from a running network. Order: verdict, charts, errors, what is open, costs, notes, next
-/// command.</summary>
+/// <summary>Reports what was learned from a running network. Order: load, verdict, charts, errors, what is open, costs, notes,
+/// next command.</summary>
 public static class LearnedReport
 {
     /// <summary>What its page has near its start, so that no other file is replaced.</summary>
@@ -14,14 +14,20 @@ public static class LearnedReport
     /// <summary>The report of a fit.</summary>
     /// <param name="learned">What was learned.</param>
     /// <param name="files">Where it was written.</param>
-    public static Report Of(LearnedNetwork learned, LearnedFiles files)
+    /// <param name="origin">How the load was read; null if that is unknown.</param>
+    public static Report Of(LearnedNetwork learned, LearnedFiles files, LoadOrigin? origin = null)
     {
         ArgumentNullException.ThrowIfNull(learned);
         ArgumentNullException.ThrowIfNull(files);
-        return new Report("costs of a running network", LearnedWords.Verdict(learned), LearnedWords.CaveatsOf(learned))
+        string load = LearnedWords.Load(learned, origin);
+        string[] opening = origin?.Doubt is { } doubt ? [load, $"Warning: {doubt}"] : [load];
+        return new Report("costs of a running network", LearnedWords.Verdict(learned, origin), LearnedWords.CaveatsOf(learned))
         {
             Title = $"{learned.Scenario}: learned costs",
             Subjects = [new(learned.Scenario), new(files.Costs)],
+            Question = string.Join(' ', opening),
+            Opening = [new Bullets(opening) { MarksCode = true, Css = "load" }],
+            IsAlarming = origin?.Doubt is not null,
             Lead = [Prose.Beneath(LearnedWords.Basis(learned))],
             Body = Body(learned, files),
             Summary = LearnedText.Summary(learned, files),

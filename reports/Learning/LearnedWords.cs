@@ -11,8 +11,23 @@ internal static class LearnedWords
 {
     public const string LoadIsInput = "The load is an input, so the projected TPS differs only where the model cannot carry it.";
 
+    /// <summary>The load of the steady steps, in TPS; null if none has one.</summary>
+    public static (double Mean, double Low, double High)? LoadOf(LearnedNetwork learned) =>
+        learned.Steps.Where(step => step.IsSteady).Select(step => step.Measured.Tps).OfType<double>().ToList() is [_, ..] rates
+            ? (rates.Average(), rates.Min(), rates.Max()) : null;
+
+    /// <summary>The load that was read. No backtest can show that it is wrong by a factor, so the reader must.</summary>
+    public static string Load(LearnedNetwork learned, LoadOrigin? origin) => LoadOf(learned) is not var (mean, low, high)
+        ? "No load was read."
+        : $"Check the load that was read: a mean of {NumberFormat.Short(mean)} TPS"
+            + (NumberFormat.Short(low) == NumberFormat.Short(high) ? "."
+                : $", from {NumberFormat.Short(low)} to {NumberFormat.Short(high)}.")
+            + (origin is null ? "" : $" It is {origin.Counter}.");
+
     /// <summary>Whether the network is well described, and then how many costs the data determines.</summary>
-    public static string Verdict(LearnedNetwork learned) => $"{Described(learned)} {Determined(learned)}.";
+    public static string Verdict(LearnedNetwork learned, LoadOrigin? origin) =>
+        (origin?.Doubt is null ? "" : "The load is in doubt, and so is every cost. ")
+        + $"{Described(learned, origin)} {Determined(learned)}.";
 
     /// <summary>What was fitted to which range, and what was held out.</summary>
     public static string Basis(LearnedNetwork learned)
@@ -57,15 +72,15 @@ internal static class LearnedWords
             (cost.IsDetermined ? "yes" : "no") + (cost.MixedWith.Count > 0 ? $"; mixed with {Listed(cost.MixedWith)}" : ""),
         })]);
 
-    private static string Described(LearnedNetwork learned)
+    private static string Described(LearnedNetwork learned, LoadOrigin? origin)
     {
         if (learned.Errors.Count == 0)
             return "It is unknown how well this network is described: no held-out step could be compared.";
         if (learned.IsWellDescribed)
         {
             PastError most = learned.Errors.MaxBy(error => error.MeanAbsolute)!;
-            return $"This network is well described: the largest mean error is {NumberFormat.Percent(most.MeanAbsolute)}, "
-                + $"in {LearnedFigure.For(most).Name}.";
+            return (origin?.Doubt is null ? "This network is well described: the" : "With the load as it was read, the")
+                + $" largest mean error is {NumberFormat.Percent(most.MeanAbsolute)}, in {LearnedFigure.For(most).Name}.";
         }
         return $"This network is not well described: {LargeErrors(learned)}.";
     }

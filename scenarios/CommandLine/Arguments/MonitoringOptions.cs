@@ -17,6 +17,11 @@ internal sealed class MonitoringOptions
         "With --prometheus: the queries for the software, `aurigraph`, `etcd` or a file. Default: aurigraph.");
     private readonly Option<string> _credentials = Text("--credentials", "FILE",
         "With --prometheus: a file with a bearer token, or with user:password.");
+    private readonly Option<string[]> _headers = new("--header")
+    {
+        Description = "With --prometheus: a header for each query, such as the tenant in 'X-Scope-OrgID: team-a'. Can be repeated.",
+        HelpName = "NAME:VALUE",
+    };
     private readonly Option<string> _export = Text("--export", "FILE",
         "With --prometheus: saves the answers, so that --prometheus FILE needs no connection.");
     private readonly Option<string> _trace = Text("--trace", "FILE",
@@ -32,7 +37,7 @@ internal sealed class MonitoringOptions
     public MonitoringOptions(Command command, Option<string> output, params Option[] ofMachines)
     {
         _output = output;
-        foreach (Option option in new Option[] { _source, _scenario, _set, _from, _to, _mapping, _credentials, _export, _trace })
+        foreach (Option option in new Option[] { _source, _scenario, _set, _from, _to, _mapping, _credentials, _headers, _export, _trace })
             command.Add(option);
         _slowdown.AddTo(command);
         Option[] dependent = [.. command.Options.SkipWhile(option => option != _scenario)];
@@ -47,6 +52,7 @@ internal sealed class MonitoringOptions
             To = parsed.GetValue(_to),
             Mapping = parsed.GetValue(_mapping) ?? new HistoryRequest(source).Mapping,
             CredentialsFile = parsed.GetValue(_credentials),
+            Headers = parsed.GetValue(_headers) ?? [],
             ExportFile = parsed.GetValue(_export),
         },
         parsed.GetValue(_scenario)!, parsed.GetValue(_set) ?? [], _slowdown.Overrides(parsed), parsed.GetValue(_output)!,

@@ -6,6 +6,7 @@ using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Measurement.Learning;
 using Aurigraph.Reports.Learning;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
@@ -29,16 +30,26 @@ internal static class NetworkCalibration
         interrupt.ThrowIfCancellationRequested();
         ObservedLoad? trace = request.Trace is { } path ? new ObservedLoad(path, learned, scenario.Experiment.Live.Slowdown) : null;
         var files = new LearnedFiles(target.Path, request.Page, trace, NextCommand(request, scenario, target));
-        Guard(PageOf(request), () => AtomicFile.Replace(request.Page, HtmlWriter.Page(LearnedReport.Of(learned, files))));
+        LoadOrigin? origin = history.LoadCounter is { } counter ? new LoadOrigin(counter, history.LoadDoubt) : null;
+        Report report = LearnedReport.Of(learned, files, origin);
+        Guard(PageOf(request), () => AtomicFile.Replace(request.Page, HtmlWriter.Page(report)));
         if (trace is not null)
             Guard($"--trace {trace.Path}", () => AtomicFile.Replace(trace.Path, trace.Text()));
         // The table comes last, so that no failure leaves one behind.
         target.Write(table);
         if (json)
-            Console.Out.Write(LearnedDocument.Text(learned, files));
+            Console.Out.Write(LearnedDocument.Text(learned, files, origin));
         else
-            Terminal.PrintSummary(LearnedReport.Of(learned, files), learned.IsWellDescribed);
+            Print(report, learned.IsWellDescribed && history.LoadDoubt is null);
         return ExitCode.Done;
+    }
+
+    /// <summary>The load comes first, but the verdict has the colour.</summary>
+    private static void Print(Report report, bool isGood)
+    {
+        if (report.Question is { } load)
+            Terminal.Print(load);
+        Terminal.PrintSummary(report with { Question = null }, isGood);
     }
 
     /// <summary>Checks all files to write, before anything is read.</summary>

@@ -68,6 +68,7 @@ public static class MappingFile
             DescribedBy = [.. described.Select(i => i.Value)],
             Settle = values.Get(MappingKeys.Settle),
             Nodes = nodes,
+            NodeLabel = values.GetOr(MappingKeys.NodeLabel, null)?.Trim(),
             Queries = queries,
         };
     }
@@ -96,6 +97,7 @@ public static class MappingFile
             Count = count,
             IsFromAdmission = entry.GetOr(MappingKeys.From, false),
             Combine = entry.GetOr(MappingKeys.Combine, NodeCombination.Sum),
+            IsCombineStated = entry.Has(MappingKeys.Combine),
             IsPerContainer = entry.GetOr(MappingKeys.Per, false),
         };
 

@@ -46,8 +46,9 @@ internal static class MappingKeys
         Default = "30s",
     };
     public static readonly Key<string> Nodes = new("nodes", TextShape.Words, "Selector of the nodes.") { IsRequired = true };
+    public static readonly Key<string> NodeLabel = new("nodeLabel", TextShape.Words, "Label that names a node wherever it runs.");
     public static readonly GroupShape Root =
-        new("a mapping", [Nodes, Schema, Base, Software, DescribedBy, Settle, .. Figures.Select(f => f.Key)]) { IsApart = true };
+        new("a mapping", [Nodes, NodeLabel, Schema, Base, Software, DescribedBy, Settle, .. Figures.Select(f => f.Key)]) { IsApart = true };
 
     private static Key<KeyValues> Entry(string name, params Key[] more) =>
         new(name, new GroupShape("an entry", [Query, ValueUnit, .. more]) { IsApart = true }, "Its query and unit.")

@@ -20,6 +20,9 @@ public sealed record MetricMapping
     /// <summary>A plain selector of series that every node has, and nothing else.</summary>
     public required string Nodes { get; init; }
 
+    /// <summary>The label whose value names a node wherever it runs; null to find that out from the series.</summary>
+    public string? NodeLabel { get; init; }
+
     /// <summary>The queries. Those of transactions and CPU time are always there.</summary>
     public required IReadOnlyDictionary<MappedFigure, MappedQuery> Queries { get; init; }
 }
@@ -40,6 +43,9 @@ public sealed record MappedQuery(string Key, string Place, string Query, string 
 
     /// <summary>How the counters of the nodes give that of the network.</summary>
     public NodeCombination Combine { get; init; }
+
+    /// <summary>Whether the mapping states <see cref="Combine"/>. If not, equal counters can be read in two ways.</summary>
+    public bool IsCombineStated { get; init; }
 
     /// <summary>Whether each node reports the value of its whole container, and not that of its process.</summary>
     public bool IsPerContainer { get; init; }

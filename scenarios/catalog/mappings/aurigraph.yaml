@@ -2,7 +2,7 @@
 schema: aurigraph.sim/mapping/1
 settle: 30s  # the runtime compiles the hot code in this time
 nodes: aurigraph_consensus_is_leader
-transactions: { query: aurigraph_transactions_committed_total, unit: count }
+transactions: { query: aurigraph_transactions_committed_total, unit: count, combine: sum }  # only the admitting node counts one
 batches: { query: aurigraph_consensus_commit_index, unit: count, combine: leader }  # an entry of the log holds one batch
 sentBytes: { query: aurigraph_network_sent_bytes_total, unit: bytes }
 messages: { query: aurigraph_network_sent_messages_total, unit: count }

@@ -6,7 +6,7 @@ settle: 5s
 nodes: etcd_server_is_leader
 transactions: { query: etcd_server_proposals_committed_total, unit: count, combine: median }  # every member counts all of them
 batches: { query: etcd_disk_wal_fsync_duration_seconds_count, unit: count, combine: leader }
-transactionBytes: { query: etcd_network_client_grpc_received_bytes_total, unit: bytes }
+transactionBytes: { query: etcd_network_client_grpc_received_bytes_total, unit: bytes, combine: sum }
 sentBytes: { query: etcd_network_peer_sent_bytes_total, unit: bytes }
 cpu: { query: process_cpu_seconds_total, unit: seconds }
 memory: { query: "max_over_time(process_resident_memory_bytes[$step])", unit: bytes }

@@ -30,6 +30,20 @@ public sealed class BackfilledPrometheusTests
             Assert.Throws<MonitoringException>(() => Read(request with { Mapping = folder["wrong.yaml"] })).Message);
     }
 
+    [Requires("prometheus", "promtool")]
+    public async Task A_real_Prometheus_with_replicas_and_two_clusters_gives_the_selected_one()
+    {
+        MadeUpNetwork networks = TargetsTests.Copies(TargetsTests.TwoClusters("cluster"), "prometheus_replica");
+        using var folder = ScenarioFolder.With("a.yaml", "base: etcd\nnodes: etcd_server_is_leader{cluster=\"a\"}");
+        await using PrometheusServer server = await StartAsync(networks, folder);
+
+        AssertExact(Read(new HistoryRequest(server.Url) { Mapping = folder["a.yaml"] }, MadeUpNetwork.Members(3)));
+        await File.AppendAllTextAsync(folder["a.yaml"],
+            "\nmemory: { query: 'max by (job, instance) (process_resident_memory_bytes)', unit: bytes }");
+        Assert.Contains(Read(new HistoryRequest(server.Url) { Mapping = folder["a.yaml"] }, MadeUpNetwork.Members(3)).Notes,
+            note => note.Contains("drops the label `cluster`"));
+    }
+
     [Requires("prometheus", "promtool", "bash", "curl")]
     public async Task The_script_of_the_manual_makes_an_export()
     {

@@ -84,7 +84,7 @@ internal sealed partial class FakePrometheus : IDisposable
         double window = parts["window"].Success ? double.Parse(parts["window"].Value) / (parts["ms"].Success ? 1e3 : 1) : 300;
         JsonArray result = [];
         foreach (MadeUpNetwork.Series series in _network.All.Where(s => s.Name == parts["name"].Value
-            && (!parts["job"].Success || s.Labels["job"] == parts["job"].Value)))
+            && (!parts["label"].Success || s.Labels.GetValueOrDefault(parts["label"].Value) == parts["value"].Value)))
         {
             JsonArray values = [];
             int from = 0, to = 0;
@@ -113,7 +113,7 @@ internal sealed partial class FakePrometheus : IDisposable
     }
 
     [GeneratedRegex("""
-        ^\(?(?:(?<function>\w+)\()?(?<name>\w+)(?:\{(?:job="(?<job>\w+)")?[^}]*\})?(?:\[(?<window>\d+)(?<ms>m)?s\])?
+        ^\(?(?:(?<function>\w+)\()?(?<name>\w+)(?:\{(?:(?<label>\w+)="(?<value>\w+)")?[^}]*\})?(?:\[(?<window>\d+)(?<ms>m)?s\])?
         """, RegexOptions.None, 10_000)]
     private static partial Regex Form();
 }

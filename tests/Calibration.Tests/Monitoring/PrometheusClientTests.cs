@@ -91,6 +91,51 @@ public sealed class PrometheusClientTests : IDisposable
         Assert.Empty(_folder.Entries);
     }
 
+    [Theory]
+    [InlineData("401 Unauthorized", "no org id\n", "said: \"no org id\". Name the tenant, as in --header 'X-Scope-OrgID: TENANT'")]
+    [InlineData("400 Bad Request", "missing tenant header", "Name the tenant")]
+    [InlineData("403 Forbidden", """{"status":"error","error":"the token has expired"}""", "said: \"the token has expired\". Give")]
+    [InlineData("500 Failed", "the store is closed", "HTTP 500. The server said: \"the store is closed\"")]
+    public void The_reason_of_the_server_is_shown(string status, string body, string finding)
+    {
+        _server.Reply = (_, _) => (status, body);
+
+        Assert.Contains(finding, Refusal(new HistoryRequest(_server.Address)));
+    }
+
+    [Fact]
+    public void Each_query_has_the_headers()
+    {
+        AssertExact(Read(new HistoryRequest(_server.Address) { Headers = ["X-Scope-OrgID: team-a", "X-Key:b:c"] }));
+
+        Assert.All(_server.Requests, request => Assert.Contains("X-Scope-OrgID: team-a\nX-Key: b:c\n", request));
+    }
+
+    [Fact]
+    public void A_reason_repeats_no_secret()
+    {
+        File.WriteAllText(_folder["secret"], "s3cret");
+        _server.Reply = (_, _) => ("401 Unauthorized", "s3cret and long-api-key are unknown");
+
+        Assert.Contains("*** and *** are unknown",
+            Refusal(new HistoryRequest(_server.Address) { CredentialsFile = _folder["secret"], Headers = ["X-Key: long-api-key"] }));
+    }
+
+    [Theory]
+    [InlineData("s3cret")]
+    [InlineData("X-Key:")]
+    [InlineData("X-Key: s3cret\r\nOther: b")]
+    [InlineData("authorization: Bearer s3cret")]
+    [InlineData("Content-Type: s3cret")]
+    public void Bad_headers_are_refused_without_their_values(string header)
+    {
+        string message = Refusal(new HistoryRequest(_server.Address) { Headers = [header] });
+
+        Assert.StartsWith("--header: ", message);
+        Assert.DoesNotContain("s3cret", message);
+        Assert.Empty(_server.Requests);
+    }
+
     [Fact]
     public void A_busy_server_is_asked_again()
     {
@@ -114,7 +159,7 @@ public sealed class PrometheusClientTests : IDisposable
         using TcpListener silent = new(IPAddress.Loopback, 0);
         silent.Start();
         using CancellationTokenSource user = new();
-        using PrometheusClient client = new($"http://{silent.LocalEndpoint}", null, user.Token);
+        using PrometheusClient client = new($"http://{silent.LocalEndpoint}", null, [], user.Token);
 
         Assert.Contains("got no answer within 0.05 s", Assert.Throws<MonitoringException>(Ask).Message);
         user.Cancel();

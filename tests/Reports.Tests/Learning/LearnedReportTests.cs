@@ -17,13 +17,40 @@ public sealed class LearnedReportTests
 
     private static void BeginsWith(string verdict, LearnedNetwork learned)
     {
-        Assert.Contains($"<main>\n<h1 class=\"verdict\">{verdict}", Page(learned), StringComparison.Ordinal);
-        Assert.StartsWith(verdict, Text(learned), StringComparison.Ordinal);
+        Assert.Contains($"</ul>\n<h1 class=\"verdict\">{verdict}", Page(learned), StringComparison.Ordinal);
+        Assert.StartsWith(verdict, Text(learned).Split('\n')[1], StringComparison.Ordinal);
         Assert.StartsWith(verdict, (string?)Document(learned)["verdict"], StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Large_errors_make_the_first_sentence_with_the_worst_figure_first()
+    public void The_load_that_was_read_comes_first()
+    {
+        const string Load = "Check the load that was read: a mean of 80 TPS, from 40 to 120.";
+        LearnedNetwork learned = SampleNetwork.Short with
+        {
+            Steps = [.. SampleNetwork.Short.Steps.Take(3)
+                .Select((step, i) => step with { Measured = step.Measured with { Tps = 40 * (i + 1) } })],
+        };
+
+        Assert.StartsWith(Load, Text(learned), StringComparison.Ordinal);
+        Assert.Contains($"<main>\n<ul class=\"load\">\n<li>{Load}", Page(learned), StringComparison.Ordinal);
+        Assert.Equal(80, (double)Document(learned)["load"]!["meanTps"]!);
+    }
+
+    [Fact]
+    public void A_network_whose_load_is_in_doubt_is_not_called_well_described()
+    {
+        LoadOrigin origin = new("the sum of `done` over 3 nodes", "Add `combine`.");
+
+        IReadOnlyList<string> lines = TerminalWriter.Lines(LearnedReport.Of(SampleNetwork.Short, SampleNetwork.Files, origin));
+
+        Assert.EndsWith("It is the sum of `done` over 3 nodes. Warning: Add `combine`.", lines[0], StringComparison.Ordinal);
+        Assert.DoesNotContain("well described", lines[1], StringComparison.Ordinal);
+        Assert.Null(JsonNode.Parse(LearnedDocument.Text(SampleNetwork.Short, SampleNetwork.Files, origin))!["wellDescribed"]);
+    }
+
+    [Fact]
+    public void Large_errors_make_the_verdict_with_the_worst_figure_first()
     {
         BeginsWith("This network is not well described: projected CPU time is off by 42 % and finality is off by 30 %.",
             SampleNetwork.Long);

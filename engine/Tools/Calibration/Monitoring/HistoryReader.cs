@@ -32,7 +32,7 @@ public static class HistoryReader
         AnswerSet answers;
         if (request.Source.Contains("://", StringComparison.Ordinal))
         {
-            using PrometheusClient client = new(request.Source, request.CredentialsFile, cancellation);
+            using PrometheusClient client = new(request.Source, request.CredentialsFile, request.Headers, cancellation);
             answers = ServerAnswers.Read(client, mapping, from, Math.Min(to ?? now, now), now);
         }
         else

@@ -17,6 +17,9 @@ public sealed record HistoryRequest(string Source)
     /// <summary>A file with a bearer token or with <c>user:password</c>; null for none.</summary>
     public string? CredentialsFile { get; init; }
 
+    /// <summary>Further headers of each query, as <c>NAME: VALUE</c>.</summary>
+    public IReadOnlyList<string> Headers { get; init; } = [];
+
     /// <summary>Where to save the answers, so that they can be a <see cref="Source"/>; null for nowhere.</summary>
     public string? ExportFile { get; init; }
 }

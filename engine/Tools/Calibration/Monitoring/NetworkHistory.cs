@@ -21,6 +21,12 @@ public sealed record NetworkHistory
     /// <summary>All steps of the range, oldest first, at equal distances.</summary>
     public required IReadOnlyList<HistoryStep> Steps { get; init; }
 
+    /// <summary>The query that gave <see cref="HistoryStep.Tps"/>, and how its nodes were combined; null if that is unknown.</summary>
+    public string? LoadCounter { get; init; }
+
+    /// <summary>Sentences on another way to read the load, with the key that settles it; null if there is none.</summary>
+    public string? LoadDoubt { get; init; }
+
     /// <summary>Sentences on gaps, restarts, warnings of the server, and optional queries without series.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 }

@@ -4,6 +4,7 @@ using Aurigraph.Measurement.Learning;
 using Aurigraph.Reports.Learning;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Progress;
+using Aurigraph.Units;
 
 namespace Aurigraph.Calibration.Fitting.Prometheus;
 
@@ -29,8 +30,8 @@ public sealed record NetworkCosts(LearnedNetwork Learned, string TableText)
     {
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(history);
-        display?.Say("Fitting the costs.");
         var network = new MonitoredNetwork(scenario, history, tableName);
+        display?.Say($"Fitting the costs to a mean load of {NumberFormat.Short(network.Steady.Average(step => step.Tps) ?? 0)} TPS.");
         (int beforeBacktest, int afterBacktest) = Recounts(scenario.Experiment);
         HistoryStep[] training = network.Steady[..(network.Steady.Length * 2 / 3)];
 

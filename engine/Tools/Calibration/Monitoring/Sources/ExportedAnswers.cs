@@ -20,6 +20,7 @@ internal static class ExportedAnswers
     {
         Dictionary<string, RangeAnswer?> saved = Load(file);
         string times = AnswerSet.ScrapeTimes(mapping), counts = AnswerSet.ScrapeCounts(mapping);
+        SelectNodes(saved, mapping);
         Dictionary<string, RangeAnswer> answers = [];
         foreach (string query in AnswerSet.FigureQueries(mapping).Prepend(counts).Prepend(times))
         {
@@ -31,7 +32,7 @@ internal static class ExportedAnswers
             if ((query == times || query == counts) && answers.GetValueOrDefault(query)?.Series.Any() != true)
             {
                 throw new MonitoringException($"{file}: the query `{query}` has no series. Give the --mapping that the export was made "
-                    + $"with, which does not seem to be `{mapping.Name}`. {Remedy}");
+                    + $"with, which does not seem to be `{mapping.Name}`, and select only by labels that it has. {Remedy}");
             }
         }
         TimeGrid all = GridOf(file, times, answers);
@@ -68,6 +69,24 @@ internal static class ExportedAnswers
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new MonitoringException($"--export: `{file}` cannot be written: {e.Message.TrimEnd('.')}. Name another file.");
+        }
+    }
+
+    /// <summary>Does for the scrapes what a server would do, so that a mapping can choose among the nodes of a wider export.</summary>
+    private static void SelectNodes(Dictionary<string, RangeAnswer?> saved, MetricMapping mapping)
+    {
+        NodeSelector selector = new(mapping.Nodes);
+        MetricMapping? exported = saved.Keys.Where(query => query.EndsWith(')'))
+            .Select(query => mapping with { Nodes = query.Split('(', 2)[^1][..^1] }).Prepend(mapping)
+            .FirstOrDefault(wider => saved.ContainsKey(AnswerSet.ScrapeTimes(wider)) && selector.IsWithin(new NodeSelector(wider.Nodes)));
+        if (exported is null)
+            return;
+        Func<MetricMapping, string>[] queries = [AnswerSet.ScrapeTimes, AnswerSet.ScrapeCounts];
+        foreach (Func<MetricMapping, string> query in queries)
+        {
+            RangeAnswer? answer = saved.GetValueOrDefault(query(exported));
+            saved[query(mapping)] =
+                answer?.Data is { } data ? answer with { Data = data with { Result = [.. selector.Among(answer.Series)] } } : answer;
         }
     }
 

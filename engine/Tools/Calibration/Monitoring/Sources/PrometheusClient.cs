@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http;
+using System.Text;
 using System.Text.Json;
 using Aurigraph.Units;
 
@@ -12,17 +13,19 @@ internal sealed class PrometheusClient : IDisposable
     private const string Example = "Give the address of Prometheus with its path prefix, if any, such as http://localhost:9090.";
     private const int Attempts = 3;
     private const int BytesMax = 100_000_000;
+    private const int ReasonBytesMax = 100_000;
 
     /// <summary>Ends of addresses that users copy from a browser or a script.</summary>
     private static readonly string[] Pages = [Api, "/api/v1/query", "/api/v1", "/graph", "/query"];
 
     private readonly HttpClient _http;
     private readonly Credentials? _credentials;
+    private readonly RequestHeaders _headers;
     private readonly CancellationToken _cancellation;
 
-    /// <summary>Checks the address and reads the credentials. It sends nothing yet.</summary>
+    /// <summary>Checks the address and the headers, and reads the credentials. It sends nothing yet.</summary>
     /// <exception cref="MonitoringException">One of them cannot be used.</exception>
-    public PrometheusClient(string address, string? credentialsFile, CancellationToken cancellation)
+    public PrometheusClient(string address, string? credentialsFile, IEnumerable<string> headers, CancellationToken cancellation)
     {
         // These messages do not repeat the address, which may hold a secret.
         if (address.Contains('@', StringComparison.Ordinal))
@@ -36,6 +39,7 @@ internal sealed class PrometheusClient : IDisposable
         Address = uri.GetLeftPart(UriPartial.Authority) + path[..^page];
         _credentials = credentialsFile is null ? null : Credentials.Read(credentialsFile);
         SendsSecretInClear = _credentials is not null && uri.Scheme == "http" && !uri.IsLoopback;
+        _headers = new RequestHeaders(headers);
         _cancellation = cancellation;
         _http = new HttpClient(new SocketsHttpHandler
         {
@@ -49,6 +53,7 @@ internal sealed class PrometheusClient : IDisposable
             MaxResponseContentBufferSize = BytesMax,
         };
         _http.DefaultRequestHeaders.Authorization = _credentials?.Header;
+        _headers.AddTo(_http.DefaultRequestHeaders);
     }
 
     /// <summary>The address, without a slash at its end.</summary>
@@ -56,6 +61,9 @@ internal sealed class PrometheusClient : IDisposable
 
     /// <summary>Whether the credentials cross a network without TLS.</summary>
     public bool SendsSecretInClear { get; }
+
+    /// <summary>Whether the user gave headers.</summary>
+    public bool HasHeaders => _headers.AreGiven;
 
     /// <summary>Asks for the values of a query. A server that is busy is asked again, twice at most.</summary>
     /// <param name="query">PromQL, in which <see cref="AnswerSet.StepMark"/> stands for the step.</param>
@@ -73,10 +81,11 @@ internal sealed class PrometheusClient : IDisposable
         {
             using HttpResponseMessage reply = Send(uri, shown, patience);
             int status = (int)reply.StatusCode;
-            RangeAnswer? answer = Parse(reply);
+            byte[] body = reply.Content.ReadAsByteArrayAsync(_cancellation).GetAwaiter().GetResult();
+            RangeAnswer? answer = Parse(body);
             bool isBusy = status is 429 or 502 or 503 or 504 && answer?.ErrorType != "timeout";
             if (!isBusy || attempt == Attempts)
-                return Checked(answer, status, shown);
+                return Checked(answer, status, status == 200 ? "" : Reason(answer, body), shown);
             _cancellation.WaitHandle.WaitOne(TimeSpan.FromSeconds(Math.Min(5, reply.Headers.RetryAfter?.Delta?.TotalSeconds ?? attempt)));
         }
     }
@@ -110,11 +119,12 @@ internal sealed class PrometheusClient : IDisposable
     }
 
     /// <summary>The body of a reply; null if it is not JSON of the API, which <see cref="Checked"/> reports with the status.</summary>
-    private RangeAnswer? Parse(HttpResponseMessage reply)
+    private static RangeAnswer? Parse(byte[] body)
     {
         try
         {
-            return JsonSerializer.Deserialize<RangeAnswer>(reply.Content.ReadAsStream(_cancellation), RangeAnswer.Json);
+            using MemoryStream stream = new(body);
+            return JsonSerializer.Deserialize<RangeAnswer>(stream, RangeAnswer.Json);
         }
         catch (JsonException)
         {
@@ -122,19 +132,34 @@ internal sealed class PrometheusClient : IDisposable
         }
     }
 
-    private RangeAnswer Checked(RangeAnswer? answer, int status, string shown)
+    /// <summary>What the server says of a failure; empty for nothing, and for a page that is meant for browsers.</summary>
+    private string Reason(RangeAnswer? answer, byte[] body)
     {
+        string text = answer?.Error ?? Encoding.UTF8.GetString(body, 0, Math.Min(body.Length, ReasonBytesMax)).Trim();
+        return text.StartsWith('<') ? "" : Clean(text).Trim().TrimEnd('.');
+    }
+
+    private RangeAnswer Checked(RangeAnswer? answer, int status, string reason, string shown)
+    {
+        string said = reason.Length == 0 ? "" : $" The server said: \"{reason}\".";
+        // A syntax error may quote a label `tenant`, and a limit on the rate names the tenant that met it.
+        if (RequestHeaders.NamesTenant(reason) && (status is 401 or 403 || (answer?.ErrorType is null && status is 400 or 500)))
+        {
+            throw Refusal(shown, $"was not allowed (HTTP {status}).{said} "
+                + (HasHeaders ? "Check the tenant, as in" : "Name the tenant, as in") + $" {RequestHeaders.Example}.");
+        }
         if (status is 401 or 403)
         {
-            throw Refusal(shown, $"was not allowed (HTTP {status}). " + (_credentials is null
-                ? "Give --credentials a file with a bearer token or user:password." : "Check the content of the file of --credentials."));
+            throw Refusal(shown, $"was not allowed (HTTP {status}).{said} " + (_credentials is null
+                ? "Give --credentials a file with a bearer token or user:password." : "Check the content of the file of --credentials.")
+                + $" A store with tenants also needs {RequestHeaders.Example}.");
         }
         if (status is >= 300 and < 400)
             throw Refusal(shown, $"was redirected (HTTP {status}), and redirects are not followed. {Example}");
         if (answer is null or { Status: not ("success" or "error") } || (status != 200 && answer.Status != "error"))
         {
-            throw Refusal(shown, status is 429 or >= 500 ? $"failed with HTTP {status}. Check the server, and try again."
-                : $"has an answer that is not one of Prometheus (HTTP {status}). {Example}");
+            throw Refusal(shown, status is 429 or >= 500 ? $"failed with HTTP {status}.{said} Check the server, and try again."
+                : $"has an answer that is not one of Prometheus (HTTP {status}).{said} {Example}");
         }
         RangeAnswer clean = answer with
         {
@@ -145,7 +170,8 @@ internal sealed class PrometheusClient : IDisposable
         return clean.Problem is { } problem ? throw Refusal(shown, problem) : clean;
     }
 
-    private string Clean(string? text) => PrintableText.Short(PrintableText.Of(_credentials?.Hide(text ?? "") ?? text ?? ""), 400);
+    private string Clean(string? text) =>
+        PrintableText.Short(PrintableText.Of(_headers.Hide(_credentials?.Hide(text ?? "") ?? text ?? "")), 400);
 
     private MonitoringException Refusal(string query, string problem) => new($"{Address}: the query `{query}` {problem}");
 }

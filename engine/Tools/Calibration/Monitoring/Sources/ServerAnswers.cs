@@ -53,7 +53,8 @@ internal static class ServerAnswers
             {
                 throw new MonitoringException($"{client.Address}: the query `{mapping.Nodes}` has no series from {MomentText.Of(from)} to "
                     + $"{MomentText.Of(to)}. Check --from and --to, that Prometheus scrapes the nodes, and that the mapping "
-                    + $"`{mapping.Name}` is the one for their software: --mapping takes {string.Join(", ", MappingFile.Names)} or a file.");
+                    + $"`{mapping.Name}` is the one for their software: --mapping takes {string.Join(", ", MappingFile.Names)} or a file."
+                    + (client.HasHeaders ? " Check the tenant in --header too." : ""));
             }
             if (step <= 1 || last - first > (to - from) / 2)
                 return (first, last, TimeGrid.ScrapeInterval(counts));

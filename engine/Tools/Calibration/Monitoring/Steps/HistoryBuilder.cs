@@ -10,6 +10,9 @@ internal sealed class HistoryBuilder
 {
     private const int ServerNotesMax = 5;
 
+    /// <summary>Rates within this share of each other may be those of one counter, scraped at different moments.</summary>
+    private const double SameRate = 0.05;
+
     private readonly AnswerSet _answers;
     private readonly TimeGrid _grid;
     private readonly MetricMapping _mapping;
@@ -27,9 +30,7 @@ internal sealed class HistoryBuilder
     {
         (_answers, _grid, _mapping, _deployment) = (answers, answers.Grid, mapping, deployment);
         _nodes = new NodeSeries(answers, mapping, deployment);
-        _notes = [.. answers.Notes, .. ServerNotes()];
-        if (_nodes.Match.Note is { } guess)
-            _notes.Add(guess);
+        _notes = [.. answers.Notes, .. ServerNotes(), .. _nodes.Notes];
         foreach ((MappedFigure figure, MappedQuery entry) in mapping.Queries)
             Admit(figure, entry);
         if (_queries.TryGetValue(MappedFigure.Started, out MappedQuery? started))
@@ -78,6 +79,8 @@ internal sealed class HistoryBuilder
             Containers = containers[k],
         })];
         PlausibleValues.Check([.. steps.Where(s => s.IsSteady)], _queries, _deployment, _notes);
+        string?[] doubts = [Doubt(MappedFigure.Batches, fitted), Doubt(MappedFigure.TransactionBytes, fitted)];
+        _notes.AddRange(doubts.OfType<string>());
         return new NetworkHistory
         {
             Mapping = _mapping.Name,
@@ -86,6 +89,8 @@ internal sealed class HistoryBuilder
             IsTimedFromAdmission = _queries.GetValueOrDefault(MappedFigure.Finality) is { IsFromAdmission: true },
             Step = TimeSpan.FromSeconds(_grid.Step),
             Steps = steps,
+            LoadCounter = PrintableText.Of(LoadCounter()),
+            LoadDoubt = Doubt(MappedFigure.Transactions, fitted),
             Notes = [.. _notes.Select(PrintableText.Of)],
         };
     }
@@ -98,6 +103,34 @@ internal sealed class HistoryBuilder
         List<int> scraped = [.. Times.Where(k => AllNodes.Any(node => !double.IsNaN(_nodes.ScrapedAt(node, k))))];
         return scraped is not [int first, .., int last] ? [] : [.. Enumerable.Range(first + 1, last - first)
             .Where(k => (k > first + 1 && k < last) || AllNodes.All(node => _nodes.IsWhole[node][k]))];
+    }
+
+    private string LoadCounter()
+    {
+        MappedQuery entry = _queries[MappedFigure.Transactions];
+        string nodes = Counted.Of(_nodes.Rates(entry, entry.Query, entry.Factor).Count(node => node is not null), "node");
+        return entry.Combine switch
+        {
+            NodeCombination.Sum => $"the sum of `{entry.Query}` over {nodes}",
+            NodeCombination.Median => $"the median of `{entry.Query}` over {nodes}",
+            _ => $"`{entry.Query}` of the leader",
+        };
+    }
+
+    /// <summary>Counters are equal if each node counts all events, or if a balancer spreads them evenly. Only the user knows.</summary>
+    private string? Doubt(MappedFigure figure, HashSet<int> steady)
+    {
+        if (_queries.GetValueOrDefault(figure) is not { IsCombineStated: false } entry)
+            return null;
+        List<double[]> rates = [.. _nodes.Rates(entry, entry.Query, entry.Factor).OfType<double[]>()];
+        List<int> known = [.. steady.Where(k => rates.TrueForAll(node => double.IsFinite(node[k])))];
+        List<double> means = [.. rates.Select(node => known.Sum(k => node[k]) / known.Count).Where(mean => mean > 0)];
+        double median = TimeGrid.Median(means);
+        int same = means.Count(mean => Math.Abs(mean - median) <= SameRate * median);
+        return same < 2 ? null : PrintableText.Of(
+            $"{(same == _nodes.Count ? "All " : "")}{same} nodes have the same counter `{entry.Query}`, and they were added up to "
+            + $"{NumberFormat.Short(means.Sum())} a second. If each counts for the whole network, it is {NumberFormat.Short(median)}: "
+            + $"add `combine: median` to `{entry.Key}` in the mapping, and fit again. If each counts its own share, add `combine: sum`.");
     }
 
     private IEnumerable<string> ServerNotes() => _answers.ByQuery

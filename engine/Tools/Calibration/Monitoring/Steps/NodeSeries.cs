@@ -12,7 +12,7 @@ internal sealed class NodeSeries
     /// <summary>Some programs compute their start from the clock at each scrape, so that it wavers by a second.</summary>
     private const double StartSlack = 2;
 
-    private readonly AnswerSet _answers;
+    private readonly NodeAnswers _answers;
     private readonly TimeGrid _grid;
     private readonly double[][] _scraped;
 
@@ -20,17 +20,12 @@ internal sealed class NodeSeries
     /// <exception cref="MonitoringException">The range has no nodes, or others than the scenario.</exception>
     public NodeSeries(AnswerSet answers, MetricMapping mapping, Deployment deployment)
     {
-        (_answers, _grid) = (answers, answers.Grid);
-        string times = AnswerSet.ScrapeTimes(mapping);
-        // Prometheus repeats the last sample of a series for five minutes, also into a range that starts after it.
-        List<RangeSeries> targets = [.. answers.Series(times).Where(s => _grid.Values(s).Any(time => time > _grid.Start))];
-        if (targets.Count == 0)
-            throw new MonitoringException($"The query `{mapping.Nodes}` has no series {_grid}. Give other times with --from and --to.");
-        Match = new NodeMatch(targets, deployment, $"The query `{mapping.Nodes}` {_grid}");
-        _scraped = Joined(times, Math.Max, null);
-        RefuseDoubles(targets);
+        _grid = answers.Grid;
+        Match = new NodeMatch(answers, mapping, deployment);
+        _answers = new NodeAnswers(answers, mapping, Match);
+        _scraped = [.. _answers.Latest.Select(node => node.Select((target, k) => target?.Times[k] ?? double.NaN).ToArray())];
         IsWhole = Flags();
-        double[][] counts = Joined(AnswerSet.ScrapeCounts(mapping), Math.Max, (a, b) => a + b);
+        double[][] counts = Joined(_answers.ScrapeCounts(), Math.Max);
         for (int node = 0; node < Count; node++)
             FindGaps(_scraped[node], counts[node], IsWhole[node]);
         Started = mapping.Queries.TryGetValue(MappedFigure.Started, out MappedQuery? started) ? Gauge(started) : Unknown();
@@ -41,6 +36,9 @@ internal sealed class NodeSeries
 
     /// <summary>Which series belong to which node.</summary>
     public NodeMatch Match { get; }
+
+    /// <summary>Sentences on how the series were matched to the nodes.</summary>
+    public IEnumerable<string> Notes => Match.Notes.Concat(_answers.Notes);
 
     /// <summary>The number of nodes.</summary>
     public int Count => Match.Nodes.Count;
@@ -61,12 +59,12 @@ internal sealed class NodeSeries
     public double ScrapedAt(int node, int time) => _scraped[node][time];
 
     /// <summary>Whether a query has a value in the range: for one node, or for any.</summary>
-    public bool Has(string query, int? node = null) => Of(query, null).Any(s => node is null || s.Node == node);
+    public bool Has(string query, int? node = null) => _answers.Of(query, null).Any(s => node is null || s.Node == node);
 
     /// <summary>The sum of each node's series of a gauge, in seconds, bytes or as it is.</summary>
     public double[][] Gauge(MappedQuery query, Func<double, double, double>? withinStep = null)
     {
-        double[][] sums = Joined(query.Query, (a, b) => a + b, withinStep);
+        double[][] sums = Joined(_answers.Of(query.Query, withinStep), (a, b) => a + b);
         for (int node = 0; node < Count; node++)
         {
             for (int k = 0; k < _grid.Count; k++)
@@ -82,7 +80,7 @@ internal sealed class NodeSeries
         double[]?[] rates = new double[Count][];
         bool[] isAnswered = new bool[_grid.Count];
         int falls = 0, rises = 0;
-        foreach ((int node, double[] values) in Of(query, null))
+        foreach ((int node, double[] values) in _answers.Of(query, null))
         {
             double[] sums = rates[node] ??= [.. IsWhole[node].Select((whole, k) => whole && !Restarts[node][k] ? 0 : double.NaN)];
             // Programs make some counters only at their first event. But one that is missing later in the same process is lost data.
@@ -133,7 +131,8 @@ internal sealed class NodeSeries
         }
     }
 
-    /// <summary>The start time shows a restart even if the counters have passed their old values. Without it, CPU time must do.</summary>
+    /// <summary>A move or the start time shows a restart even if the counters have passed their old values. Without these, CPU time must
+    /// do.</summary>
     private void FindRestarts(MappedQuery cpu)
     {
         double[][] used = cpu.Unit == MappedQuery.Cores ? Unknown() : Gauge(cpu);
@@ -141,9 +140,12 @@ internal sealed class NodeSeries
         for (int node = 0; node < Count; node++)
         {
             double start = double.NaN, seconds = double.NaN;
+            string? place = null;
             for (int k = 0; k < _grid.Count; k++)
             {
-                bool isNew = Math.Abs(Started[node][k] - start) > StartSlack;
+                string? here = _answers.Latest[node][k]?.Place ?? place;
+                bool isNew = Math.Abs(Started[node][k] - start) > StartSlack || (place is not null && here != place);
+                place = here;
                 Restarts[node][k] = isNew || used[node][k] < seconds;
                 falls += Restarts[node][k] && !isNew ? 1 : 0;
                 rises += used[node][k] > seconds ? 1 : 0;
@@ -154,24 +156,10 @@ internal sealed class NodeSeries
         RefuseGauge(cpu, cpu.Query, falls, rises);
     }
 
-    /// <summary>A node may move to another address, but two targets with its name at once are two networks.</summary>
-    private void RefuseDoubles(List<RangeSeries> targets)
-    {
-        foreach (IGrouping<int, RangeSeries> node in targets.DistinctBy(s => s.Target).GroupBy(Match.IndexOf))
-        {
-            List<double[]> times = [.. node.Select(s => _grid.Values(s))];
-            if (Enumerable.Range(1, _grid.Count - 1).Count(k => times.Count(t => t[k] > t[k - 1]) > 1) > 2)
-            {
-                throw Match.Refusal($"finds {Match.Names[node.Key]} more than once at the same time "
-                    + $"({NodeMatch.Some(node.Select(s => $"{s.Target.Job}/{s.Target.Instance}"))})");
-            }
-        }
-    }
-
-    private double[][] Joined(string query, Func<double, double, double> join, Func<double, double, double>? withinStep)
+    private double[][] Joined(IEnumerable<(int Node, double[] Values)> series, Func<double, double, double> join)
     {
         double[][] all = Unknown();
-        foreach ((int node, double[] values) in Of(query, withinStep))
+        foreach ((int node, double[] values) in series)
         {
             for (int k = 0; k < values.Length; k++)
             {
@@ -181,10 +169,6 @@ internal sealed class NodeSeries
         }
         return all;
     }
-
-    private IEnumerable<(int Node, double[] Values)> Of(string query, Func<double, double, double>? withinStep) => _answers.Series(query)
-        .Where(s => Match.IndexOf(s) >= 0).Select(s => (Node: Match.IndexOf(s), Values: _grid.Values(s, withinStep)))
-        .Where(s => s.Values.Any(double.IsFinite));
 
     private double[][] Unknown() => [.. Match.Nodes.Select(_ => Enumerable.Repeat(double.NaN, _grid.Count).ToArray())];
 
