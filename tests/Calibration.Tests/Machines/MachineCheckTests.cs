@@ -11,7 +11,8 @@ public sealed class MachineCheckTests
         IReadOnlyList<MachineFinding> findings = MachineCheck.Run(Path.GetTempPath());
 
         Assert.Equal(
-            "cores, memory, clock, open files, loopback, disk space, disk sync, limits, RocksDB, libsodium, SQLite, Skia, HarfBuzz",
+            "cores, memory, clock, open files, loopback, disk space, disk sync, file system, limits, "
+            + "RocksDB, libsodium, SQLite, Skia, HarfBuzz",
             string.Join(", ", findings.Select(f => f.Name)));
         Assert.DoesNotContain(findings, f => f.Value.Length == 0 || !f.Advice.EndsWith('.'));
     }

@@ -95,17 +95,26 @@ public static class MachineCheck
         yield return new("disk space", $"{NumberFormat.Bytes(free)} free", free >= DiskFreeMin,
             "Live runs write logs and stores here. Free space, or use another folder with --out.");
         MachineFinding sync;
+        DataDisk? disk = null;
         try
         {
             using var probe = new DiskSyncLatencyProbe(folder);
             double milliseconds = probe.Sample() / 1e6;
             sync = new("disk sync", NumberFormat.Milliseconds(milliseconds), milliseconds <= SyncMsMax,
                 "Every commit of a live run waits for it. Use a local SSD with --out, not a network or USB disk.");
+            disk = DataDisk.Of(folder);
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
             sync = new("disk sync", problem.Message, false, "Results cannot be written to this folder. Change to another one.");
         }
         yield return sync;
+        if (disk is not null)
+        {
+            yield return new("file system", disk.Description, disk.Warning is null, disk.Warning?.Text ?? "Nothing needs to change.")
+            {
+                IsRequired = false,
+            };
+        }
     }
 }

@@ -25,6 +25,7 @@ public sealed class LocalHost : IRunHost
     private readonly LiveRunOptions _options;
     private readonly ExperimentDefinition _experiment;
     private readonly RunFolder _folder;
+    private readonly DataDisk _disk;
     private readonly ContainerBudgets _budgets;
     private readonly Janitor _janitor;
     private readonly RunProcesses _launches;
@@ -39,6 +40,8 @@ public sealed class LocalHost : IRunHost
     public LocalHost(LiveRunOptions options, IReadOnlyList<Container> containers)
     {
         (_options, _experiment, _folder) = (options, options.Experiment, new RunFolder(options.WorkFolder));
+        _disk = DataDisk.Of(Directory.CreateDirectory(options.WorkFolder).FullName);
+        options.Log(_disk.Warning is { } hidden ? $"warning: {hidden.Text}" : $"The files of nodes are on {_disk.Description}.");
         _budgets = new ContainerBudgets(_experiment.Deployment with { Containers = containers }, _experiment.Live.CoreShare,
             isolated: options.Command is not null, Environment.ProcessorCount, SystemCalls.Current);
         if (_budgets.Failure is { } unlimited)
@@ -156,7 +159,7 @@ public sealed class LocalHost : IRunHost
 
     /// <inheritdoc/>
     public Task<HostLimits?> LimitsAsync() => Task.FromResult<HostLimits?>(new HostLimits(
-        _exportWarning is null ? _budgets.Warnings : [_exportWarning, .. _budgets.Warnings],
+        [.. _budgets.Warnings.Prepend(_exportWarning).Append(_disk.Warning).OfType<Warning>()],
         _budgets.ThrottledMs(), _budgets.MemoryKills()));
 
     /// <inheritdoc/>

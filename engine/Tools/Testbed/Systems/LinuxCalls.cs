@@ -5,10 +5,11 @@ using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.Testbed.Systems;
 
-/// <summary>Linux. The constants are the same on x86-64 and arm64.</summary>
+/// <summary>Linux on x86-64 and arm64.</summary>
 internal sealed partial class LinuxCalls() : UnixCalls(stopSignal: 19, continueSignal: 18)
 {
     private const int ThreadProcessorTime = 3;
+    private const int CloseOnExec = 0x80000;
     private const int MaskBytes = 128;
     private const string Counters = "/proc/stat";
     private const string Limits = "/proc/self/limits";
@@ -39,6 +40,15 @@ internal sealed partial class LinuxCalls() : UnixCalls(stopSignal: 19, continueS
         byte[] mask = new byte[MaskBytes];
         mask[core / 8] = (byte)(1 << (core % 8));
         return SetAffinity(0, MaskBytes, mask) == 0;
+    }
+
+    /// <inheritdoc/>
+    public override bool ReadsDirectly(string file)
+    {
+        // O_DIRECT is the only constant here that differs between processors.
+        int direct = RuntimeInformation.ProcessArchitecture is Architecture.Arm64 ? 0x10000 : 0x4000;
+        int descriptor = Open(file, direct | CloseOnExec);
+        return descriptor >= 0 && Close(descriptor) == 0;
     }
 
     /// <inheritdoc/>
@@ -77,6 +87,14 @@ internal sealed partial class LinuxCalls() : UnixCalls(stopSignal: 19, continueS
     [LibraryImport("libc", EntryPoint = "sched_setaffinity")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int SetAffinity(int thread, nint bytes, byte[] mask);
+
+    [LibraryImport("libc", EntryPoint = "open", StringMarshalling = StringMarshalling.Utf8)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial int Open(string file, int flags);
+
+    [LibraryImport("libc", EntryPoint = "close")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial int Close(int descriptor);
 
     [StructLayout(LayoutKind.Sequential)]
     private readonly struct TimeSpec

@@ -42,6 +42,9 @@ internal abstract class SystemCalls
         // No process is ever frozen: scenarios with a pause are refused.
     }
 
+    /// <summary>Whether a file can be read past the page cache. Only on Linux can a file system refuse that.</summary>
+    public virtual bool ReadsDirectly(string file) => true;
+
     /// <summary>Finds what limits cores and memory.</summary>
     /// <exception cref="IOException">Nothing does.</exception>
     public virtual IControlGroups FindControlGroups() => throw new IOException("only Linux has control groups");
