@@ -38,7 +38,7 @@ internal sealed record SampleColumns(int Latency, int? Counts = null, int? Lower
         if (chosen is null && all.Count(i => table.HeadingOf(i).Has("le")) > 1)
             throw new TableException(table.Start.Error("the file has a column for each bucket; write a row for each, below `le,count`"));
         int[] named = [.. all.Where(i => i != chosen && (i == stated || IsCount(table, i))).OrderBy(i => Rank(table, i))];
-        int[] rest = named.Length == all.Length ? all : [.. all.Except(named)];
+        int[] rest = all.Except(named).All(i => IsOfLog(table, i) && !table.HeadingOf(i).Has("time")) ? all : [.. all.Except(named)];
         SampleColumns? buckets = Buckets(table, rest, chosen);
         int latency = buckets?.Latency ?? Latency(rest);
         int[] others = [.. rest.Where(i => i != latency && i != buckets?.Lower && table.HasValues(i))];
@@ -55,7 +55,7 @@ internal sealed record SampleColumns(int Latency, int? Counts = null, int? Lower
                 Doubt(table, source, other);
             return new SampleColumns(buckets?.Lower is null ? latency : Latency(rest));
         }
-        if (isSure || (others.Length == unnamed.Length && (others.Length == 0 || Rises(table, latency))))
+        if (isSure || (others.Length == unnamed.Length && (Rises(table, latency) || (others.Length == 0 && OnlyCounts(table, column)))))
             return new SampleColumns(latency, column, buckets?.Lower);
         if (table.HeadingOf(column).Has(CountWords) && table.Column(column).DistinctBy(cell => cell.Text).Skip(1).Any())
             Doubt(table, source, column);
@@ -94,15 +94,21 @@ internal sealed record SampleColumns(int Latency, int? Counts = null, int? Lower
         Heading name = table.HeadingOf(column);
         bool isNamed = (name.Has(CountWords) && !name.Has(OtherCounts) && (name.Words[^1] == "count" || LatencyScale.UnitOf(name) is null))
             || (name.Text.Contains("_bucket", StringComparison.Ordinal) && table.IndexOf("le") >= 0)
-            || (name.Words.Count > 0 && name.Words.All(word => ShareWords.Contains(word) || CountedThings.Contains(word)));
+            || OnlyCounts(table, column);
         return isNamed && !IsNumbering(table, column);
     }
+
+    /// <summary>Whether a name has nothing but words of counting, unlike <c>thread_count</c>. HdrHistogram has a column
+    /// <c>1/(1-Percentile)</c>.</summary>
+    private static bool OnlyCounts(Table table, int column) => table.HeadingOf(column).Words.Where(word => word != "1").ToArray()
+        is { Length: > 0 } words
+        && words.All(word => CountWords.Contains(word) || ShareWords.Contains(word) || CountedThings.Contains(word));
 
     /// <summary>Counts are more exact than shares, and those of single buckets leave less open than cumulative ones.</summary>
     private static int Rank(Table table, int column) => table.HeadingOf(column) switch
     {
+        var name when name.Has("1") || name.Says("total count") => 3,
         var name when SaysCumulative(name) => 2,
-        var name when name.Says("total count") => 3,
         var name => name.Has(ShareWords) ? 1 : 0,
     };
 

@@ -31,6 +31,7 @@ public class LatencyHistogramTests
     [InlineData("latency,Anzahl\n<10,4\n10 to 20,1\n>20,0\n")]
     [InlineData("from_ms,to_ms,requests\n0,10,4\n10,20,1\n")]
     [InlineData("percentile,latency_ms\np0,0\np80,10\np100,20\n")]
+    [InlineData("Value,Percentile,TotalCount,1/(1-Percentile)\n0,0,1,1\n10,0.8,80,5\n20,1,100,Infinity\n")]
     public void Latencies_are_spread_evenly_within_a_bucket(string text)
     {
         double[] samples = Read(text);
@@ -56,12 +57,14 @@ public class LatencyHistogramTests
     [InlineData("latency_ms,count\n1,3\n5,-1\n", "a count was expected")]
     [InlineData("latency_ms,count\n5-1,3\n5-9,1\n", "ends before it begins")]
     [InlineData("Time,le=0.1,le=0.5\n0,3,4\n", "a column for each bucket")]
+    [InlineData("seq,samples\n1,30\n2,4\n", "named like a latency")]
     public void A_histogram_that_would_be_misread_is_refused(string text, string says) =>
         Assert.Contains(says, Assert.Throws<TableException>(() => Read(text)).Message);
 
     [Theory]
     [InlineData("time,latency_ms,count\n14:30,1,7\n14:31,2,1\n14:32,3,9\n", "counts: count")]
     [InlineData("latency_ms,Anzahl\n1,90\n2,9\n3,1\n", "counts: Anzahl")]
+    [InlineData("latency_ms,thread_count\n3,4\n1,16\n2,8\n", "counts: thread_count")]
     public void A_column_that_may_have_counts_is_named_with_its_key(string text, string key)
     {
         Assert.Equal([1, 2, 3], Read(text));
