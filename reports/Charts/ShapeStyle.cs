@@ -63,9 +63,10 @@ internal sealed partial class ShapeStyle
             && !names.Skip(1).Except(((string?)element.Attribute("class") ?? "").Split(' '), StringComparer.Ordinal).Any();
     }
 
-    [GeneratedRegex(@"/\*.*?\*/|@media[^{]*\{([^{}]*\{[^{}]*\})*\s*\}", RegexOptions.Singleline | RegexOptions.ExplicitCapture, 5_000)]
+    [GeneratedRegex(@"/\*.*?\*/|@media[^{]*\{([^{}]*\{[^{}]*\})*\s*\}", RegexOptions.Singleline | RegexOptions.ExplicitCapture,
+        Timeout.Infinite)]
     private static partial Regex Ignored();
 
-    [GeneratedRegex(@"(?<selectors>[^{}]+)\{(?<body>[^{}]*)\}", RegexOptions.ExplicitCapture, 5_000)]
+    [GeneratedRegex(@"(?<selectors>[^{}]+)\{(?<body>[^{}]*)\}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Rule();
 }

@@ -197,7 +197,7 @@ internal static partial class ReportFolder
     }
 
     // Messages quote the path of a temporary file, which tells the user nothing.
-    [GeneratedRegex(@"(?: :)? '[^']*'", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex(@"(?: :)? '[^']*'", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex QuotedPath();
 
     private static void Delete(string folder)

@@ -97,6 +97,6 @@ public sealed partial class Shrinker(string property, string? directory, TimeSpa
     private ScenarioReading Read(string yaml, ulong? seed) =>
         ScenarioReader.ReadText(yaml, Path.Combine(directory ?? "", "candidate"), seed is null ? [] : [$"seed={seed}"]);
 
-    [GeneratedRegex(@"^faults\[(?<index>[0-9]+)\]", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^faults\[(?<index>[0-9]+)\]", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex FaultPath();
 }

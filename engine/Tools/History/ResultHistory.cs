@@ -168,7 +168,7 @@ public sealed partial class ResultHistory : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _connection.Dispose();
 
-    [GeneratedRegex(@"^(?=.*[A-Za-z_.-])[A-Za-z0-9][A-Za-z0-9_.-]{0,59}\z", RegexOptions.CultureInvariant, 1_000)]
+    [GeneratedRegex(@"^(?=.*[A-Za-z_.-])[A-Za-z0-9][A-Za-z0-9_.-]{0,59}\z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex TagShape();
 
     private static T Guard<T>(HistoryLocation location, HistoryDatabase database, Func<T> use)

@@ -54,15 +54,15 @@ internal static partial class QueryUnits
         """, RegexOptions.None, 10_000)]
     private static partial Regex Quoted();
 
-    [GeneratedRegex(@"\{[^}]*\}|\[[^\]]*\]|\b(?:by|without|on|ignoring)\s*\([^)]*\)", RegexOptions.None, 10_000)]
+    [GeneratedRegex(@"\{[^}]*\}|\[[^\]]*\]|\b(?:by|without|on|ignoring)\s*\([^)]*\)", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Clauses();
 
-    [GeneratedRegex(@"\b(?>[A-Za-z_][\w:]*)(?!\s*\()", RegexOptions.None, 10_000)]
+    [GeneratedRegex(@"\b(?>[A-Za-z_][\w:]*)(?!\s*\()", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Metric();
 
-    [GeneratedRegex(@"\b(?:i?rate|increase|i?delta|deriv|histogram_quantile)\s*\(", RegexOptions.None, 10_000)]
+    [GeneratedRegex(@"\b(?:i?rate|increase|i?delta|deriv|histogram_quantile)\s*\(", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Rate();
 
-    [GeneratedRegex(@"^(?:[A-Za-z_:][\w:]*)?\s*(?:\{[^{}]*\})?$", RegexOptions.None, 10_000)]
+    [GeneratedRegex(@"^(?:[A-Za-z_:][\w:]*)?\s*(?:\{[^{}]*\})?$", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Selector();
 }

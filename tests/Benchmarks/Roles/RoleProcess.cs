@@ -4,6 +4,7 @@ using System.Text.Json;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Compute;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Time;
 using Aurigraph.Node;
 using Aurigraph.Storage;
 using Aurigraph.Storage.States;
@@ -21,7 +22,7 @@ internal static class RoleProcess
 
     private static readonly TimeSpan Warmup = TimeSpan.FromSeconds(14);
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan ReportInterval = TimeSpan.FromMilliseconds(20);
+    private static readonly Duration ReportInterval = Duration.FromMilliseconds(20);
 
     /// <summary>Runs the node under test. It keeps printing how many transactions it has applied, and ends with its
     /// <see cref="ThreadUse"/> as JSON.</summary>
@@ -36,7 +37,7 @@ internal static class RoleProcess
         var clock = Stopwatch.StartNew();
         ThreadUse UseAt(TimeSpan time)
         {
-            for (; clock.Elapsed < time; Thread.Sleep(ReportInterval))
+            for (; clock.Elapsed < time; PreciseSleep.Until(MonotonicClock.Instance.Now + ReportInterval))
                 Console.WriteLine(node.Applied);
             return new ThreadUse(clock.Elapsed.TotalSeconds, node.Applied, node.LoopNanoseconds, storage.Counters.WriterNanoseconds,
                 compute.ApplyingNanoseconds);

@@ -81,6 +81,6 @@ public sealed partial record PlanRules
     /// <summary>A key without the indexes of its items: <c>deployment.containers[].cores</c>.</summary>
     public static string WithoutIndexes(string key) => Index().Replace(key, "[]");
 
-    [GeneratedRegex(@"\[(?:\d+|\*)\]", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"\[(?:\d+|\*)\]", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Index();
 }

@@ -47,6 +47,6 @@ internal static partial class MomentText
         return duration.StartsWith('+') ? null : (double?)DurationText.Nanoseconds(duration) / 1e9;
     }
 
-    [GeneratedRegex(@"^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$", RegexOptions.IgnoreCase, 10_000)]
+    [GeneratedRegex(@"^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$", RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Zoned();
 }

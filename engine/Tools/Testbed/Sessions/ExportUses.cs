@@ -28,6 +28,6 @@ internal static partial class ExportUses
     }
 
     /// <summary>The key, with its section if that has no other: an empty one is not valid.</summary>
-    [GeneratedRegex(@"^live:\n  postgres:.*\n(?! )|^  postgres:.*\n", RegexOptions.Multiline, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(@"^live:\n  postgres:.*\n(?! )|^  postgres:.*\n", RegexOptions.Multiline, Timeout.Infinite)]
     private static partial Regex PostgresKey();
 }

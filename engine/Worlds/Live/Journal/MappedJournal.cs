@@ -62,7 +62,7 @@ public sealed class MappedJournal : IJournalFile, IDisposable
             yield break;
         foreach (string path in Directory.EnumerateFiles(folder, $"*{Extension}").Order(StringComparer.Ordinal))
         {
-            byte[] bytes = File.ReadAllBytes(path);
+            byte[] bytes = ReadShared(path);
             for (int at = 0; at + LengthSize <= bytes.Length;)
             {
                 int length = BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(at));
@@ -76,6 +76,16 @@ public sealed class MappedJournal : IJournalFile, IDisposable
                 at += length;
             }
         }
+    }
+
+    /// <summary>Windows opens a file that its writer still holds only if the reader allows writing.</summary>
+    private static byte[] ReadShared(string path)
+    {
+        using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, 1);
+        byte[] bytes = new byte[file.Length];
+        // A writer that closes the file meanwhile cuts off only zeros.
+        file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+        return bytes;
     }
 
     private void Open(int size)

@@ -36,6 +36,6 @@ public readonly partial record struct StoredVersions(int Promised, int State)
 
     private static int Number(Group digits) => int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(@"\Apromised: (?<promised>[0-9]{1,4})\nstate: (?<state>[0-9]{1,4})\n", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex(@"\Apromised: (?<promised>[0-9]{1,4})\nstate: (?<state>[0-9]{1,4})\n", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Lines();
 }

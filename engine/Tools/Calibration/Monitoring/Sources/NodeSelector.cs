@@ -65,6 +65,6 @@ internal sealed partial class NodeSelector
         """, RegexOptions.None, 10_000)]
     private static partial Regex Condition();
 
-    [GeneratedRegex(@"\\(?<sign>.)", RegexOptions.None, 10_000)]
+    [GeneratedRegex(@"\\(?<sign>.)", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Escape();
 }

@@ -57,11 +57,11 @@ internal sealed partial class NodeAnswers
     public IEnumerable<(int Node, double[] Values)> ScrapeCounts() => Owned(AnswerSet.ScrapeCounts(_mapping))
         .Select(owned => (_match.IndexOf(owned.Target), _answers.Grid.Values(owned.Series, (a, b) => a + b)));
 
-    [GeneratedRegex(@"\b(?:by|without)\s*\(", RegexOptions.IgnoreCase, 10_000)]
+    [GeneratedRegex(@"\b(?:by|without)\s*\(", RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Grouping();
 
     /// <summary>Such a query gives the value of one copy, and not the sum of all.</summary>
-    [GeneratedRegex(@"^(?:max|min|avg)\b", RegexOptions.IgnoreCase, 10_000)]
+    [GeneratedRegex(@"^(?:max|min|avg)\b", RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex OneOfMany();
 
     /// <summary>Each series with its target, and with a name that the same series of the node's other targets has too.</summary>

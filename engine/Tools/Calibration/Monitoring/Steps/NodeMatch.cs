@@ -93,7 +93,7 @@ internal sealed partial class NodeMatch
         return ids;
     }
 
-    [GeneratedRegex("[0-9]+", RegexOptions.None, 10_000)]
+    [GeneratedRegex("[0-9]+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Digits();
 
     /// <summary>The targets of as many nodes as the scenario has.</summary>
