@@ -44,6 +44,7 @@ internal static class KeyPlaces
         ("UNCERTAIN.", "batching.maxDelay.", ["batching.maxDelay={ value: 2ms, range: [1ms, 9ms], source: guess }"]),
         ("workload.arrival(trace).", null, ["workload.arrival={ trace: FOLDER/load.csv }", "warmup=300ms", "duration=1s"]),
         ("workload.arrival(closed).", null, ["workload.arrival={ closed: { clients: 2, think: 5ms } }"]),
+        ("workload.arrival(rates).", null, ["workload.arrival={ rates: [300, 200] }"]),
         ("workload.retry.", null, ["workload.retry={ after: 10ms, max: 2 }", Fault("pause: business-1")]),
         ("workload.operations.", null, ["workload.operations={ model: key-value }"]),
         ("faults[].until", null, ["faults=[{ from: 300ms, every: 200ms, pause: validator-1, for: 50ms }]"]),

@@ -84,8 +84,8 @@ public sealed class MappedJournal : IJournalFile, IDisposable
         using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, 1);
         byte[] bytes = new byte[file.Length];
         // A writer that closes the file meanwhile cuts off only zeros.
-        file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-        return bytes;
+        int length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+        return length == bytes.Length ? bytes : bytes[..length];
     }
 
     private void Open(int size)
