@@ -143,7 +143,7 @@ public sealed partial class ChangeRule
 
     [GeneratedRegex(
         @"^\s*(?<metric>\S+)\s+(?<verb>drops|rises|changes)\s+(?:by\s+)?(?<value>[0-9]+(?:\.[0-9]+)?)\s*(?<unit>%|[\p{L}/]{1,12})?\s*$",
-        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Shape();
 }
 

@@ -47,6 +47,6 @@ internal static partial class Html
         before == "±" || (before.Length > 0 && char.IsAsciiDigit(before[^1]) && Units.Contains(word.TrimEnd('.', ',', ';', ':', ')')));
 
     [GeneratedRegex("\\b(validator|business|slim)-(container-)?[0-9]+\\b", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
-        1_000)]
+        Timeout.Infinite)]
     private static partial Regex NodeName();
 }

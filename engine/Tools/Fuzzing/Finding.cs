@@ -17,6 +17,6 @@ public sealed partial record Finding(string Message)
         \b(?:validator|business|slim)-[0-9]+ (?:,\ (?:validator|business|slim)-[0-9]+)*
         | [0-9][0-9,./]* (?:ns|us|ms|s|m)?\b
         | `[^`]*`
-        """, RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace, 1000)]
+        """, RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace, Timeout.Infinite)]
     private static partial Regex Details();
 }

@@ -51,7 +51,7 @@ internal static partial class QueryUnits
 
     [GeneratedRegex("""
         "(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`
-        """, RegexOptions.None, 10_000)]
+        """, RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Quoted();
 
     [GeneratedRegex(@"\{[^}]*\}|\[[^\]]*\]|\b(?:by|without|on|ignoring)\s*\([^)]*\)", RegexOptions.None, Timeout.Infinite)]

@@ -36,7 +36,7 @@ internal static partial class YamlText
 
     /// <summary>What needs no quotes: a name that is not a keyword of YAML 1.1, or a whole number of bytes or seconds.</summary>
     [GeneratedRegex(@"^(?!(y|n|yes|no|on|off|true|false|null)\z)([a-z][a-z0-9_./-]*|[1-9][0-9]*[bs])\z",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1_000)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Plain();
 
     private sealed class Styles(IEventEmitter next, string dollar) : ChainedEventEmitter(next)

@@ -30,6 +30,6 @@ public readonly partial record struct FolderParts(
     [GeneratedRegex(
         @"\Alog=(?<segment>[0-9]{1,18}):(?<offset>[0-9]{1,18})(?<state> state)?(?<protocol> protocol)? archive=(?<archive>[0-9]{1,18})"
         + "(?<settings> settings)?",
-        RegexOptions.CultureInvariant, 1000)]
+        RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Value();
 }

@@ -62,7 +62,7 @@ internal sealed partial class NodeSelector
 
     [GeneratedRegex("""
         (?<label>\w+)\s*(?<test>=~|!~|!=|=)\s*(?<value>"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`)
-        """, RegexOptions.None, 10_000)]
+        """, RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Condition();
 
     [GeneratedRegex(@"\\(?<sign>.)", RegexOptions.None, Timeout.Infinite)]
