@@ -20,6 +20,15 @@ public sealed class FootprintLawTests
     }
 
     [Fact]
+    public void A_large_container_adds_its_larger_young_generation()
+    {
+        RunResult result = Run("", 1, NoStore, memory: "8GB");
+
+        // Eight cores get 32 MiB, of which the measured process has 8.
+        Given.Within(0.001, 50e6 + (24 << 20), Business(result).MemoryPeak);
+    }
+
+    [Fact]
     public void Each_log_entry_adds_its_objects()
     {
         RunResult result = Run("memoryPerLogEntry: 10KB", 2_000, NoStore);
@@ -117,7 +126,7 @@ public sealed class FootprintLawTests
             deployment:
               process: {{process}}
               containers:
-                - { role: validator, nodes: 3, cores: 8, memory: 2GB }
+                - { role: validator, nodes: 3, cores: 8, memory: 1GB }
                 - { role: business, cores: 8, memory: {{memory}} }
             network: ideal
             crypto: { scheme: none }
