@@ -126,7 +126,7 @@ public sealed class FootprintLawTests
             deployment:
               process: {{process}}
               containers:
-                - { role: validator, nodes: 3, cores: 8, memory: 1GB }
+                - { role: validator, nodes: 3, cores: 2, memory: 2GB }
                 - { role: business, cores: 8, memory: {{memory}} }
             network: ideal
             crypto: { scheme: none }
