@@ -50,7 +50,7 @@ internal sealed class PublicEndpoint(
             PublicChannel channel = experiment.Workload.Protocol switch
             {
                 ClientProtocol.Http => new PollingChannel(this, events, new HttpCalls(Client(port))),
-                ClientProtocol.Grpc => new PollingChannel(this, events, new UnaryCalls(Grpc(port))),
+                ClientProtocol.Grpc => new PollingChannel(this, events, new UnaryCalls(() => Grpc(port))),
                 _ => new BatchChannel(this, events, Grpc(port)),
             };
             await channel.OpenAsync(patience.Token).ConfigureAwait(false);
