@@ -66,7 +66,8 @@ public sealed record NodeProcess
     /// <param name="cancellation">Stops the nodes.</param>
     public async Task RunAsOrderedAsync(RunFolder folder, Action<string> answer, CancellationToken cancellation)
     {
-        await using var nodes = new OrderedNodes(Options() with { DataFolder = folder.DataOf, JournalFolder = folder.JournalOf }, answer);
+        NodeHostOptions options = Options() with { DataFolder = folder.DataOf, JournalFolder = folder.JournalOf, EndsWithNetwork = true };
+        await using var nodes = new OrderedNodes(options, answer);
         await await Task.WhenAny(FollowAsync(nodes.Take, cancellation), nodes.Failure);
     }
 

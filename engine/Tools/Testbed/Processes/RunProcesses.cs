@@ -40,6 +40,7 @@ internal sealed class RunProcesses
         Nodes = nodes,
         DataFolder = Folder.DataOf,
         JournalFolder = Folder.JournalOf,
+        EndsWithNetwork = true,
         JournalsMessages = options.JournalsMessages,
         TakesFaults = true,
         Version = options.Identity.Version,

@@ -30,12 +30,13 @@ internal static class ClusterConfiguration
         .Select(seed => seed.Node);
 
     /// <summary>Returns the configuration of a process.</summary>
-    /// <param name="experiment">The scenario.</param>
+    /// <param name="options">Its settings.</param>
     /// <param name="nodes">The nodes of the process, in order.</param>
     /// <param name="addresses">Addresses of all nodes.</param>
     /// <param name="isSecure">Whether members use TLS.</param>
-    public static Config Of(ExperimentDefinition experiment, IReadOnlyList<NodeId> nodes, AddressBook addresses, bool isSecure)
+    public static Config Of(NodeHostOptions options, IReadOnlyList<NodeId> nodes, AddressBook addresses, bool isSecure)
     {
+        ExperimentDefinition experiment = options.Experiment;
         string protocol = isSecure ? "akka.ssl.tcp" : "akka.tcp";
         NodeAddress own = addresses.Membership(nodes[0]);
         IEnumerable<string> seeds = Seeds(experiment.Deployment)
@@ -45,6 +46,7 @@ internal static class ClusterConfiguration
             akka {
               actor.provider = cluster
               scheduler.thread-name = membership
+              coordinated-shutdown.run-by-actor-system-terminate = {{(options.EndsWithNetwork ? "off" : "on")}}
               remote {
                 log-remote-lifecycle-events = off
                 default-remote-dispatcher { type = Dispatcher, executor = "{{typeof(LoopExecutor).AssemblyQualifiedName}}" }

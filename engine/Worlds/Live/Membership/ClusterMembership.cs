@@ -23,7 +23,7 @@ internal sealed class ClusterMembership : IAsyncDisposable
 
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly ExperimentDefinition _experiment;
+    private readonly NodeHostOptions _options;
     private readonly IReadOnlyList<NodeId> _nodes;
     private readonly AddressBook _addresses;
     private readonly NodeCredentials _credentials;
@@ -34,16 +34,13 @@ internal sealed class ClusterMembership : IAsyncDisposable
     private volatile IActorRef _actor = ActorRefs.Nobody;
 
     /// <summary>Joins the cluster soon after <see cref="OnFollowing"/>, or after 10 s without a leader.</summary>
-    /// <param name="experiment">The scenario.</param>
+    /// <param name="options">The settings of the process.</param>
     /// <param name="nodes">The nodes of the process, in order. It listens on the port of the first.</param>
     /// <param name="addresses">Addresses of all nodes.</param>
     /// <param name="credentials">Credentials of the process.</param>
-    /// <param name="log">Receives log lines.</param>
-    public ClusterMembership(
-        ExperimentDefinition experiment, IReadOnlyList<NodeId> nodes, AddressBook addresses, NodeCredentials credentials,
-        ILogger log)
+    public ClusterMembership(NodeHostOptions options, IReadOnlyList<NodeId> nodes, AddressBook addresses, NodeCredentials credentials)
     {
-        (_experiment, _nodes, _addresses, _credentials, _log) = (experiment, nodes, addresses, credentials, log);
+        (_options, _nodes, _addresses, _credentials, _log) = (options, nodes, addresses, credentials, options.Logs.For([.. nodes]));
         _running = RunAsync();
     }
 
@@ -77,7 +74,7 @@ internal sealed class ClusterMembership : IAsyncDisposable
         _actor.Tell(MembershipActor.OwnNodesChanged);
     }
 
-    /// <summary>Leaves the cluster.</summary>
+    /// <summary>Leaves the cluster, unless that ends too.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync().ConfigureAwait(false);
@@ -111,7 +108,7 @@ internal sealed class ClusterMembership : IAsyncDisposable
         // Akka's transport takes buffers from the heap 16 MB at a time, unless this variable says otherwise: 2^3 pages of 8 KB.
         Environment.SetEnvironmentVariable("io.netty.allocator.maxOrder", "3");
         BootstrapSetup bootstrap = BootstrapSetup.Create()
-            .WithConfig(ClusterConfiguration.Of(_experiment, _nodes, _addresses, isSecure: security is not null));
+            .WithConfig(ClusterConfiguration.Of(_options, _nodes, _addresses, isSecure: security is not null));
         return security is null ? ActorSystemSetup.Create(bootstrap) : ActorSystemSetup.Create(bootstrap, security.Setup);
     }
 }

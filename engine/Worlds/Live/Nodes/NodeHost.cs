@@ -109,7 +109,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
             budget,
             _opened.Add(new ThreadedCompute(threads, BreakAll)),
             Verifier(nodes),
-            _opened.Add(new ClusterMembership(experiment, nodes, addresses, credentials, options.Logs.For(nodes))),
+            _opened.Add(new ClusterMembership(options, nodes, addresses, credentials)),
             options.JournalFolder is null ? null : _opened.Add(new UsageSampler()));
     }
 

@@ -35,6 +35,10 @@ public sealed record NodeHostOptions
     /// <summary>Whether the process runs nothing but these nodes. They then follow its memory limit, and limit its managed heap.</summary>
     public bool OwnsProcess { get; init; }
 
+    /// <summary>Whether all processes of the network end together, as those of a live run do. They then do not take leave of each other,
+    /// which would wait for members that have gone.</summary>
+    public bool EndsWithNetwork { get; init; }
+
     /// <summary>Version of the program.</summary>
     public required string Version { get; init; }
 
