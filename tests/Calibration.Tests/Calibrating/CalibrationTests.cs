@@ -70,7 +70,7 @@ public class CalibrationTests
     {
         ExperimentDefinition plain = Read("alone");
         Assert.Equal(
-            ["signed", "full", "cached", "missed", "wide", "distant", "requests", "http", "grpc", "stream", "bulk"],
+            ["signed", "full", "cached", "missed", "wide", "distant", "requests", "trickle", "http", "grpc", "paying", "stream", "bulk"],
             ReferenceNetwork.All.Where(n => !n.IsNeededFor(plain)).Select(n => n.Name));
     }
 

@@ -33,8 +33,10 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("wide", (2, 8), 10, 20, 150) { Slim = 9, IsOnDisk = true, HeartbeatMs = 500, Accounts = 50_000 },
         new("distant", (1, 3), 1, 500, 8) { IsEmulated = true },
         new("requests", (1, 1), 1, 250, 20) { Protocol = ClientProtocol.Http, Size = 4_000, Accounts = 10_000 },
-        new("http", (3, 1), 1, 25_000, 10) { Protocol = ClientProtocol.Http, Accounts = 50_000 },
-        new("grpc", (1, 3), 1, 25_000, 15) { Protocol = ClientProtocol.Grpc, Accounts = 10_000 },
+        new("trickle", (1, 1), 1, 20, 10) { Protocol = ClientProtocol.Grpc, Accounts = 10_000 },
+        new("http", (3, 1), 1, 20_000, 10) { Protocol = ClientProtocol.Http, Accounts = 50_000, IsFlooded = true },
+        new("grpc", (1, 3), 2, 18_000, 15) { Protocol = ClientProtocol.Grpc, Accounts = 10_000, IsFlooded = true },
+        new("paying", (1, 1), 1, 12_000, 20) { Protocol = ClientProtocol.Http, IsSigned = true, IsFlooded = true },
         new("stream", (1, 1), 1, 2_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 10_000 },
         new("bulk", (1, 1), 1, 300_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 1_000_000, IsWhole = true },
         new("replicated", (3, 1), 1, 300_000, 30) { Slim = 1, Size = 150, Accounts = 1_500_000, IsWhole = true },
@@ -64,17 +66,18 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
 
     private ClientProtocol Protocol { get; init; }
 
+    /// <summary>Whether it gets more single requests than two cores serve.</summary>
+    private bool IsFlooded { get; init; }
+
     private bool FillsMachine { get; init; }
 
     private bool ValidatorsCheck { get; init; }
 
     /// <summary>The web server has more to compile, and code that runs once for each large batch becomes hot late.</summary>
-    private int WarmupSeconds => (Protocol.Polls(), IsWhole) switch
-    {
-        (true, _) => 16,
-        (_, true) => 13,
-        _ => 7,
-    };
+    private int WarmupSeconds => IsFlooded || IsWhole ? 13 : 7;
+
+    /// <summary>The rate of a flood swings by a fifth within seconds, and few networks measure the cost of a request.</summary>
+    private int WindowSeconds => IsFlooded ? 12 : 6;
 
     /// <summary>Whether it measures only costs that an experiment can have.</summary>
     public bool IsNeededFor(ExperimentDefinition experiment) => (!IsSigned || experiment.Crypto.Scheme != SignatureScheme.None)
@@ -104,7 +107,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
             schema: aurigraph.sim/1
             name: {{Name}}
             warmup: {{WarmupSeconds}}s
-            duration: 6s
+            duration: {{WindowSeconds}}s
             drain: 3s
             deployment:
               hosts: [ { id: here, cores: {{cores}}, memory: 8GB } ]
