@@ -76,10 +76,13 @@ public sealed record DrawnDesign
     /// of compiled code.</summary>
     private int WarmupSeconds => (IsOverloaded, Protocol.Polls()) switch
     {
-        (true, true) => 25,
+        (true, true) => 18,
         (true, false) => 14,
         _ => 10,
     };
+
+    /// <summary>The rate of an overload swings for seconds at a time, with compactions and with the speed of the machine.</summary>
+    private int WindowSeconds => IsOverloaded ? 18 : 8;
 
     /// <summary>The text of its scenario file.</summary>
     /// <param name="machine">The machine that runs it.</param>
@@ -99,7 +102,7 @@ public sealed record DrawnDesign
             name: {{Name}}
             seed: {{Number}}
             warmup: {{WarmupSeconds}}s
-            duration: 8s
+            duration: {{WindowSeconds}}s
             drain: 3s
             deployment:
               hosts: [ { id: here, cores: {{machine.Cores}}, memory: {{machine.MemoryBytes / 1_000_000}}MB } ]

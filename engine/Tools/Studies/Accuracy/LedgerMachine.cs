@@ -8,12 +8,12 @@ namespace Aurigraph.Studies.Accuracy;
 /// <param name="Source">The machine and the version of the program, for the rows.</param>
 public sealed record LedgerMachine(int Cores, long MemoryBytes, string Source)
 {
-    // Guesses of what the load driver can make for each core, well below what it reached on two. Signed transactions are prepared before
+    // Guesses of what the load driver can make for each core, below what it reached on two. Signed transactions are prepared before
     // a run, and every validator writes all bytes to the one disk.
     private const long SignedPerCore = 25_000;
     private const long PostQuantumPerCore = 150;
-    private const long UnsignedPerCore = 250_000;
-    private const long BytesPerCore = 50_000_000;
+    private const long UnsignedPerCore = 400_000;
+    private const long BytesPerCore = 100_000_000;
 
     /// <summary>The driver is one process, so further cores are not counted on.</summary>
     private const int DriverCoresMax = 8;
