@@ -55,8 +55,8 @@ public static class ResultCompletion
             .SelectMany(f => f.Warnings(experiment))];
         // They come first, because they change how all figures are to be read.
         Warning? stranded = result.Warnings.FirstOrDefault(w => w.Code == Warning.NotCaughtUp);
-        Warning[] found =
-            [.. new[] { stranded, ShortWarmup.Of(result, experiment)?.Warning, NodesBehind.Of(result)?.Warning }.OfType<Warning>()];
+        Warning? early = ShortWarmup.Of(result, experiment)?.Warning ?? ColdStart.Of(result, experiment);
+        Warning[] found = [.. new[] { stranded, early, NodesBehind.Of(result)?.Warning }.OfType<Warning>()];
         return [.. found, .. result.Warnings.Where(w => !found.Contains(w) && !disproved.Contains((w.Code, w.Text)))];
     }
 }
