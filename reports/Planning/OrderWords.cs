@@ -32,8 +32,9 @@ public static class OrderWords
     }
 
     internal static string Split(Bill bill) => $"machines {NumberFormat.Count(bill.PriceOf(BillKind.Machine))}, disks "
-        + $"{NumberFormat.Count(bill.PriceOf(BillKind.Storage))} (for {NumberFormat.Span(bill.Horizon.Seconds)}), traffic "
-        + NumberFormat.Count(bill.PriceOf(BillKind.Traffic));
+        + $"{NumberFormat.Count(bill.PriceOf(BillKind.Storage))} (for {NumberFormat.Span(bill.Horizon.Seconds)})"
+        + (bill.Lines.Any(line => line is { Kind: BillKind.Traffic, Price: not null })
+            ? $", traffic {NumberFormat.Count(bill.PriceOf(BillKind.Traffic))}" : "");
 
     internal static string Margin(Order order)
     {
