@@ -9,9 +9,9 @@ namespace Aurigraph.Calibration;
 /// <param name="DiskTime">Time for these samples. They are taken in rounds, and a round is always completed.</param>
 public sealed record CalibrationEffort(int Rounds, TimeSpan ProcessorTime, TimeSpan KernelTime, int DiskSamples, TimeSpan DiskTime)
 {
-    /// <summary>Takes about a minute, even on a busy machine.</summary>
+    /// <summary>Takes about 40 s, even on a busy machine. The reference networks need the rest of ten minutes.</summary>
     public static CalibrationEffort Full { get; } =
-        new(300, TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(5), 30, TimeSpan.FromSeconds(15));
+        new(300, TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(5), 30, TimeSpan.FromSeconds(12));
 
     /// <summary>Takes about 30 s, for a table that serves one comparison.</summary>
     public static CalibrationEffort Short { get; } =
