@@ -74,7 +74,7 @@ driverPerTransaction: { value: 131ns, uncertainty: 0.95, source: "measured: fitt
 emulationPerMessage: { value: 39.5us, uncertainty: 0.46, source: "measured: fitted to live reference networks" }
 httpPerTransaction: { value: 121us, uncertainty: 0.28, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
 httpPerByte: { value: 4.79ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
-grpcPerTransaction: { value: 94.3us, uncertainty: 0.28, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+grpcPerTransaction: { value: 163us, uncertainty: 0.32, source: "measured: fitted to live reference networks; version 0.3.0, on a machine that took 1.5 times as long" }
 grpcPerBatch: { value: 64.2us, uncertainty: 0.95, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
 grpcPerByte: { value: 2.84ns, uncertainty: 0.94, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
 requestWakeUp: { value: 77.7us, uncertainty: 0.95, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
@@ -86,9 +86,9 @@ tlsPerByte: { value: 1ns, uncertainty: 0.5, source: "guess: the order of magnitu
 gatewayPerRequest: { value: 45us, uncertainty: 0.5, source: "guess: one thread of HAProxy passed 11K submissions and as many questions a second" }
 gatewayPerByte: { value: 1.5ns, uncertainty: 0.5, source: "guess: the order of magnitude" }
 allocationPerHttp: { value: 6470B, uncertainty: 0.49, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
-allocationPerGrpc: { value: 7920B, uncertainty: 0.49, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+allocationPerGrpc: { value: 9190B, uncertainty: 0.51, source: "measured: fitted to live reference networks; version 0.3.0, on a machine that took 1.5 times as long" }
 driverPerHttp: { value: 93.3us, uncertainty: 0.35, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
-driverPerGrpc: { value: 87.9us, uncertainty: 0.37, source: "measured: fitted to live reference networks; version 0.3.0, on a machine a third slower" }
+driverPerGrpc: { value: 155us, uncertainty: 0.29, source: "measured: fitted to live reference networks; version 0.3.0, on a machine that took 1.5 times as long" }
 driverPerGrpcBatch: { value: 0ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; known only together with driverWakeUp; version 0.3.0, on a machine a third slower" }
 driverWakeUp: { value: 613us, uncertainty: 0.82, source: "measured: fitted to live reference networks; known only together with driverPerGrpcBatch; version 0.3.0" }
 hostPerRead: 0ns  # guess: a server does not emulate its disk on the cores of its containers

@@ -1,23 +1,24 @@
 schema: aurigraph.sim/1
 name: design-15
 seed: 15
-warmup: 25s
-duration: 8s
+warmup: 18s
+duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 22ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 40ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here, protocol: http }
-  transactionSize: 128B
-  accounts: { count: 100000 }
-  stages: [ { rate: 12700/s, for: rest } ]
+  transactionSize: 250B
+  accounts: { count: 2000000 }
+  stages: [ { rate: 8373/s, for: rest } ]

@@ -8,17 +8,18 @@ deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
     - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 10ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 7ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here, protocol: http }
-  transactionSize: 128B
-  accounts: { count: 100000 }
-  stages: [ { rate: 902/s, for: rest } ]
+  transactionSize: 1500B
+  accounts: { count: 300000 }
+  stages: [ { rate: 20/s, for: rest } ]
+live: { emulateNetwork: true }

@@ -1,23 +1,23 @@
 schema: aurigraph.sim/1
 name: design-19
 seed: 19
-warmup: 25s
-duration: 8s
+warmup: 18s
+duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 6ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+batching: { maxDelay: 12ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here, protocol: grpc }
-  transactionSize: 128B
-  accounts: { count: 300000 }
-  stages: [ { rate: 19823/s, for: rest } ]
+  transactionSize: 250B
+  accounts: { count: 30000 }
+  stages: [ { rate: 8697/s, for: rest } ]

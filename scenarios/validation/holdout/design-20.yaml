@@ -2,23 +2,22 @@ schema: aurigraph.sim/1
 name: design-20
 seed: 20
 warmup: 14s
-duration: 8s
+duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 50ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+batching: { maxDelay: 11ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
-  transactionSize: 250B
-  accounts: { count: 30000 }
-  stages: [ { rate: 31913/s, for: rest } ]
+  client: { host: here, protocol: driver }
+  transactionSize: 128B
+  accounts: { count: 300000 }
+  stages: [ { rate: 1691/s, for: rest } ]

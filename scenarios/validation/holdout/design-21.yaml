@@ -8,16 +8,17 @@ deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
     - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 38ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
-crypto: { scheme: ed25519 }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 43ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
+  client: { host: here, protocol: grpc }
   transactionSize: 600B
-  accounts: { count: 300000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 383/s, for: rest } ]
+live: { emulateNetwork: true }

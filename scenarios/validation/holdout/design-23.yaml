@@ -7,19 +7,18 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 21ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
-crypto: { scheme: none }
+batching: { maxDelay: 7ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
-  transactionSize: 1500B
+  client: { host: here, protocol: driver }
+  transactionSize: 128B
   accounts: { count: 100000 }
-  stages: [ { rate: 3162/s, for: rest } ]
-live: { emulateNetwork: true }
+  stages: [ { rate: 119/s, for: rest } ]

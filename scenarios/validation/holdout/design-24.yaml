@@ -1,23 +1,23 @@
 schema: aurigraph.sim/1
 name: design-24
 seed: 24
-warmup: 14s
-duration: 8s
+warmup: 18s
+duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 9ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
+batching: { maxDelay: 19ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
-  transactionSize: 128B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 45174/s, for: rest } ]
+  client: { host: here, protocol: grpc }
+  transactionSize: 250B
+  accounts: { count: 100000 }
+  stages: [ { rate: 2888/s, for: rest } ]

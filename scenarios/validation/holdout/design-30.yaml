@@ -1,24 +1,24 @@
 schema: aurigraph.sim/1
 name: design-30
 seed: 30
-warmup: 25s
-duration: 8s
+warmup: 14s
+duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 24ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
+batching: { maxDelay: 26ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
+  client: { host: here, protocol: grpc-batch }
   transactionSize: 128B
   accounts: { count: 30000 }
-  stages: [ { rate: 7540/s, for: rest } ]
+  stages: [ { rate: 800000/s, for: rest } ]

@@ -1,8 +1,8 @@
 schema: aurigraph.sim/1
 name: design-34
 seed: 34
-warmup: 14s
-duration: 8s
+warmup: 18s
+duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
@@ -10,14 +10,14 @@ deployment:
     - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 8ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 38ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
+  client: { host: here, protocol: grpc }
   transactionSize: 250B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 44243/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 6466/s, for: rest } ]

@@ -7,18 +7,17 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 19ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
-crypto: { scheme: ml-dsa-44 }
+batching: { maxDelay: 31ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
-  transactionSize: 128B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 20/s, for: rest } ]
-live: { emulateNetwork: true }
+  client: { host: here, protocol: driver }
+  transactionSize: 1500B
+  accounts: { count: 30000 }
+  stages: [ { rate: 24/s, for: rest } ]

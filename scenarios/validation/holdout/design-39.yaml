@@ -2,23 +2,22 @@ schema: aurigraph.sim/1
 name: design-39
 seed: 39
 warmup: 14s
-duration: 8s
+duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 55ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 16ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here, protocol: grpc-batch }
-  transactionSize: 250B
-  accounts: { count: 100000 }
-  stages: [ { rate: 43962/s, for: rest } ]
+  transactionSize: 128B
+  accounts: { count: 300000 }
+  stages: [ { rate: 1948/s, for: rest } ]
