@@ -29,6 +29,7 @@ internal sealed class NodeCredentials : IDisposable
     {
         if (live.ExposureOf(self.ToString()) is { } exposure)
             throw new ClusterSecretException(exposure);
+        NameHome();
         var secret = ClusterSecret.Load(live.Secret);
         string? token = live.Token is { } path ? TokenOf(path) : null;
         NetworkSecurity? certificates = null;
@@ -64,5 +65,15 @@ internal sealed class NodeCredentials : IDisposable
         {
             throw new ClusterSecretException($"Cannot read the token for HTTP clients: {failure.Message}; {expected}", failure);
         }
+    }
+
+    /// <summary>To check a certificate, the runtime looks for lists in the user's home, and throws if there is none. The dynamic user of
+    /// a systemd unit has none. A node needs no such list, so any folder serves.</summary>
+    private static void NameHome()
+    {
+        if (OperatingSystem.IsWindows() || !string.IsNullOrEmpty(Environment.GetEnvironmentVariable("HOME")))
+            return;
+        string known = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify);
+        Environment.SetEnvironmentVariable("HOME", known.Length > 0 ? known : "/");
     }
 }
