@@ -93,7 +93,8 @@ internal sealed class GatewayConfiguration
         _text.Append("""
             # Round robin over the nodes that are ready.
             global
-                log stdout format raw local0
+                # Servers that come and go. The level info would add a line for each request.
+                log stdout format raw local0 notice
                 maxconn 8192
 
             """);
