@@ -13,7 +13,7 @@ internal static class ClientWords
         {
             ClientProtocol.Driver => "Clients use the load driver's private protocol. Real ones cost more: set workload.client.protocol.",
             ClientProtocol.GrpcBatch => $"{named}: streams of batches.",
-            _ => $"{named}, and ask once for each status. Live runs have committed as little as half of such a projection.",
+            _ => $"{named}, and ask once for each status. That costs far more than batches.",
         };
     }
 }

@@ -25,6 +25,8 @@ internal static class CredentialsGuide
         text.Append($"- Nodes and drivers use {files.Certificate} and {files.PrivateKey}. Clients with TLS trust {files.Authority}.\n")
             .Append("- The gateway speaks TLS with the nodes over HTTP, and passes gRPC on as it comes. ")
             .Append(experiment.Workload.UsesTls ? "Its clients must speak TLS.\n" : "Its HTTP port on loopback takes plain text.\n");
+        if (live.Token is not null && !experiment.Workload.UsesTls)
+            text.Append("- Nodes take plain text too, in which the token is not encrypted. `workload.client.tls: true` refuses that.\n");
         if (hasAuthorityKey)
             text.Append($"- {RolloutCredentials.AuthorityKeyPath} signs certificates. Copy it to no host.\n")
                 .Append(Invariant($"- Certificates last {ClusterAuthority.LifetimeDays} days. "))
