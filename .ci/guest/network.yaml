@@ -7,8 +7,8 @@ drain: 60s
 deployment:
   hosts: [ { id: a, cores: 2, memory: 4GB, address: 127.0.0.2 } ]
   containers:
-    - { role: validator, cores: 0.45, memory: 256MB, host: a }
-    - { role: business, cores: 0.45, memory: 256MB, host: a }
+    - { role: validator, cores: 0.7, memory: 256MB, host: a }
+    - { role: business, cores: 0.7, memory: 256MB, host: a }
 consensus: { electionTimeout: 10s, heartbeat: 1s }
 batching: { maxDelay: 200ms }
 crypto: { scheme: none }
