@@ -135,7 +135,8 @@ public sealed class LocalHost : IRunHost
             new JournalProbe(MonotonicClock.Instance, _journal), 0, _options.Log, own);
         try
         {
-            await _driver.ConnectAsync(cancellation).ConfigureAwait(false);
+            // The nodes are known to run, but on a slow machine they may still be compiling.
+            await _driver.ConnectAsync(attempts: 10, cancellation).ConfigureAwait(false);
         }
         catch (ConnectionException refused)
         {

@@ -110,7 +110,24 @@ public sealed class LoadDriver : IAsyncDisposable
 
     /// <summary>Connects to all nodes.</summary>
     /// <exception cref="ConnectionException">A node cannot be reached, or refuses the connection.</exception>
-    public Task ConnectAsync(CancellationToken cancellation) => Task.WhenAll(_origins.Select(o => o.ConnectAsync(cancellation)));
+    public Task ConnectAsync(CancellationToken cancellation) => ConnectAsync(attempts: 1, cancellation);
+
+    /// <summary>The same, with up to so many attempts for each node that does not answer in time.</summary>
+    public Task ConnectAsync(int attempts, CancellationToken cancellation) => Task.WhenAll(_origins.Select(async origin =>
+    {
+        for (int attempt = 1; ; attempt++)
+        {
+            try
+            {
+                await origin.ConnectAsync(cancellation).ConfigureAwait(false);
+                return;
+            }
+            catch (ConnectionException failure) when (failure.Kind == RefusalKind.Silence && attempt < attempts)
+            {
+                // The last attempt reports it.
+            }
+        }
+    }));
 
     /// <summary>Creates and signs the first transactions in advance, so that signing does not compete with the load for CPU time. Does
     /// nothing if transactions are not signed.</summary>
