@@ -36,6 +36,9 @@ public sealed class ContractNetworkTests
         string path = $"/api/v11/contracts/{hash}";
         Assert.Equal(HttpStatusCode.NotFound, await nodes.StatusOfAsync(First, path));
         await nodes.StopAsync(Second);
+        NodeId[] others = [.. nodes.Experiment.Deployment.AllNodes.Where(n => n != Second)];
+        // A validator keeps its log for a subscriber that has just left. After a restart it knows of none.
+        await RestartAsync(nodes, others);
 
         JsonNode status =
             await nodes.FinalStatusAsync(First, new { transactionType = "SMART_CONTRACT", fromAddress = 7, data = code, nonce = 1 });
@@ -44,13 +47,10 @@ public sealed class ContractNetworkTests
         int sent = 1;
         for (var sending = Stopwatch.StartNew(); sent < 30 || sending.Elapsed.TotalSeconds < 2;)
             await nodes.FinalizeAsync(First, new { fromAddress = 7, toAddress = 8, amount = 1, nonce = ++sent });
-        NodeId[] stopped = [.. nodes.Experiment.Deployment.AllNodes.Where(n => n != Second)];
-        foreach (NodeId node in stopped)
-            await nodes.StopAsync(node);
-        NodeId[] all = [.. stopped, Second];
-        foreach (NodeId node in all)
-            await nodes.StartAsync(node);
-        await nodes.UntilReadyAsync(all);
+        await RestartAsync(nodes, others);
+        await nodes.StartAsync(Second);
+        await nodes.UntilReadyAsync(Second);
+        NodeId[] all = [.. others, Second];
         // Until there is a leader again, the nodes may agree on an earlier entry than the last.
         await nodes.FinalizeAsync(First, new { fromAddress = 7, toAddress = 8, amount = 1, nonce = ++sent });
 
@@ -99,5 +99,14 @@ public sealed class ContractNetworkTests
 
         Assert.DoesNotContain(survey.Answers, a => !a.IsRight);
         Assert.Equal(5, survey.Answers.Count(a => a.Path.StartsWith("/api/v11/contracts/", StringComparison.Ordinal)));
+    }
+
+    private static async Task RestartAsync(RunningNodes nodes, NodeId[] restarted)
+    {
+        foreach (NodeId node in restarted)
+            await nodes.StopAsync(node);
+        foreach (NodeId node in restarted)
+            await nodes.StartAsync(node);
+        await nodes.UntilReadyAsync(restarted);
     }
 }
