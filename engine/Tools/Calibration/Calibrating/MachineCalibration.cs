@@ -45,7 +45,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         display.Say("Fitting the costs.");
         var fit = ReferenceCosts.Of([.. runs.Select(r => ReferenceRun.Of(r.Experiment, r.Seen))], runner.Costs, cancellation);
         double busiest = runs.Max(r => r.Seen.Result.Containers.Sum(c => c.CpuUtilisation * c.Cores)) / Environment.ProcessorCount;
-        return Of(timed, fit, new SiblingEffect(yield, busiest), runner.Disturbed);
+        return Of(timed, fit, new SiblingEffect(yield, busiest), runner.Drift, runner.Disturbed);
     }
 
     /// <summary>Runs a full calibration, or a short one with those reference networks that have the costs of an experiment.</summary>
@@ -82,7 +82,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
     }
 
     private static MachineCalibration Of(
-        CalibrationResult timed, ReferenceCosts fit, SiblingEffect siblings, IReadOnlyList<string> disturbed)
+        CalibrationResult timed, ReferenceCosts fit, SiblingEffect siblings, SpeedDrift drift, IReadOnlyList<string> disturbed)
     {
         double error = fit.Residuals.Average(residual => Math.Abs(residual.Share));
         (string Name, double Share) worst = fit.Residuals.MaxBy(residual => Math.Abs(residual.Share));
@@ -91,6 +91,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
             $"The costs explain {fit.Residuals.Count} CPU times of the reference networks within {Percent(error)} on average; "
                 + $"worst: {worst.Name}, {Percent(Math.Abs(worst.Share))}.",
             siblings.Note,
+            drift.Note,
         ];
         if (fit.Unsettled.Count > 0)
             notes.Add("The networks cannot separate these costs from others, so only the sums are reliable: "
@@ -105,6 +106,8 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
                 + $"{string.Join(", ", disturbed)}. {Again}");
         if (error > NoisyError)
             warnings.Add($"The machine was too noisy: the reference networks disagree by {Percent(error)} on average. {Again}");
+        if (drift.Warning is { } drifted)
+            warnings.Add(drifted);
         return new MachineCalibration(siblings.AddTo(Combined(timed, fit.Costs)), notes, warnings);
     }
 
