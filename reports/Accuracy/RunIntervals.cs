@@ -24,7 +24,7 @@ public static class RunIntervals
         bool isCarried = RunJudgement.IsCarried(result);
         IEnumerable<ModelInterval> Of(LedgerMetric metric, double? projected) =>
             projected is > 0 and double value
-            && ledger.ErrorOf(metric)?.FactorsAt(FinalityWork.ShareOf(metric, result, experiment)) is { } factors
+            && ledger.ErrorOf(metric)?.FactorsAt(FinalityWork.Of(metric, result, experiment)) is { } factors
                 ? [new ModelInterval(metric.Key, value, value * factors.Low, value * factors.High)] : [];
         ModelInterval[] median = [.. Of(LedgerMetric.P50, isCarried ? result.Finality.P50 : null)];
         double cores = result.Containers.Sum(c => c.Cores);

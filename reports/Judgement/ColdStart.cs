@@ -15,7 +15,7 @@ internal static class ColdStart
     private const double SlowFactor = 3;
     private const double SlowMs = 50;
 
-    /// <summary>A backlog that ends with a load this much lower is no matter of the start.</summary>
+    /// <summary>A backlog that ends with a load this much lower has another cause than the start.</summary>
     private const double LighterLoad = 0.67;
 
     /// <summary>The warning; null unless every second from the first load until some second of the window was slow, without a

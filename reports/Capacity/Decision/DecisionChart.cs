@@ -63,7 +63,7 @@ internal sealed record DecisionChart(string Title, string Drawn, IReadOnlyList<D
         bool isRate = metric == LedgerMetric.Throughput;
         (double, double)? WithError(ScenarioView scenario, double? value, RunResult? run, ExperimentDefinition simulated)
         {
-            double? work = run is null ? null : FinalityWork.ShareOf(metric, run, simulated);
+            FinalityWork? work = run is null ? null : FinalityWork.Of(metric, run, simulated);
             return value is { } v && scenario.Capacity.Ledger?.ErrorOf(metric)?.FactorsAt(work) is { } e ? (v * e.Low, v * e.High) : null;
         }
         HashSet<ScenarioView> shown = [.. view.Scenarios.OrderBy(s => s != view.Subject && s != Recommendation.Chosen(view)).Take(RowsMax)];

@@ -88,7 +88,9 @@ internal sealed class MeasurementTableReader
         CheckNames(id, scenario, source);
         RowUse use = Use(Cell(MeasurementColumns.Use));
         double? readingError = Index(MeasurementColumns.ReadingError) < 0 ? null : Share(Cell(MeasurementColumns.ReadingError));
-        double? work = Index(MeasurementColumns.Work) < 0 ? null : Work(Cell(MeasurementColumns.Work));
+        double? OptionalPart(string column, string what) => Index(column) < 0 ? null : Part(Cell(column), column, what);
+        double? work = OptionalPart(MeasurementColumns.Work, "share of finality");
+        double? busiest = OptionalPart(MeasurementColumns.Busiest, "utilisation");
         (double measured, MetricUnit unit) = Figure(Cell(MeasurementColumns.Metric), Cell(MeasurementColumns.Measured),
             Cell(MeasurementColumns.Unit),
             scenario.Text == MeasurementRow.Elections);
@@ -111,6 +113,7 @@ internal sealed class MeasurementTableReader
             Projected = projected,
             Repeated = repeated,
             WorkShare = work,
+            Busiest = busiest,
             Protocol = Optional(MeasurementColumns.Protocol) is { Length: > 0 } protocol ? protocol : null,
             Use = use,
             ReadingError = readingError,
@@ -149,12 +152,12 @@ internal sealed class MeasurementTableReader
         return default;
     }
 
-    private double? Work(Cell cell)
+    private double? Part(Cell cell, string column, string what)
     {
         if (cell.Text.Length == 0)
             return null;
         if (MetricFigure.Read(MetricUnit.Ratio, _numbers.Plain(cell), out double share) is not null || share is <= 0 or > 1)
-            Add(cell, MeasurementColumns.Work, $"`{cell.Text}` is no share of finality; write one above 0 and at most 1, or nothing");
+            Add(cell, column, $"`{cell.Text}` is no {what}; write one above 0 and at most 1, or nothing");
         return share;
     }
 

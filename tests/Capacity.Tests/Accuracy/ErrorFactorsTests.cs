@@ -88,4 +88,28 @@ public sealed class ErrorFactorsTests
         Assert.InRange(error.For(singles: true).Factors!.High, 0.45, 0.55);
         Assert.InRange(error.For(singles: false).Factors!.Low, 0.85, 0.95);
     }
+
+    [Fact]
+    public void The_narrowest_interval_leaves_out_the_tenth_that_is_furthest_away() => Assert.Equal(new ErrorFactors(0.9, 1.2),
+        ErrorFactors.Holding([5, 0.9, 1.2, 3, .. Enumerable.Repeat(1.0, 16)]));
+
+    [Fact]
+    public void Queues_near_a_limit_widen_only_the_intervals_of_designs_near_a_limit()
+    {
+        FinalityWork calm = new(1, IsNearLimit: false), near = new(1, IsNearLimit: true);
+        var error = new MetricError(LedgerMetric.P95, [0, 0.25, -0.2, 0, 0, 0, -0.9, 4, 0, 0, 0, 0],
+            [.. Enumerable.Repeat(calm, 6), .. Enumerable.Repeat(near, 6)]);
+
+        Assert.Equal(1.25 / 0.8, error.FactorsAt(calm)!.Span, 1e-9);
+        Assert.Equal(50, error.FactorsAt(near)!.Span, 1e-9);
+    }
+
+    [Fact]
+    public void The_interval_of_a_long_finality_scales_only_its_work_and_stays_above_its_distance()
+    {
+        var work = FinalityWork.Of(costShare: 0.07, milliseconds: 1_000, utilisation: 0.2);
+
+        Assert.Equal(1.1 / 0.95, work.Apply(new ErrorFactors(0.5, 2)).Span, 1e-9);
+        Assert.Equal(0.98, (work with { Distance = 0.98 }).Apply(new ErrorFactors(0.5, 2)).Low);
+    }
 }

@@ -136,6 +136,8 @@ public sealed class LiveLedgerTests : IDisposable
     {
         string folder = Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live");
         string ofRows = ErrorLedgerFile.Text(new LedgerFolder(folder).Summary());
+        if (Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1")
+            File.WriteAllText(Path.Combine(folder, ErrorLedgerFile.Name), ofRows);
 
         Assert.Equal(ofRows, File.ReadAllText(Path.Combine(folder, ErrorLedgerFile.Name)));
         Assert.Equal(ofRows, ErrorLedgerFile.Text(ErrorLedger.Shipped));

@@ -36,6 +36,9 @@ public sealed record MeasuredRow
     /// <summary>The share of the projected finality that costs decide, above 0 and at most 1; null if it is not stated.</summary>
     public double? WorkShare { get; init; }
 
+    /// <summary>The projected utilisation of the busiest resource, above 0 and at most 1; null if it is not stated.</summary>
+    public double? Busiest { get; init; }
+
     /// <summary>How the clients submitted; null if it is not stated.</summary>
     public string? Protocol { get; init; }
 

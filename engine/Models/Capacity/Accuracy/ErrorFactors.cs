@@ -3,8 +3,8 @@ using MathNet.Numerics.Distributions;
 namespace Aurigraph.Capacity.Accuracy;
 
 /// <summary>The 90 % interval of measured / projected for a further design.</summary>
-/// <param name="Low">5th percentile; above 0.</param>
-/// <param name="High">95th percentile; at least <paramref name="Low"/>.</param>
+/// <param name="Low">The low end; above 0.</param>
+/// <param name="High">The high end; at least <paramref name="Low"/>.</param>
 public sealed record ErrorFactors(double Low, double High)
 {
     /// <summary>Fewer ratios give no interval.</summary>
@@ -36,8 +36,17 @@ public sealed record ErrorFactors(double Low, double High)
         return new ErrorFactors(Math.Exp(mean - half), Math.Exp(mean + half));
     }
 
-    /// <summary>The interval of a figure of which this error changes only a share, above 0 and at most 1.</summary>
-    public ErrorFactors OnShare(double share) => share >= 1 ? this : new(1 + (share * (Low - 1)), 1 + (share * (High - 1)));
+    /// <summary>The narrowest interval that holds nine tenths of the ratios. It suits skewed ones: a stall can double a finality, but
+    /// nothing halves it.</summary>
+    /// <param name="ratios">Measured / projected of each design; finite and above 0.</param>
+    /// <returns>Null for fewer than <see cref="RatiosMin"/> ratios.</returns>
+    public static ErrorFactors? Holding(IEnumerable<double> ratios)
+    {
+        double[] sorted = [.. ratios.Order()];
+        int outside = sorted.Length / 10;
+        return sorted.Length < RatiosMin ? null : Enumerable.Range(0, outside + 1)
+            .Select(below => new ErrorFactors(sorted[below], sorted[^(outside - below + 1)])).MinBy(factors => factors.Span);
+    }
 
     /// <summary>Whether a ratio of measured to projected is inside.</summary>
     public bool Holds(double ratio) => ratio >= Low && ratio <= High;

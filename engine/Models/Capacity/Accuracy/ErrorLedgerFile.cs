@@ -29,7 +29,8 @@ public static class ErrorLedgerFile
             [.. file["metrics"]!.AsArray().Select(m => new MetricError(
                 LedgerMetric.All.Single(known => known.Path == (string)m!["metric"]!),
                 [.. m!["errors"]!.AsArray().Select(e => (double)e!)],
-                m["workShares"]?.AsArray().Select(share => (double)share!).ToList())
+                m["workShares"]?.AsArray().Select((share, row) => new FinalityWork((double)share!, (bool?)m["nearLimit"]?[row] ?? false))
+                    .ToList())
             {
                 Singles = m["singles"]?.AsArray().Select(single => (bool)single!).ToList(),
             })],
@@ -50,11 +51,14 @@ public static class ErrorLedgerFile
             ["meanAbsolute"] = Rounded(error.MeanAbsolute),
             ["bias"] = Rounded(error.Bias),
             ["worst"] = error.Worst,
-            ["measuredOverProjected"] = Of((error with { Shares = null }).Factors),
+            ["measuredOverProjected"] = Of(error.Factors),
             ["errors"] = new JsonArray([.. error.Errors.Select(e => JsonValue.Create(e))]),
         };
-        if (error.Shares is { } shares)
-            metric["workShares"] = new JsonArray([.. shares.Select(share => JsonValue.Create(share))]);
+        if (error.Works is { } works)
+        {
+            metric["workShares"] = new JsonArray([.. works.Select(work => JsonValue.Create(work.Share))]);
+            metric["nearLimit"] = new JsonArray([.. works.Select(work => JsonValue.Create(work.IsNearLimit))]);
+        }
         if (error.Singles is { } singles)
             metric["singles"] = new JsonArray([.. singles.Select(single => JsonValue.Create(single))]);
         return metric;

@@ -16,11 +16,11 @@ public static class LedgerTables
 
     /// <summary>The table of live runs.</summary>
     public static string Live(IEnumerable<MeasuredRow> rows) => Csv.Text(
-        ["row", "scenario", "metric", "projected", "measured", "repeated", "unit", "use", "source", "note", "work", "protocol"],
+        ["row", "scenario", "metric", "projected", "measured", "repeated", "unit", "use", "source", "note", "work", "busiest", "protocol"],
         rows.Select(r => new object?[]
         {
             r.Id, r.Scenario, r.Metric, r.Projected, r.Measured, r.Repeated, r.Unit.Length > 0 ? r.Unit : "ratio",
-            ErrorRecordFile.Word(r.Use), r.Source, r.Note, r.WorkShare, r.Protocol,
+            ErrorRecordFile.Word(r.Use), r.Source, r.Note, r.WorkShare, r.Busiest, r.Protocol,
         }), decimals: 6);
 
     /// <summary>The recorded errors of each table, in percent.</summary>

@@ -155,6 +155,7 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
             Measured = Measured(measured, metric),
             IsDrawn = true,
             Projected = Figure(projected, metric),
+            Busiest = Math.Clamp(Math.Round(projected.Bottleneck.Utilisation, 2), 0.01, 1),
             Use = saysNothing ? RowUse.Compared : RowUse.HeldOut,
             Source = machine.Source,
             Protocol = design.Protocol.Name(),

@@ -1,0 +1,23 @@
+schema: aurigraph.sim/1
+name: design-49
+seed: 13
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 24ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: ed25519 }
+costs: costs-slow.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here, protocol: grpc }
+  transactionSize: 600B
+  accounts: { count: 1000000 }
+  stages: [ { rate: 2205/s, for: rest } ]

@@ -1,0 +1,24 @@
+schema: aurigraph.sim/1
+name: design-52
+seed: 18
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 46ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+crypto: { scheme: ed25519 }
+costs: costs-slow.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here, protocol: driver }
+  transactionSize: 128B
+  accounts: { count: 100000 }
+  stages: [ { rate: 27/s, for: rest } ]

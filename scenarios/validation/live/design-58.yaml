@@ -1,0 +1,24 @@
+schema: aurigraph.sim/1
+name: design-58
+seed: 28
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 12ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
+crypto: { scheme: ed25519 }
+costs: costs-slow.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here, protocol: driver }
+  transactionSize: 128B
+  accounts: { count: 100000 }
+  stages: [ { rate: 23/s, for: rest } ]

@@ -1,0 +1,23 @@
+schema: aurigraph.sim/1
+name: design-60
+seed: 32
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 18ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+crypto: { scheme: none }
+costs: costs-slow.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here, protocol: grpc }
+  transactionSize: 600B
+  accounts: { count: 300000 }
+  stages: [ { rate: 751/s, for: rest } ]

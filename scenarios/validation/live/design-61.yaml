@@ -1,0 +1,24 @@
+schema: aurigraph.sim/1
+name: design-61
+seed: 33
+warmup: 10s
+duration: 8s
+drain: 3s
+deployment:
+  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  containers:
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 8ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+crypto: { scheme: none }
+costs: costs-slow.yaml
+runtime: { start: cold }
+workload:
+  client: { host: here, protocol: grpc-batch }
+  transactionSize: 128B
+  accounts: { count: 30000 }
+  stages: [ { rate: 1415/s, for: rest } ]
