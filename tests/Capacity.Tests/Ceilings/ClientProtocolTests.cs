@@ -102,6 +102,16 @@ public sealed class ClientProtocolTests
         }
     }
 
+    [Fact]
+    public void A_stream_of_cheap_batches_gets_its_share_of_a_host_that_other_work_fills()
+    {
+        double Committed(string protocol) => Given.Run(Read(protocol, "workload.client.host=edge", "costs.applyPerTransaction=10us",
+            "deployment.containers=[{role: validator, count: 5, cores: 2, memory: 256MB, host: edge, cpuLimit: quota}, "
+            + "{role: business, cores: 2, memory: 512MB, host: edge, cpuLimit: quota}]").Experiment!, 60_000).Throughput.CommittedTps;
+
+        Assert.InRange(Committed("grpc-batch") / Committed("driver"), 0.6, 1.1);
+    }
+
     private static ScenarioReading Read(string protocol, params string[] changes) =>
         ScenarioReader.ReadText(Pair, "pair.yaml", [$"workload.client.protocol={protocol}", .. changes]);
 }

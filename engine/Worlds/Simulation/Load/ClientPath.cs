@@ -106,9 +106,12 @@ internal sealed class ClientPath
             meter.Count(Operation.VerifySignature, passage.Count);
         }
 
-        // One thread reads a stream.
-        int parallelism = _traffic.Polls ? (int)Math.Clamp(cost / Granularity.PieceNanosecondsMin(experiment.Costs), 1, passage.Count) : 1;
-        _threads.Pools.Requests.Submit(_threads.Index, WorkMeter.Time(Math.Max(1, cost)), parallelism, passage, 0);
+        Duration time = WorkMeter.Time(Math.Max(1, cost));
+        int parallelism = (int)Math.Clamp(cost / Granularity.PieceNanosecondsMin(experiment.Costs), 1, passage.Count);
+        if (_traffic.Polls)
+            _threads.Pools.Requests.Submit(_threads.Index, time, parallelism, passage, 0);
+        else
+            _threads.Pools.Requests.SubmitOfStream(_threads.Index, time, experiment.Costs.Quantum, passage);
     }
 
     private void Deliver()

@@ -21,6 +21,7 @@ internal sealed class SimulatedDriver : IKernelEvent
     private readonly CorePool _cores;
     private readonly WorkMeter _meter;
     private readonly JobThreads _requests;
+    private readonly Duration _quantum;
     private readonly Warmth _warmth = new();
     private double _owed;
     private bool _isWorking;
@@ -28,7 +29,7 @@ internal sealed class SimulatedDriver : IKernelEvent
     /// <summary>Starts the driver.</summary>
     public SimulatedDriver(Kernel kernel, HostCores host, CostTable costs, int threads = 1)
     {
-        (_kernel, _meter) = (kernel, new WorkMeter(costs.Node));
+        (_kernel, _meter, _quantum) = (kernel, new WorkMeter(costs.Node), costs.Quantum);
         _cores = new CorePool(kernel, new CorePoolSettings { Cores = threads, Quantum = costs.Quantum, ProcessOfNode = [0] }, host);
         _requests = new JobThreads(_cores, threads);
         kernel.PostAfter(Period, this, Tick);
@@ -46,7 +47,11 @@ internal sealed class SimulatedDriver : IKernelEvent
     {
         double cost = traffic.DrivingNs(transactions, (of, amount) => _meter.Cost(of, amount))
             + _meter.Cost(NodeCost.DriverWakeUp, wakeUps * _warmth.Run(_kernel.Now));
-        _requests.Submit(0, WorkMeter.Time(Math.Max(1, cost)), parallelism: 1, completion, 0);
+        Duration time = WorkMeter.Time(Math.Max(1, cost));
+        if (traffic.Polls)
+            _requests.Submit(0, time, parallelism: 1, completion, 0);
+        else
+            _requests.SubmitOfStream(0, time, _quantum, completion);
     }
 
     /// <summary>A node has closed a batch, whose answer the driver will read.</summary>
