@@ -89,7 +89,8 @@ internal static class LearnedWords
     {
         int known = learned.Costs.Count(cost => cost.IsDetermined);
         string all = Counted.Of(learned.Costs.Count, "cost");
-        return known == 0 ? $"The data determines none of {all}" : $"The data determines {NumberFormat.Count(known)} of {all}";
+        return known == 0 ? $"The data determines only sums of its {all}, which hold for loads like the observed ones"
+            : $"The data determines {NumberFormat.Count(known)} of {all}";
     }
 
     private static string Listed(IReadOnlyList<string> items) =>

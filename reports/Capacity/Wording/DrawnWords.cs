@@ -20,6 +20,7 @@ internal static class DrawnWords
         {
             0 => "none of",
             _ when reaching == drawn.Count => "all",
+            _ when 2 * reaching > drawn.Count => $"{NumberFormat.Count(reaching)} of",
             _ => $"only {NumberFormat.Count(reaching)} of",
         };
         return $"it reaches {rate} in {share} {NumberFormat.Plural(drawn.Count, "draw")}";
