@@ -36,18 +36,6 @@ public sealed record ErrorFactors(double Low, double High)
         return new ErrorFactors(Math.Exp(mean - half), Math.Exp(mean + half));
     }
 
-    /// <summary>The narrowest interval that holds nine tenths of the ratios. It suits skewed ones: a stall can double a finality, but
-    /// nothing halves it.</summary>
-    /// <param name="ratios">Measured / projected of each design; finite and above 0.</param>
-    /// <returns>Null for fewer than <see cref="RatiosMin"/> ratios.</returns>
-    public static ErrorFactors? Holding(IEnumerable<double> ratios)
-    {
-        double[] sorted = [.. ratios.Order()];
-        int outside = sorted.Length / 10;
-        return sorted.Length < RatiosMin ? null : Enumerable.Range(0, outside + 1)
-            .Select(below => new ErrorFactors(sorted[below], sorted[^(outside - below + 1)])).MinBy(factors => factors.Span);
-    }
-
     /// <summary>Whether a ratio of measured to projected is inside.</summary>
     public bool Holds(double ratio) => ratio >= Low && ratio <= High;
 

@@ -61,7 +61,9 @@ public sealed record MetricError(LedgerMetric Metric, IReadOnlyList<double> Erro
         double[] RatiosOf(Func<FinalityWork, bool> counts) =>
             [.. Errors.Zip(works).Where(row => counts(row.Second)).Select(RatioOfWork).Where(double.IsFinite)];
         double[] alike = RatiosOf(other => other.IsNearLimit == work.IsNearLimit);
-        ErrorFactors? ofWork = alike.Length >= AlikeMin ? ErrorFactors.Holding(alike) : ErrorFactors.Of(RatiosOf(_ => true));
+        // Near a limit a queue forms or it does not. No normal distribution fits that, so the interval is all that was seen.
+        ErrorFactors? ofWork = alike.Length < AlikeMin ? ErrorFactors.Of(RatiosOf(_ => true))
+            : work.IsNearLimit ? new ErrorFactors(alike.Min(), alike.Max()) : ErrorFactors.Of(alike);
         return ofWork is null ? null : work.Apply(ofWork);
     }
 
