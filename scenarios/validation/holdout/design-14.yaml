@@ -9,10 +9,9 @@ deployment:
   containers:
     - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 9ms }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 8ms }
 storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
 costs: costs.yaml
@@ -20,5 +19,5 @@ runtime: { start: cold }
 workload:
   client: { host: here, protocol: grpc-batch }
   transactionSize: 128B
-  accounts: { count: 100000 }
-  stages: [ { rate: 5410/s, for: rest } ]
+  accounts: { count: 300000 }
+  stages: [ { rate: 6043/s, for: rest } ]

@@ -9,17 +9,16 @@ deployment:
   containers:
     - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 7ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
+batching: { maxDelay: 14ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
+  client: { host: here, protocol: driver }
   transactionSize: 1500B
-  accounts: { count: 300000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 4209/s, for: rest } ]
 live: { emulateNetwork: true }

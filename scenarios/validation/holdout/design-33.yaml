@@ -7,18 +7,19 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 8ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
-crypto: { scheme: none }
+batching: { maxDelay: 52ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+crypto: { scheme: ml-dsa-44 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
+  client: { host: here, protocol: grpc }
   transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 1415/s, for: rest } ]
+  accounts: { count: 300000 }
+  stages: [ { rate: 20/s, for: rest } ]
+live: { emulateNetwork: true }

@@ -1,7 +1,7 @@
 schema: aurigraph.sim/1
 name: design-34
 seed: 34
-warmup: 18s
+warmup: 14s
 duration: 18s
 drain: 3s
 deployment:
@@ -9,15 +9,16 @@ deployment:
   containers:
     - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 38ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
-crypto: { scheme: ed25519 }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 12ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
-  transactionSize: 250B
-  accounts: { count: 30000 }
-  stages: [ { rate: 6466/s, for: rest } ]
+  client: { host: here, protocol: grpc-batch }
+  transactionSize: 128B
+  accounts: { count: 100000 }
+  stages: [ { rate: 15837/s, for: rest } ]
