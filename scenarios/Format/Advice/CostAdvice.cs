@@ -13,7 +13,7 @@ internal static class CostAdvice
 
     /// <summary>The releases whose node does the same work for each transaction, batch and message. A release that changes that work must
     /// be alone in this list.</summary>
-    private static readonly string[] ReleasesWithTheseCosts = ["0.2.0", ProgramRelease.Version];
+    private static readonly string[] ReleasesWithTheseCosts = ["0.2.0", "0.3.0", ProgramRelease.Version];
 
     /// <summary>Adds these warnings.</summary>
     public static void Give(ExperimentDefinition experiment, KeyValues root, WarningList warnings)
