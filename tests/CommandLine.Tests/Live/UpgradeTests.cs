@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Aurigraph.CommandLine.Tests.Live;
 
 /// <summary>A network under load is upgraded node by node, or grows. AURIGRAPH_OLD_PROGRAM names the aurigraph-sim.dll of the previous
-/// release, which .ci/previous-release builds. Without it, this build is held at the protocol version of that release.</summary>
+/// release, which .ci/previous-release builds. Without it, this build stands in for that release.</summary>
 [Trait("Category", "live")]
 [Collection(SerialCollection.Name)]
 public sealed class UpgradeTests(ITestOutputHelper output)
@@ -34,20 +34,42 @@ public sealed class UpgradeTests(ITestOutputHelper output)
     private static readonly string[] Held = ["--set", $"live.protocolVersion={Previous}"];
 
     [Fact]
-    public async Task An_upgrade_node_by_node_loses_nothing_and_can_be_taken_back_until_the_last_node()
+    public async Task An_upgrade_from_the_previous_release_loses_nothing_and_can_be_taken_back()
     {
         string? old = Environment.GetEnvironmentVariable("AURIGRAPH_OLD_PROGRAM") is { Length: > 0 } file ? file : null;
-        string[] asOld = old is null ? Held : [];
-        output.WriteLine($"The upgrade starts from {old ?? $"this build at protocol version {Previous}: AURIGRAPH_OLD_PROGRAM is not set"}.");
-        await using var network = new OperatedNetwork(5);
-        IReadOnlyList<Container> all = network.Write("a.yaml", WithCostsOfRelease(Scenario));
+        output.WriteLine($"The upgrade starts from {old ?? "this build: AURIGRAPH_OLD_PROGRAM is not set"}.");
+        await using var network = new OperatedNetwork(6);
+        IReadOnlyList<Container> all = network.Write("a.yaml", WithCostsOfRelease(WithArchive(Scenario)));
         foreach (Container container in all)
-            network.Start(container, "a.yaml", old, asOld);
+            network.Start(container, "a.yaml", old);
+        await network.UntilReadyAsync(all);
+        await network.LoadAsync("a.yaml", all);
+
+        foreach (Container container in all)
+            await network.RestartAsync([container], "a.yaml");
+        await network.ServesAsync("all nodes are upgraded");
+
+        foreach (Container container in all.DistinctBy(c => c.Role))
+            await network.RestartAsync([container], "a.yaml", old);
+        await network.ServesAsync("a node of each role is back on the previous release");
+        foreach (Container container in all.DistinctBy(c => c.Role))
+            await network.RestartAsync([container], "a.yaml");
+
+        output.WriteLine(await network.AuditAsync(all));
+    }
+
+    [Fact]
+    public async Task A_new_protocol_version_loses_nothing_and_can_be_taken_back_until_the_last_node()
+    {
+        await using var network = new OperatedNetwork(5);
+        IReadOnlyList<Container> all = network.Write("a.yaml", Scenario);
+        foreach (Container container in all)
+            network.Start(container, "a.yaml", null, Held);
         await network.UntilReadyAsync(all);
         await network.LoadAsync("a.yaml", all);
 
         await network.RestartAsync([all[0]], "a.yaml");
-        await network.RestartAsync([all[0]], "a.yaml", old, asOld);
+        await network.RestartAsync([all[0]], "a.yaml", null, Held);
         foreach (Container container in all.SkipLast(1))
             await network.RestartAsync([container], "a.yaml");
         await network.UntilAsync(
@@ -65,7 +87,7 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         await network.ServesAsync("all nodes are upgraded");
         output.WriteLine(await network.AuditAsync(all));
 
-        CommandOutcome back = (await network.Start(all[0], "a.yaml", old, asOld).EndAsync()).Exits(ExitCode.Usage);
+        CommandOutcome back = (await network.Start(all[0], "a.yaml", null, Held).EndAsync()).Exits(ExitCode.Usage);
         Assert.Contains($"the network has moved on to protocol version {ProtocolVersions.Newest}", back.Error, StringComparison.Ordinal);
     }
 
@@ -102,10 +124,13 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         output.WriteLine(await network.AuditAsync([.. large.Skip(2)]));
     }
 
+    private static string WithArchive(string scenario) =>
+        scenario.Replace("consensus:", "    - { role: slim, cores: 2, memory: 1GB }\nconsensus:", StringComparison.Ordinal);
+
     /// <summary>A network that is upgraded has the cost table that its release wrote, without the keys of later ones.</summary>
     private static string WithCostsOfRelease(string scenario)
     {
-        string written = Path.Combine(RepositoryFolder.Root, "tests", "Releases", "32976a76", "result", "scenario.yaml");
+        string written = Path.Combine(RepositoryFolder.Root, "tests", "Releases", "83907880", "result", "scenario.yaml");
         IEnumerable<string> costs = File.ReadLines(written).SkipWhile(line => line != "costs:").Skip(1)
             .TakeWhile(line => line.StartsWith(' '));
         return string.Join('\n', [scenario, "costs:", .. costs]);

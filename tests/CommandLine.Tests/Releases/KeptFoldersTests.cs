@@ -23,6 +23,8 @@ public sealed class KeptFoldersTests
     private const string Diverged = "5d65203d/upgraded";
     private const string Third = "32976a76/cluster";
     private const string Whole = "32976a76/whole";
+    private const string Fourth = "83907880/cluster";
+    private const string FourthWhole = "83907880/whole";
 
     private static readonly NodeId Lagging = NodeId.Validator(3);
     private static readonly NodeId Origin = NodeId.Business(1);
@@ -36,6 +38,8 @@ public sealed class KeptFoldersTests
     [InlineData(Diverged)]
     [InlineData(Third)]
     [InlineData(Whole)]
+    [InlineData(Fourth)]
+    [InlineData(FourthWhole)]
     public async Task Log_and_archive_hold_every_transfer_and_some_come_after_the_checkpoint(string name)
     {
         var kept = KeptCluster.Read(name);
@@ -56,6 +60,8 @@ public sealed class KeptFoldersTests
     [InlineData(Second, false)]
     [InlineData(Third, false)]
     [InlineData(Whole, false)]
+    [InlineData(Fourth, false)]
+    [InlineData(FourthWhole, false)]
     public async Task All_nodes_reach_the_hashes_that_the_release_reported_and_go_on_alike(string name, bool executesAgain)
     {
         var kept = KeptCluster.Read(name);

@@ -13,6 +13,8 @@ public sealed class KeptVerdictTests
     [InlineData("5d65203d/upgraded")]
     [InlineData("32976a76/cluster")]
     [InlineData("32976a76/whole")]
+    [InlineData("83907880/cluster")]
+    [InlineData("83907880/whole")]
     public async Task The_folders_of_a_release_are_intact_until_the_archive_is_lost(string name)
     {
         await using RunningNodes nodes = KeptCluster.Unpack(name);
