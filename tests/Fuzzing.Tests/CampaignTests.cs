@@ -17,6 +17,7 @@ public sealed class CampaignTests
 
         Assert.Equal([], result.Failures.Select(f => $"seed {f.First.Seed}: {f.First.Finding!.Message}"));
         Assert.Equal(1_000, result.Seeds);
+        Assert.True(result.Resumptions.AreUsuallyQuick(result.Seeds), result.Resumptions.ToString());
         string[] reached = ["leader elected", "log truncated", "log replaced by snapshot", "members adopted", "new disk generation",
             "snapshot restored"];
         Assert.All(reached, name => Assert.True(result.Coverage.Counts.GetValueOrDefault(name) > 0, $"No run reached: {name}."));
@@ -29,6 +30,7 @@ public sealed class CampaignTests
         CampaignResult many = new Campaign(RandomScenario.Read, 4).Run(1, 12, Unlimited);
 
         Assert.Equal(one.Coverage.Counts, many.Coverage.Counts);
+        Assert.Equal(one.Resumptions, many.Resumptions);
         Assert.Equal(one.VirtualSeconds, many.VirtualSeconds, 6);
     }
 

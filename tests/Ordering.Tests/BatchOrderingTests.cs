@@ -1,3 +1,4 @@
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Ordering.Tests.Harness;
 using Aurigraph.Units;
 using CsCheck;
@@ -51,6 +52,38 @@ public sealed class BatchOrderingTests
         member.Pass(Duration.FromSeconds(31));
 
         Assert.Equal(0, member.Memory.Held);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void The_batches_of_a_snapshot_or_a_checkpoint_are_credited(bool isSnapshot)
+    {
+        List<object> sent = [];
+        var member = new Member(Given.Settings(Given.V2, Given.V1, Given.V2, Given.V3), (_, message) => sent.Add(message));
+        BatchId last = Given.Reference(Given.B1, 5).Id;
+
+        if (isSnapshot)
+            member.SkipTo(new LogIndex(9), last);
+        else
+            member.StartFrom(new LogIndex(9), last);
+
+        Assert.Equal([last], sent.OfType<CreditOrigin>().Select(credit => credit.Last));
+    }
+
+    [Theory]
+    [InlineData(5, 1)]
+    [InlineData(6, 0)]
+    public void The_proposal_of_an_applied_batch_is_answered_with_its_credit(long sequence, int credits)
+    {
+        List<object> sent = [];
+        var member = new Member(Given.Settings(Given.V2, Given.V1, Given.V2, Given.V3), (_, message) => sent.Add(message));
+        member.SkipTo(new LogIndex(9), Given.Reference(Given.B1, 5).Id);
+        sent.Clear();
+
+        member.Receive(Given.B1, new ForwardProposal(Given.V2, [Given.Reference(Given.B1, sequence)]));
+
+        Assert.Equal(credits, sent.OfType<CreditOrigin>().Count());
     }
 
     private static void Run((int What, int Choice)[] schedule, DisseminationMode dissemination, int maxInFlight, bool defers = false)

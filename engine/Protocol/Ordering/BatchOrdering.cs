@@ -79,6 +79,7 @@ public sealed class BatchOrdering
         }
         foreach (BatchReference reference in unnamed)
             _bodies.Recovered(reference.Id, now);
+        _exchange.CreditCovered(_applied.Marks);
     }
 
     /// <summary>Takes in an append of the current term or a later one. It reaches the core once its bodies are here.</summary>
@@ -96,6 +97,9 @@ public sealed class BatchOrdering
     public void ProposalReceived(NodeId from, IReadOnlyList<BatchReference> references, BatchBody? body, VirtualTime now)
     {
         BatchId first = references[0].Id;
+        // An origin that proposes an applied batch has missed messages, perhaps also its credit.
+        if (from == first.Origin && _applied.Contains(first))
+            _exchange.RepeatCredit(from);
         if (Leads)
         {
             if (!_sequencer.Serves(first.Origin))
@@ -216,6 +220,7 @@ public sealed class BatchOrdering
         _applied.Restore(index, marks);
         _bodies.ReleasePast(_applied.IsPast);
         _tails.BeginAt(_applied.Marks, index, term);
+        _exchange.CreditCovered(_applied.Marks);
     }
 
     /// <summary>This validator now leads.</summary>

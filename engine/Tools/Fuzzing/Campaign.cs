@@ -17,6 +17,7 @@ public sealed class Campaign
     private ulong? _next;
     private long _seeds;
     private double _virtualSeconds;
+    private Resumptions _resumptions = Resumptions.None;
 
     /// <summary>Creates a campaign that runs a number of seeds at a time in this process.</summary>
     public Campaign(Func<ulong, ScenarioReading> scenarioOf, int jobs)
@@ -103,6 +104,7 @@ public sealed class Campaign
         _seeds++;
         _virtualSeconds += run.VirtualSeconds;
         _coverage.Add(run.Coverage);
+        _resumptions = _resumptions.With(run);
         if (run.Finding is not { } finding)
             return;
         if (!_failures.TryGetValue(finding.Signature, out SortedList<ulong, SeedRun>? alike))
@@ -112,7 +114,10 @@ public sealed class Campaign
 
     private CampaignResult Result() => new(_seeds, _watch.Elapsed.TotalSeconds, _virtualSeconds, _coverage,
         [.. _failures.Values.Select(f => new Failure(f.Values[0], [.. f.Keys])).OrderByDescending(f => f.Seeds.Count)],
-        _skipped.Count, _skipped.Values.FirstOrDefault());
+        _skipped.Count, _skipped.Values.FirstOrDefault())
+    {
+        Resumptions = _resumptions,
+    };
 
     /// <summary>The job of a seed, or why it has none.</summary>
     private sealed record Draw(IJob<SeedRun>? Job, string Error = "");
@@ -132,6 +137,9 @@ public sealed class Campaign
 public sealed record CampaignResult(long Seeds, double Seconds, double VirtualSeconds, Coverage Coverage, IReadOnlyList<Failure> Failures,
     int Skipped = 0, string? SkipReason = null)
 {
+    /// <summary>How soon commits resumed.</summary>
+    public Resumptions Resumptions { get; init; } = Resumptions.None;
+
     /// <summary>The completed share of a campaign with these limits, from 0 to 1.</summary>
     public double ShareOf(ulong first, ulong last, TimeSpan limit) =>
         limit < TimeSpan.Zero ? (Seeds + Skipped) / ((double)(last - first) + 1) : Math.Min(1, Seconds / limit.TotalSeconds);

@@ -20,6 +20,12 @@ public static class CampaignDocument
             ["seconds"] = Math.Round(result.Seconds, 3),
             ["virtualSeconds"] = Math.Round(result.VirtualSeconds, 3),
             ["failures"] = new JsonArray([.. result.Failures.Select((f, i) => Of(f, capsules.ElementAtOrDefault(i)))]),
+            ["resumption"] = new JsonObject
+            {
+                ["slowSeeds"] = result.Resumptions.SlowSeeds,
+                ["longestWait"] = result.Resumptions.LongestWait,
+                ["longestSeed"] = result.Resumptions.LongestSeed,
+            },
             ["coverage"] = new JsonObject(result.Coverage.Counts.Select(c => KeyValuePair.Create(c.Key, (JsonNode?)c.Value))),
         };
         return JsonText.Of(caveats.AddTo(document));

@@ -40,8 +40,18 @@ public static class CampaignReport
         yield return new("speed", $"{result.Seeds / result.Seconds:0.0} seeds per second{simulated}");
         if (result.Skipped > 0)
             yield return new("skipped", $"{Counted.Of(result.Skipped, "seed")} without a valid scenario, such as {result.SkipReason}");
+        if (result.Resumptions.LongestSeed is not null)
+            yield return new("recovery", Recovery(result.Resumptions, result.Seeds));
         foreach ((int line, string[] counts) in result.Coverage.Counts.Select(c => $"{c.Key} {c.Value:#,0}").Chunk(EventsPerLine).Index())
             yield return new(line == 0 ? "covered" : "", string.Join(", ", counts));
+    }
+
+    private static string Recovery(Resumptions waits, long seeds)
+    {
+        string expected = waits.AreUsuallyQuick(seeds) ? "" : $", although {100 * Resumptions.QuickShare:0} % should";
+        return string.Create(CultureInfo.InvariantCulture,
+            $"{seeds - waits.SlowSeeds:#,0} of {Counted.Of(seeds, "seed")} resumed commits within {Resumptions.QuickWait} election timeouts" +
+            $"{expected}; seed {waits.LongestSeed} took longest, {waits.LongestWait:0.0} timeouts");
     }
 
     private static Section Described(Failure failure, string? capsule)

@@ -13,6 +13,9 @@ namespace Aurigraph.Fuzzing;
 /// <param name="VirtualSeconds">The length of the run in virtual time.</param>
 public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Coverage Coverage, double VirtualSeconds)
 {
+    /// <summary>The longest time for which a working quorum committed nothing, in longest election timeouts.</summary>
+    public double LongestWait { get; init; }
+
     /// <summary>Runs a scenario and judges the result.</summary>
     /// <param name="seed">The seed, for the result.</param>
     /// <param name="scenario">The scenario. It must be valid.</param>
@@ -28,25 +31,25 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
     internal static SeedRun Execute(SeedJob job, CancellationToken cancellation)
     {
         var coverage = new Coverage();
-        (Finding? finding, double seconds) = Judge(job.Experiment, coverage, cancellation);
-        return new SeedRun(job.Seed, job.Scenario, finding, coverage, seconds);
+        (Finding? finding, double seconds, double longestWait) = Judge(job.Experiment, coverage, cancellation);
+        return new SeedRun(job.Seed, job.Scenario, finding, coverage, seconds) { LongestWait = longestWait };
     }
 
-    private static (Finding? Finding, double VirtualSeconds) Judge(
+    private static (Finding? Finding, double VirtualSeconds, double LongestWait) Judge(
         ExperimentDefinition experiment, Coverage coverage, CancellationToken cancellation)
     {
         try
         {
-            (IReadOnlyList<string> violations, Duration length) = SimulationRun.Check(experiment, coverage, cancellation);
+            (IReadOnlyList<string> violations, Duration length, double wait) = SimulationRun.Check(experiment, coverage, cancellation);
             cancellation.ThrowIfCancellationRequested();
-            return (violations is [var first, ..] ? new Finding(first) : null, length.Seconds);
+            return (violations is [var first, ..] ? new Finding(first) : null, length.Seconds, wait);
         }
         catch (Exception error) when (error is not OperationCanceledException)
         {
             // Whatever the program throws while it simulates a valid scenario is a bug, and the purpose of fuzzing is to find it.
             Exception cause = error.GetBaseException();
             string? place = cause.StackTrace?.Split('\n').FirstOrDefault(l => l.Contains("Aurigraph", StringComparison.Ordinal));
-            return (new Finding($"program error: {cause.GetType().Name} {place?.Trim()}: {cause.Message}"), 0);
+            return (new Finding($"program error: {cause.GetType().Name} {place?.Trim()}: {cause.Message}"), 0, 0);
         }
     }
 }

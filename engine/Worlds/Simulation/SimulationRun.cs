@@ -50,14 +50,14 @@ public static class SimulationRun
     /// <param name="experiment">The experiment to run.</param>
     /// <param name="log">Receives all events; null for none.</param>
     /// <param name="cancellation">Ends the run early.</param>
-    /// <returns>The violations, and the length of the run in virtual time.</returns>
-    public static (IReadOnlyList<string> Violations, Duration Length) Check(
+    /// <returns>The violations, the length of the run in virtual time, and its <see cref="ResumptionJudge.LongestWait"/>.</returns>
+    public static (IReadOnlyList<string> Violations, Duration Length, double LongestWait) Check(
         ExperimentDefinition experiment, IEventLog? log, CancellationToken cancellation)
     {
         using var world = new SimulatedWorld(experiment, new Trace(), log);
         Run(world, null, cancellation);
         LossAudit.Run(world);
-        return ([.. world.Recorder.Safety.Violations], world.Kernel.Now - VirtualTime.Zero);
+        return ([.. world.Recorder.Safety.Violations], world.Kernel.Now - VirtualTime.Zero, world.Resumption?.LongestWait ?? 0);
     }
 
     /// <summary>Runs an experiment and counts the work of its nodes.</summary>
@@ -164,7 +164,7 @@ public static class SimulationRun
         bool reached;
         try
         {
-            reached = world.Kernel.RunUntil(until, cancellation);
+            reached = RunUntil(world, until, cancellation);
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
@@ -173,6 +173,18 @@ public static class SimulationRun
         world.ThrowIfFailed();
         world.Conservation.CheckIfDue();
         return reached && world.Recorder.Safety.Violations.Count == 0;
+    }
+
+    /// <summary>The judge of commits looks at the world between events, so it leaves the trace as it is.</summary>
+    private static bool RunUntil(SimulatedWorld world, VirtualTime until, CancellationToken cancellation)
+    {
+        while (world.Resumption is { } judge && judge.NextLook <= until)
+        {
+            if (!world.Kernel.RunUntil(judge.NextLook, cancellation))
+                return false;
+            world.Recorder.Safety.Note(judge.Look());
+        }
+        return world.Kernel.RunUntil(until, cancellation);
     }
 }
 

@@ -66,8 +66,8 @@ internal static class ScenarioKeys
         "Whether safety properties are checked during the run. Results and trace are the same either way.") { Default = "on" };
     public static readonly Key<bool> Liveness = new("liveness", new ChoiceShape<bool>(("on", true), ("off", false)),
         "Whether the run must recover: when `drain` is over, every transaction must be final or rejected, and all running nodes " +
-        "must have applied the same entries. No node may run out of memory or disk without a fault. Otherwise the run counts as a " +
-        "violation.") { Default = "off" };
+        "must have applied the same entries. No node may run out of memory or disk without a fault. Once a quorum is back, commits " +
+        "must resume within 20 election timeouts. Otherwise the run counts as a violation.") { Default = "off" };
     public static readonly Key<bool> Undecided = new("undecided", new ChoiceShape<bool>(("fail", true), ("pass", false)),
         "Whether a run fails (exit code 3) if the history of `workload.operations` is too complex to check.") { Default = "fail" };
     public static readonly Key<KeyValues> Safety = new("safety", new GroupShape("the safety group", Checks, Liveness, Undecided),

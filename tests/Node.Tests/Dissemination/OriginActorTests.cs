@@ -223,6 +223,21 @@ public sealed class OriginActorTests : IDisposable
     }
 
     [Fact]
+    public void An_origin_that_lacks_only_credits_asks_the_validators_that_owe_them()
+    {
+        Follow(Given.V1);
+        SubmitBatches(15);
+        Final(10);
+        Credit(Given.V1, 10);
+        _node.Forget();
+
+        _node.Run(101);
+
+        Assert.Empty(Proposals(Given.V1));
+        Assert.All([Given.V2, Given.V3], validator => Assert.Equal(10, Assert.Single(Proposals(validator)).References[0].Id.Sequence));
+    }
+
+    [Fact]
     public void Body_acknowledgements_only_release_credits_and_ordering_does_not_wait_for_them()
     {
         Follow(Given.V1);

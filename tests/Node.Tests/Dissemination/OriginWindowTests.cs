@@ -98,6 +98,46 @@ public sealed class OriginWindowTests
         Assert.Equal(Duration.FromMilliseconds(100), waited);
     }
 
+    [Theory]
+    [InlineData(10)]
+    [InlineData(3600)]
+    public void The_length_of_an_outage_does_not_delay_its_end(int seconds)
+    {
+        OriginWindow window = Of(1000);
+        for (long sequence = 1; sequence <= 20; sequence++)
+            window.Open(sequence, 50, T0);
+
+        VirtualTime back = T0 + Duration.FromSeconds(seconds);
+        window.Credit(0, 20, back);
+        window.Credit(1, 20, back);
+
+        Assert.True(window.Admits(50, back));
+        Assert.InRange(window.BlockTimeout.Milliseconds, 100, 200);
+    }
+
+    [Fact]
+    public void After_a_long_backlog_an_idle_network_waits_for_a_dead_validator_for_three_election_timeouts_at_most()
+    {
+        const int Backlog = 100;
+        OriginWindow window = Of(1000);
+        VirtualTime now = T0;
+        for (long sequence = 1; sequence <= Backlog; sequence++)
+            window.Open(sequence, 10, now);
+        for (long sequence = 1; sequence <= Backlog; sequence++)
+        {
+            now += Duration.FromMilliseconds(500);
+            foreach (int validator in new[] { 0, 1, 2 })
+                window.Credit(validator, sequence, now);
+        }
+
+        window.Open(Backlog + 1, 1000, now);
+        window.Credit(0, Backlog + 1, now);
+        window.Credit(1, Backlog + 1, now);
+
+        Assert.False(window.Admits(10, now + Duration.FromSeconds(2)));
+        Assert.True(window.Admits(10, now + Duration.FromSeconds(3)));
+    }
+
     [Fact]
     [Trait("Category", "property")]
     public void Bytes_in_flight_never_exceed_the_limit_except_for_a_single_batch() =>
@@ -142,5 +182,6 @@ public sealed class OriginWindowTests
         }
     }
 
-    private static OriginWindow Of(long limit) => new(new ByteCount(limit), validators: 3, quorum: 2, sendsToAll: true);
+    private static OriginWindow Of(long limit) =>
+        new(new ByteCount(limit), validators: 3, quorum: 2, sendsToAll: true) { OutageAfter = Duration.FromSeconds(1) };
 }

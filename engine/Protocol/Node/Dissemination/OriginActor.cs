@@ -33,6 +33,7 @@ internal sealed class OriginActor : UntypedActor
     private long _incarnation;
     private bool _incarnationDurable;
     private long _lastSequence;
+    private BatchReference? _lastSent;
     private long _inFlight;
     private Term _term;
     private NodeId _leader;
@@ -58,10 +59,12 @@ internal sealed class OriginActor : UntypedActor
         {
             CreditDelay = settings.Origin.CreditDelay,
             Slowdown = settings.Slowdown,
+            OutageAfter = settings.Replica.ElectionTimeoutMax,
             RuleAmongCreditors = settings.MayGrow ? settings.Replica.Quorum : null,
         };
         _retransmission = new RetransmissionTimer(
-            Duration.Min(Duration.FromSeconds(1) * settings.Slowdown, settings.Replica.ElectionTimeoutMin), settings.Slowdown);
+            Duration.Min(Duration.FromSeconds(1) * settings.Slowdown, settings.Replica.ElectionTimeoutMin),
+            settings.Replica.ElectionTimeoutMax, settings.Slowdown);
     }
 
     private bool ThroughLeader => _settings.Replica.Dissemination == DisseminationMode.Leader;
@@ -127,6 +130,7 @@ internal sealed class OriginActor : UntypedActor
             case BlockTimedOut:
                 _blockTimerArmed = false;
                 SendWaiting();
+                AskForCredits();
                 break;
             case IncarnationDurable:
                 _incarnationDurable = true;
@@ -166,6 +170,7 @@ internal sealed class OriginActor : UntypedActor
         var id = new BatchId(_settings.Self, _incarnation, sequence);
         BatchDigest digest = batch.IsMaterialised ? batch.Digest : DescribedDigest(id, batch.Count);
         batch.Reference = new BatchReference(id, digest, batch.Count, batch.Bytes);
+        _lastSent = batch.Reference;
         if (_open.Count == 0)
             _progressAt = _ports.Clock.Now;
         batch.SentAt = _ports.Clock.Now;
@@ -332,7 +337,22 @@ internal sealed class OriginActor : UntypedActor
         if (_blockTimerArmed)
             return;
         _blockTimerArmed = true;
-        Context.System.Scheduler.ScheduleTellOnce(_window.BlockTimeout.ToTimeSpan(), Self, BlockTimedOut.Instance, Self);
+        var wait = Duration.Min(_window.BlockTimeout, _window.OutageAfter);
+        Context.System.Scheduler.ScheduleTellOnce(wait.ToTimeSpan(), Self, BlockTimedOut.Instance, Self);
+    }
+
+    /// <summary>If every batch is final and the window is still full, credits may have been lost with their connections. A validator
+    /// answers the proposal of an applied batch with its credit.</summary>
+    private void AskForCredits()
+    {
+        if (!_blocked || _open.Count > 0 || _lastSent is not { } last)
+            return;
+        var question = new Proposal([last], null);
+        for (int validator = 0; validator < _settings.Validators.Count; validator++)
+        {
+            if (!_window.HasCredited(validator, last.Id.Sequence))
+                _link.Send(_settings.Validators[validator], question, TrafficClass.Control);
+        }
     }
 
     /// <summary>Arms the timeout for progress. Sets a new timer only when the deadline moved closer or the last timer fired.</summary>

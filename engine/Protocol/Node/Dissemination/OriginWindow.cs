@@ -13,6 +13,9 @@ namespace Aurigraph.Node.Dissemination;
 internal sealed class OriginWindow
 {
     private const int ForgetMin = 64;
+
+    // So many pauses of OutageAfter may pass while the whole network waits for one silent validator.
+    private const int IdleWaitsMax = 3;
     private static readonly Duration BlockTimeoutMin = Duration.FromMilliseconds(100);
     private static readonly Duration ProbationMin = Duration.FromSeconds(5);
     private static readonly Duration ProbationMax = Duration.FromSeconds(60);
@@ -30,6 +33,10 @@ internal sealed class OriginWindow
     private long _total;
     private long _released;
     private double _releaseNanoseconds;
+    private VirtualTime _releasedAt;
+
+    // When the last outage ended. Batches that were sent before it say nothing about the usual time to release.
+    private VirtualTime _resumedAt;
 
     /// <summary>Creates the window.</summary>
     /// <param name="limit">Bytes, in total and per validator.</param>
@@ -51,6 +58,9 @@ internal sealed class OriginWindow
     /// <summary>The factor of a scale model, which stretches the time-outs; at least 1.</summary>
     public double Slowdown { get; init; } = 1;
 
+    /// <summary>A longer pause between releases is an outage: the longest election timeout. Above zero.</summary>
+    public required Duration OutageAfter { get; init; }
+
     /// <summary>If set, the quorum follows by this rule from the validators that have ever credited. Validators that wait to be added
     /// credit nothing, and must not stop the node. This only paces the node: the consensus core decides what is committed.</summary>
     public QuorumRule? RuleAmongCreditors { get; init; }
@@ -65,6 +75,9 @@ internal sealed class OriginWindow
     /// <summary>Whether a validator is sent bodies. Laggards are not.</summary>
     public bool Reaches(int validator) => !_receivers[validator].IsLaggard;
 
+    /// <summary>Whether a validator has credited a batch.</summary>
+    public bool HasCredited(int validator, long sequence) => _creditedSequences[validator] >= sequence;
+
     /// <summary>Whether a batch may be sent now. A batch always may when no bytes are outstanding. Also turns validators that blocked for
     /// too long into laggards.</summary>
     public bool Admits(long bytes, VirtualTime now)
@@ -75,6 +88,9 @@ internal sealed class OriginWindow
             return true;
         bool admits = true;
         Duration silence = Duration.Max(BlockTimeout, CreditDelay) * 3;
+        // With nothing in flight, waiting is a standstill, however slow the network has been.
+        if (InFlight == 0)
+            silence = Duration.Min(silence, Duration.Max(OutageAfter, CreditDelay) * IdleWaitsMax);
         for (int i = 0; i < _receivers.Length; i++)
         {
             ref Receiver receiver = ref _receivers[i];
@@ -129,8 +145,22 @@ internal sealed class OriginWindow
         {
             _unreleased.Dequeue();
             _released = first.Cumulative;
-            _releaseNanoseconds += ((now - first.At).Nanoseconds - _releaseNanoseconds) / 16;
+            LearnFrom(first.At, now);
         }
+    }
+
+    /// <summary>Updates the usual time to release. An outage counts once, and only with <see cref="OutageAfter"/>. If all batches that
+    /// waited through it counted, the node would then wait for a dead validator longer than the outage had lasted.</summary>
+    private void LearnFrom(VirtualTime sentAt, VirtualTime now)
+    {
+        bool endsOutage = now - VirtualTime.Max(sentAt, _releasedAt) > OutageAfter;
+        _releasedAt = now;
+        if (endsOutage)
+            _resumedAt = now;
+        else if (sentAt < _resumedAt)
+            return;
+        Duration took = endsOutage ? OutageAfter : now - sentAt;
+        _releaseNanoseconds += (took.Nanoseconds - _releaseNanoseconds) / 16;
     }
 
     private bool IsCreditedByQuorum(long sequence)

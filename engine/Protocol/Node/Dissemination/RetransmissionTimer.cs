@@ -5,9 +5,10 @@ namespace Aurigraph.Node.Dissemination;
 /// <summary>Decides how long a business node waits for any batch to become final before it assumes that a message was lost. As in TCP (RFC
 /// 6298), this is the usual time to finality plus four times its deviation, at least 200 ms. It doubles after each timeout, up to a limit.
 /// Pure.</summary>
-/// <param name="most">The longest wait.</param>
+/// <param name="most">The wait up to which timeouts double it.</param>
+/// <param name="usualMax">The longest wait that slow batches can cause. Without it, one outage would delay the end of the next.</param>
 /// <param name="slowdown">The factor of a scale model.</param>
-internal sealed class RetransmissionTimer(Duration most, double slowdown = 1)
+internal sealed class RetransmissionTimer(Duration most, Duration usualMax, double slowdown = 1)
 {
     private readonly Duration _least = Duration.FromMilliseconds(200) * slowdown;
 
@@ -23,7 +24,8 @@ internal sealed class RetransmissionTimer(Duration most, double slowdown = 1)
     {
         get
         {
-            Duration usual = _isMeasured ? Duration.Max(_least, new Duration((long)(_mean + (4 * _deviation)))) : most;
+            var measured = Duration.Min(usualMax, new Duration((long)(_mean + (4 * _deviation))));
+            Duration usual = _isMeasured ? Duration.Max(_least, measured) : most;
             return Duration.Min(Duration.Max(most, usual), usual * (1L << Math.Min(Attempts, 16)));
         }
     }

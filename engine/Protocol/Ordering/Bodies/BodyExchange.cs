@@ -238,6 +238,18 @@ internal sealed class BodyExchange(
             output(_creditLater);
     }
 
+    /// <summary>Credits the batches that a snapshot or checkpoint covers. They are never applied here, so nothing else would, and their
+    /// origins may wait for exactly these credits before they send another batch.</summary>
+    /// <param name="marks">The last covered batch of each origin.</param>
+    public void CreditCovered(IEnumerable<BatchId> marks)
+    {
+        foreach (BatchId last in marks)
+        {
+            if (_credits.Cover(last))
+                output(new CreditOrigin(last));
+        }
+    }
+
     /// <summary>Sends the credits that are due.</summary>
     public void SendCredits()
     {
@@ -250,10 +262,14 @@ internal sealed class BodyExchange(
     public void RepeatCredits()
     {
         foreach (NodeId origin in settings.Origins)
-        {
-            if (_credits.Latest(origin) is { } latest)
-                output(new CreditOrigin(latest));
-        }
+            RepeatCredit(origin);
+    }
+
+    /// <summary>Repeats the latest credit of one origin.</summary>
+    public void RepeatCredit(NodeId origin)
+    {
+        if (_credits.Latest(origin) is { } latest)
+            output(new CreditOrigin(latest));
     }
 
     /// <summary>Drops old bodies that nothing refers to: their origin is gone or has restarted.</summary>

@@ -29,6 +29,16 @@ internal sealed class CreditTracker
         return owed.Bytes * 4 >= _window;
     }
 
+    /// <summary>Records that the state covers a batch and all earlier ones of its origin, although this incarnation did not apply them.
+    /// Returns whether that raised the origin's credit.</summary>
+    public bool Cover(BatchId last)
+    {
+        if (_owed[last.Origin].Last.Origin.IsNone || !last.IsAfter(_owed[last.Origin].Last))
+            return false;
+        _owed.At(last.Origin) = (last, 0);
+        return true;
+    }
+
     /// <summary>Returns the credit to send to an origin and marks it as sent; null when nothing is owed.</summary>
     public BatchId? Take(NodeId origin)
     {

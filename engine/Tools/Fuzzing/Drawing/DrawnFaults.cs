@@ -1,3 +1,5 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Fuzzing.Drawing;
 
 /// <summary>Draws changes of members and faults that a network must survive.</summary>
@@ -15,7 +17,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     /// <summary>Draws the entries of <c>faults</c>.</summary>
     public void DrawPlanned()
     {
-        List<string> faults = [.. Members(), .. Storm(), .. Lag(), .. Flapping()];
+        List<string> faults = [.. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping()];
         swarm.Keys.Set("faults", faults);
     }
 
@@ -84,6 +86,24 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
                 yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {swarm.Pick(Name, 1, 10, 60)}ms, " +
                     $"crashes: {swarm.Pick(Name, 1, 1, 2)}, disk: {swarm.Pick(Name, "kept", "torn")} }}";
             }
+        }
+    }
+
+    /// <summary>The quorum is gone for a long time. Then just enough validators return, and the others only much later, so that commits
+    /// must resume without them.</summary>
+    private IEnumerable<string> Outage()
+    {
+        const string Name = "outage";
+        if (!outline.IsStorm || !swarm.Chance(Name, 0.25))
+            yield break;
+        int at = 100 + swarm.Below(Name, outline.LoadMs / 2);
+        int length = outline.TimeoutMs * swarm.Pick(Name, 10, 100);
+        int spared = Validators - (outline.NeedsSupermajority ? QuorumRule.Supermajority : QuorumRule.Majority).Size(Validators);
+        int first = swarm.Below(Name, Validators);
+        for (int down = 0; down <= spared; down++)
+        {
+            int away = down == 0 ? length : length + (100 * outline.TimeoutMs);
+            yield return $"{{ at: {at}ms, crash: validator-{1 + ((first + down) % Validators)}, restartAfter: {away}ms }}";
         }
     }
 

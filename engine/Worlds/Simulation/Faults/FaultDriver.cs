@@ -38,6 +38,9 @@ internal sealed class FaultDriver
     /// <summary>The nodes that faults slow down.</summary>
     public Slowdowns Slowdowns { get; } = new();
 
+    /// <summary>When the last fault so far ends that makes a node or a link slower without stopping it.</summary>
+    public VirtualTime SlowedUntil { get; private set; }
+
     /// <summary>The faults that had an effect. Those still in force end at the given instant.</summary>
     public IReadOnlyList<FaultSpan> Spans(VirtualTime end) =>
         [.. _records.Spans(end).Concat(_members.Spans.Select(s => s with { EndMs = Math.Min(s.EndMs, end.Milliseconds) }))
@@ -76,6 +79,8 @@ internal sealed class FaultDriver
         FaultBegan began = _records.Add(fault, _kernel.Now, [.. nodes.Select(n => n.Id)],
             n => _world.Find(n).IsUp || (hitsProcess && _starting.ContainsKey(n)));
         _world.Recorder.On(began);
+        if (fault is SlowFault or StallFault or LinkFault or ClockFault or MemoryFault)
+            SlowedUntil = VirtualTime.Max(SlowedUntil, began.End);
         if (began.End > _kernel.Now && began.End < VirtualTime.Never)
             At(began.End, () => _world.Recorder.On(new FaultEnded(began.Node, began.What)));
     }

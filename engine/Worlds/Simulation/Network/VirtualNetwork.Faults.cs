@@ -104,6 +104,9 @@ public sealed partial class VirtualNetwork
         }
     }
 
+    /// <summary>Whether a fault cuts the path from one node to another. Unlike a message, this creates no path.</summary>
+    internal bool IsCut(NetworkNode from, NetworkNode to) => _cuts.Exists(isCut => isCut(from, to));
+
     private NetworkFault Cut(string description, Func<NetworkNode, NetworkNode, bool> isCut)
     {
         _cuts.Add(isCut);

@@ -63,6 +63,7 @@ internal sealed class SimulatedWorld : IDisposable
         Health = new HealthRecorder(this);
         Fills = new FillRecorder(this);
         Lags = new LagRecorder(this);
+        Resumption = experiment.MustRecover ? new ResumptionJudge(this) : null;
         Conservation = new ConservationChecks(this);
         Faults = new FaultDriver(Kernel, this);
         Recorder.NodeStopped += OnNodeFailed;
@@ -114,6 +115,9 @@ internal sealed class SimulatedWorld : IDisposable
 
     /// <summary>How far nodes are behind the log.</summary>
     public LagRecorder Lags { get; }
+
+    /// <summary>Checks that commits resume in time; null unless the experiment must recover.</summary>
+    public ResumptionJudge? Resumption { get; }
 
     /// <summary>The room on the disks whose size is stated.</summary>
     public DiskKeeper Disks { get; }
