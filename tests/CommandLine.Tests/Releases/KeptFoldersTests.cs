@@ -25,6 +25,7 @@ public sealed class KeptFoldersTests
     private const string Whole = "32976a76/whole";
     private const string Fourth = "83907880/cluster";
     private const string FourthWhole = "83907880/whole";
+    private const string FourthUpgraded = "83907880/upgraded";
 
     private static readonly NodeId Lagging = NodeId.Validator(3);
     private static readonly NodeId Origin = NodeId.Business(1);
@@ -40,6 +41,7 @@ public sealed class KeptFoldersTests
     [InlineData(Whole)]
     [InlineData(Fourth)]
     [InlineData(FourthWhole)]
+    [InlineData(FourthUpgraded)]
     public async Task Log_and_archive_hold_every_transfer_and_some_come_after_the_checkpoint(string name)
     {
         var kept = KeptCluster.Read(name);
@@ -62,6 +64,7 @@ public sealed class KeptFoldersTests
     [InlineData(Whole, false)]
     [InlineData(Fourth, false)]
     [InlineData(FourthWhole, false)]
+    [InlineData(FourthUpgraded, false)]
     public async Task All_nodes_reach_the_hashes_that_the_release_reported_and_go_on_alike(string name, bool executesAgain)
     {
         var kept = KeptCluster.Read(name);

@@ -15,6 +15,7 @@ public sealed class KeptVerdictTests
     [InlineData("32976a76/whole")]
     [InlineData("83907880/cluster")]
     [InlineData("83907880/whole")]
+    [InlineData("83907880/upgraded")]
     public async Task The_folders_of_a_release_are_intact_until_the_archive_is_lost(string name)
     {
         await using RunningNodes nodes = KeptCluster.Unpack(name);
