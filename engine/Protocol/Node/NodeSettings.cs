@@ -1,3 +1,4 @@
+using Aurigraph.Consensus.Streaming;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
 using Aurigraph.Node.Wire;
@@ -15,8 +16,9 @@ public sealed record NodeSettings
     /// <summary>All validators, in order.</summary>
     public required NodeList Validators { get; init; }
 
-    /// <summary>The container of each validator, numbered from 0, in the order of <see cref="Validators"/>.</summary>
-    public required IReadOnlyList<int> ValidatorContainers { get; init; }
+    /// <summary>Where <see cref="Validators"/> and <see cref="Subscribers"/> run, which decides who sends the committed stream to whom. By
+    /// default, each has a machine of its own, and all are equally far apart.</summary>
+    public StreamMap StreamMap { get => field ?? StreamMap.Flat(Validators, Subscribers); init; }
 
     /// <summary>Validators that are not initial members and may be added later.</summary>
     public IReadOnlyList<NodeId> Joining { get; init; } = [];

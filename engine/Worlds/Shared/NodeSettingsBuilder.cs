@@ -1,3 +1,4 @@
+using Aurigraph.Consensus.Streaming;
 using Aurigraph.Experiment;
 using Aurigraph.Node;
 using Aurigraph.Node.Wire;
@@ -10,7 +11,7 @@ public sealed class NodeSettingsBuilder
 {
     private readonly ExperimentDefinition _experiment;
     private readonly NodeList _validators;
-    private readonly int[] _validatorContainers;
+    private readonly StreamMap _streamMap;
     private readonly NodeId[] _joining;
     private readonly NodeList _origins;
     private readonly NodeList _subscribers;
@@ -28,19 +29,10 @@ public sealed class NodeSettingsBuilder
         _experiment = experiment;
         Deployment deployment = experiment.Deployment;
         _validators = [.. deployment.Nodes(NodeRole.Validator)];
-        _validatorContainers =
-        [
-            .. deployment.Containers.Where(c => c.Role == NodeRole.Validator).SelectMany((c, i) => c.Nodes.Select(_ => i)),
-        ];
+        _streamMap = StreamPaths.Of(experiment);
         _joining = [.. experiment.Joining];
         _origins = [.. deployment.Nodes(experiment.Workload.SubmitTo)];
-        _subscribers =
-        [
-            .. deployment.Containers
-                .Where(c => c.Role != NodeRole.Validator && c.Follow != StreamContent.None)
-                .SelectMany(c => c.Nodes)
-                .Order(),
-        ];
+        _subscribers = [.. _streamMap.Subscribers.Select(s => s.Id)];
         (NodeId Parent, NodeId Child)[] edges = [.. experiment.Observers.Edges(deployment)];
         _parents = edges.ToDictionary(e => e.Child, e => e.Parent);
         _children = edges.ToLookup(e => e.Parent, e => e.Child);
@@ -63,7 +55,7 @@ public sealed class NodeSettingsBuilder
     {
         Self = container.Nodes[index],
         Validators = _validators,
-        ValidatorContainers = _validatorContainers,
+        StreamMap = _streamMap,
         Joining = _joining,
         Origins = _origins,
         Subscribers = _subscribers,

@@ -16,7 +16,6 @@ internal static class OwnSettings
     {
         Self = self,
         Validators = [.. validators],
-        ValidatorContainers = [.. Enumerable.Range(0, validators.Count)],
         Origins = [origin],
         Subscribers = [],
         ApplyParallelism = 1,

@@ -25,7 +25,6 @@ internal static class Given
     {
         Self = self,
         Validators = [.. Enumerable.Range(1, validators).Select(NodeId.Validator)],
-        ValidatorContainers = [.. Enumerable.Range(0, validators)],
         Origins = [B1, B2],
         Subscribers = [B1, B2, S1],
         ApplyParallelism = 1,

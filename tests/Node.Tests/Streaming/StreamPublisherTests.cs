@@ -109,22 +109,33 @@ public sealed class StreamPublisherTests : IDisposable
     }
 
     [Fact]
-    public void A_leader_refuses_to_feed()
+    public void A_leader_feeds_a_node_that_asks_and_tells_it_who_leads()
     {
         using NodeBench node = new NodeBench(Given.Node(Given.V1)).Elected();
+        node.Forget();
         node.Receive(Given.S1, new StreamSubscribe(default, StreamContent.Full, new ByteCount(1000)));
-        Assert.Equal(Given.V1, Assert.Single(node.Sent<StreamRefused>(Given.S1)).Leader);
+        Assert.NotEmpty(node.Sent<StreamBatch>(Given.S1));
+        Assert.Single(node.Sent<LeaderAnnouncement>(Given.S1));
     }
 
     [Fact]
-    public void A_new_leader_redirects_its_subscribers()
+    public void A_new_leader_announces_itself_to_an_observer_of_a_tree_that_it_feeds()
     {
-        Subscribe(after: 0);
-        _node.Elected();
-        Commit(1);
-        _node.Forget();
-        _node.Run(1000);
-        Assert.Empty(_node.Sent<StreamBatch>());
+        using var node = new NodeBench(Given.Node(Given.V2) with { DirectSubscribers = [Given.B1, Given.B2] });
+        node.Receive(Given.S1, new StreamSubscribe(default, StreamContent.Full, new ByteCount(1000)));
+        node.Run(600);
+        node.Receive(new VoteResponse(Given.V1, Given.V2, node.SentText<VoteRequest>()[^1].Term, Granted: true));
+        Assert.Single(node.Sent<LeaderAnnouncement>(Given.S1));
+    }
+
+    [Fact]
+    public void A_question_gets_one_answer_with_the_applied_index()
+    {
+        Commit(2);
+        _node.Receive(Given.S1, StreamSubscribe.Question);
+        Commit(3);
+        _node.RunLed(2000);
+        Assert.Equal(new LogIndex(2), Assert.Single(_node.Sent<StreamBatch>(Given.S1)).Applied);
     }
 
     [Fact]

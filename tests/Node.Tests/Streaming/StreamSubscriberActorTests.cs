@@ -84,7 +84,7 @@ public sealed class StreamSubscriberActorTests : IDisposable
         Feed(1, 2, 3);
         _node.Run(600);
         Assert.Equal(3, _node.Probe.AppliedEntries.Count);
-        Assert.Empty(_node.Sent<StreamSubscribe>());
+        Assert.Empty(Subscriptions());
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class StreamSubscriberActorTests : IDisposable
         Feed(1, 2);
         _node.Forget();
         _node.Run(2000);
-        StreamSubscribe subscribe = Assert.Single(_node.Sent<StreamSubscribe>(Given.V3));
+        StreamSubscribe subscribe = Assert.Single(Subscriptions(Given.V3));
         Assert.Equal(new LogIndex(2), subscribe.After);
     }
 
@@ -110,8 +110,8 @@ public sealed class StreamSubscriberActorTests : IDisposable
     {
         _node.Forget();
         _node.Receive(Given.V2, new LeaderAnnouncement(new Term(2)));
-        Assert.Single(_node.Sent<StreamSubscribe>());
-        Assert.Empty(_node.Sent<StreamSubscribe>(Given.V2));
+        Assert.Single(Subscriptions());
+        Assert.Empty(Subscriptions(Given.V2));
     }
 
     [Fact]
@@ -119,7 +119,7 @@ public sealed class StreamSubscriberActorTests : IDisposable
     {
         _node.Forget();
         _node.Receive(Given.V3, new LeaderAnnouncement(new Term(2)));
-        Assert.Single(_node.Sent<StreamSubscribe>());
+        Assert.Single(Subscriptions());
     }
 
     [Fact]
@@ -128,7 +128,29 @@ public sealed class StreamSubscriberActorTests : IDisposable
         _node.Receive(Given.V2, new StreamBatch([], default, StreamContent.None, default));
         _node.Forget();
         _node.Receive(Given.V3, new LeaderAnnouncement(new Term(2)));
-        Assert.Empty(_node.Sent<StreamSubscribe>());
+        Assert.Empty(Subscriptions());
+    }
+
+    [Fact]
+    public void A_node_that_a_leader_of_the_last_release_refuses_turns_to_the_next_validator()
+    {
+        _node.Receive(Given.V2, new StreamBatch([], default, StreamContent.None, default));
+        _node.Forget();
+        _node.Receive(Given.V2, new StreamRefused(new Term(2), Given.V2));
+        Assert.Single(Subscriptions());
+        Assert.Single(Subscriptions(Given.V3));
+    }
+
+    [Fact]
+    public void A_validator_that_goes_on_after_its_answer_is_told_to_stop()
+    {
+        Feed(1);
+        _node.Run(1100);
+        _node.Forget();
+        _node.Receive(Given.V3, new StreamBatch([], new LogIndex(1), StreamContent.None, default));
+        Assert.Empty(_node.Sent<StreamSubscribe>(Given.V3));
+        _node.Receive(Given.V3, new StreamBatch([], new LogIndex(1), StreamContent.None, default));
+        Assert.Equal(StreamContent.None, Assert.Single(_node.Sent<StreamSubscribe>(Given.V3)).Content);
     }
 
     [Fact]
@@ -147,7 +169,7 @@ public sealed class StreamSubscriberActorTests : IDisposable
             _node.Receive(Given.V2, new StreamBatch([], default, StreamContent.None, default));
             _node.Run(500);
         }
-        Assert.Empty(_node.Sent<StreamSubscribe>());
+        Assert.Empty(Subscriptions());
     }
 
     [Fact]
@@ -157,9 +179,9 @@ public sealed class StreamSubscriberActorTests : IDisposable
         _node.Forget();
         Feed(3);
         Feed(4);
-        Assert.Empty(_node.Sent<StreamSubscribe>());
+        Assert.Empty(Subscriptions());
         _node.Run(500);
-        Assert.Equal(new LogIndex(1), Assert.Single(_node.Sent<StreamSubscribe>()).After);
+        Assert.Equal(new LogIndex(1), Assert.Single(Subscriptions()).After);
         Assert.Single(_node.Probe.AppliedEntries);
     }
 
@@ -173,9 +195,9 @@ public sealed class StreamSubscriberActorTests : IDisposable
             _node.Receive(Given.V2, new StreamBatch([], new LogIndex(9), StreamContent.None, default));
             _node.Run(500);
         }
-        Assert.NotEmpty(_node.Sent<StreamSubscribe>());
-        Assert.InRange(_node.Sent<StreamSubscribe>().Count, 1, 2);
-        Assert.All(_node.Sent<StreamSubscribe>(), s => Assert.Equal(new LogIndex(1), s.After));
+        Assert.NotEmpty(Subscriptions());
+        Assert.InRange(Subscriptions().Count, 1, 2);
+        Assert.All(Subscriptions(), s => Assert.Equal(new LogIndex(1), s.After));
     }
 
     [Fact]
@@ -198,7 +220,7 @@ public sealed class StreamSubscriberActorTests : IDisposable
         Assert.Single(_node.Probe.AppliedEntries);
         _node.Memory.Refusing.Clear();
         _node.Run(600);
-        Assert.Equal(new LogIndex(1), Assert.Single(_node.Sent<StreamSubscribe>()).After);
+        Assert.Equal(new LogIndex(1), Assert.Single(Subscriptions()).After);
     }
 
     [Fact]
@@ -210,7 +232,7 @@ public sealed class StreamSubscriberActorTests : IDisposable
         _node.Start();
         _node.Forget();
         _node.Receive(Given.V1, new LeaderAnnouncement(new Term(1)));
-        Assert.Equal(new LogIndex(1), _node.Sent<StreamSubscribe>().Single().After);
+        Assert.Equal(new LogIndex(1), Subscriptions().Single().After);
     }
 
     [Fact]
@@ -248,8 +270,15 @@ public sealed class StreamSubscriberActorTests : IDisposable
             _node.Receive(Given.V2, new StreamBatch([], new LogIndex(9), StreamContent.Full, default), TrafficClass.Bulk);
             _node.Run(500);
         }
-        Assert.DoesNotContain(_node.Network.Sent, sent => sent.Message is StreamSubscribe);
+        Assert.DoesNotContain(_node.Network.Sent, sent => sent.Message is StreamSubscribe { IsQuestion: false });
     }
+
+    /// <summary>The requests for the stream, without questions and cancellations.</summary>
+    private List<StreamSubscribe> Subscriptions(NodeId to = default) =>
+    [
+        .. _node.Network.Sent.Where(s => to.IsNone || s.To == to).Select(s => s.Message).OfType<StreamSubscribe>()
+            .Where(s => s.Content == StreamContent.Full),
+    ];
 
     private void Feed(params int[] indices) => _node.Receive(Given.V2, Batch(indices), TrafficClass.Bulk);
 

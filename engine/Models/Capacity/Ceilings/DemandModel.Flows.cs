@@ -215,7 +215,7 @@ internal sealed partial class DemandModel
             return;
         double body = demand.Tps / batches * _bytes;
         double slowdown = _experiment.Live.Slowdown;
-        foreach (((int from, int to), int subscribers) in _layout.Feeds)
+        foreach (((int from, int to), int subscribers) in _layout.FeedsAt(demand.Tps))
         {
             bool full = _containers[to].Role != NodeRole.Slim || _containers[to].Follow == StreamContent.Full;
             double entry = WireSizes.Entry + (full ? body : 0);

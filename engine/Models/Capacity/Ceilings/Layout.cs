@@ -1,3 +1,4 @@
+using Aurigraph.Consensus.Streaming;
 using Aurigraph.Experiment;
 using Aurigraph.NetworkModels;
 using Aurigraph.Units;
@@ -13,6 +14,8 @@ internal sealed class Layout
     private readonly StoreModel?[] _stores;
     private readonly DiskModel?[] _disks;
     private readonly HashSet<NodeId> _members;
+    private readonly StreamMap _streamMap;
+    private readonly Dictionary<PublisherOrder, SortedDictionary<(int From, int To), int>> _feeds = [];
     private int[]? _places;
     private double? _round;
 
@@ -34,7 +37,7 @@ internal sealed class Layout
         ValidatorCount = Validators.Sum();
         ValidatorMachines = [.. Machine.Where((_, c) => Validators[c] > 0).Distinct()];
         CreditSeconds = LoadWindows.CreditDelay(experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count()).Seconds;
-        Feeds = MakeFeeds();
+        _streamMap = StreamPaths.Of(experiment);
         (_stores, _disks) = (new StoreModel?[Containers.Count], new DiskModel?[machines]);
         _members = [.. experiment.FirstMembers];
     }
@@ -67,10 +70,6 @@ internal sealed class Layout
     /// <summary>A validator returns credit to an origin after at most this time.</summary>
     public double CreditSeconds { get; }
 
-    /// <summary>Number of business and slim nodes in container To that receive the committed stream from nodes in container
-    /// From.</summary>
-    public SortedDictionary<(int From, int To), int> Feeds { get; }
-
     /// <summary>Number of different values of <see cref="Party.Loop"/>.</summary>
     public int Parties => (2 * Containers.Count) + 1 + Origins.Length;
 
@@ -87,6 +86,17 @@ internal sealed class Layout
     /// <summary>One of <see cref="Origins"/>.</summary>
     public Party Origin(int index) =>
         Origins[index].Node == Containers[Leader].Nodes[0] ? Leading : new(Origins[index].Container, (2 * Containers.Count) + 1 + index);
+
+    /// <summary>The validators from which nodes take the committed stream, in a network that is planned for a rate.</summary>
+    public PublisherOrder PublishersAt(double tps) => _streamMap.Under(Containers[Leader].Nodes[0], tps);
+
+    /// <summary>Number of business and slim nodes in container To that receive the committed stream from nodes in container From, in a
+    /// network that is planned for a rate.</summary>
+    public SortedDictionary<(int From, int To), int> FeedsAt(double tps)
+    {
+        PublisherOrder order = PublishersAt(tps);
+        return _feeds.TryGetValue(order, out SortedDictionary<(int From, int To), int>? known) ? known : _feeds[order] = FeedsOf(order);
+    }
 
     /// <summary>The host of a machine; null when the machine is a container without a host.</summary>
     public Host? HostOf(int machine) => machine < Experiment.Deployment.Hosts.Count ? Experiment.Deployment.Hosts[machine] : null;
@@ -170,35 +180,14 @@ internal sealed class Layout
     private static bool AreAlike(Container one, Container other) =>
         one.Nodes.Count == other.Nodes.Count && one with { Id = other.Id, Nodes = other.Nodes } == other;
 
-    /// <summary>Assigns validators to business and slim nodes in turn, one per container before a second one of the same container. Prefers
-    /// containers other than the leader's, then other validators, then the leader. An observer in a tree has its parent.</summary>
-    private SortedDictionary<(int From, int To), int> MakeFeeds()
+    /// <summary>Counts what validators send, and what observers in a tree relay.</summary>
+    private SortedDictionary<(int From, int To), int> FeedsOf(PublisherOrder order)
     {
-        List<(int Turn, int Container)> feeders = [];
-        for (int c = 0; c < Containers.Count; c++)
-        {
-            for (int turn = c == Leader ? 1 : 0; turn < Validators[c]; turn++)
-                feeders.Add((turn, c));
-        }
-        feeders.Sort();
-        List<(int Turn, int Container)> elsewhere = [.. feeders.Where(f => f.Container != Leader)];
-        if (elsewhere.Count > 0)
-            feeders = elsewhere;
-        if (feeders.Count == 0)
-            feeders.Add((0, Leader));
-        SortedDictionary<(int From, int To), int> feeds = [];
-        var parents = Experiment.Observers.Edges(Experiment.Deployment).ToDictionary(e => e.Child, e => e.Parent);
-        Dictionary<NodeId, int> containerOf = [];
-        int place = 0;
-        foreach ((NodeId node, int container) in Containers.SelectMany((c, i) => c.Nodes.Select(n => (Node: n, Container: i)))
-            .Where(o => o.Node.Role != NodeRole.Validator && Containers[o.Container].Follow != StreamContent.None).OrderBy(o => o.Node))
-        {
-            containerOf[node] = container;
-            int validator = feeders[place++ % feeders.Count].Container;
-            (int, int) feed = (parents.TryGetValue(node, out NodeId parent) ? containerOf[parent] : validator, container);
-            feeds[feed] = feeds.GetValueOrDefault(feed) + 1;
-        }
-        return feeds;
+        var containerOf = _streamMap.Subscribers.ToDictionary(s => s.Id, s => s.Container);
+        IEnumerable<(int From, int To)> relayed =
+            Experiment.Observers.Edges(Experiment.Deployment).Select(edge => (containerOf[edge.Parent], containerOf[edge.Child]));
+        IEnumerable<(int From, int To)> published = order.Feeds.Select(feed => (feed.Publisher.Container, feed.Subscriber.Container));
+        return new(published.Concat(relayed).CountBy(feed => feed).ToDictionary());
     }
 
     /// <summary>For each container, the first one that no link tells apart from it. A table of all pairs would take gigabytes.</summary>

@@ -14,7 +14,9 @@ internal sealed partial class ResourceList
         int[] own = [.. Enumerable.Range(hosts, _layout.Machines - hosts)];
         int leader = _layout.Machine[_layout.Leader];
         int[] origins = [.. own.Where(m => _layout.Origins.Any(o => _layout.Machine[o.Container] == m))];
-        int[] feeders = [.. own.Intersect(_layout.Feeds.Keys.Select(f => _layout.Machine[f.From])).Where(m => m != leader)];
+        // The nearest validators feed at a low rate, and all of them when no link has room.
+        IEnumerable<(int From, int To)> feeds = _layout.FeedsAt(0).Keys.Concat(_layout.FeedsAt(double.MaxValue).Keys);
+        int[] feeders = [.. own.Intersect(feeds.Select(f => _layout.Machine[f.From])).Where(m => m != leader)];
         int[] validators = [.. own.Intersect(_layout.Machine.Where((_, c) => _layout.Validators[c] > 0))];
         int[] others = [.. own.Except(validators)];
         bool through = _experiment.Consensus.Dissemination == DisseminationMode.Leader;

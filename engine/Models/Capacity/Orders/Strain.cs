@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Consensus;
 using Aurigraph.Experiment;
 using Aurigraph.NetworkModels;
 using Aurigraph.Units;
@@ -21,18 +22,21 @@ internal static class Strain
         return afterLoss.Prepend((Resources.DiskBandwidth, OfDisks(layout, demand)));
     }
 
-    /// <summary>The rate above which a node may fall behind: it gets all transactions over one connection, from any validator. Null if
+    /// <summary>The rate above which a node may fall behind, because one connection cannot carry what the node gets over it. Null if
     /// nothing limits that.</summary>
     /// <param name="experiment">The design.</param>
-    /// <param name="rules">Their machines may limit every connection.</param>
-    public static Ceiling? OfStream(ExperimentDefinition experiment, PlanRules rules)
+    /// <param name="tps">The target's rate.</param>
+    /// <param name="rules">Their machines may limit every connection, and the loss that they name moves subscribers.</param>
+    public static Ceiling? OfStream(ExperimentDefinition experiment, double tps, PlanRules rules)
     {
-        IReadOnlyList<Container> all = experiment.Deployment.Containers;
-        long size = OriginLoad.BytesPerTransaction(experiment);
+        var layout = new Layout(experiment, Layout.LeaderKinds(experiment)[0]);
+        IReadOnlyList<Container> all = layout.Containers;
         IEnumerable<Ceiling> ceilings =
-            from sender in all.Where(c => c.Role == NodeRole.Validator).DistinctBy(c => c.Region)
-            from receiver in all.Where(c => c.Follow == StreamContent.Full && (c.Host ?? c.Id) != (sender.Host ?? sender.Id))
-                .DistinctBy(c => c.Region)
+            from flow in Connections(layout, tps, rules.Survive).Where(c => !layout.IsLocal(c.From, c.To))
+                .DistinctBy(c => (all[c.From].Region, all[c.To].Region, c.Share))
+            let sender = all[flow.From]
+            let receiver = all[flow.To]
+            let size = flow.Share * OriginLoad.BytesPerTransaction(experiment)
             let link = experiment.Network.Between($"{sender.Nodes[0]}", sender.Region, $"{receiver.Nodes[0]}", receiver.Region)
             from limit in LimitsOf(link, experiment.Network.Window, rules.Machines?.Connection ?? Bandwidth.Unlimited)
             where double.IsFinite(limit.Bytes)
@@ -48,6 +52,22 @@ internal static class Strain
                 BoundsCommits = false,
             };
         return ceilings.MinBy(ceiling => ceiling.Tps);
+    }
+
+    /// <summary>The containers between which bodies travel, and the share of all bodies on one connection. Any validator may
+    /// lead.</summary>
+    private static IEnumerable<(int From, int To, double Share)> Connections(Layout layout, double tps, LossUnit? lost)
+    {
+        ExperimentDefinition experiment = layout.Experiment;
+        int[] validators = [.. Enumerable.Range(0, layout.Containers.Count).Where(c => layout.Validators[c] > 0)];
+        bool leaderSendsAll = experiment.Consensus.Dissemination == DisseminationMode.Leader || experiment.Workload.ToLeader;
+        IEnumerable<(int From, double Share)> senders =
+            leaderSendsAll ? validators.Select(c => (c, 1.0)) : layout.Origins.Select(origin => (origin.Container, origin.Share));
+        IEnumerable<(int From, int To)> feeds = layout.FeedsAt(tps).Keys.Where(f => layout.Containers[f.To].Follow == StreamContent.Full);
+        if (lost is { } unit)
+            feeds = feeds.Concat(Takeover.Moves(layout, tps, unit).Select(move => (move.From, move.To)));
+        return feeds.Select(feed => (feed.From, feed.To, 1.0))
+            .Concat(senders.SelectMany(sender => validators.Select(to => (sender.From, to, sender.Share))));
     }
 
     /// <summary>The share of the time for which the busiest disk works, if no two writes share a sync. Shared syncs let a disk carry far

@@ -1,13 +1,13 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Consensus.Streaming;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Orders;
 
-/// <summary>What a loss asks of the validator that takes over the committed stream. The ceilings after a loss deal subscribers evenly,
-/// but all those of a lost validator turn to the next one. They have waited for it first, so that one serves them from disk until they
-/// have caught up.</summary>
+/// <summary>What a loss asks of the validators that take over the committed stream. Each subscriber of a lost validator turns to its first
+/// fallback that is left. It has waited for the lost one first, so it is served from disk until it has caught up.</summary>
 internal sealed class Takeover
 {
     /// <summary>Subscribers wait up to 2 s for a silent validator. At this multiple of the stream, they catch up in 4 s.</summary>
@@ -15,11 +15,12 @@ internal sealed class Takeover
 
     private readonly Layout _layout;
     private readonly Demand _demand;
-    private readonly int[] _feeders;
-    private readonly int _subscribers;
 
-    /// <summary>The most subscribers that one container has before the loss, and that it takes over.</summary>
-    private readonly int _own, _orphans;
+    /// <summary>The number of subscribers of each container that has any before the loss.</summary>
+    private readonly Dictionary<int, int> _own;
+
+    /// <summary>The most subscribers that one container takes over, and that one has afterwards.</summary>
+    private readonly int _orphans, _served;
 
     /// <summary>Calculates the worst case of a loss.</summary>
     /// <param name="layout">The design before the loss.</param>
@@ -28,38 +29,41 @@ internal sealed class Takeover
     public Takeover(Layout layout, Demand demand, LossUnit unit)
     {
         (_layout, _demand) = (layout, demand);
-        KeyValuePair<(int From, int To), int>[] feeds =
-        [
-            .. layout.Feeds.Where(f => layout.Validators[f.Key.From] > 0 && layout.Containers[f.Key.To].Follow == StreamContent.Full),
-        ];
-        _feeders = [.. feeds.Select(f => f.Key.From).Distinct()];
-        _subscribers = feeds.Sum(f => f.Value);
-        _own = feeds.GroupBy(f => f.Key.From).Select(ofOne => ofOne.Sum(f => f.Value)).DefaultIfEmpty().Max();
-        int lostContainers = layout.Containers.Where(c => c.Role == NodeRole.Validator)
-            .CountBy(c => Tolerance.NameOf(c, c.Nodes[0], unit)).Max(ofUnit => ofUnit.Value);
-        _orphans = Math.Min(_subscribers, lostContainers * _own);
+        _own = layout.PublishersAt(demand.Tps).Feeds.Where(f => !f.Subscriber.TakesHeaders).CountBy(f => f.Publisher.Container)
+            .ToDictionary();
+        KeyValuePair<(string Lost, int From), int>[] taken = [.. Moves(layout, demand.Tps, unit).CountBy(move => (move.Lost, move.From))];
+        _orphans = taken.Select(t => t.Value).DefaultIfEmpty().Max();
+        _served = taken.Select(t => t.Value + _own.GetValueOrDefault(t.Key.From)).Concat(_own.Values).DefaultIfEmpty().Max();
     }
 
     /// <summary>Bytes per second that the validator reads while its new subscribers catch up.</summary>
     public double ReadBytes => CatchUpPace * _orphans * StreamBytes;
 
-    /// <summary>Bytes per second that it sends afterwards, beyond those before the loss.</summary>
-    public double SentBytes => Added * StreamBytes;
-
-    private int Added => Math.Min(_orphans, _subscribers - _own);
-
     private double StreamBytes => _demand.Tps * OriginLoad.BytesPerTransaction(_layout.Experiment);
+
+    /// <summary>For each subscriber of bodies that a loss takes its publisher from: the name of the lost unit, the container that takes
+    /// over, and the subscriber's container.</summary>
+    public static IEnumerable<(string Lost, int From, int To)> Moves(Layout layout, double tps, LossUnit unit)
+    {
+        PublisherOrder order = layout.PublishersAt(tps);
+        string UnitOf(StreamNode node) => Tolerance.NameOf(layout.Containers[node.Container], node.Id, unit);
+        return from feed in order.Feeds
+               let lost = UnitOf(feed.Publisher)
+               where !feed.Subscriber.TakesHeaders && UnitOf(feed.Subscriber) != lost
+               from next in order.For(feed.Subscriber.Id).Where(validator => UnitOf(validator) != lost).Take(1)
+               select (lost, next.Container, feed.Subscriber.Container);
+    }
 
     /// <summary>The share of each resource that the validator uses. Any validator may be the one.</summary>
     public IEnumerable<(string Resource, double Use)> Uses()
     {
-        if (_feeders.Length == 0)
+        if (_own.Count == 0)
             yield break;
-        double sent = _feeders.Max(c => _demand.Egress[_layout.Machine[c]]) + SentBytes;
+        double sent = _own.Keys.Max(c => _demand.Egress[_layout.Machine[c]]) + (_orphans * StreamBytes);
         yield return (Resources.DiskBandwidth, _layout.ValidatorMachines.Max(DiskUse));
         yield return (Resources.StreamEgress, sent / _layout.ValidatorMachines.Min(m => _layout.NicOf(m).BytesPerSecond));
         if (_layout.Experiment.Costs.Node.IsStated)
-            yield return (Resources.StreamLoop, _feeders.Max(LoopUse));
+            yield return (Resources.StreamLoop, _own.Keys.Max(LoopUse));
     }
 
     /// <summary>A busy disk shares its syncs, so only its bytes count.</summary>
@@ -72,9 +76,9 @@ internal sealed class Takeover
     private double LoopUse(int container)
     {
         (int nodes, int loop) = (_layout.Validators[container], _layout.Others(container).Loop);
-        double nsPerSubscriber = _feeders.Sum(c => _demand.FollowLoops[_layout.Others(c).Loop]) / _subscribers;
+        double nsPerSubscriber = _own.Keys.Sum(c => _demand.FollowLoops[_layout.Others(c).Loop]) / _own.Values.Sum();
         double withoutStream = _demand.Loops[Layout.All(container).Loop] + _demand.Loops[loop] - _demand.FollowLoops[loop];
-        double served = Math.Ceiling((double)(_own + Added) / nodes);
+        double served = Math.Ceiling((double)_served / nodes);
         return (((withoutStream / nodes) + (served * nsPerSubscriber)) / 1e9) + _demand.Paused[container];
     }
 }

@@ -294,7 +294,8 @@ public sealed class Planner
     private Ceiling? Lowest(ExperimentDefinition design) =>
         Conditions(design).SelectMany(CeilingLadder.Of).Concat(Stream(design)).MinBy(c => c.Tps);
 
-    private Ceiling[] Stream(ExperimentDefinition design) => Rules.IsForOrder && Strain.OfStream(design, Rules) is { } one ? [one] : [];
+    private Ceiling[] Stream(ExperimentDefinition design) =>
+        Rules.IsForOrder && Strain.OfStream(design, Target.Tps, Rules) is { } one ? [one] : [];
 
     private Plan Make(Design design, PlanAim aim, Margin margin)
     {

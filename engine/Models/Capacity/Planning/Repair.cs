@@ -90,7 +90,7 @@ internal sealed class Repair(DesignSpace space, double tps, Margin margin, bool 
             yield break;
         foreach ((string resource, double use) in Strain.Of(design, space.Target.Tps, space.Rules.Survive))
             yield return (resource, use / BusyMax * (margin.Tight.Contains(resource) ? Margin.Relief : 1));
-        if (Strain.OfStream(design, space.Rules) is { } stream)
+        if (Strain.OfStream(design, space.Target.Tps, space.Rules) is { } stream)
             yield return (stream.Resource, tps / stream.Tps);
     }
 

@@ -324,7 +324,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
             _ordering.LeadershipGained();
             foreach (NodeId node in _settings.Origins.Union(_settings.DirectSubscribers))
                 _link.Send(node, new LeaderAnnouncement(_view.Term), TrafficClass.Control);
-            _stream.Close(_view.Term, _settings.Self);
+            _stream.AnnounceLeadership(_view.Term);
             if (_members.HasWork)
                 Self.Tell(new SetVoters(_members.TargetVoters)); // As a message: the core's output must be carried out first.
         }

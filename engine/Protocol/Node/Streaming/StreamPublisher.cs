@@ -28,6 +28,8 @@ internal sealed class StreamPublisher(
     private ActorTimer? _observerTimer;
     private ActorTimer? _deliveryTimer;
 
+    private bool LeadsOthers => core.IsLeading && settings.Validators.Count > 1;
+
     /// <summary>Sends keep-alives to subscribers that heard nothing for a while. Also sends missing entries, in case a notice of room or
     /// credit was lost.</summary>
     public void KeepAlive()
@@ -41,7 +43,7 @@ internal sealed class StreamPublisher(
             if (now - subscriber.SentAt < KeepAliveInterval * settings.Slowdown)
                 continue;
             subscriber.SentAt = now;
-            link.Send(subscriber.Node, new StreamBatch([], _applied, StreamContent.None, now), TrafficClass.Control);
+            SendIndex(subscriber.Node);
         }
     }
 
@@ -73,7 +75,7 @@ internal sealed class StreamPublisher(
         return true;
     }
 
-    /// <summary>Handles a subscription. A leader refuses it unless it is the only validator.</summary>
+    /// <summary>Handles a subscription, or a question for this validator's index.</summary>
     public void OnSubscribe(NodeId node, StreamSubscribe subscribe)
     {
         if (subscribe.Content == StreamContent.None)
@@ -85,30 +87,27 @@ internal sealed class StreamPublisher(
         // A validator that waits to be added gets no entries. Without an answer, the subscriber tries the next one.
         if (settings.MayGrow && !core.Configuration.Contains(settings.Self))
             return;
-        if (core.IsLeading && (settings.MayGrow ? core.Configuration.Members.Count : settings.Validators.Count) > 1)
+        if (subscribe.IsQuestion)
         {
-            link.Send(node, new StreamRefused(core.Term, settings.Self), TrafficClass.Control);
+            SendIndex(node);
             return;
         }
         if (subscribe.After.Next >= core.FirstIndex)
             states.StopSendingTo(node);
         var subscriber = new Subscriber(node, subscribe, settings.Frames.StreamBytes, ports.Clock.Now);
         _subscribers[node] = subscriber;
-        link.Send(node, new StreamBatch([], _applied, StreamContent.None, ports.Clock.Now), TrafficClass.Control);
+        SendIndex(node);
+        if (LeadsOthers)
+            link.Send(node, new LeaderAnnouncement(core.Term), TrafficClass.Control);
         CatchUp(subscriber);
     }
 
-    /// <summary>Sends all subscribers away, because this validator now leads.</summary>
-    public void Close(Term term, NodeId leader)
+    /// <summary>Tells the subscribers that get no announcement otherwise that this validator leads. Each leaves it unless it is the
+    /// nearest.</summary>
+    public void AnnounceLeadership(Term term)
     {
-        if ((settings.MayGrow ? core.Configuration.Members.Count : settings.Validators.Count) == 1)
-            return;
-        foreach (Subscriber subscriber in _subscribers.Values)
-        {
-            link.Send(subscriber.Node, new StreamRefused(term, leader), TrafficClass.Control);
-            states.Cancel(subscriber.Node);
-        }
-        _subscribers.Clear();
+        foreach (NodeId node in _subscribers.Keys.Where(node => !settings.DirectSubscribers.Contains(node)))
+            link.Send(node, new LeaderAnnouncement(term), TrafficClass.Control);
     }
 
     /// <summary>Passes on an applied entry. A subscriber that wants bodies gets an entry without its body only after the body was read from
@@ -141,6 +140,9 @@ internal sealed class StreamPublisher(
                 (_usualTimer ??= new ActorTimer(context, () => Flush(withOwnDelay: false))).Set(settings.StreamDelay);
         }
     }
+
+    private void SendIndex(NodeId node) =>
+        link.Send(node, new StreamBatch([], _applied, StreamContent.None, ports.Clock.Now), TrafficClass.Control);
 
     private bool HasOwnDelay(Subscriber subscriber) =>
         subscriber.Node.Role == NodeRole.Slim && settings.ObserverDelay != settings.StreamDelay;
@@ -194,7 +196,7 @@ internal sealed class StreamPublisher(
         if (subscriber.Next < core.FirstIndex)
         {
             // The log no longer has the entries. A subscriber that is there gets a snapshot, and then subscribes again.
-            if (!subscriber.WasSentState && !IsSilent(subscriber))
+            if (!subscriber.WasSentState && !IsSilent(subscriber) && !MayBeLeaving(subscriber))
                 subscriber.WasSentState = states.SendStateTo(subscriber.Node);
             return;
         }
@@ -248,6 +250,10 @@ internal sealed class StreamPublisher(
         foreach (Subscriber subscriber in _subscribers.Values)
             CatchUp(subscriber);
     }
+
+    /// <summary>A node that has restarted may learn only from this validator's answer that it leads. The node then turns to its usual
+    /// publisher, which has kept the log for it, and a snapshot must not overtake that answer.</summary>
+    private bool MayBeLeaving(Subscriber subscriber) => LeadsOthers && ports.Clock.Now - subscriber.SubscribedAt < _silence / 4;
 
     private bool IsSilent(Subscriber subscriber) => ports.Clock.Now - subscriber.AliveAt >= _silence;
 

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Aurigraph.Node.Dissemination;
+using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
@@ -21,6 +22,9 @@ internal sealed class StreamSubscriberActor : UntypedActor
     private readonly LedgerApplier _ledger;
     private readonly StreamRelay? _relay;
     private readonly Queue<StreamPart> _incoming = new();
+
+    // What was received and is not yet applied or archived. Its limit is what one credit frees.
+    private readonly StreamWindow _backlog;
     private readonly SnapshotReceiver _snapshot;
     private readonly ActorTimer _checkTimer;
     private readonly long _partBytes;
@@ -42,6 +46,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _snapshot = new SnapshotReceiver(
             new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts()),
             settings.Executes ? ports.State : null, link, Self);
+        _backlog = new StreamWindow(new ByteCount(settings.StreamWindow.Bytes / CommittedStream.CreditsPerWindow));
         _partBytes = settings.StreamPartOf(settings.Self).Bytes;
         _checkTimer = new ActorTimer(Context, OnCheck);
     }
@@ -165,6 +170,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         else
             return false;
         _subscription.Received = part.Last;
+        _backlog.Enter(part.Last, part.Bytes);
         _incoming.Enqueue(part);
         return true;
     }
@@ -195,6 +201,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
 
     private void DropFrom(LogIndex first)
     {
+        _backlog.Revert(first);
         for (int left = _incoming.Count; left > 0; left--)
         {
             StreamPart part = _incoming.Dequeue();
@@ -251,6 +258,8 @@ internal sealed class StreamSubscriberActor : UntypedActor
             _link.Send(from, new SnapshotProgress(chunk.Mark.Index, chunk.Mark.Term, chunk.Total), TrafficClass.Control);
             return;
         }
+        if (!_subscription.AcceptsSnapshot())
+            return;
         _subscription.Hear(from, LogIndex.Max(_subscription.Reported, chunk.Mark.Index));
         _subscription.OnProgress();
         if (_snapshot.Take(from, chunk) is not { } restore)
@@ -315,10 +324,20 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _hasPassedOnCredit = false;
         // Only the validator that sent the snapshot keeps the entries after it, so the node stays with it however long restoring takes.
         if (!_restoring)
-            _subscription.Check(isIdle: _applied == _subscription.Received && _archiveWrites == 0);
+            CheckPublisher();
         if (_subscription.IsFed)
             _relay?.KeepAlive(_subscription.Reported);
         _checkTimer.Set(CommittedStream.CheckInterval * _settings.Slowdown);
+    }
+
+    private void CheckPublisher()
+    {
+        NodeId former = _subscription.Publisher;
+        bool isIdle = _applied == _subscription.Received && _archiveWrites == 0;
+        _backlog.Credit(isIdle ? _applied : _completed);
+        _subscription.Check(isIdle, holdsUpStream: !_backlog.Allows(0) || IsPacedByChildren);
+        if (!former.IsNone && _subscription.Publisher is var next && next != former)
+            _ports.Probe.On(new ProtocolNoted(_settings.Self, $"turns from {former} to {next} for the committed stream"));
     }
 
     private sealed record Archived(StreamPart Part);

@@ -25,6 +25,9 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, long
     /// <summary>The last entry that it has applied, as far as this node knows.</summary>
     public LogIndex Credited { get; private set; } = subscription.After;
 
+    /// <summary>When this subscription began.</summary>
+    public VirtualTime SubscribedAt { get; } = now;
+
     /// <summary>When it last subscribed or sent credit, or was seen to lack nothing.</summary>
     public VirtualTime AliveAt { get; set; } = now;
 

@@ -4,27 +4,31 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Streaming;
 
-/// <summary>Decides from whom a node takes the committed stream. An observer in a tree takes it from its parent. Other nodes are spread
-/// round robin over the validators that do not lead (see <see cref="PublisherOrder"/>).</summary>
+/// <summary>Decides from whom a node takes the committed stream. An observer in a tree takes it from its parent. Other nodes take it
+/// from the nearest validator that keeps up (see <see cref="PublisherChoice"/>).</summary>
 /// <remarks>When the publisher falls silent, gets stuck or refuses, the node continues with a validator from its last index. An observer
 /// keeps its own children meanwhile, and returns once both it and its parent have caught up.</remarks>
 internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink link, LogIndex received)
 {
     private readonly Duration _silence = Duration.FromMilliseconds(1500) * settings.Slowdown;
     private readonly Duration _standstill = Duration.FromMilliseconds(6000) * settings.Slowdown;
+    private readonly PublisherChoice _choice = new(settings);
 
     private bool _followsParent = !settings.Parent.IsNone;
     private bool _trustsParent = !settings.Parent.IsNone;
     private bool _wasAnswered;
-    private int _detour;
     private Term _term;
     private NodeId _leader;
     private VirtualTime _subscribedAt = clock.Now;
     private VirtualTime _heardAt = clock.Now;
     private VirtualTime _progressAt;
+    private LogIndex _subscribedAfter;
 
     // The validator that this node left for its silence, until any publisher is heard.
     private NodeId _silent;
+
+    // The publisher that this node left although it worked, if it would rather go back than take a snapshot.
+    private NodeId _wayBack;
 
     // The last entry before a gap in the stream; null if there was none since the last subscription.
     private LogIndex? _gapAfter;
@@ -50,16 +54,11 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <summary>Whether a validator sends older entries, as fast as credit allows.</summary>
     public bool IsCatchingUp => !_followsParent && Reported > Received;
 
-    /// <summary>Asks for the stream after <see cref="Received"/>. The validator is the one at this node's place in the round robin, shifted
-    /// by one for each validator that failed it.</summary>
-    public void Subscribe()
-    {
-        IReadOnlyList<NodeId> candidates = _followsParent ? [settings.Parent] : PublisherOrder.For(settings, _leader);
-        Publisher = candidates[(settings.Subscribers.IndexOf(settings.Self) + _detour) % candidates.Count];
-        _subscribedAt = _progressAt = clock.Now;
-        (Reported, _reportedBefore, _returnsAt, _gapAfter) = (Received, null, null, null);
-        Request(Publisher, settings.Follow);
-    }
+    private Duration Quiet => clock.Now - VirtualTime.Max(_heardAt, _subscribedAt);
+
+    /// <summary>Asks for the stream after <see cref="Received"/>: from the same publisher again, or from the best one if there is
+    /// none.</summary>
+    public void Subscribe() => SubscribeTo(_followsParent ? settings.Parent : Publisher.IsNone ? _choice.Best : Publisher);
 
     /// <summary>Entries are missing, so the next check subscribes again unless they arrive first. They may be on their way, behind a
     /// window of an earlier subscription. If they were ignored, each subscription would spoil the next one.</summary>
@@ -88,7 +87,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             _followsParent = true;
             Subscribe();
         }
-        else if (from.Role == NodeRole.Validator && !Publisher.IsNone)
+        else if (from.Role == NodeRole.Validator && !Publisher.IsNone && !_choice.OnAnswer(from, reported, Received, clock.Now))
         {
             // An earlier publisher. It would keep its log for this node, and later send it snapshots.
             Request(from, StreamContent.None);
@@ -96,66 +95,79 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
         return false;
     }
 
+    /// <summary>The publisher sends a snapshot. Returns false if the node goes back to its last one instead, which has the
+    /// entries.</summary>
+    public bool AcceptsSnapshot()
+    {
+        _choice.Excuse();
+        if (_wayBack.IsNone || Received > _subscribedAfter)
+            return true;
+        _choice.OnUseless(Publisher, clock.Now);
+        ChangeTo(_wayBack);
+        return false;
+    }
+
     /// <summary>Notes that the node received or applied something new.</summary>
     public void OnProgress() => _progressAt = clock.Now;
 
-    /// <summary>Handles a refusal by a validator or by the parent.</summary>
+    /// <summary>Handles a refusal by the parent, or by a leader of release 0.3, which serves nobody.</summary>
     public void OnRefused(NodeId from, StreamRefused refused)
     {
         if (from != settings.Parent)
             OnLeader(refused.Term, refused.Leader);
-        else if (_followsParent)
+        if (from == Publisher)
             MoveOn();
     }
 
-    /// <summary>Leaves a validator that has become the leader or shares its container. Asks again if no validator has answered yet:
-    /// before a cluster is founded, they ignore subscriptions.</summary>
+    /// <summary>Leaves a validator that has become the leader or shares its container, unless it is the nearest. Starts anew if no
+    /// validator has sent anything yet: before a cluster is founded, they ignore subscriptions.</summary>
     public void OnLeader(Term term, NodeId leader)
     {
-        if (term < _term || !term.IsWithinReachOf(_term))
+        if (term < _term || !term.IsWithinReachOf(_term) || (term, leader) == (_term, _leader))
             return;
-        NodeId former = _leader;
+        bool isFirst = _leader.IsNone && Received == LogIndex.Zero;
         (_term, _leader) = (term, leader);
-        if (Publisher.IsNone || Publisher == leader || (!_wasAnswered && !_followsParent))
-            Subscribe();
-        else if (!_followsParent)
-            LeaveContainerOfLeader(former);
-    }
-
-    /// <summary>The publisher works, so the node does not exchange it for one beside the former leader, whose container may be
-    /// dead.</summary>
-    private void LeaveContainerOfLeader(NodeId former)
-    {
-        IReadOnlyList<NodeId> candidates = PublisherOrder.For(settings, _leader);
-        if (candidates.Contains(Publisher))
+        NodeId relief = _choice.OnLeader(leader, Publisher);
+        if (_followsParent)
             return;
-        IReadOnlyList<NodeId> trusted = PublisherOrder.For(settings, former);
-        int place = settings.Subscribers.IndexOf(settings.Self) + _detour;
-        for (int skipped = 0; skipped < candidates.Count; skipped++)
-        {
-            if (!trusted.Contains(candidates[(place + skipped) % candidates.Count]))
-                continue;
-            _detour += skipped;
-            Subscribe();
-            return;
-        }
+        if (!_wasAnswered || (isFirst && Publisher != _choice.Best))
+            SubscribeTo(_choice.Best);
+        else if (!relief.IsNone)
+            ChangeTo(relief);
     }
 
     /// <summary>Checks the time-outs. The stream is stuck if the publisher reports more entries but sends none, although everything is
     /// applied and credited.</summary>
     /// <param name="isIdle">Whether this node has applied and archived all that it received. If not, it holds up the stream itself, and
     /// another publisher would only add a window of bodies.</param>
-    public void Check(bool isIdle)
+    /// <param name="holdsUpStream">Whether so much waits in this node that its publisher may lack credit.</param>
+    public void Check(bool isIdle, bool holdsUpStream)
     {
         bool isStuck = Reported > Received && isIdle && clock.Now - _progressAt >= _standstill + settings.ObserverDelay;
-        bool isSilent = clock.Now - VirtualTime.Max(_heardAt, _subscribedAt) >= _silence;
+        bool isSilent = Quiet >= _silence;
         if (isSilent && _silent.IsNone && !_followsParent && _heardAt > _subscribedAt)
             _silent = Publisher;
         if (Publisher.IsNone || _gapAfter == Received)
             Subscribe();
         else if (isStuck || isSilent)
             MoveOn();
-        else if (_trustsParent && !_followsParent && _heardAt >= _subscribedAt)
+        else if (!_followsParent)
+            CompareValidators(holdsUpStream);
+    }
+
+    private void CompareValidators(bool holdsUpStream)
+    {
+        if (_choice.Check(Publisher, new StreamPosition(Received, Reported), holdsUpStream, clock.Now) is { } change)
+        {
+            NodeId former = Publisher;
+            ChangeTo(change.To);
+            _wayBack = change.IsWorthSnapshot ? NodeId.None : former;
+            return;
+        }
+        bool isFallingSilent = Quiet + (CommittedStream.CheckInterval * settings.Slowdown) >= _silence;
+        foreach (NodeId validator in _choice.Ask(Publisher, isFallingSilent, clock.Now))
+            link.Send(validator, StreamSubscribe.Question, TrafficClass.Control);
+        if (_trustsParent && _heardAt >= _subscribedAt)
             AskParent();
     }
 
@@ -172,23 +184,32 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// has kept the log for it meanwhile; the others have not, and may have only a snapshot.</summary>
     private void ReturnTo(NodeId validator)
     {
-        IReadOnlyList<NodeId> candidates = PublisherOrder.For(settings, _leader);
-        if (Publisher.IsNone || _followsParent || !candidates.Contains(validator))
-            return;
-        Request(Publisher, StreamContent.None);
-        while (candidates[(settings.Subscribers.IndexOf(settings.Self) + _detour) % candidates.Count] != validator)
-            _detour++;
-        Subscribe();
+        if (!Publisher.IsNone && !_followsParent)
+            ChangeTo(validator);
     }
 
     private void MoveOn()
     {
         if (_followsParent)
             Request(settings.Parent, StreamContent.None);
-        else
-            _detour++;
+        NodeId next = _followsParent ? _choice.Best : _choice.After(Publisher, wasSilent: Quiet >= _silence, clock.Now);
         _followsParent = false;
-        Subscribe();
+        SubscribeTo(next);
+    }
+
+    private void ChangeTo(NodeId validator)
+    {
+        Request(Publisher, StreamContent.None);
+        SubscribeTo(validator);
+    }
+
+    private void SubscribeTo(NodeId publisher)
+    {
+        (Publisher, _wayBack) = (publisher, NodeId.None);
+        _subscribedAt = _progressAt = clock.Now;
+        (Reported, _subscribedAfter, _reportedBefore, _returnsAt, _gapAfter) = (Received, Received, null, null, null);
+        _choice.Excuse();
+        Request(publisher, settings.Follow);
     }
 
     private void Request(NodeId publisher, StreamContent content) =>

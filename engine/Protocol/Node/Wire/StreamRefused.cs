@@ -3,8 +3,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Wire;
 
-/// <summary>A validator refuses or ends a subscription to the committed stream, because it is the leader. An observer does
-/// so when it no longer has the entries that its child needs.</summary>
+/// <summary>An observer refuses or ends a subscription to the committed stream, because it no longer has the entries that its child needs.
+/// A validator of release 0.3 does so when it is the leader.</summary>
 public sealed class StreamRefused(Term term, NodeId leader) : NetworkMessage
 {
     /// <summary>The validator's term.</summary>

@@ -6,6 +6,13 @@ namespace Aurigraph.Node.Wire;
 /// <summary>A business or slim node subscribes to the committed stream of a validator or of its parent.</summary>
 public sealed class StreamSubscribe(LogIndex after, StreamContent content, ByteCount window) : NetworkMessage
 {
+    /// <summary>Asks a validator only for its applied index. A validator of release 0.3 takes it for a subscription beyond the end of
+    /// any log: it answers with its index too, and sends no entries.</summary>
+    public static StreamSubscribe Question { get; } = new(new LogIndex(long.MaxValue / 2), StreamContent.Headers, ByteCount.Zero);
+
+    /// <summary>Whether it is the <see cref="Question"/>.</summary>
+    public bool IsQuestion => After == Question.After;
+
     /// <summary>The subscriber's last index. The stream starts after it.</summary>
     public LogIndex After { get; } = after;
 
