@@ -39,6 +39,13 @@ public sealed class ResumptionTests
     public void Commits_resume_without_a_dead_validator_however_long_the_outage_was(string outage) =>
         AssertResumesQuickly($"faults=[{{ at: 5s, crash: validator-2 }}, {{ at: 5s, {outage} }}]");
 
+    [Theory]
+    [InlineData("leader")]
+    [InlineData("parallel")]
+    public void Commits_go_on_with_a_quorum_of_the_validators_that_have_not_left(string dissemination) => AssertResumesQuickly(
+        $"consensus.dissemination={dissemination}", "deployment.containers[0].count=4",
+        "faults=[{ at: 3s, leave: validator-4 }, { at: 8s, crash: validator-3 }]");
+
     [Fact]
     public void Time_without_a_quorum_is_no_wait()
     {

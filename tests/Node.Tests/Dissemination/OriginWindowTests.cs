@@ -138,6 +138,26 @@ public sealed class OriginWindowTests
         Assert.True(window.Admits(10, now + Duration.FromSeconds(3)));
     }
 
+    [Theory]
+    [InlineData(true, 1000)]
+    [InlineData(false, 0)]
+    public void A_quorum_waits_for_a_slow_validator_but_not_for_one_that_never_answers(bool answers, long inFlight)
+    {
+        OriginWindow window = Of(1000);
+        window.Open(1, 1000, T0);
+        window.Credit(0, 1, T0);
+
+        for (int second = 0; second <= 2; second++)
+        {
+            window.Asked(1, T0 + Duration.FromSeconds(second));
+            window.Asked(2, T0 + Duration.FromSeconds(second));
+            if (answers)
+                window.Answered(2);
+        }
+
+        Assert.Equal(inFlight, window.InFlight);
+    }
+
     [Fact]
     [Trait("Category", "property")]
     public void Bytes_in_flight_never_exceed_the_limit_except_for_a_single_batch() =>

@@ -136,10 +136,18 @@ internal sealed class Member : ICoreEnvironment
     }
 
     /// <summary>Installs the state of a snapshot that ends with a batch.</summary>
-    public void SkipTo(LogIndex index, BatchId last) => _ordering.StateReplaced(index, new Term(1), [last]);
+    public void SkipTo(LogIndex index, BatchId last)
+    {
+        _applied[last.Origin] = last.Sequence;
+        _ordering.StateReplaced(index, new Term(1), [last]);
+    }
 
     /// <summary>Continues from a checkpoint that ends with a batch.</summary>
-    public void StartFrom(LogIndex index, BatchId last) => _ordering.Recover(index, [last], [], _now);
+    public void StartFrom(LogIndex index, BatchId last)
+    {
+        _applied[last.Origin] = last.Sequence;
+        _ordering.Recover(index, [last], [], _now);
+    }
 
     /// <summary>Lets time pass.</summary>
     public void Pass(Duration time)

@@ -106,7 +106,8 @@ internal sealed class OriginActor : UntypedActor
             case Received { Message: LeaderAnnouncement announcement } received:
                 Follow(announcement.Term, received.From);
                 break;
-            case Received { Message: ProposalRejected rejected }:
+            case Received { Message: ProposalRejected rejected } received:
+                _window.Answered(_settings.Validators.IndexOf(received.From));
                 OnProposalRejected(rejected);
                 break;
             case Received { Message: BodyPull pull } received:
@@ -129,8 +130,8 @@ internal sealed class OriginActor : UntypedActor
                 break;
             case BlockTimedOut:
                 _blockTimerArmed = false;
-                SendWaiting();
                 AskForCredits();
+                SendWaiting();
                 break;
             case IncarnationDurable:
                 _incarnationDurable = true;
@@ -342,7 +343,7 @@ internal sealed class OriginActor : UntypedActor
     }
 
     /// <summary>If every batch is final and the window is still full, credits may have been lost with their connections. A validator
-    /// answers the proposal of an applied batch with its credit.</summary>
+    /// answers the proposal of an applied batch with its credit, and a follower rejects every proposal.</summary>
     private void AskForCredits()
     {
         if (!_blocked || _open.Count > 0 || _lastSent is not { } last)
@@ -350,8 +351,10 @@ internal sealed class OriginActor : UntypedActor
         var question = new Proposal([last], null);
         for (int validator = 0; validator < _settings.Validators.Count; validator++)
         {
-            if (!_window.HasCredited(validator, last.Id.Sequence))
-                _link.Send(_settings.Validators[validator], question, TrafficClass.Control);
+            if (_window.HasCredited(validator, last.Id.Sequence))
+                continue;
+            _link.Send(_settings.Validators[validator], question, TrafficClass.Control);
+            _window.Asked(validator, _ports.Clock.Now);
         }
     }
 

@@ -16,6 +16,9 @@ internal sealed class OriginWindow
 
     // So many pauses of OutageAfter may pass while the whole network waits for one silent validator.
     private const int IdleWaitsMax = 3;
+
+    // A validator is absent if it answers no question for so many pauses of OutageAfter.
+    private const int AnswerWaitsMax = 2;
     private static readonly Duration BlockTimeoutMin = Duration.FromMilliseconds(100);
     private static readonly Duration ProbationMin = Duration.FromSeconds(5);
     private static readonly Duration ProbationMax = Duration.FromSeconds(60);
@@ -32,6 +35,7 @@ internal sealed class OriginWindow
     private long _firstSequence;
     private long _total;
     private long _released;
+    private int _absent;
     private double _releaseNanoseconds;
     private VirtualTime _releasedAt;
 
@@ -77,6 +81,28 @@ internal sealed class OriginWindow
 
     /// <summary>Whether a validator has credited a batch.</summary>
     public bool HasCredited(int validator, long sequence) => _creditedSequences[validator] >= sequence;
+
+    /// <summary>Records that a validator was asked for its credit, because every batch is final and the window is still full. One that
+    /// never answers is absent, and the quorum shrinks to those that are present: the network has committed with them, so it may have
+    /// fewer voters than this node knows.</summary>
+    public void Asked(int validator, VirtualTime now)
+    {
+        ref Receiver receiver = ref _receivers[validator];
+        receiver.AskedSince ??= now;
+        if (receiver.IsAbsent || now - receiver.AskedSince.Value < OutageAfter * AnswerWaitsMax)
+            return;
+        receiver.IsAbsent = true;
+        _absent++;
+        Release(now);
+    }
+
+    /// <summary>Records an answer of a validator. A slow one answers too, so the node goes on waiting for it.</summary>
+    public void Answered(int validator)
+    {
+        ref Receiver receiver = ref _receivers[validator];
+        _absent -= receiver.IsAbsent ? 1 : 0;
+        (receiver.IsAbsent, receiver.AskedSince) = (false, null);
+    }
 
     /// <summary>Whether a batch may be sent now. A batch always may when no bytes are outstanding. Also turns validators that blocked for
     /// too long into laggards.</summary>
@@ -126,6 +152,7 @@ internal sealed class OriginWindow
     /// <summary>Records that a validator no longer holds any body up to a sequence.</summary>
     public void Credit(int validator, long sequence, VirtualTime now)
     {
+        Answered(validator);
         if (sequence <= _creditedSequences[validator])
             return;
         _creditedSequences[validator] = sequence;
@@ -171,7 +198,8 @@ internal sealed class OriginWindow
             validators += credited >= sequence ? 1 : 0;
             creditors += credited > 0 ? 1 : 0;
         }
-        return validators >= (RuleAmongCreditors?.Size(creditors) ?? _quorum);
+        int present = Math.Max(1, _receivers.Length - _absent);
+        return validators >= Math.Min(present, RuleAmongCreditors?.Size(creditors) ?? _quorum);
     }
 
     /// <summary>Drops cumulative sums that are no longer needed: those before the last sequence that all validators except laggards have
@@ -205,6 +233,8 @@ internal sealed class OriginWindow
         public VirtualTime ProbationEnds;
         public Duration Probation;
         public bool IsLaggard;
+        public VirtualTime? AskedSince;
+        public bool IsAbsent;
 
         /// <summary>Adds the time in which the validator blocked the node and subtracts the time in which it did not. One that blocks less
         /// than half of the time is only a little slower than the others, and the node waits for it.</summary>
