@@ -90,6 +90,7 @@ public sealed class FaultsTests
     public async Task A_node_whose_log_was_damaged_stays_down_and_the_others_go_on()
     {
         JsonElement summary = await RunAsync("{ at: 2s, crash: validator-2, restartAfter: 500ms, disk: damaged }");
+        Assert.Equal(0, Restarts(summary));
         Assert.Contains("A fault damaged the log of validator-2. The node noticed that and stayed down", Warnings(summary),
             StringComparison.Ordinal);
         Assert.Equal(["validator-2"], summary.GetProperty("nodes").EnumerateArray()

@@ -29,6 +29,21 @@ public sealed class FigureTests
     }
 
     [Fact]
+    public void An_outage_that_most_transactions_wait_for_is_reported_and_so_is_a_short_one_beside_it()
+    {
+        RunResult result = Given.Result(Small(3, 19, 20, 100) + """
+
+            faults:
+              - { at: 2s, crash: leader, restartAfter: 1s }
+              - { at: 4s, crash: validator-1, restartAfter: 14s }
+              - { at: 4s, crash: validator-2, restartAfter: 14s }
+            """);
+
+        Assert.InRange(result.Consensus.LongestStandstillMs, 14_000, 16_000);
+        Assert.Contains(result.Standstills, s => s is { StartMs: > 1_900, EndMs: < 4_000 });
+    }
+
+    [Fact]
     public void When_most_transactions_never_become_final_quantiles_exceed_any_limit()
     {
         RunResult result = Given.Result(Small(2, 6, 3, 150) + "\nfaults: [ { at: 3s, crash: validator-2 } ]");

@@ -24,6 +24,7 @@ internal sealed partial class LiveFaults
     private readonly List<(VirtualTime At, NodeEvent Event)> _events = [];
     private readonly List<double> _startupsMs = [];
     private readonly HashSet<NodeId> _killedSinceStart = [];
+    private readonly HashSet<NodeId> _everStarted;
     private readonly DiskFaults _disks = new();
     private readonly List<Task<Func<Task>>> _underWay = [];
     private readonly CancellationToken _cancellation;
@@ -39,6 +40,7 @@ internal sealed partial class LiveFaults
         Network = new NetworkFaults(experiment.Deployment);
         _members = new MemberPlan(experiment.FirstVoters, experiment.Joining);
         Down.UnionWith(_members.NonMembers);
+        _everStarted = [.. experiment.Deployment.AllNodes.Except(experiment.Joining)];
         _targets = new FaultTargets(experiment.Deployment, () => view.Leader,
             () => _members.TargetVoters.Where(n => nodes.IsUp(n) && !Down.Contains(n)));
         _schedule = new FaultSchedule<Func<Duration, Task>>(_targets, (due, takeStep) => Plan(due, now => takeStep().Invoke(now)));
@@ -76,7 +78,7 @@ internal sealed partial class LiveFaults
     /// <summary>Nodes whose log a fault has damaged. They stay down.</summary>
     public HashSet<NodeId> Damaged { get; } = [];
 
-    /// <summary>Number of times that nodes were started again.</summary>
+    /// <summary>Number of times that nodes were started again. As in a simulation, a start that a damaged log refuses is none.</summary>
     public int Restarts { get; private set; }
 
     /// <summary>Nodes that are down because of a fault, have not joined yet, have left, or are being started.</summary>
@@ -149,10 +151,7 @@ internal sealed partial class LiveFaults
     public void Start(IReadOnlyList<NodeId> nodes)
     {
         foreach (NodeId node in nodes.Where(n => !_nodes.IsUp(n) && !_members.NonMembers.Contains(n)))
-        {
-            Restarts++;
             _underWay.Add(StartAsync(node));
-        }
     }
 
     /// <summary>Starts a validator and makes it a member.</summary>
@@ -209,6 +208,9 @@ internal sealed partial class LiveFaults
 
     private async Task<Func<Task>> StartAsync(NodeId node)
     {
+        bool isFirst = _everStarted.Add(node);
+        if (!isFirst && !Damaged.Contains(node))
+            Restarts++;
         _disks.OnStart(node);
         _killedSinceStart.Remove(node);
         var startup = Stopwatch.StartNew();

@@ -44,7 +44,7 @@ public sealed class RecordedFigures(Recorder recorder)
             Resources = world.Resources,
             FinalityCurve = finality.Curve(),
             Elections = recorder.Leadership.Gaps(end),
-            Standstills = Standstills(end),
+            Standstills = recorder.Standstills.Spans(end),
             Leaders = recorder.Leadership.Spans(end),
             Faults = world.Faults,
             Steadiness = recorder.Transactions.Steadiness.Series(end),
@@ -93,16 +93,6 @@ public sealed class RecordedFigures(Recorder recorder)
         return new Phases(phases[0].ToPhase(), phases[1].ToPhase(), phases[2].ToPhase(), phases[3].ToPhase(), phases[4].ToPhase());
     }
 
-    /// <summary>Returns the times in which transactions waited and none became final. Ignores times up to twice the median finality, which
-    /// are normal. The wait for a slow batch is no part of either.</summary>
-    /// <param name="end">The end of the run.</param>
-    public IReadOnlyList<StandstillSpan> Standstills(VirtualTime end)
-    {
-        LatencyHistogram waits = recorder.Standstills.HasSlowBatches ? recorder.Transactions.AfterClosing
-            : recorder.Transactions.Steadiness.Whole();
-        return recorder.Standstills.Spans(end, (waits.Percentile(50) ?? Duration.Zero) * 2);
-    }
-
     /// <summary>Returns the figures about elections and commits.</summary>
     /// <param name="window">The measurement window.</param>
     /// <param name="end">The end of the run.</param>
@@ -112,7 +102,7 @@ public sealed class RecordedFigures(Recorder recorder)
         var commitToQuorum = recorder.Commits.CommitToQuorum.ToDistribution();
         RunWindow seen = window.Until(end);
         double perHour = seen.Length > Duration.Zero ? leadership.Elections / (seen.Length.Seconds / 3600) : 0;
-        IReadOnlyList<StandstillSpan> standstills = Standstills(end);
+        IReadOnlyList<StandstillSpan> standstills = recorder.Standstills.Spans(end);
         return new ConsensusFigures
         {
             Elections = leadership.Elections,

@@ -38,7 +38,11 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
     public LogWriteRecorder LogWrites { get; } = new(window);
 
     /// <summary>The time for which a leader collects entries for an append.</summary>
-    public Duration AppendDelay { get => Transactions.AppendWaits.Delay; init => Transactions.AppendWaits.Delay = value; }
+    public Duration AppendDelay
+    {
+        get => Transactions.AppendWaits.Delay;
+        init => Transactions.AppendWaits.Delay = Standstills.AppendDelay = value;
+    }
 
     /// <summary>Records leaders and elections.</summary>
     public LeadershipRecorder Leadership => _leadership ??= new LeadershipRecorder(window, Members, Standstills);
@@ -234,6 +238,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
     /// <summary>Admitted transactions of a dead node that are not final are abandoned.</summary>
     private void OnDied(NodeId node, VirtualTime now)
     {
+        Standstills.OnDisruption(now);
         long abandoned = Transactions.OnDied(node, now);
         Clients?.OnAbandoned(node, abandoned);
         Leadership.OnDied(node, now);

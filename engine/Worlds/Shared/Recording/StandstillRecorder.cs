@@ -17,7 +17,8 @@ public sealed class StandstillRecorder(Duration heartbeat)
     private const int PausesMax = 1 << 14;
 
     private readonly Duration _shortest = heartbeat * 2;
-    private List<(VirtualTime Start, VirtualTime End)> _spans = [];
+    private readonly OrdinaryWaits _ordinary = new();
+    private List<Pause> _spans = [];
     private List<(Duration Length, long Count)> _undisturbed = [];
     private VirtualTime? _lastDisruption;
     private VirtualTime _lastCommit = VirtualTime.Zero;
@@ -31,11 +32,14 @@ public sealed class StandstillRecorder(Duration heartbeat)
     /// <summary>The longest time that a transaction waits for its batch; not negative.</summary>
     public Duration BatchDelay { get; set; }
 
-    /// <summary>Whether that delay is longer than the pauses which are ignored anyway.</summary>
-    public bool HasSlowBatches => BatchDelay > _shortest;
+    /// <summary>The longest time that an entry waits for its append; not negative.</summary>
+    public Duration AppendDelay { get; set; }
 
     /// <summary>Whether transactions wait.</summary>
     public bool IsWaiting => _waitingSince != VirtualTime.Never;
+
+    /// <summary>Whether <see cref="BatchDelay"/> is longer than the pauses which are ignored anyway.</summary>
+    private bool HasSlowBatches => BatchDelay > _shortest;
 
     /// <summary>Transactions wait from now on, or none wait any more.</summary>
     public void OnWork(bool waits, VirtualTime now)
@@ -53,7 +57,8 @@ public sealed class StandstillRecorder(Duration heartbeat)
     /// <summary>A leader committed an entry with transactions or client operations.</summary>
     public void OnCommit(VirtualTime now) => _lastCommit = now;
 
-    /// <summary>A fault began or ended, or a node saw the leader change. The current pause says nothing about the usual pace.</summary>
+    /// <summary>A fault began or ended, a node died, or a node saw the leader change. The current pause says nothing about the usual
+    /// pace.</summary>
     public void OnDisruption(VirtualTime now) => _lastDisruption = now;
 
     /// <summary>Transactions became final.</summary>
@@ -61,6 +66,20 @@ public sealed class StandstillRecorder(Duration heartbeat)
     {
         Close(now);
         _lastFinal = now;
+    }
+
+    /// <summary>A batch became final.</summary>
+    /// <param name="node">The node that admitted it.</param>
+    /// <param name="due">When its first transaction was due.</param>
+    /// <param name="closed">When it was closed.</param>
+    /// <param name="now">The current time.</param>
+    public void OnFinal(NodeId node, VirtualTime due, VirtualTime closed, VirtualTime now)
+    {
+        OnFinal(now);
+        // The node's clock may be wrong.
+        var since = VirtualTime.Min(HasSlowBatches ? VirtualTime.Max(due, closed) : due, now);
+        if (!IsDisturbedSince(since))
+            _ordinary.Add(node, now - since, LongestPauseSince(since));
     }
 
     /// <summary>Returns the last time at which the leader is known to have had a quorum: the last commit, or the time since which
@@ -73,30 +92,48 @@ public sealed class StandstillRecorder(Duration heartbeat)
     }
 
     /// <summary>Returns the standstills in order. One that is still open ends with the run. Ignores pauses that are usual in this run: in a
-    /// slow system, transactions may become final only every 100 ms.</summary>
+    /// slow system, transactions may become final only every 100 ms. Load excuses no pause with a fault or an election in it, because the
+    /// backlog may be that of an earlier outage.</summary>
     /// <param name="end">The end of the run.</param>
-    /// <param name="ordinary">Ignore pauses up to this length.</param>
-    public IReadOnlyList<StandstillSpan> Spans(VirtualTime end, Duration ordinary)
+    /// <param name="ignored">Also ignore pauses up to this length.</param>
+    public IReadOnlyList<StandstillSpan> Spans(VirtualTime end, Duration ignored = default)
     {
-        var least = Duration.Max(Duration.Max(_shortest, ordinary), UsualPause() * 3L);
-        VirtualTime since = Since(_lastFinal, end);
-        return [.. _spans.Append((Start: since, End: end)).Where(s => s.End - s.Start > least)
+        var usual = Duration.Max(Duration.Max(_shortest, ignored), UsualPause() * 3L);
+        var ifDisturbed = Duration.Max(usual, (_ordinary.Quickest * 2L) + AppendDelay);
+        var otherwise = Duration.Max(usual, (_ordinary.Explained + AppendDelay) * 2L);
+        return [.. _spans.Append(PauseUntil(end)).Where(s => s.Length > (s.IsDisturbed ? ifDisturbed : otherwise))
             .Select(s => new StandstillSpan(s.Start.Milliseconds, s.End.Milliseconds))];
+    }
+
+    private bool IsDisturbedSince(VirtualTime time) => _lastDisruption >= time;
+
+    private Pause PauseUntil(VirtualTime now)
+    {
+        VirtualTime since = Since(_lastFinal, now);
+        return new Pause(since, now, IsDisturbedSince(since));
+    }
+
+    private Duration LongestPauseSince(VirtualTime time)
+    {
+        Duration longest = Duration.Zero;
+        for (int i = _spans.Count - 1; i >= 0 && _spans[i].End > time; i--)
+            longest = Duration.Max(longest, _spans[i].End - VirtualTime.Max(_spans[i].Start, time));
+        return longest;
     }
 
     private void Close(VirtualTime now)
     {
-        VirtualTime since = Since(_lastFinal, now);
+        Pause pause = PauseUntil(now);
         _unbatchedSince = VirtualTime.Never;
-        if (now - since > _shortest)
-            _spans.Add((since, now));
+        if (pause.Length > _shortest)
+            _spans.Add(pause);
         if (_spans.Count == PausesMax)
-            _spans = [.. _spans.OrderByDescending(s => s.End - s.Start).Take(PausesMax / 2).OrderBy(s => s.Start.Nanoseconds)];
-        if (_lastDisruption >= since)
+            _spans = [.. _spans.OrderByDescending(s => s.Length).Take(PausesMax / 2).OrderBy(s => s.Start.Nanoseconds)];
+        if (pause.IsDisturbed)
             return;
-        _waited += now - since;
-        if (now - since > _shortest)
-            _undisturbed.Add((now - since, 1));
+        _waited += pause.Length;
+        if (pause.Length > _shortest)
+            _undisturbed.Add((pause.Length, 1));
         if (_undisturbed.Count == PausesMax)
             _undisturbed = [.. _undisturbed.OrderBy(p => p.Length).Chunk(2).Select(pair => Together(pair[0], pair[1]))];
     }
@@ -129,5 +166,10 @@ public sealed class StandstillRecorder(Duration heartbeat)
             return waiting;
         var due = VirtualTime.Min(VirtualTime.Max(waiting, _unbatchedSince), waiting + BatchDelay);
         return VirtualTime.Min(due, now);
+    }
+
+    private readonly record struct Pause(VirtualTime Start, VirtualTime End, bool IsDisturbed)
+    {
+        public Duration Length => End - Start;
     }
 }

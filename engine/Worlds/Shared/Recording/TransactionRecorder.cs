@@ -20,9 +20,6 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     private long _admittedInWindow;
     private long _finalInWindow;
 
-    /// <summary>For each batch of the whole run, the time from its closing until it was final.</summary>
-    public LatencyHistogram AfterClosing { get; } = new();
-
     /// <summary>Records whether the run is steady, and the finality in the measurement window.</summary>
     public SteadinessRecorder Steadiness { get; } = new(window);
 
@@ -163,16 +160,22 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     }
 
     /// <summary>A batch became final.</summary>
+    /// <exception cref="InvariantException">The node does not have so many transactions in flight. A negative count would hide
+    /// transactions that are stuck.</exception>
     public void OnFinal(NodeId node, OriginBatch batch, FinalityStamp stamp, VirtualTime now)
     {
+        if (batch.Count > _unsettled[node])
+        {
+            throw new InvariantException(FormattableString.Invariant(
+                $"Internal error at {now}: {node} reports {batch.Count} transactions as final, but has {_unsettled[node]} in flight."));
+        }
         Final += batch.Count;
         _unsettled.At(node) -= batch.Count;
         if (window.Contains(now))
             _finalInWindow += batch.Count;
         _seconds.Committed(now, batch.Count);
         Steadiness.OnFinal(now);
-        AfterClosing.Record(now - VirtualTime.Min(batch.ClosedAt, now));
-        standstills.OnFinal(now);
+        standstills.OnFinal(node, new VirtualTime(batch.Groups[0].Scheduled[0]), batch.ClosedAt, now);
         standstills.OnWork(InFlight > 0, now);
         Span<Duration> phases = stackalloc Duration[Phases.Length];
         Duration waited = AppendWaits.Between(Between(batch.ClosedAt, stamp.Held, now), now);

@@ -59,6 +59,16 @@ public sealed class VirtualActorSystem : IDisposable
         return kernel.Inside(() => new VirtualActorSystem(kernel, trace, ActorSystem.Create(name, setup)));
     }
 
+    /// <summary>Stops an actor and all below it before any of them handles another message. <see cref="ActorSystem.Stop"/> passes the order
+    /// down one level at a time, and the actors work on meanwhile.</summary>
+    internal static void Halt(IActorRef actor)
+    {
+        var halted = (ActorRefWithCell)actor;
+        foreach (IActorRef child in halted.Children)
+            Halt(child);
+        halted.Stop();
+    }
+
     /// <summary>Throws if an actor has reported an error.</summary>
     /// <exception cref="ActorFailedException">An actor threw. The message describes the first error.</exception>
     public void ThrowIfFailed()

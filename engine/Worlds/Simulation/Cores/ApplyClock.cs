@@ -1,30 +1,62 @@
+using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Cores;
 
-/// <summary>Measures how long a node spends applying the log. Entries are applied in order, so this can be the bottleneck even when cores
-/// are free.</summary>
+/// <summary>Keeps the time that a node spends applying the log, in handlers and in jobs. Entries are applied in order, so this can be the
+/// bottleneck even when cores are free.</summary>
 internal sealed class ApplyClock
 {
-    private long _busyNanoseconds;
-    private VirtualTime _since = VirtualTime.Never;
+    private readonly BookedTime _inHandlers = new();
+    private Duration _inJobs;
+    private VirtualTime _jobsSince;
+    private VirtualTime _jobEnded = VirtualTime.Never;
 
-    /// <summary>Applying begins.</summary>
-    public void Start(VirtualTime now) => _since = now;
+    // More than one only while a job that a snapshot has overtaken comes to its end.
+    private int _jobs;
 
-    /// <summary>Applying ends, or the node crashes.</summary>
-    public void Stop(VirtualTime now)
+    /// <summary>When the batches that handlers have applied are paid for. The next batch cannot begin earlier.</summary>
+    public VirtualTime FreeAt => _inHandlers.FreeAt;
+
+    /// <summary>Whether a job applies a batch, or is about to.</summary>
+    public bool HasJob => _jobs > 0;
+
+    /// <summary>How often the node has crashed. A job that waited across a crash must not begin.</summary>
+    public long Crashes { get; private set; }
+
+    /// <summary>Whether a batch that comes now follows the one before without a break.</summary>
+    public bool IsContinuing(VirtualTime now) => FreeAt > now || _jobEnded == now;
+
+    /// <summary>A job begins now or, if that is later, at <see cref="FreeAt"/>.</summary>
+    public void Start(VirtualTime now)
     {
-        if (_since == VirtualTime.Never)
-            return;
-        _busyNanoseconds += (now - _since).Nanoseconds;
-        _since = VirtualTime.Never;
+        if (_jobs++ == 0)
+            _jobsSince = VirtualTime.Max(now, FreeAt);
     }
 
-    /// <summary>Adds the time of a batch that the node applied in a handler.</summary>
-    public void Add(Duration time) => _busyNanoseconds += time.Nanoseconds;
+    /// <summary>A job ends.</summary>
+    public void Stop(VirtualTime now)
+    {
+        if (_jobs == 1)
+            _inJobs += Running(now);
+        _jobs--;
+        _jobEnded = now;
+    }
 
-    /// <summary>Time spent applying up to an instant.</summary>
-    public Duration BusyUntil(VirtualTime now) =>
-        new(_busyNanoseconds + (_since == VirtualTime.Never ? 0 : (now - _since).Nanoseconds));
+    /// <summary>Adds the time of batches that the node applied in a handler.</summary>
+    public void Add(VirtualTime now, Duration time) => _inHandlers.Book(now, time);
+
+    /// <summary>The node crashes.</summary>
+    public void Clear(VirtualTime now)
+    {
+        _inJobs += Running(now);
+        _jobs = 0;
+        _inHandlers.Cancel(now);
+        Crashes++;
+    }
+
+    /// <summary>Time spent applying up to now.</summary>
+    public Duration BusyUntil(VirtualTime now) => _inHandlers.DoneBy(now) + _inJobs + Running(now);
+
+    private Duration Running(VirtualTime now) => HasJob && now > _jobsSince ? now - _jobsSince : Duration.Zero;
 }

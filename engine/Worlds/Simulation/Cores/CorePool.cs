@@ -132,6 +132,9 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         Interrupt(node);
     }
 
+    /// <summary>The speed of work that a node begins now, in (0, 1].</summary>
+    internal double SpeedOf(int node) => _host is null ? _nodes[node].Speed : _nodes[node].Speed * _host.Speed;
+
     /// <summary>A slice ends, or work without a cost completes.</summary>
     void IKernelEvent.Fire(long argument)
     {
@@ -255,7 +258,7 @@ public sealed partial class CorePool : ICorePool, IKernelEvent
         ref Core core = ref _cores[index];
         ref Work work = ref _table[slot];
         work.State = WorkState.Running;
-        double speed = _host is null ? _nodes[work.Node].Speed : _nodes[work.Node].Speed * _host.Speed;
+        double speed = SpeedOf(work.Node);
         bool isSwitch = (work.WasPreempted || work.Class == CoreClass.Job) && IsCrowded && RanOtherWork(index, work.Serial);
         if (isSwitch)
             ContextSwitches++;

@@ -12,7 +12,8 @@ namespace Aurigraph.Simulation.Cores;
 /// over as many cores as it allows, but into pieces of at least a fifth of a quantum, since smaller pieces would add events and change
 /// little.
 /// <para>With <see cref="Threads"/>, a short job runs on the node's loop. Any other wakes threads, and its completion wakes the
-/// loop.</para></summary>
+/// loop. A handler takes no virtual time, so the next batch must wait until the batches that a handler applied are paid for.</para>
+/// </summary>
 internal sealed class VirtualCompute(
     Kernel kernel, CorePool cores, int node, CostTable costs, ApplyClock apply, StateReader state, int copies = 0)
     : IComputePort, IKernelEvent
@@ -27,12 +28,9 @@ internal sealed class VirtualCompute(
     public SimulatedDriver? Driver { get; init; }
 
     /// <inheritdoc/>
-    /// <remarks>A loop that is charged for more than a quantum at once would read no socket meanwhile. Costs that high describe a ledger
-    /// that hands such work to other threads. Work of a paused process must wait, which it does as a job.</remarks>
+    /// <remarks>Handlers apply no more batches while they owe more than a quantum, or they would work off a backlog in no time.</remarks>
     public bool IsShort(ComputeKind kind, long items, long bytes) =>
-        Threads is not null && kind is ComputeKind.Apply or ComputeKind.CloseBatch or ComputeKind.CheckDigest
-        && NodeCosts.IsShortJob(kind == ComputeKind.Apply, items, bytes) && !cores.IsPaused(node)
-        && CostOf(new ComputeJob(kind, items, bytes, 1)) <= costs.Quantum;
+        RunsOnLoop(kind, items, bytes) && (kind != ComputeKind.Apply || apply.FreeAt <= kernel.Now + costs.Quantum);
 
     /// <inheritdoc/>
     public void Charge(in ComputeJob job)
@@ -41,22 +39,23 @@ internal sealed class VirtualCompute(
         Threads!.Loop.Charge(Count(Threads.Meter, job, isOnLoop: true) + cost.Nanoseconds);
         if (job.Kind != ComputeKind.Apply)
             return;
-        apply.Add(cost);
+        apply.Add(kernel.Now, cost * (1 / cores.SpeedOf(node)));
         state.Hold(job.Items);
     }
 
     /// <inheritdoc/>
     public void Run(in ComputeJob job, IActorRef replyTo, object completion)
     {
-        if (IsShort(job.Kind, job.Items, job.Bytes))
-        {
-            Charge(job);
-            replyTo.Tell(completion);
-        }
-        else
+        if (!RunsOnLoop(job.Kind, job.Items, job.Bytes))
         {
             HandOver(job, replyTo, completion);
+            return;
         }
+        Charge(job);
+        if (MustWait(job))
+            kernel.PostAt(apply.FreeAt, TellEvent.From(_tells, replyTo, completion));
+        else
+            replyTo.Tell(completion);
     }
 
     /// <summary>A job is done. The argument is 1 if it applied a batch.</summary>
@@ -66,6 +65,15 @@ internal sealed class VirtualCompute(
             apply.Stop(kernel.Now);
         Threads?.Loop.Charge(0);
     }
+
+    /// <summary>A loop that is charged for more than a quantum at once would read no socket meanwhile. Costs that high describe a ledger
+    /// that hands such work to other threads. Work of a paused process must wait, which it does as a job.</summary>
+    private bool RunsOnLoop(ComputeKind kind, long items, long bytes) =>
+        Threads is not null && kind is ComputeKind.Apply or ComputeKind.CloseBatch or ComputeKind.CheckDigest
+        && NodeCosts.IsShortJob(kind == ComputeKind.Apply, items, bytes) && !cores.IsPaused(node)
+        && !(kind == ComputeKind.Apply && apply.HasJob) && CostOf(new ComputeJob(kind, items, bytes, 1)) <= costs.Quantum;
+
+    private bool MustWait(in ComputeJob job) => job.Kind == ComputeKind.Apply && apply.FreeAt > kernel.Now;
 
     private void HandOver(in ComputeJob job, IActorRef replyTo, object completion)
     {
@@ -77,17 +85,34 @@ internal sealed class VirtualCompute(
         {
             threads.Loop.Charge(Count(threads.Meter, job, isOnLoop: false));
             long sleepers = Math.Min(Math.Min(job.Parallelism, job.Items), PoolOf(job, threads).Idle);
-            cost += WorkMeter.Time(threads.HandOver(sleepers));
+            Duration waking = WorkMeter.Time(threads.HandOver(sleepers));
+            // In a backlog, the hand-over still takes a core, but overlaps the batch before. It adds nothing to the time of applying.
+            if (applies && apply.IsContinuing(kernel.Now) && cost > Duration.Zero)
+                cores.SubmitJob(node, waking, 1, Unawaited.Instance);
+            else
+                cost += waking;
         }
         if (cost == Duration.Zero && !cores.IsPaused(node))
         {
             replyTo.Tell(completion);
             return;
         }
-        int parallelism = (int)Math.Clamp(cost.Nanoseconds / _pieceMin, 1, job.Parallelism);
         if (applies)
             apply.Start(kernel.Now);
         var done = TellEvent.From(_tells, replyTo, completion, before: applies || Threads is not null ? this : null);
+        if (MustWait(job))
+            kernel.PostAt(apply.FreeAt, new WaitingJob(this, job, cost, done), apply.Crashes);
+        else
+            Submit(job, cost, done, apply.Crashes);
+    }
+
+    /// <summary>Gives a job to the threads, unless the node has crashed since it asked for the job.</summary>
+    private void Submit(in ComputeJob job, Duration cost, TellEvent done, long crashes)
+    {
+        if (crashes != apply.Crashes)
+            return;
+        bool applies = job.Kind == ComputeKind.Apply;
+        int parallelism = (int)Math.Clamp(cost.Nanoseconds / _pieceMin, 1, job.Parallelism);
         if (Threads is null || cost == Duration.Zero)
             cores.SubmitJob(node, cost, parallelism, done, applies ? 1 : 0);
         else
@@ -138,5 +163,20 @@ internal sealed class VirtualCompute(
             _ => throw new ArgumentOutOfRangeException(nameof(job), job.Kind, "No cost is known for this kind of job."),
         };
         return new Duration((long)Math.Round(nanoseconds));
+    }
+
+    private sealed class Unawaited : IKernelEvent
+    {
+        public static Unawaited Instance { get; } = new();
+
+        public void Fire(long argument)
+        {
+            // The work only takes time from a core.
+        }
+    }
+
+    private sealed class WaitingJob(VirtualCompute compute, ComputeJob job, Duration cost, TellEvent done) : IKernelEvent
+    {
+        public void Fire(long argument) => compute.Submit(job, cost, done, crashes: argument);
     }
 }

@@ -10,18 +10,15 @@ namespace Aurigraph.Simulation.Load;
 /// <param name="cores">The cores that are reserved for it; above 0.</param>
 internal sealed class SimulatedGateway(Kernel kernel, double cores)
 {
-    private VirtualTime _freeAt;
-    private Duration _booked;
+    private readonly BookedTime _work = new();
 
     /// <summary>How long it has been busy.</summary>
-    public Duration Busy => _booked - Duration.Max(Duration.Zero, _freeAt - kernel.Now);
+    public Duration Busy => _work.DoneBy(kernel.Now);
 
     /// <summary>Queues work of some nanoseconds of CPU time.</summary>
     public void Pass(double nanoseconds, IKernelEvent completion)
     {
-        Duration time = WorkMeter.Time(nanoseconds / cores);
-        _booked += time;
-        _freeAt = VirtualTime.Max(_freeAt, kernel.Now) + time;
-        kernel.PostAt(_freeAt, completion);
+        _work.Book(kernel.Now, WorkMeter.Time(nanoseconds / cores));
+        kernel.PostAt(_work.FreeAt, completion);
     }
 }

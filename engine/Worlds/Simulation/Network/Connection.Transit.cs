@@ -30,7 +30,7 @@ internal sealed partial class Connection
         if (!_path.ConnectionLimit.IsUnlimited)
         {
             last = VirtualTime.Max(finish, _bucket.LastByteAt(start, bytes, _path.ConnectionLimit, _path.LimitEnds));
-            _path.Limited += Duration.Min(last - start, _path.ConnectionLimit.TimeFor(new ByteCount(bytes)));
+            _path.Limited(_class).Book(_kernel.Now, Duration.Min(last - start, _path.ConnectionLimit.TimeFor(new ByteCount(bytes))));
         }
         long position = _egress.Served;
         if (position == slot.End)

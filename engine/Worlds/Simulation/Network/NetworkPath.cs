@@ -1,5 +1,6 @@
 using Aurigraph.NetworkModels;
 using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Network;
@@ -13,6 +14,8 @@ internal sealed class NetworkPath
     private readonly SeededGenerator _controlDraws;
     private readonly SeededGenerator _bulkDraws;
     private List<LinkDegradation>? _degradations;
+    private BookedTime? _controlLimited;
+    private BookedTime? _bulkLimited;
     private WaitClock _controlWait;
     private WaitClock _bulkWait;
     private VirtualTime _lossEnds = VirtualTime.Never;
@@ -64,11 +67,15 @@ internal sealed class NetworkPath
     /// <summary>The throughput limit of one connection at the current loss and round-trip time.</summary>
     internal Bandwidth ConnectionLimit { get; private set; } = Bandwidth.Unlimited;
 
-    /// <summary>The time that traffic has taken at that limit so far.</summary>
-    internal Duration Limited { get; set; }
+    /// <summary>Whether any traffic has had such a limit.</summary>
+    internal bool WasLimited => _controlLimited is not null || _bulkLimited is not null;
 
     /// <summary>When the fault ends that sets <see cref="ConnectionLimit"/>; never without one.</summary>
     internal VirtualTime LimitEnds { get; private set; } = VirtualTime.Never;
+
+    /// <summary>The time that the connection of one class has taken at <see cref="ConnectionLimit"/>.</summary>
+    internal BookedTime Limited(TrafficClass trafficClass) =>
+        trafficClass == TrafficClass.Control ? _controlLimited ??= new BookedTime() : _bulkLimited ??= new BookedTime();
 
     /// <summary>Draws the latency of a message.</summary>
     internal Duration DrawLatency(TrafficClass trafficClass) => Latency.Draw(Draws(trafficClass));

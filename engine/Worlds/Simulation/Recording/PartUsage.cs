@@ -1,6 +1,8 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Network;
+using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 
@@ -11,7 +13,9 @@ namespace Aurigraph.Simulation.Recording;
 internal sealed class PartUsage
 {
     private readonly VirtualTime _at;
-    private readonly OrderedDictionary<Part, (double Nanoseconds, Duration Paused)> _busy = [];
+
+    // With the time by the clock of each part: a thread can work only while no collection stops it.
+    private readonly OrderedDictionary<Part, (Duration Busy, VirtualTime At)> _readings = [];
 
     /// <summary>Reads the counters of a world.</summary>
     public PartUsage(SimulatedWorld world)
@@ -19,42 +23,46 @@ internal sealed class PartUsage
         _at = world.Kernel.Now;
         foreach (SimulatedNode node in world.Nodes)
         {
-            AddThreads(node, world.Experiment);
-            foreach (NetworkPath path in node.NetworkNode.Paths.Values().Where(path => path.Limited > Duration.Zero))
-                AddLink($"{path.From.Id} to {path.To.Id}", path.Limited);
+            if (node.Threads is { } threads)
+                AddThreads(node.Id, threads);
+            foreach (NetworkPath path in node.NetworkNode.Paths.Values().Where(path => path.WasLimited))
+                AddConnections(path);
         }
         foreach (SharedLink link in world.Network.SharedLinks)
-            AddLink(link.ToString(), link.Usage.Busy);
+            _readings.TryAdd(new Part("egress", "link", link.ToString()), (link.Usage.Busy, _at));
         if (world.Gateway is { } gateway)
-            _busy[new Part("cpu", "gateway", ClientTraffic.GatewayName)] = (gateway.Busy.Nanoseconds, Duration.Zero);
+            _readings[new Part("cpu", "gateway", ClientTraffic.GatewayName)] = (gateway.Busy, _at);
     }
 
-    /// <summary>The utilisation of each part since an earlier reading. A thread can work only while no collection stops it.</summary>
+    /// <summary>The utilisation of each part since an earlier reading.</summary>
     public IEnumerable<Bottleneck> Since(PartUsage earlier)
     {
-        foreach ((Part part, (double busy, Duration paused)) in _busy)
+        foreach ((Part part, (Duration busy, VirtualTime at)) in _readings)
         {
-            (double busyBefore, Duration pausedBefore) = earlier._busy.GetValueOrDefault(part);
-            double running = Math.Max(1, (_at - earlier._at - (paused - pausedBefore)).Nanoseconds);
-            yield return new Bottleneck(part.Resource, part.Where, Math.Clamp((busy - busyBefore) / running, 0, 1)) { Part = part.Name };
+            (Duration busyBefore, VirtualTime since) =
+                earlier._readings.TryGetValue(part, out (Duration, VirtualTime) before) ? before : (Duration.Zero, earlier._at);
+            double running = Math.Max(1, (at - since).Nanoseconds);
+            yield return new Bottleneck(part.Resource, part.Where, (busy - busyBefore).Nanoseconds / running) { Part = part.Name };
         }
     }
 
-    private void AddLink(string ends, Duration busy) => _busy.TryAdd(new Part("egress", "link", ends), (busy.Nanoseconds, Duration.Zero));
-
-    private void AddThreads(SimulatedNode node, ExperimentDefinition experiment)
+    /// <summary>Each connection of a path has the limit to itself.</summary>
+    private void AddConnections(NetworkPath path)
     {
-        if (node.ThreadUse is not var (loop, written, paused))
-            return;
-        string name = node.Id.ToString();
-        _busy[new Part("cpu", "event-loop", name)] = (loop, paused);
-        if (node.Id.Role == NodeRole.Business)
-            return;
-        Bandwidth disk = node.Container.Host?.Definition.Disk?.Bandwidth ?? experiment.Costs.DiskBandwidth;
-        double waiting = experiment.Storage.Sync == SyncMode.None ? 0 : 1e9 / disk.BytesPerSecond;
-        _busy[new Part("cpu", node.Id.Role == NodeRole.Slim ? "archive-writer" : "log-writer", name)] =
-            (written * (experiment.Costs.Node.Of(NodeCost.WritePerByte) + waiting), paused);
+        string ends = $"{path.From.Id} to {path.To.Id}";
+        foreach (TrafficClass connection in Enum.GetValues<TrafficClass>())
+            _readings[new Part("egress", "link", ends, connection)] = (path.Limited(connection).DoneBy(_at), _at);
     }
 
-    private sealed record Part(string Resource, string Name, string Where);
+    private void AddThreads(NodeId node, NodeThreads threads)
+    {
+        VirtualTime at = threads.Loop.RunningTime;
+        _readings[new Part("cpu", "event-loop", node.ToString())] = (threads.Loop.Work, at);
+        if (node.Role == NodeRole.Business)
+            return;
+        string writer = node.Role == NodeRole.Slim ? "archive-writer" : "log-writer";
+        _readings[new Part("cpu", writer, node.ToString())] = (threads.Writer.Work, at);
+    }
+
+    private sealed record Part(string Resource, string Name, string Where, TrafficClass? Connection = null);
 }

@@ -118,8 +118,8 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
     /// <summary>Accepts requests again when the node starts.</summary>
     public void Open() => _isClosed = false;
 
-    /// <summary>Ends the writes in progress when the node crashes. Ignores requests until <see cref="Open"/>: the node's actors may still
-    /// handle messages of this instant, and a write after a lost one would leave a gap in the log.</summary>
+    /// <summary>Ends the writes in progress when the node crashes. Ignores requests until <see cref="Open"/>: actors that were just
+    /// created still start, and a write after a lost one would leave a gap in the log.</summary>
     /// <param name="torn">Decides how many of their first records survive; null: none. A crash leaves all of a record or
     /// nothing.</param>
     public void Close(SeededGenerator? torn)

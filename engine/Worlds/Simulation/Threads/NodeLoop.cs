@@ -20,9 +20,13 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
     private readonly List<Piece> _turn = [];
     private readonly Duration _latency = WorkMeter.Time(meter.Costs.Of(NodeCost.WakeUpLatency));
     private readonly long _debtMax = Granularity.Resolution(quantum).Nanoseconds;
+    private readonly BookedTime _work = new();
     private VirtualTime _sleepsSince;
     private bool _isAwake;
     private double _owed;
+
+    // The part of what is owed that pays for waking.
+    private double _waking;
 
     // Events carry it, so that those from before a crash do nothing. Its lowest bit is free to mark the end of a turn.
     private long _life;
@@ -37,7 +41,10 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
     public double OwedNanoseconds => _owed;
 
     /// <summary>The CPU time of its turns so far, without wake-ups, which a saturated loop does not pay.</summary>
-    public double WorkNanoseconds { get; private set; }
+    public Duration Work => _work.DoneBy(RunningTime);
+
+    /// <summary>The time for which the threads of its process could run so far: the current time, less that of collections.</summary>
+    public VirtualTime RunningTime => code.RunningTime(kernel.Now);
 
     /// <summary>Queues work whose effect waits for it.</summary>
     /// <param name="cost">CPU time; not negative.</param>
@@ -64,7 +71,8 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
         _life += 2;
         _waiting.Clear();
         _turn.Clear();
-        (_isAwake, _owed, _sleepsSince) = (false, 0, kernel.Now);
+        _work.Cancel(RunningTime);
+        (_isAwake, _owed, _waking, _sleepsSince) = (false, 0, 0, kernel.Now);
     }
 
     /// <summary>A turn begins or ends.</summary>
@@ -88,10 +96,9 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
             kernel.Post(this, _life); // The work follows from the last turn, so the loop has not slept.
             return;
         }
-        double waking = meter.Cost(NodeCost.WakeUp, 1, isOnLoop: true)
+        _waking = meter.Cost(NodeCost.WakeUp, 1, isOnLoop: true)
             + meter.ColdCost(NodeCost.ColdWakeUp, code.Warmth.Run(kernel.Now), isOnLoop: true);
-        _owed += waking;
-        WorkNanoseconds -= waking;
+        _owed += _waking;
         if (atOnce && _latency == Duration.Zero)
             BeginTurn();
         else
@@ -115,7 +122,8 @@ internal sealed class NodeLoop(Kernel kernel, CorePool cores, int node, Duration
         }
         if (code.Uncompiled > 0)
             cost += (long)meter.Cost(NodeCost.UncompiledPerMessage, _turn.Count * code.Uncompiled, isOnLoop: true);
-        WorkNanoseconds += cost;
+        _work.Book(RunningTime, new Duration(cost) - WorkMeter.Time(_waking));
+        _waking = 0;
         cores.Submit(CoreClass.Handler, node, new Duration(cost), this, _life + 1);
     }
 

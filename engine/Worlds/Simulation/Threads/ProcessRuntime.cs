@@ -61,9 +61,6 @@ internal sealed class ProcessRuntime : IKernelEvent
     /// <summary>The threads that its nodes share.</summary>
     public required ProcessPools Pools { get; init; }
 
-    /// <summary>How long collections have stopped it so far.</summary>
-    public Duration Paused { get; private set; }
-
     /// <summary>Adds a node of the process.</summary>
     public void Add(NodeThreads node) => _nodes.Add(node);
 
@@ -172,7 +169,7 @@ internal sealed class ProcessRuntime : IKernelEvent
         if (cost == Duration.Zero)
             return;
         _collecting = payer;
-        Paused += cost;
+        _code.Collections.Book(_kernel.Now, cost);
         _cores.PauseFor(payer.Index, cost, this, Collected);
     }
 }

@@ -28,6 +28,7 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
     private readonly Duration _latency = WorkMeter.Time(loop.Meter.Costs.Of(NodeCost.WakeUpLatency));
     private readonly Warmth _warmth = new();
     private readonly Queue<long> _waitingBytes = new();
+    private readonly BookedTime _work = new();
     private WriteBudget _budget = new();
     private VirtualTime _groupBegan;
     private (int Writes, long Bytes) _group;
@@ -44,8 +45,11 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
         Told,
     }
 
-    /// <summary>The bytes that it has made durable so far.</summary>
-    public long WrittenBytes { get; private set; }
+    /// <summary>How long it waits for the disk for each byte, in nanoseconds. Only <see cref="Work"/> depends on it.</summary>
+    public double WaitPerByteNs { get; set; }
+
+    /// <summary>The time that bytes have taken of it so far, without syncs, which a saturated thread hardly pays.</summary>
+    public Duration Work => _work.DoneBy(loop.RunningTime);
 
     /// <summary>Creates the thread of a log, whose writes are synced.</summary>
     public static WriterThread OfLog(CorePool cores, int node, NodeLoop loop, VirtualDisk disk, int onDisk) =>
@@ -73,6 +77,7 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
         _completions.Clear();
         _written.Clear();
         _waitingBytes.Clear();
+        _work.Cancel(loop.RunningTime);
         (_budget, _isAwake) = (new WriteBudget(), false);
     }
 
@@ -92,7 +97,6 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
             case Step.Durable:
                 _budget.OnWritten(_group.Bytes, kernel.Now - _groupBegan);
                 _written.Enqueue(_group.Writes);
-                WrittenBytes += _group.Bytes;
                 loop.Add(Duration.Zero, this, Argument(Step.Told));
                 TakeGroup();
                 break;
@@ -113,6 +117,7 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
             return;
         double cost = loop.Meter.Cost(NodeCost.SyncCpu, 1) + loop.Meter.ColdCost(NodeCost.ColdSync, _warmth.Run(kernel.Now))
             + loop.Meter.Cost(NodeCost.WritePerByte, _group.Bytes);
+        _work.Book(loop.RunningTime, WorkMeter.Time(_group.Bytes * (loop.Meter.Costs.Of(NodeCost.WritePerByte) + WaitPerByteNs)));
         cores.Submit(CoreClass.Handler, node, WorkMeter.Time(cost), this, Argument(Step.Paid));
     }
 

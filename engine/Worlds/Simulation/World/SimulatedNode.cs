@@ -48,6 +48,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private AdmissionGate? _admission;
     private IActorRef? _actor;
     private ClientGate? _gate;
+    private IncarnationProbe? _probe;
     private NodeEntry? _entry;
     private int _starts;
     private bool _isStoppedByDisk;
@@ -158,9 +159,8 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>The node's work so far; null if the cost table does not describe this project's node.</summary>
     public WorkCounts? Work => _threads?.Read(Store);
 
-    /// <summary>What its single threads have done so far; null if the cost table does not describe them.</summary>
-    public (double LoopNanoseconds, long WrittenBytes, Duration Paused)? ThreadUse =>
-        _threads is null ? null : (_threads.Loop.WorkNanoseconds, _threads.Writer.WrittenBytes, Runtime.Paused);
+    /// <summary>Its threads; null if the cost table does not describe them.</summary>
+    public NodeThreads? Threads => _threads;
 
     private ProcessRuntime Runtime => Container.Runtimes[Container.Cores.ProcessOf(Index)];
 
@@ -189,6 +189,7 @@ internal sealed class SimulatedNode : IOperationTarget
         {
             MempoolCapacity = Mempool.CapacityOf(_settings.Origin),
         };
+        _probe = new IncarnationProbe(Id, (INodeProbe?)_admission ?? _recorder);
         var ports = new NodePorts
         {
             Network = port,
@@ -210,7 +211,7 @@ internal sealed class SimulatedNode : IOperationTarget
             Memory = memory,
             Clock = Clock,
             Generator = _generator.Derive("incarnation", _starts),
-            Probe = (INodeProbe?)_admission ?? _recorder,
+            Probe = _probe,
             Clients = _gate,
         };
         _entry = new NodeEntry(_settings, ports);
@@ -218,8 +219,8 @@ internal sealed class SimulatedNode : IOperationTarget
         _actor = _actors.System.ActorOf(_entry.Props, _starts == 1 ? Id.ToString() : $"{Id}.{_starts}");
     }
 
-    /// <summary>Crashes the node. The ports are closed first, so nothing that the node still does has an effect. Data that is not durable
-    /// is lost.</summary>
+    /// <summary>Crashes the node. Its ports are closed, and it handles no further message, not even in this instant. Data that is not
+    /// durable is lost.</summary>
     /// <param name="isTorn">Whether some of the writes in progress survive.</param>
     public void Crash(bool isTorn = false)
     {
@@ -234,11 +235,11 @@ internal sealed class SimulatedNode : IOperationTarget
         Container.Disk.Cancel(Container.OnDisk(Index));
         Container.Memory.Close(Index);
         _state.Close();
-        _apply.Stop(_kernel.Now);
-        _actors.System.Stop(_actor);
+        _apply.Clear(_kernel.Now);
+        VirtualActorSystem.Halt(_actor);
         _actor = null;
         _entry = null;
-        _recorder.On(new NodeDied(Id));
+        _probe!.Die();
         _socket?.Flush();
         _path?.Flush();
     }
@@ -347,6 +348,7 @@ internal sealed class SimulatedNode : IOperationTarget
         _recorder.On(new Submitted(Id, group));
         if ((_admission is null ? group : _admission.Admit(group, _kernel.Now)) is not { } admitted)
             return 0;
+        _probe!.OnReceived(admitted.Count);
         _entry.Submit(admitted);
         return admitted.Count;
     }
@@ -364,6 +366,8 @@ internal sealed class SimulatedNode : IOperationTarget
         WriterThread writer = Id.Role == NodeRole.Slim
             ? WriterThread.OfArchive(cores, Index, loop, Container.Disk, Container.OnDisk(Index))
             : WriterThread.OfLog(cores, Index, loop, Container.Disk, Container.OnDisk(Index));
+        Bandwidth disk = Container.Host?.Definition.Disk?.Bandwidth ?? _experiment.Costs.DiskBandwidth;
+        writer.WaitPerByteNs = _experiment.Storage.Sync == SyncMode.None ? 0 : 1e9 / disk.BytesPerSecond;
         var threads = new NodeThreads(cores, Index, loop, writer, NetworkNode)
         {
             Pools = Runtime.Pools,
