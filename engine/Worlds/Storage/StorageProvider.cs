@@ -57,6 +57,9 @@ public static class StorageProvider
             List<RecoveryNote> notes = [];
             bool isSynced = settings.Sync == SyncMode.Batch;
             var segments = new SegmentLogSettings { SegmentBytes = settings.SegmentSize.Bytes, IsSynced = isSynced, Disk = settings.Disk };
+            if (isSynced)
+                FoundFiles.Sync(path);
+            folder.NoteClock(notes);
             MissingParts.RequireProtocol(path, folder.Identity.Parts);
             ReplaceLostLog(folder, notes);
             var log = new DurableLogStore(
@@ -108,14 +111,33 @@ public static class StorageProvider
 
     private static IStateStore OpenState(string path, NodeStorageSettings settings, StorageCounters counters, Action<Exception> failed)
     {
+        if (settings.Engine == StateEngine.Memory)
+            return new MemoryStateStore();
         string folder = StateFolderOf(path, settings.Engine);
         StateStoreSettings kept = settings.State with { IsSynced = settings.Sync == SyncMode.Batch, Disk = settings.Disk };
-        return settings.Engine switch
+        return new DatabaseStateStore(folder, OpenDatabase(folder, settings.Engine, kept), kept, counters, failed);
+    }
+
+    /// <summary>Both databases copy what their write-ahead logs hold into new files when they open, so no doubtful write stays.</summary>
+    private static IKeyValueDatabase OpenDatabase(string folder, StateEngine engine, StateStoreSettings settings)
+    {
+        Durable.CreateFolder(folder);
+        IKeyValueDatabase database = engine switch
         {
-            StateEngine.Memory => new MemoryStateStore(),
-            StateEngine.RocksDb => new DatabaseStateStore(folder, RocksDatabase.Open(folder, kept), kept, counters, failed),
-            StateEngine.LevelDb => new DatabaseStateStore(folder, LevelDatabase.Open(folder, kept), kept, counters, failed),
-            _ => throw new ArgumentOutOfRangeException(nameof(settings), settings.Engine, "Unknown state store."),
+            StateEngine.RocksDb => RocksDatabase.Open(folder, settings),
+            StateEngine.LevelDb => LevelDatabase.Open(folder, settings),
+            _ => throw new ArgumentOutOfRangeException(nameof(engine), engine, "Unknown state store."),
         };
+        try
+        {
+            // LevelDB does not sync the name of the file that leads to the new ones.
+            Durable.SyncFolder(folder);
+            return database;
+        }
+        catch
+        {
+            database.Dispose();
+            throw;
+        }
     }
 }

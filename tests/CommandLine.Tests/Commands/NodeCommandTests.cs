@@ -57,8 +57,6 @@ public sealed class NodeCommandTests : IDisposable
         "the folder belongs to validator-2, but this node is validator-1. Use this node's own folder.")]
     [InlineData("format: .*", "format: 99",
         "the folder has format 99, but this program reads formats up to 4. Use the version of the program that wrote it, or a newer one.")]
-    [InlineData("last-seen: 20", "last-seen: 29",
-        "Correct the clock. If it is right now and was wrong then, wait until it has passed that time. As a last resort, move the files of the data folder aside")]
     public async Task An_unsuitable_data_folder_is_reported_with_a_remedy_and_not_modified(string line, string other, string expected)
     {
         DataFolder.Open(_folder["data"], "aurigraph", NodeId.Validator(1), null, TimeProvider.System).Dispose();

@@ -80,21 +80,24 @@ public sealed class DataFolderTests : IDisposable
         AssertRefused(FolderError.NewerFormat, () => Open());
     }
 
-    [Fact]
-    public void A_clock_set_back_by_more_than_five_minutes_is_refused_and_nothing_touched()
+    [Theory]
+    [InlineData(5, 0)]
+    [InlineData(6, 1)]
+    [InlineData(40_000_000, 1)] // before 1970
+    public void A_clock_that_was_set_back_is_accepted_and_noted_once(int minutes, int expected)
     {
         Open().Dispose();
-        _time.Now = Noon.AddMinutes(-5).AddSeconds(-1);
-        AssertRefused(FolderError.ClockSetBack, () => Open());
-    }
+        _time.Now = Noon.AddMinutes(-minutes);
+        List<RecoveryNote> notes = [];
 
-    [Fact]
-    public void A_clock_set_back_by_less_is_accepted_and_the_stored_time_does_not_go_back()
-    {
-        Open().Dispose();
-        _time.Now = Noon.AddMinutes(-5);
-        using DataFolder again = Open();
-        Assert.Equal(Noon, again.Identity.LastSeen);
+        for (int start = 0; start < 2; start++)
+        {
+            using DataFolder again = Open();
+            again.NoteClock(notes);
+            again.BeginDiskGeneration();
+        }
+
+        Assert.Equal(expected, notes.Count);
     }
 
     [Fact]
@@ -105,8 +108,16 @@ public sealed class DataFolderTests : IDisposable
             _time.Now = Noon.AddDays(2);
             folder.Touch();
         }
-        _time.Now = Noon.AddDays(1);
-        AssertRefused(FolderError.ClockSetBack, () => Open());
+        using var stopped = DataFolder.OpenStopped(Path, _time);
+        Assert.Equal(Noon.AddDays(2), stopped.Identity.LastSeen);
+    }
+
+    [Fact]
+    public void The_root_of_a_new_file_system_counts_as_empty()
+    {
+        Directory.CreateDirectory(System.IO.Path.Combine(Path, "lost+found"));
+        using DataFolder folder = Open();
+        Assert.Equal(NodeId.Validator(3), folder.Identity.Node);
     }
 
     [Theory]
@@ -131,6 +142,7 @@ public sealed class DataFolderTests : IDisposable
         Assert.All(remedies, remedy =>
         {
             Assert.Contains("Do not restore the data folder from an older copy", remedy, StringComparison.Ordinal);
+            Assert.Matches("commits without this node. If it does not, keep all data folders.* aside", remedy);
             Assert.Contains("safe only while a quorum of the other validators keep their data", remedy, StringComparison.Ordinal);
         });
     }

@@ -18,6 +18,6 @@ internal static class ArchiveFolders
     public static string[] Of(string archive) => [archive, Path.Combine(archive, FilledFolder)];
 
     /// <summary>Whether a path names a segment of an archive.</summary>
-    public static bool IsSegment(string path) => Path.GetExtension(path) == Path.GetExtension(Segment.NameOf(1))
+    public static bool IsSegment(string path) => Path.GetExtension(path) == Segment.Extension
         && Path.GetFileName(Path.GetDirectoryName(path)) is StorageProvider.ArchiveFolder or FilledFolder;
 }

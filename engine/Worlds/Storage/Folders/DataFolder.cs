@@ -12,14 +12,13 @@ public sealed class DataFolder : IDisposable
     /// <summary>Longest of the small text files in a data folder, in bytes.</summary>
     internal const long NoteBytesMax = 1_000_000;
 
-    /// <summary>How far the machine's clock may be behind the last use of the folder.</summary>
-    public static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
-
-    /// <summary>The remedy for damage, and its risk, as the end of an error message. An archive of another history must not stay.</summary>
+    /// <summary>The remedy for damage, and its risk, as the end of an error message. An archive of another history must not stay. The
+    /// condition comes first: validators that all start afresh found an empty ledger.</summary>
     public const string StartingAfresh =
-        "move the files of the data folder aside, except a slim node's `archive`, which validators cannot give back. Then start the " +
-        "node: it gets its state from the validators. A validator forgets its votes and acknowledgements and rejoins as a new member; " +
-        "that is safe only while a quorum of the other validators keep their data";
+        "check that the network commits without this node. If it does not, keep all data folders as they are, and see \"Restore\" in the " +
+        "manual. If it does, move the files of the data folder aside, except a slim node's `archive`, which validators cannot give back. " +
+        "Then start the node: it gets its state from the validators. A validator forgets its votes and acknowledgements and rejoins as " +
+        "a new member; that is safe only while a quorum of the other validators keep their data";
 
     /// <summary>The warning against restoring an old copy, for error messages.</summary>
     public const string DangerOfCopies =
@@ -31,13 +30,20 @@ public sealed class DataFolder : IDisposable
     /// <summary>Name of the file that a process locks while it uses the folder.</summary>
     internal const string LockFile = "lock";
 
+    /// <summary>The folder that a new file system has in its root.</summary>
+    internal const string LostAndFound = "lost+found";
+
+    /// <summary>A clock that is further behind the last use of the folder is worth a note.</summary>
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
+
+    private readonly DateTimeOffset _seenBefore;
     private readonly FileStream _lock;
     private readonly TimeProvider _time;
     private readonly Lock _gate = new();
     private bool _closed;
 
     private DataFolder(string path, NodeIdentity identity, FileStream held, TimeProvider time) =>
-        (Path, Identity, _lock, _time) = (path, identity, held, time);
+        (Path, Identity, _seenBefore, _lock, _time) = (path, identity, identity.LastSeen, held, time);
 
     /// <summary>Path of the folder.</summary>
     public string Path { get; }
@@ -62,7 +68,7 @@ public sealed class DataFolder : IDisposable
         DateTimeOffset now = time.GetUtcNow();
         NodeIdentity? found = Find(path);
         if (found is not null)
-            Require(found, cluster, node, ordersNonces, now, path);
+            RequireOwner(found, cluster, node, ordersNonces, path);
         bool isNew = !Directory.Exists(path);
         Directory.CreateDirectory(path);
         FileStream held = Take(path);
@@ -71,7 +77,7 @@ public sealed class DataFolder : IDisposable
             // Another process may have written an identity between the first check and the lock.
             found = Find(path);
             if (found is not null)
-                Require(found, cluster, node, ordersNonces, now, path);
+                RequireOwner(found, cluster, node, ordersNonces, path);
             found ??= new NodeIdentity(cluster, node, scenarioDigest, now, NewDiskGeneration(null, now)) { OrdersNonces = ordersNonces };
             var folder = new DataFolder(path, found, held, time);
             folder.Touch();
@@ -99,7 +105,7 @@ public sealed class DataFolder : IDisposable
         return new DataFolder(path, identity, Take(path), time);
     }
 
-    /// <summary>Records that the folder is in use now. The recorded time never goes back.</summary>
+    /// <summary>Records that the folder is in use now.</summary>
     /// <param name="parts">What the folder holds now; null if that has not changed.</param>
     public void Touch(FolderParts? parts = null)
     {
@@ -107,10 +113,19 @@ public sealed class DataFolder : IDisposable
         {
             if (_closed)
                 return;
-            DateTimeOffset now = _time.GetUtcNow();
-            Identity = Identity with { LastSeen = now > Identity.LastSeen ? now : Identity.LastSeen, Parts = parts ?? Identity.Parts };
-            Write();
+            FolderParts before = Identity.Parts;
+            Identity = Identity with { LastSeen = _time.GetUtcNow(), Parts = parts ?? before };
+            Write(namesNewFile: (before.HasProtocol, before.HasSettings) != (Identity.Parts.HasProtocol, Identity.Parts.HasSettings));
         }
+    }
+
+    /// <summary>Adds a note if the clock was well behind the last use of the folder when it was opened.</summary>
+    internal void NoteClock(ICollection<RecoveryNote> notes)
+    {
+        if (_seenBefore - Identity.LastSeen > ClockTolerance)
+            notes.Add(new RecoveryNote(System.IO.Path.Combine(Path, IdentityFile), 0,
+                $"the folder was last used at {_seenBefore.UtcDateTime:O}, but the clock reads {Identity.LastSeen.UtcDateTime:O}. "
+                + "The data does not depend on the clock, so the node goes on. Check the clock"));
     }
 
     /// <summary>Stores the disk generation and the founders of the cluster.</summary>
@@ -148,12 +163,15 @@ public sealed class DataFolder : IDisposable
     private static DiskGeneration NewDiskGeneration(IReadOnlyList<Founder>? founders, DateTimeOffset now) =>
         new(
             (BitConverter.ToInt64(RandomNumberGenerator.GetBytes(sizeof(long))) & long.MaxValue) | 1, founders,
-            now.ToUnixTimeMilliseconds());
+            Math.Max(0, now.ToUnixTimeMilliseconds()));
 
-    private void Write()
+    private void Write(bool namesNewFile = false)
     {
         try
         {
+            // Another thread may have renamed that file a moment ago. The identity must not outlast its name.
+            if (namesNewFile)
+                Durable.SyncFolder(Path);
             Durable.Replace(System.IO.Path.Combine(Path, IdentityFile), Encoding.UTF8.GetBytes(Identity.ToText()));
         }
         catch (Exception failure) when (StoreFailedException.IsCause(failure))
@@ -171,7 +189,7 @@ public sealed class DataFolder : IDisposable
             throw new DataFolderException(FolderError.Unrecognised, path, "this is a file, not a folder", "Use a folder");
         string? stranger = Directory.Exists(path)
             ? Directory.EnumerateFileSystemEntries(path).Select(System.IO.Path.GetFileName)
-                .Where(n => n is not (LockFile or IdentityFile + ".new" or StorageProvider.ArchiveFolder))
+                .Where(n => n is not (LockFile or IdentityFile + ".new" or StorageProvider.ArchiveFolder or LostAndFound))
                 .Order(StringComparer.Ordinal).FirstOrDefault()
             : null;
         return stranger is null
@@ -179,7 +197,8 @@ public sealed class DataFolder : IDisposable
             : throw new DataFolderException(
                 FolderError.Unrecognised, path,
                 $"the folder contains files, such as '{stranger}', but does not say which node they belong to",
-                "Use an empty folder, or this node's own. If this is its own and has lost the file `identity`, " + StartingAfresh);
+                "Use this node's own folder; only a node that has never run needs an empty one. If this is its own and has lost the file "
+                + "`identity`, " + StartingAfresh);
     }
 
     /// <summary>Locks a folder without writing to it. Null if it has no lock file, and so no process that uses it.</summary>
@@ -201,19 +220,7 @@ public sealed class DataFolder : IDisposable
         if (found.OrdersNonces != ordersNonces)
             throw new DataFolderException(FolderError.OtherNonces, path,
                 $"the folder began with `storage.nonces: {(found.OrdersNonces ? "ordered" : "any")}`, but the scenario has another rule",
-                "Use the rule that the network began with, or begin a new network with empty folders");
-    }
-
-    private static void Require(NodeIdentity found, string cluster, NodeId node, bool ordersNonces, DateTimeOffset now, string path)
-    {
-        RequireOwner(found, cluster, node, ordersNonces, path);
-        if (found.LastSeen - now > ClockTolerance)
-        {
-            throw new DataFolderException(FolderError.ClockSetBack, path,
-                $"the folder was last used at {found.LastSeen.UtcDateTime:O}, but this machine's clock reads {now.UtcDateTime:O}",
-                "Correct the clock. If it is right now and was wrong then, wait until it has passed that time. As a last resort, "
-                + StartingAfresh);
-        }
+                "Use the rule that the network began with: a ledger cannot change it");
     }
 
     private static FileStream Take(string path, FileMode mode = FileMode.OpenOrCreate, FileAccess access = FileAccess.ReadWrite)

@@ -12,9 +12,12 @@ internal static partial class FolderAccess
     private const int Search = 1;
     private static readonly int[] Denials = [1, 13, 30];
 
+    /// <summary>The size of an archive must not delay a start, and a wrong owner shows in any of its files.</summary>
+    private const int ArchiveFilesMax = 64;
+
     private static readonly string[] Parts =
     [
-        DataFolder.IdentityFile, DataFolder.LockFile, StorageProvider.ProtocolFile, StorageProvider.SettingsFile, "trail",
+        DataFolder.IdentityFile, DataFolder.LockFile, StorageProvider.ProtocolFile, StorageProvider.SettingsFile, LedgerTrail.FileName,
         StorageProvider.LogFolder, StorageProvider.StateFolder, StorageProvider.LevelStateFolder, StorageProvider.ArchiveFolder,
     ];
 
@@ -27,17 +30,18 @@ internal static partial class FolderAccess
         int mode = writes ? Read | Write : Read;
         RequireOne(folder, mode);
         foreach (string part in Parts)
-            RequireAll(Path.Combine(folder, part), mode);
+            RequireAll(Path.Combine(folder, part), mode, writes && part == StorageProvider.ArchiveFolder ? ArchiveFilesMax : int.MaxValue);
     }
 
-    private static void RequireAll(string path, int mode)
+    private static void RequireAll(string path, int mode, int filesMax)
     {
         RequireOne(path, mode);
         if (!Directory.Exists(path))
             return;
         // A part may be a disk of its own, whose folder for lost files belongs to root.
-        foreach (string inner in Directory.GetFileSystemEntries(path).Where(p => Path.GetFileName(p) != "lost+found"))
-            RequireAll(inner, mode);
+        IEnumerable<string> entries = Directory.EnumerateFileSystemEntries(path).Where(p => Path.GetFileName(p) != DataFolder.LostAndFound);
+        foreach (string inner in entries.Take(filesMax))
+            RequireAll(inner, mode, filesMax);
     }
 
     private static void RequireOne(string path, int mode)

@@ -15,7 +15,9 @@ public sealed class LedgerTrail
     /// <summary>How many entries the trail reaches back. Part of the format; the file and the ring take 32 bytes for each.</summary>
     public const int Capacity = 1 << 15;
 
-    private const string FileName = "trail";
+    /// <summary>Name of the file in a data folder.</summary>
+    internal const string FileName = "trail";
+
     private const int RecordSize = 32;
 
     private readonly Record[] _records = new Record[1 + Capacity];

@@ -9,7 +9,7 @@ namespace Aurigraph.Storage.Folders;
 /// <param name="Cluster">Name of the cluster; a single line.</param>
 /// <param name="Node">The node.</param>
 /// <param name="ScenarioDigest">Digest of the scenario that the folder was created for; null if there is none.</param>
-/// <param name="LastSeen">The latest time at which the folder was in use, by the machine's clock.</param>
+/// <param name="LastSeen">When the folder was last in use, by the machine's clock.</param>
 /// <param name="DiskGeneration">The disk generation, and the founders of the cluster.</param>
 public sealed record NodeIdentity(string Cluster, NodeId Node, string? ScenarioDigest, DateTimeOffset LastSeen,
     DiskGeneration DiskGeneration)

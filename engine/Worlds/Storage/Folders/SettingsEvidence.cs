@@ -100,7 +100,7 @@ internal sealed class SettingsEvidence(string path, LedgerSettings wanted, State
                 throw new DataFolderException(FolderError.OtherSettings, path,
                     $"the log begins after entry {begin}, and the state up to there was stored with "
                     + $"`storage.engine: {StoredSettings.NameOf(other)}`, but the scenario has `{StoredSettings.NameOf(engine)}`",
-                    "Use that engine. To change it, replace this validator by one with an empty data folder");
+                    "Use that engine. To change it, replace one validator at a time, while the others commit");
         }
     }
 

@@ -63,7 +63,7 @@ public static class StoredSettings
 
     /// <summary>The error for a folder whose data would mean something else with the settings of the scenario.</summary>
     internal static DataFolderException Refusal(string path, string what) => new(FolderError.OtherSettings, path, what,
-        "Use the settings that the network began with. Other values need a new network, with empty data folders on all nodes");
+        "Use the settings that the network began with: a ledger cannot change them");
 
     /// <summary>The value of <c>storage.engine</c>.</summary>
     internal static string NameOf(StateEngine engine) => engine.ToString().ToLowerInvariant();

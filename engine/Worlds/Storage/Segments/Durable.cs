@@ -15,6 +15,11 @@ internal static partial class Durable
     private const int MacFullSync = 51;
     private static readonly int[] MacUnsupported = [22, 25, 45];
 
+    private const int PageBytes = 4096;
+
+    /// <summary>A multiple of the largest unit in which Linux caches a file.</summary>
+    private const int PieceBytes = 4 << 20;
+
     /// <summary>Makes the content of a file durable, and the metadata needed to read it back.</summary>
     /// <exception cref="IOException">The sync failed.</exception>
     public static void Sync(SafeFileHandle file, string path) => Sync(file, path, isDataOnly: true);
@@ -24,42 +29,74 @@ internal static partial class Durable
     public static void SyncWhole(SafeFileHandle file, string path) => Sync(file, path, isDataOnly: false);
 
     /// <summary>Drops a durable file from the page cache. This only saves memory.</summary>
-    public static void Uncache(SafeFileHandle file)
+    public static void Uncache(SafeFileHandle file) => Uncache(file, 0, 0);
+
+    /// <summary>Makes a file durable that this process has not written. Does nothing if it is missing.</summary>
+    /// <exception cref="IOException">The sync failed.</exception>
+    public static void SyncIfPresent(string path)
     {
-        if (!OperatingSystem.IsLinux())
+        using SafeFileHandle? file = OpenIfPresent(path);
+        if (file is null)
             return;
-        bool added = false;
         try
         {
-            file.DangerousAddRef(ref added);
-            _ = Advise((int)file.DangerousGetHandle(), 0, 0, DontNeed);
+            SyncWhole(file, path);
         }
-        finally
+        catch (IOException)
         {
-            if (added)
-                file.DangerousRelease();
+            // The system reports the failure only once. The next start must read what the disk has, not what it should have got.
+            Uncache(file);
+            throw;
         }
     }
+
+    /// <summary>Writes the bytes of a file from one offset up to another again, so that the next sync includes them.</summary>
+    /// <exception cref="IOException">A read or a write failed.</exception>
+    public static void WriteAgain(SafeFileHandle file, long from, long until)
+    {
+        long at = from - (from % PageBytes);
+        byte[] buffer = new byte[Math.Min(PieceBytes, until - at)];
+        while (at < until)
+        {
+            long piece = at - (at % PieceBytes);
+            Span<byte> bytes = buffer.AsSpan(0, (int)(Math.Min(piece + PieceBytes, until) - at));
+            for (int done = 0, read; done < bytes.Length; done += read)
+            {
+                read = RandomAccess.Read(file, bytes[done..], at + done);
+                if (read == 0)
+                    throw new EndOfStreamException($"The file ends at {at + done}, not at {until}.");
+            }
+            // A page whose write has failed may also be wrong about its block on the disk. A new page looks that up again.
+            Uncache(file, piece, PieceBytes);
+            RandomAccess.Write(file, bytes, at);
+            at += bytes.Length;
+        }
+    }
+
+    /// <summary>Creates a folder and its missing parents. Their names are durable on return. Does nothing if it exists.</summary>
+    /// <exception cref="IOException">A folder cannot be created or synced.</exception>
+    public static void CreateFolder(string path)
+    {
+        var folder = new DirectoryInfo(path);
+        if (folder.Exists || folder.Parent is not { FullName: var parent })
+            return;
+        CreateFolder(parent);
+        folder.Create();
+        SyncFolder(parent);
+    }
+
+    /// <summary>Makes all files and folders durable that are on the same file system as a folder. Only for Linux.</summary>
+    /// <exception cref="IOException">The sync failed.</exception>
+    public static void SyncFileSystem(string path) =>
+        WithFolder(path, "Cannot sync the file system of the folder", folder => FileSystemSync(folder) == 0);
 
     /// <summary>Makes the names in a folder durable, after files were created, renamed or removed.</summary>
     /// <exception cref="IOException">The sync failed.</exception>
     public static void SyncFolder(string path)
     {
         // Windows has no call that syncs a folder.
-        if (OperatingSystem.IsWindows())
-            return;
-        nint folder = OpenFolder(path);
-        if (folder == 0)
-            throw Failure("Cannot open the folder", path);
-        try
-        {
-            if (!TrySync(DescriptorOf(folder), isDataOnly: false))
-                throw Failure("Cannot sync the folder", path);
-        }
-        finally
-        {
-            _ = CloseFolder(folder);
-        }
+        if (!OperatingSystem.IsWindows())
+            WithFolder(path, "Cannot sync the folder", folder => TrySync(folder, isDataOnly: false));
     }
 
     /// <summary>Replaces a small file atomically: after a crash it has the old or the new content.</summary>
@@ -80,6 +117,54 @@ internal static partial class Durable
         }
         File.Move(fresh, path, overwrite: true);
         SyncFolder(Path.GetDirectoryName(path)!);
+    }
+
+    private static void WithFolder(string path, string failure, Func<int, bool> trySync)
+    {
+        nint folder = OpenFolder(path);
+        if (folder == 0)
+            throw Failure("Cannot open the folder", path);
+        try
+        {
+            if (!trySync(DescriptorOf(folder)))
+                throw Failure(failure, path);
+        }
+        finally
+        {
+            _ = CloseFolder(folder);
+        }
+    }
+
+    private static SafeFileHandle? OpenIfPresent(string path)
+    {
+        try
+        {
+            // Only Windows needs the right to write for a sync.
+            FileAccess access = OperatingSystem.IsWindows() ? FileAccess.ReadWrite : FileAccess.Read;
+            return File.OpenHandle(path, FileMode.Open, access, FileShare.ReadWrite | FileShare.Delete);
+        }
+        catch (FileNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Drops the clean pages of a part of a file from the page cache. A length of 0 reaches to its end.</summary>
+    private static void Uncache(SafeFileHandle file, long offset, long length)
+    {
+        if (!OperatingSystem.IsLinux())
+            return;
+        bool added = false;
+        try
+        {
+            file.DangerousAddRef(ref added);
+            _ = Advise((int)file.DangerousGetHandle(), offset, length, DontNeed);
+        }
+        finally
+        {
+            if (added)
+                file.DangerousRelease();
+        }
     }
 
     private static void Sync(SafeFileHandle file, string path, bool isDataOnly)
@@ -135,6 +220,9 @@ internal static partial class Durable
 
     [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
     private static partial int FullSync(int file);
+
+    [LibraryImport("libc", EntryPoint = "syncfs", SetLastError = true)]
+    private static partial int FileSystemSync(int file);
 
     // Variable arguments are passed differently on arm64 macOS, so this serves only commands that take none.
     [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]

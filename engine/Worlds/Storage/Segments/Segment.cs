@@ -5,14 +5,17 @@ namespace Aurigraph.Storage.Segments;
 /// <summary>One file of a log.</summary>
 internal sealed class Segment(long number, string path, SafeFileHandle file, long capacity) : IDisposable
 {
+    /// <summary>How the names of segment files end.</summary>
+    public const string Extension = ".segment";
+
     /// <summary>Its number, from 1.</summary>
     public long Number { get; } = number;
 
     /// <summary>Path of the file.</summary>
     public string Path { get; } = path;
 
-    /// <summary>The file. It is open while the segment is pinned or among the last of its log.</summary>
-    public SafeFileHandle File { get; set; } = file;
+    /// <summary>The open file.</summary>
+    public SafeFileHandle File { get; } = file;
 
     /// <summary>Size of the file, bytes.</summary>
     public long Capacity { get; } = capacity;
@@ -21,7 +24,10 @@ internal sealed class Segment(long number, string path, SafeFileHandle file, lon
     public int Readers { get; set; }
 
     /// <summary>The file name of a segment.</summary>
-    public static string NameOf(long number) => $"{number:D12}.segment";
+    public static string NameOf(long number) => $"{number:D12}{Extension}";
+
+    /// <summary>The path of a segment in a folder.</summary>
+    public static string PathOf(string folder, long number) => System.IO.Path.Combine(folder, NameOf(number));
 
     /// <inheritdoc/>
     public void Dispose() => File.Dispose();

@@ -1,19 +1,21 @@
-using System.Globalization;
-using Aurigraph.Storage.Records;
 using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>The segments in a folder. Reading them changes nothing.</summary>
-/// <param name="Segments">The segments in order, each with the offset at which its records end.</param>
-/// <param name="Unfinished">Files without a valid header, left by a crash while a segment was being created.</param>
-internal sealed record SegmentFolder(IReadOnlyList<(long Number, long End)> Segments, IReadOnlyList<string> Unfinished)
+/// <param name="Numbers">The segments.</param>
+/// <param name="LastEnd">Where the records of the last segment end; 0 if there is none.</param>
+/// <param name="ProvenEnd">Up to where those records prove that their segment was durable. What follows may be only in the page
+/// cache.</param>
+/// <param name="Unfinished">A last file without a valid header, left by a crash while a segment was being created; null if there is
+/// none.</param>
+internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long ProvenEnd, string? Unfinished)
 {
-    /// <summary>Number of the last segment; 0 if there is none.</summary>
-    public long LastNumber => Segments.Count == 0 ? 0 : Segments[^1].Number;
+    /// <summary>A folder without segments.</summary>
+    public static SegmentFolder Empty { get; } = new(SegmentNumbers.None, 0, 0, null);
 
-    /// <summary>Where the records of the last segment end; 0 if there is none.</summary>
-    public long LastEnd => Segments.Count == 0 ? 0 : Segments[^1].End;
+    /// <summary>Number of the last segment; 0 if there is none.</summary>
+    public long LastNumber => Numbers.Last;
 
     /// <summary>Reads the records of all segments.</summary>
     /// <param name="folder">The folder; it may be missing.</param>
@@ -23,89 +25,57 @@ internal sealed record SegmentFolder(IReadOnlyList<(long Number, long End)> Segm
     /// <exception cref="StorageException">Durable data is damaged or missing, or a newer version of the program wrote it.</exception>
     public static SegmentFolder Read(string folder, IRecordVisitor visitor, ICollection<RecoveryNote> notes, bool mayLackSegments = false)
     {
-        List<(string Path, SegmentHeader Header)> files = [];
-        List<string> unfinished = [];
-        foreach ((string path, long number) in FilesOf(folder))
-        {
-            if (unfinished.Count > 0)
-                throw new CorruptStoreException(unfinished[0], 0, "the header of the segment is damaged, and more segments follow");
-            if (HeaderOf(path) is not { } header || header.Number != number)
-                unfinished.Add(path);
-            else if (!mayLackSegments && files.Count > 0 && number != files[^1].Header.Number + 1)
-                throw new CorruptStoreException(path, 0, $"segment {files[^1].Header.Number + 1}, which precedes this one, is missing");
-            else
-                files.Add((path, header));
-        }
-        if (files.Count == 0 && unfinished.Count > 0 && !unfinished[0].EndsWith(Segment.NameOf(1), StringComparison.Ordinal))
-            throw new CorruptStoreException(unfinished[0], 0, "the header of the only segment is damaged");
-        foreach (string path in unfinished)
-            RequireUnused(path);
-        List<(long Number, long End)> segments = [];
-        for (int i = 0; i < files.Count; i++)
-        {
-            long number = files[i].Header.Number;
-            long? end = i + 1 < files.Count && files[i + 1].Header.Number == number + 1 ? files[i + 1].Header.PreviousEnd : null;
-            segments.Add((number, ReadSegment(files[i].Path, number, end, visitor, notes)));
-        }
-        return new SegmentFolder(segments, unfinished);
+        var present = SegmentNumbers.In(folder);
+        if (!mayLackSegments && present.Ranges is [var before, var after, ..] && HeaderOf(folder, after.First) is not null)
+            throw new CorruptStoreException(
+                Segment.PathOf(folder, after.First), 0, $"segment {before.Last + 1}, which precedes this one, is missing");
+        return Read(folder, present, SegmentNumbers.None, visitor, notes);
     }
 
-    /// <summary>Requires that the records reach as far as they are known to have been durable.</summary>
-    /// <exception cref="CorruptStoreException">They end earlier.</exception>
-    public void RequireEnd(string folder, (long Segment, long Offset) known)
+    /// <summary>Reads the records of the last segment, and of those that the caller does not know yet. Opens no other file.</summary>
+    /// <param name="folder">The folder.</param>
+    /// <param name="present">The segment files in it.</param>
+    /// <param name="known">The segments whose records the caller knows.</param>
+    /// <param name="visitor">Receives the records.</param>
+    /// <param name="notes">Receives what was found and ignored.</param>
+    /// <exception cref="StorageException">Durable data is damaged, or a newer version of the program wrote it.</exception>
+    public static SegmentFolder Read(
+        string folder, SegmentNumbers present, SegmentNumbers known, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
     {
-        if ((LastNumber, LastEnd).CompareTo(known) < 0)
-            throw new CorruptStoreException(Path.Combine(folder, Segment.NameOf(known.Segment)), known.Segment == LastNumber ? LastEnd : 0,
-                $"the end of the log is missing or damaged: this segment was durable up to {known.Offset}");
+        string? unfinished = UnfinishedOf(folder, present);
+        SegmentNumbers numbers = unfinished is null ? present : present.Within(0, present.Last - 1);
+        (long End, long Proven) last = default;
+        foreach (long number in numbers.Except(known.Within(0, numbers.Last - 1)).Ascending())
+            last = ReadSegment(folder, numbers, number, visitor, notes);
+        return new SegmentFolder(numbers, last.End, last.Proven, unfinished);
     }
 
-    /// <summary>Adds a note for each unfinished file.</summary>
-    public void NoteUnfinished(ICollection<RecoveryNote> notes)
+    /// <summary>Reads the records of one of the segments in a folder.</summary>
+    /// <returns>Where they end, and up to where they prove that the segment was durable.</returns>
+    /// <exception cref="StorageException">Durable data is damaged, or a newer version of the program wrote it.</exception>
+    public static (long End, long Proven) ReadSegment(
+        string folder, SegmentNumbers numbers, long number, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
     {
-        foreach (string file in Unfinished)
-            notes.Add(new RecoveryNote(file, 0, "ignored a segment whose creation was interrupted"));
-    }
-
-    private static long ReadSegment(string path, long number, long? end, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
-    {
+        RequireHeader(folder, number);
+        long? end = numbers.Contains(number + 1) ? RequireHeader(folder, number + 1).PreviousEnd : null;
+        string path = Segment.PathOf(folder, number);
         using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, FileOptions.SequentialScan);
         var scan = new SegmentScan(path, number, new FileWindow(file));
         if (end is { } known)
         {
             scan.ReadTo(known, visitor);
-            return known;
+            return (known, known);
         }
         long found = scan.ReadAll(visitor, out RecoveryNote? note);
         if (note is not null)
             notes.Add(note);
-        return found;
+        return (found, scan.ProvenEnd);
     }
 
-    /// <summary>Throws if a file without a valid header contains acknowledged records. It should not: a segment takes records only once its
-    /// header is durable.</summary>
-    private static void RequireUnused(string path)
+    /// <summary>Reads the header of an open segment; null if it is not valid, or is that of another segment.</summary>
+    /// <exception cref="StorageException">A newer version of the program wrote it.</exception>
+    public static SegmentHeader? HeaderOf(SafeFileHandle file, string path, long number)
     {
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, FileOptions.SequentialScan);
-        long number = long.Parse(Path.GetFileNameWithoutExtension(path), CultureInfo.InvariantCulture);
-        if (new SegmentScan(path, number, new FileWindow(file)).AcknowledgedBehind(0) is { } proof)
-            throw new CorruptStoreException(
-                path, 0, $"the header of the segment is damaged, but an acknowledged record follows at {proof}");
-    }
-
-    private static IEnumerable<(string Path, long Number)> FilesOf(string folder)
-    {
-        if (!Directory.Exists(folder))
-            return [];
-        return Directory.EnumerateFiles(folder, "*.segment")
-            .Select(path => (path, long.TryParse(
-                Path.GetFileNameWithoutExtension(path), NumberStyles.None, CultureInfo.InvariantCulture, out long number) ? number : 0))
-            .Where(file => file.Item2 > 0)
-            .OrderBy(file => file.Item2);
-    }
-
-    private static SegmentHeader? HeaderOf(string path)
-    {
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         byte[] bytes = new byte[SegmentHeader.Size];
         if (RandomAccess.Read(file, bytes, 0) < SegmentHeader.Size)
             return null;
@@ -114,6 +84,49 @@ internal sealed record SegmentFolder(IReadOnlyList<(long Number, long End)> Segm
             throw new StorageException(
                 path, $"the segment has format {version}, but this program reads formats up to {SegmentHeader.Version}",
                 "Use the version of the program that wrote it, or a newer one");
-        return header;
+        return header?.Number == number ? header : null;
+    }
+
+    /// <summary>Requires that the records reach as far as they are known to have been durable.</summary>
+    /// <exception cref="CorruptStoreException">They end earlier.</exception>
+    public void RequireEnd(string folder, (long Segment, long Offset) known)
+    {
+        if ((LastNumber, LastEnd).CompareTo(known) < 0)
+            throw new CorruptStoreException(Segment.PathOf(folder, known.Segment), known.Segment == LastNumber ? LastEnd : 0,
+                $"the end of the log is missing or damaged: this segment was durable up to {known.Offset}");
+    }
+
+    /// <summary>Adds a note if there is an unfinished file.</summary>
+    public void NoteUnfinished(ICollection<RecoveryNote> notes)
+    {
+        if (Unfinished is not null)
+            notes.Add(new RecoveryNote(Unfinished, 0, "ignored a segment whose creation was interrupted"));
+    }
+
+    /// <summary>Returns the last file if it has no valid header. It should not contain acknowledged records then: a segment takes records
+    /// only once its header is durable.</summary>
+    private static string? UnfinishedOf(string folder, SegmentNumbers present)
+    {
+        if (present.Last == 0 || HeaderOf(folder, present.Last) is not null)
+            return null;
+        string path = Segment.PathOf(folder, present.Last);
+        if (present.First == present.Last && present.Last != 1)
+            throw new CorruptStoreException(path, 0, "the header of the only segment is damaged");
+        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, FileOptions.SequentialScan);
+        return new SegmentScan(path, present.Last, new FileWindow(file)).AcknowledgedBehind(0) is { } proof
+            ? throw new CorruptStoreException(
+                path, 0, $"the header of the segment is damaged, but an acknowledged record follows at {proof}")
+            : path;
+    }
+
+    private static SegmentHeader RequireHeader(string folder, long number) => HeaderOf(folder, number)
+        ?? throw new CorruptStoreException(
+            Segment.PathOf(folder, number), 0, "the header of the segment is damaged, and more segments follow");
+
+    private static SegmentHeader? HeaderOf(string folder, long number)
+    {
+        string path = Segment.PathOf(folder, number);
+        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        return HeaderOf(file, path, number);
     }
 }

@@ -7,7 +7,12 @@ namespace Aurigraph.Storage.Segments;
 /// <content>Creates, opens, reuses and deletes segment files.</content>
 internal sealed partial class SegmentLog
 {
-    private const string SpareNames = "*.spare";
+    private const string SpareExtension = ".spare";
+
+    private readonly Queue<string> _spares = new();
+
+    // Whether a segment was removed since the folder was last synced.
+    private bool _hasUnsyncedRemoval;
 
     /// <summary>Opens the log in a folder, passes on its records, and starts a new segment.</summary>
     /// <param name="folder">The folder; created if it is missing.</param>
@@ -18,21 +23,20 @@ internal sealed partial class SegmentLog
     /// <exception cref="StorageException">Durable data is damaged, a newer version of the program wrote it, or a new segment cannot be
     /// created.</exception>
     public static SegmentLog Open(
-        string folder, SegmentLogSettings settings, StorageCounters counters, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
+        string folder, SegmentLogSettings settings, StorageCounters counters, IRecordVisitor visitor, ICollection<RecoveryNote> notes) =>
+        Open(folder, settings, counters, SegmentFolder.Read(folder, visitor, notes, settings.MayLackSegments));
+
+    /// <summary>Opens a log that has just been read, makes its last records durable, and starts a new segment.</summary>
+    /// <exception cref="StorageException">The end of the log is missing, or a segment cannot be written or created.</exception>
+    public static SegmentLog Open(string folder, SegmentLogSettings settings, StorageCounters counters, SegmentFolder found)
     {
-        Directory.CreateDirectory(folder);
-        var found = SegmentFolder.Read(folder, visitor, notes, settings.MayLackSegments);
         found.RequireEnd(folder, settings.KnownEnd);
-        var log = new SegmentLog(folder, settings, counters);
+        Durable.CreateFolder(folder);
+        var log = new SegmentLog(folder, settings, counters, found.Numbers);
         try
         {
-            foreach ((long number, _) in found.Segments)
-                log.Reopen(number, found.LastNumber);
-            foreach (string unfinished in found.Unfinished)
-                File.Delete(unfinished);
+            log.Reopen(found);
             log.Begin(found.LastNumber + 1, found.LastEnd, 0);
-            if (log._segments.TryGetValue(found.LastNumber, out Segment? before))
-                RandomAccess.SetLength(before.File, found.LastEnd);
         }
         catch (Exception failure)
         {
@@ -44,18 +48,63 @@ internal sealed partial class SegmentLog
         return log;
     }
 
-    private void Reopen(long number, long last)
+    private void Reopen(SegmentFolder found)
     {
-        string path = Path.Combine(_folder, Segment.NameOf(number));
-        SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read);
-        _segments.Add(number, new Segment(number, path, file, RandomAccess.GetLength(file)));
-        CloseIfOld(_segments[number], last);
+        foreach (long number in found.Numbers.Within(_settings.ClosesOldFiles ? found.LastNumber : 0, found.LastNumber).Ascending())
+            OpenSegment(number, FileAccess.ReadWrite, FileShare.Read);
+        if (found.Unfinished is not null)
+            File.Delete(found.Unfinished);
+        if (_settings.SpareFiles > 0)
+            FindSpares(found.LastNumber);
+        if (_open.TryGetValue(found.LastNumber, out Segment? last))
+            Seal(last, found.ProvenEnd, found.LastEnd);
     }
 
-    private void CloseIfOld(Segment segment, long last)
+    /// <summary>Makes the records that a start has read durable, before the next header names their end.</summary>
+    /// <remarks>The last run may have been killed before their sync, or that sync may have failed. The pages of a failed sync count as
+    /// clean, so another sync would pass over them.</remarks>
+    private void Seal(Segment segment, long provenEnd, long end)
     {
-        if (_settings.ClosesOldFiles && segment.Readers == 0 && segment.Number < last - Math.Max(1, _settings.CachedSegments))
-            segment.File.Dispose();
+        if (_settings.IsSynced)
+        {
+            Durable.WriteAgain(segment.File, provenEnd, end);
+            _settings.Watcher?.Wrote(segment.Path, provenEnd, end);
+        }
+        RandomAccess.SetLength(segment.File, end);
+        if (!_settings.IsSynced)
+            return;
+        SyncFile(segment);
+        // The system may have dropped such pages between the two readings.
+        if (SegmentFolder.HeaderOf(segment.File, segment.Path, segment.Number) is null
+            || !new SegmentScan(segment.Path, segment.Number, new FileWindow(segment.File)).IsWhole(provenEnd, end))
+            throw new IOException($"The last write to '{segment.Path}', which was never acknowledged, was lost during the start.");
+    }
+
+    /// <summary>A spare of a log that was lost may hold valid records of a segment that is still to come, so it is not reused.</summary>
+    private void FindSpares(long lastNumber)
+    {
+        foreach (string path in Directory.GetFiles(_folder, "*" + SpareExtension).Order(StringComparer.Ordinal))
+        {
+            if (long.TryParse(Path.GetFileNameWithoutExtension(path), CultureInfo.InvariantCulture, out long number) && number < lastNumber)
+                _spares.Enqueue(path);
+            else
+                File.Delete(path);
+        }
+    }
+
+    private Segment OpenSegment(long number, FileAccess access, FileShare share)
+    {
+        string path = Segment.PathOf(_folder, number);
+        SafeFileHandle file = File.OpenHandle(path, FileMode.Open, access, share);
+        return _open[number] = new Segment(number, path, file, RandomAccess.GetLength(file));
+    }
+
+    private void CloseIfOld(Segment segment)
+    {
+        if (!_settings.ClosesOldFiles || segment.Readers > 0 || segment.Number >= _last.Number - Math.Max(1, _settings.CachedSegments))
+            return;
+        _open.Remove(segment.Number);
+        segment.Dispose();
     }
 
     /// <summary>Starts a segment with its header and base record, which are durable on return. The previous segment must be durable
@@ -68,15 +117,17 @@ internal sealed partial class SegmentLog
         Segment segment = CreateSegment(number, Math.Max(_settings.SegmentBytes, needed));
         lock (_lock)
         {
-            _segments.Add(number, segment);
-            _last = segment;
-            if (_segments.TryGetValue(number - 1 - _settings.CachedSegments, out Segment? old))
+            _open.Add(number, segment);
+            (_last, _numbers) = (segment, _numbers.With(number));
+            if (_open.TryGetValue(number - 1 - _settings.CachedSegments, out Segment? old))
             {
                 if (_settings.IsSynced)
                     Durable.Uncache(old.File);
-                CloseIfOld(old, number);
+                CloseIfOld(old);
             }
         }
+        // The name comes first. After a power loss, a reused file could otherwise have the new header under its old name.
+        SyncNames();
         byte[] header = new byte[SegmentHeader.Size];
         new SegmentHeader(number, previousEnd).Write(header);
         _staged.Add(header);
@@ -87,14 +138,22 @@ internal sealed partial class SegmentLog
             Stage(RecordKind.Base, before, [], [], before.Length, 0);
         Flush();
         Sync();
-        if (_settings.IsSynced)
-            Durable.SyncFolder(_folder);
+    }
+
+    private void SyncNames()
+    {
+        _hasUnsyncedRemoval = false;
+        if (!_settings.IsSynced)
+            return;
+        _settings.Watcher?.Syncing(_folder);
+        Durable.SyncFolder(_folder);
     }
 
     private Segment CreateSegment(long number, long capacity)
     {
-        string path = Path.Combine(_folder, Segment.NameOf(number));
-        if (capacity == _settings.SegmentBytes && Directory.EnumerateFiles(_folder, SpareNames).FirstOrDefault() is { } spare)
+        string path = Segment.PathOf(_folder, number);
+        // An operator may have deleted a spare to free space.
+        if (capacity == _settings.SegmentBytes && _spares.TryDequeue(out string? spare) && File.Exists(spare))
         {
             File.Move(spare, path);
             return Allocate(number, path, File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read), capacity);
@@ -118,14 +177,39 @@ internal sealed partial class SegmentLog
         }
     }
 
-    /// <summary>Keeps a file of the usual size for reuse, or deletes it. Records left in a reused file are invalid, since their checksums
-    /// cover the old segment number.</summary>
-    private void Recycle(Segment segment)
+    /// <summary>Closes the oldest segment and hides it from readers, if it lies before a number and nobody uses it.</summary>
+    /// <returns>Its number, and whether its file has the usual size; null if it stays.</returns>
+    private (long Number, bool IsReusable)? TakeFirstBefore(long number)
     {
-        segment.Dispose();
-        if (segment.Capacity == _settings.SegmentBytes && Directory.EnumerateFiles(_folder, SpareNames).Count() < _settings.SpareFiles)
-            File.Move(segment.Path, Path.Combine(_folder, segment.Number.ToString("D12", CultureInfo.InvariantCulture) + SpareNames[1..]));
-        else
-            File.Delete(segment.Path);
+        lock (_lock)
+        {
+            long first = _numbers.First;
+            Segment? segment = _open.GetValueOrDefault(first);
+            if (first >= Math.Min(number, _last.Number) || segment is { Readers: > 0 })
+                return null;
+            _numbers = _numbers.Within(first + 1, _last.Number);
+            _open.Remove(first);
+            segment?.Dispose();
+            return (first, segment?.Capacity == _settings.SegmentBytes);
+        }
+    }
+
+    /// <summary>Keeps a file for reuse, or deletes it. Records left in a reused file are invalid, since their checksums cover the old
+    /// segment number.</summary>
+    private void Recycle(long number, bool isReusable)
+    {
+        // A power loss may undo any unsynced removal and keep a later one, which would look like a lost segment.
+        if (_hasUnsyncedRemoval && !_settings.MayLackSegments)
+            SyncNames();
+        _hasUnsyncedRemoval = true;
+        string path = Segment.PathOf(_folder, number);
+        if (!isReusable || _spares.Count >= _settings.SpareFiles)
+        {
+            File.Delete(path);
+            return;
+        }
+        string spare = Path.ChangeExtension(path, SpareExtension);
+        File.Move(path, spare, overwrite: true);
+        _spares.Enqueue(spare);
     }
 }

@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 using System.Diagnostics;
 using Aurigraph.Storage.Records;
 using Aurigraph.Units;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Segments;
 
@@ -23,8 +22,9 @@ internal sealed partial class SegmentLog : IDisposable
     private readonly SegmentLogSettings _settings;
     private readonly StorageCounters _counters;
     private readonly Lock _lock = new();
-    private readonly SortedList<long, Segment> _segments = [];
+    private readonly Dictionary<long, Segment> _open = [];
     private readonly StagedBytes _staged = new();
+    private SegmentNumbers _numbers;
     private Segment _last;
 
     // Offsets in the last segment: _durableTo <= _writtenTo <= _stagedTo.
@@ -32,18 +32,14 @@ internal sealed partial class SegmentLog : IDisposable
     private long _stagedTo;
     private long _durableTo;
 
-    private SegmentLog(string folder, SegmentLogSettings settings, StorageCounters counters) =>
-        (_folder, _settings, _counters, _last) = (folder, settings, counters, null!);
+    private SegmentLog(string folder, SegmentLogSettings settings, StorageCounters counters, SegmentNumbers numbers) =>
+        (_folder, _settings, _counters, _numbers, _last) = (folder, settings, counters, numbers, null!);
+
+    /// <summary>The numbers of all segments.</summary>
+    public SegmentNumbers Numbers => _numbers;
 
     /// <summary>Number of the oldest segment.</summary>
-    public long FirstSegment
-    {
-        get
-        {
-            lock (_lock)
-                return _segments.GetKeyAtIndex(0);
-        }
-    }
+    public long FirstSegment => _numbers.First;
 
     /// <summary>Number of the segment that takes new records.</summary>
     public long LastSegment => _last.Number;
@@ -93,10 +89,12 @@ internal sealed partial class SegmentLog : IDisposable
     {
         lock (_lock)
         {
-            if (!_segments.TryGetValue(number, out Segment? segment))
-                throw new IOException($"The segment {Segment.NameOf(number)} of {_folder} has been removed.");
-            if (segment.File.IsClosed && _settings.ClosesOldFiles)
-                segment.File = File.OpenHandle(segment.Path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+            if (!_open.TryGetValue(number, out Segment? segment))
+            {
+                segment = _numbers.Contains(number)
+                    ? OpenSegment(number, FileAccess.Read, FileShare.ReadWrite)
+                    : throw new IOException($"The segment {Segment.NameOf(number)} of {_folder} has been removed.");
+            }
             segment.Readers++;
             return segment;
         }
@@ -108,7 +106,7 @@ internal sealed partial class SegmentLog : IDisposable
         lock (_lock)
         {
             segment.Readers--;
-            CloseIfOld(segment, _last.Number);
+            CloseIfOld(segment);
         }
     }
 
@@ -120,17 +118,8 @@ internal sealed partial class SegmentLog : IDisposable
     /// durable.</summary>
     public void RemoveBefore(long number)
     {
-        List<Segment> gone = [];
-        lock (_lock)
-        {
-            while (_segments.First() is var (first, segment) && first < number && segment != _last && segment.Readers == 0)
-            {
-                _segments.Remove(first);
-                gone.Add(segment);
-            }
-        }
-        foreach (Segment segment in gone)
-            Recycle(segment);
+        while (TakeFirstBefore(number) is { } first)
+            Recycle(first.Number, first.IsReusable);
     }
 
     /// <inheritdoc/>
@@ -138,9 +127,10 @@ internal sealed partial class SegmentLog : IDisposable
     {
         lock (_lock)
         {
-            foreach (Segment segment in _segments.Values)
+            foreach (Segment segment in _open.Values)
                 segment.Dispose();
-            _segments.Clear();
+            _open.Clear();
+            _numbers = SegmentNumbers.None;
         }
     }
 
@@ -180,6 +170,7 @@ internal sealed partial class SegmentLog : IDisposable
         if (room > 0)
             _staged.Add(Zeros.AsMemory(0, room));
         _staged.WriteTo(_last.File, _writtenTo);
+        _settings.Watcher?.Wrote(_last.Path, _writtenTo, _stagedTo);
         _counters.Wrote(_stagedTo - _writtenTo);
         _writtenTo = _stagedTo;
     }
@@ -188,9 +179,15 @@ internal sealed partial class SegmentLog : IDisposable
     {
         if (!_settings.IsSynced || _durableTo == _writtenTo)
             return;
-        long started = Stopwatch.GetTimestamp();
-        Durable.Sync(_last.File, _last.Path);
-        _counters.Synced(started);
+        SyncFile(_last);
         _durableTo = _writtenTo;
+    }
+
+    private void SyncFile(Segment segment)
+    {
+        _settings.Watcher?.Syncing(segment.Path);
+        long started = Stopwatch.GetTimestamp();
+        Durable.Sync(segment.File, segment.Path);
+        _counters.Synced(started);
     }
 }

@@ -15,6 +15,19 @@ internal sealed class SegmentScan(string path, long number, FileWindow window)
     private byte[] _meta = new byte[4096];
     private ContentAddress[] _contents = new ContentAddress[16];
 
+    /// <summary>Up to where the segment was durable when the last record that was read was written. A record begins there, unless it is
+    /// 0.</summary>
+    public long ProvenEnd { get; private set; }
+
+    /// <summary>Whether the records from a <see cref="ProvenEnd"/> up to an end match their checksums.</summary>
+    public bool IsWhole(long from, long end)
+    {
+        long at = Math.Max(from, SegmentHeader.Size);
+        while (at < end && Read(at, null) is { } length)
+            at += length;
+        return at == end;
+    }
+
     /// <summary>Passes on the records up to a known end, for a segment that another one follows.</summary>
     /// <exception cref="CorruptStoreException">A record is damaged.</exception>
     public void ReadTo(long end, IRecordVisitor visitor)
@@ -49,7 +62,7 @@ internal sealed class SegmentScan(string path, long number, FileWindow window)
         return at;
     }
 
-    private long? Read(long at, IRecordVisitor visitor)
+    private long? Read(long at, IRecordVisitor? visitor)
     {
         Span<byte> bytes = stackalloc byte[RecordHeader.Size];
         if (!window.TryCopy(at, bytes) || RecordHeader.Read(bytes, number, at) is not { } header)
@@ -77,13 +90,14 @@ internal sealed class SegmentScan(string path, long number, FileWindow window)
         }
         try
         {
-            visitor.Visit(header.Kind, number, meta[table..], _contents.AsSpan(0, header.Contents));
+            visitor?.Visit(header.Kind, number, meta[table..], _contents.AsSpan(0, header.Contents));
         }
         catch (Exception unread) when (unread is FormatException or ArgumentException)
         {
             throw new CorruptStoreException(
                 path, at, $"a record has correct checksums, but this program cannot read it: {unread.Message}", unread);
         }
+        ProvenEnd = header.DurableTo;
         return header.Length;
     }
 

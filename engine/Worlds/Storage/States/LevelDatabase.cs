@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
+using Aurigraph.Storage.Segments;
 
 namespace Aurigraph.Storage.States;
 
@@ -18,6 +19,7 @@ internal sealed class LevelDatabase : IKeyValueDatabase
     private readonly nint _batch;
     private readonly nint _database;
     private long _stagedBytes;
+    private bool _hasUnsyncedWrites;
     private bool _closed;
 
     private LevelDatabase(string folder, StateStoreSettings settings)
@@ -135,8 +137,14 @@ internal sealed class LevelDatabase : IKeyValueDatabase
     /// <inheritdoc/>
     public long Commit(bool isSynced)
     {
+        if (isSynced && _hasUnsyncedWrites)
+            SyncJournals();
         LevelDbLibrary.Write(_database, isSynced ? _synced : _unsynced, _batch, out nint error);
         Check(error);
+        _hasUnsyncedWrites = !isSynced;
+        // The write may have begun a write-ahead log, whose name LevelDB does not sync.
+        if (isSynced)
+            Durable.SyncFolder(_folder);
         LevelDbLibrary.ClearBatch(_batch);
         long bytes = _stagedBytes;
         _stagedBytes = 0;
@@ -151,6 +159,17 @@ internal sealed class LevelDatabase : IKeyValueDatabase
         _closed = true;
         LevelDbLibrary.Close(_database);
         Release();
+    }
+
+    /// <summary>LevelDB closes a full write-ahead log without a sync. A synced write to the next one could then outlast the writes that it
+    /// builds on, such as the rows of a snapshot. On Windows, LevelDB lets nobody else open these files.</summary>
+    private void SyncJournals()
+    {
+        if (OperatingSystem.IsWindows())
+            return;
+        foreach (string journal in Directory.GetFiles(_folder, "*.log"))
+            Durable.SyncIfPresent(journal);
+        Durable.SyncFolder(_folder);
     }
 
     private unsafe byte[]? Get(ReadOnlySpan<byte> key, nint options)
