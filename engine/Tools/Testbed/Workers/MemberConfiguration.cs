@@ -1,5 +1,6 @@
 using System.Net;
 using Akka.Configuration;
+using Aurigraph.Live.Membership;
 using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
 
@@ -90,5 +91,6 @@ internal static class MemberConfiguration
           cluster.roles = [{{(isCoordinator ? MemberSystems.Coordinator : "worker")}}]
           cluster.run-coordinated-shutdown-when-down = off
         }
-        """).WithFallback(ConfigurationFactory.ParseString(role == MemberRole.Host ? ForHosts : ForJobs));
+        """).WithFallback(ConfigurationFactory.ParseString(role == MemberRole.Host ? ForHosts : ForJobs))
+        .WithFallback(MemberMessages.Settings);
 }

@@ -81,6 +81,6 @@ internal static class ClusterConfiguration
                 seed-node-timeout = 2s
               }
             }
-            """).WithFallback(NodeActorSystem.Settings);
+            """).WithFallback(MemberMessages.Settings).WithFallback(NodeActorSystem.Settings);
     }
 }
