@@ -32,7 +32,7 @@ internal static class RolloutGuide
         text.Append("Generated from a scenario. Do not edit these files; generate them again. ")
             .Append($"{SecretFiles.Path} and .env hold the secret that nodes and drivers prove to each other: keep them to yourself.\n\n");
         string grpc = experiment.Live.Services.GrpcPort is null ? "" : FormattableString.Invariant(
-            $"\n| 127.0.0.1:{GatewayPorts.Grpc} | gRPC, by round robin over the admitting nodes; a connection stays with its node |") +
+            $"\n| 127.0.0.1:{GatewayPorts.Grpc} | gRPC; a connection goes to the admitting node that has the fewest, and stays there |") +
             "\n| 127.0.0.1:G | one admitting node over gRPC; G is its `grpcPort` there |";
         Commands(text, experiment, Targets(experiment, addresses.Select(a => a with { Host = "127.0.0.1" })), grpc);
         if (hosts.Count > 0)
@@ -97,7 +97,7 @@ internal static class RolloutGuide
         | prometheus/prometheus.yml | scrapes `/q/metrics` of every node every 15 s |
         | prometheus/alerts.yml | alert rules, shown under Alerts in Prometheus; add an Alertmanager to be notified |
         | grafana/ | the data source and a dashboard: throughput, finality, CPU, memory, leaders, network and disk |
-        | haproxy/haproxy.cfg | round robin over the nodes that are ready |
+        | haproxy/haproxy.cfg | spreads clients over the nodes that are ready |
         | {{RolloutManifest.Path}} | nodes, ports and files, for tools |
 
 

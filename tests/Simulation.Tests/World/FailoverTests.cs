@@ -3,11 +3,13 @@ namespace Aurigraph.Simulation.Tests.World;
 public sealed class FailoverTests
 {
     [Theory]
-    [InlineData("false", 2_000)]
-    [InlineData("true", 3_000)]
-    public void The_clients_of_a_node_that_is_down_are_served_only_with_failover(string failover, double committed) =>
+    [InlineData("false", "7500ms", 2_000)]
+    [InlineData("true", "5900ms", 2_000)]
+    [InlineData("true", "7100ms", 3_000)]
+    public void The_clients_of_a_node_that_is_down_are_served_only_with_failover_and_after_the_checks_of_the_gateway(
+        string failover, string warmup, double committed) =>
         Given.Within(0.02, committed, Given.Unjudged($$"""
-            warmup: 1500ms
+            warmup: {{warmup}}
             duration: 1s
             drain: 500ms
             deployment:

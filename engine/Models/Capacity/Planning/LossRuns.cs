@@ -10,8 +10,9 @@ namespace Aurigraph.Capacity.Planning;
 /// <param name="runner">Runs the simulations.</param>
 /// <param name="whole">The run without faults. A run with its seed is the same until the loss, so it shows which node leads then.</param>
 /// <param name="target">The target.</param>
+/// <param name="unit">The kind of unit that is lost.</param>
 /// <param name="cancellation">Cancels the runs.</param>
-internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget target, CancellationToken cancellation)
+internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget target, LossUnit unit, CancellationToken cancellation)
 {
     private const ulong SlowRecoverySeeds = 4;
 
@@ -25,9 +26,9 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
 
     /// <summary>Loses one unit of each kind. A design with little headroom needs long to work off its backlog, so it gets a second, longer
     /// chance. Whether it then recovers at all can depend on the instant of the loss, so it must also do so with other seeds.</summary>
-    public async Task<LossTrial[]> LoseEachAsync(LossUnit unit)
+    public async Task<LossTrial[]> LoseEachAsync()
     {
-        LossTrial[] first = await LoseAllAsync(Victims(unit), _recovery, seedOffset: 0).ConfigureAwait(false);
+        LossTrial[] first = await LoseAllAsync(Victims(), _recovery, seedOffset: 0).ConfigureAwait(false);
         string[] slow = [.. first.Where(l => l.Failure is not null).Select(l => l.Lost)];
         if (slow.Length == 0 || first.Any(l => l.CommittedTps < LoadShares.CarriedByPlan * target.Tps && l.Failure is not null))
             return first;
@@ -38,7 +39,7 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
     }
 
     /// <summary>The unit of the leader, and one of each kind among the others that vote or admit.</summary>
-    private IEnumerable<string> Victims(LossUnit unit)
+    private IEnumerable<string> Victims()
     {
         NodeId leader = whole.Result.Leaders.Last(l => l.StartMs <= _lostAt.Milliseconds || l == whole.Result.Leaders[0]).Leader;
         IGrouping<string, NodeId> leading = Tolerance.Units(whole.Experiment, unit).First(u => u.Contains(leader));
@@ -53,9 +54,15 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
                 ? await LoseAsync(victim, recovery, DesignTrial.Window * Longer, seedOffset).ConfigureAwait(false) : trial;
         }));
 
+    /// <summary>Whether a unit has a node that admits transactions. The others get its clients only once the gateway misses it.</summary>
+    private bool Admits(string victim) => Tolerance.Units(whole.Experiment, unit)
+        .Any(lost => lost.Key == victim && lost.Any(node => node.Role == whole.Experiment.Workload.SubmitTo));
+
     private async Task<LossTrial> LoseAsync(string victim, Duration recovery, Duration window, ulong seedOffset)
     {
         ExperimentDefinition design = whole.Experiment;
+        if (design.Workload.FailsOver && Admits(victim))
+            recovery += GatewayChecks.FailoverDelay * design.Live.Slowdown;
         ExperimentDefinition experiment =
             SteadyLoad.At(design, target.Tps, design.Seed + seedOffset, whole.Quiet, DesignTrial.Warmup, recovery + window) with
             {

@@ -9,9 +9,10 @@ using static System.FormattableString;
 
 namespace Aurigraph.Rollout.Gateway;
 
-/// <summary>HAProxy in front of the nodes, with round robin over those that are ready: HTTP from readers goes to business nodes, and
-/// gRPC and transactions over HTTP go to the admitting nodes. A connection that fails is tried at another node. The question for the
-/// status of a transaction goes to the node that admitted it. The gateway adds no token: it passes on that of the client.</summary>
+/// <summary>HAProxy in front of the nodes that are ready: HTTP from readers goes to business nodes, and gRPC and transactions over HTTP
+/// go to the admitting nodes. A connection that fails is tried at another node, and those of a node that fails its
+/// <see cref="GatewayChecks"/> are ended. The question for the status of a transaction goes to the node that admitted it. The gateway
+/// adds no token: it passes on that of the client.</summary>
 internal sealed class GatewayConfiguration
 {
     /// <summary>Path within the rollout.</summary>
@@ -36,6 +37,10 @@ internal sealed class GatewayConfiguration
 
 
         """;
+
+    private static readonly string Checks =
+        Invariant($"check inter {GatewayChecks.Interval.Milliseconds}ms fall {GatewayChecks.Failures} rise {GatewayChecks.Passes}")
+        + " on-marked-down shutdown-sessions";
 
     private readonly StringBuilder _text = new();
     private readonly ExperimentDefinition _experiment;
@@ -91,7 +96,7 @@ internal sealed class GatewayConfiguration
     private void Head()
     {
         _text.Append("""
-            # Round robin over the nodes that are ready.
+            # Spreads clients over the nodes that are ready, and ends the connections of the others.
             global
                 # Servers that come and go. The level info would add a line for each request.
                 log stdout format raw local0 notice
@@ -106,7 +111,7 @@ internal sealed class GatewayConfiguration
                     crt-base "${CREDENTIALS_DIRECTORY}"
 
                 """);
-        _text.Append("""
+        _text.Append(Invariant($"""
 
             defaults
                 log global
@@ -114,11 +119,11 @@ internal sealed class GatewayConfiguration
                 timeout connect 5s
                 timeout client 60s
                 timeout server 60s
-                timeout check 5s
+                timeout check {GatewayChecks.AnswerTimeout.Milliseconds}ms
                 retries 2
 
 
-            """).Append(_isOnHost ? "" : Resolvers);
+            """)).Append(_isOnHost ? "" : Resolvers);
     }
 
     private void Frontends(string routing)
@@ -155,6 +160,7 @@ internal sealed class GatewayConfiguration
                 mode http
                 balance roundrobin
                 option persist
+                timeout server 5s
                 stick match path,field(5,/),lower table {admitted}
                 default-server maxconn 1024 {Resolution}
 
@@ -168,6 +174,7 @@ internal sealed class GatewayConfiguration
         _text.Append(Invariant($"""
 
             # A connection stays with one node, which therefore knows the status of what was submitted over it. Streams may be silent.
+            # Connections last long, so a new one goes to the node that has the fewest, such as one that has just returned.
             frontend grpc
                 mode tcp
                 bind {Listen}:{GatewayPorts.Grpc}
@@ -175,25 +182,25 @@ internal sealed class GatewayConfiguration
                 default_backend grpc-nodes
 
             """));
-        Backend("grpc-nodes", "tcp", admitting, a => a.GrpcPort!.Value);
+        Backend("grpc-nodes", "tcp", admitting, a => a.GrpcPort!.Value, balance: "leastconn");
         _text.Append("    timeout server 1h\n");
     }
 
     /// <summary>The nodes of a container or host die together, and other requests move the round robin on. So there are more retries
     /// than nodes.</summary>
-    private void Backend(string name, string mode, List<PlannedAddress> nodes, Func<PlannedAddress, int> port)
+    private void Backend(string name, string mode, List<PlannedAddress> nodes, Func<PlannedAddress, int> port, string balance = "roundrobin")
     {
         _text.Append(Invariant($"""
 
             backend {name}
                 mode {mode}
-                balance roundrobin
+                balance {balance}
                 option redispatch 1
                 retries {2 * nodes.Count}
                 option httpchk
                 http-check send meth GET uri /q/health/ready
                 http-check expect status 200
-                default-server check inter 5s fall 3 rise 2 maxconn 1024 {Resolution}
+                default-server {Checks} maxconn 1024 {Resolution}
 
             """));
         foreach (PlannedAddress node in nodes)

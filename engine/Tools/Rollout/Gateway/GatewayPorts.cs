@@ -18,7 +18,7 @@ public static class GatewayPorts
     /// <summary>Grafana.</summary>
     public const int Grafana = 7_504;
 
-    /// <summary>gRPC, by round robin over connections; only with <c>live.grpcPort</c>.</summary>
+    /// <summary>gRPC, to the node with the fewest connections; only with <c>live.grpcPort</c>.</summary>
     public const int Grpc = 7_505;
 
     /// <summary>PostgreSQL. Not its usual port, where the server that a package installs may already listen.</summary>

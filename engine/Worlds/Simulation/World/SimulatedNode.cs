@@ -51,6 +51,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private IncarnationProbe? _probe;
     private NodeEntry? _entry;
     private int _starts;
+    private VirtualTime? _crashedAt;
     private bool _isStoppedByDisk;
 
     public SimulatedNode(NodeSettings settings, SimulatedContainer container, int index, WorldParts parts)
@@ -135,6 +136,9 @@ internal sealed class SimulatedNode : IOperationTarget
 
     /// <summary>Whether the node is running.</summary>
     public bool IsUp => _actor is not null;
+
+    /// <summary>The time since it last crashed; null if it never has.</summary>
+    public Duration? TimeSinceCrash => _kernel.Now - _crashedAt;
 
     /// <summary>Whether the node follows the committed log.</summary>
     public bool Follows => _settings.IsValidator || _settings.Follow != StreamContent.None;
@@ -238,6 +242,7 @@ internal sealed class SimulatedNode : IOperationTarget
         _apply.Clear(_kernel.Now);
         VirtualActorSystem.Halt(_actor);
         _actor = null;
+        _crashedAt = _kernel.Now;
         _entry = null;
         _probe!.Die();
         _socket?.Flush();

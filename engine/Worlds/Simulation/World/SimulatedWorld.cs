@@ -205,7 +205,9 @@ internal sealed class SimulatedWorld : IDisposable
     {
         SimulatedNode[] origins = [.. Nodes.Where(n => n.Id.Role == Experiment.Workload.SubmitTo)];
         var load = new TransactionLoad(Kernel, Experiment, [.. origins.Select(o => o.Id)],
-            Experiment.Workload.ToLeader ? SubmitToLeader : Experiment.Workload.FailsOver ? new Failover(origins).Submit : Submit, seeds);
+            Experiment.Workload.ToLeader ? SubmitToLeader
+                : Experiment.Workload.FailsOver ? new Failover(origins, Experiment.Live.Slowdown).Submit : Submit,
+            seeds);
         Load = load;
         Recorder.Clients = load.WaitsForAnswers ? load : null;
         if (Experiment.Workload.Operations is { } operations)
