@@ -6,7 +6,9 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Logging;
+using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Scenarios;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
@@ -46,6 +48,9 @@ internal sealed class RunningNodes : IAsyncDisposable
     /// <summary>The nodes that may stop by themselves without failing the test, each with its cause once it has.</summary>
     public ConcurrentDictionary<NodeId, Exception?> MayBreak { get; } = new();
 
+    /// <summary>Whether nodes that start from now on obey <see cref="Cut"/>.</summary>
+    public bool TakesFaults { get; set; }
+
     /// <summary>Starts the nodes on free ports one after another, so that the last ones start after the election, and waits until all are
     /// ready.</summary>
     public static async Task<RunningNodes> StartAsync(string scenario, int count)
@@ -81,6 +86,7 @@ internal sealed class RunningNodes : IAsyncDisposable
             Nodes = [node],
             DataFolder = FolderOf,
             Version = "0",
+            TakesFaults = TakesFaults,
             Broken = (_, cause) =>
             {
                 if (!MayBreak.TryUpdate(node, cause, null))
@@ -98,6 +104,14 @@ internal sealed class RunningNodes : IAsyncDisposable
         (NodeId Id, NodeHost Host) found = _nodes.Single(n => n.Id == node);
         _nodes.Remove(found);
         await found.Host.DisposeAsync();
+    }
+
+    /// <summary>Loses all messages from one node to another for which a condition is true, and no others.</summary>
+    public void Cut(Func<NodeId, NodeId, bool> isCut)
+    {
+        foreach ((NodeId node, NodeHost host) in _nodes)
+            host.Obey(node, new PathsOrder([.. _nodes.Where(peer => peer.Id != node).Select(peer => new PathRule(
+                peer.Id, isCut(node, peer.Id), isCut(peer.Id, node), null, null, null, Bandwidth.Unlimited, Duration.Zero))]));
     }
 
     /// <summary>Waits until the given nodes are ready.</summary>

@@ -107,10 +107,19 @@ public sealed class HandshakeTests
         var answer = new GreetingAnswer(Handshake.Version, RefusalKind.None, Pair.B, 1, 1, OtherDigest, "test", "text") { Release = "" };
 
         Greeting read = Handshake.ReadGreeting(Handshake.Write(greeting).AsSpan(Handshake.HeaderSize..^1));
-        GreetingAnswer answered = Handshake.ReadAnswer(Handshake.Write(answer).AsSpan(Handshake.HeaderSize..^1));
+        GreetingAnswer answered = Handshake.ReadAnswer(Handshake.Write(answer).AsSpan(Handshake.HeaderSize..^2));
 
         Assert.Equal(greeting.Challenge.ToArray(), read.Challenge.ToArray());
         Assert.Equal(("", "text", ""), (read.Release, answered.Text, answered.Release));
+    }
+
+    [Fact]
+    public void A_node_whose_answer_ends_with_its_release_does_not_know_queries()
+    {
+        byte[] answer = Handshake.Write(new GreetingAnswer(Handshake.Version, RefusalKind.None, Pair.B, 1, 1, OtherDigest, "test", ""));
+
+        Assert.True(Handshake.ReadAnswer(answer.AsSpan(Handshake.HeaderSize..)).KnowsQueries);
+        Assert.False(Handshake.ReadAnswer(answer.AsSpan(Handshake.HeaderSize..^1)).KnowsQueries);
     }
 
     [Fact]

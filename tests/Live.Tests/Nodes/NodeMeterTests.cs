@@ -10,31 +10,6 @@ namespace Aurigraph.Live.Tests.Nodes;
 
 public sealed class NodeMeterTests
 {
-    [Fact]
-    public void A_slim_node_that_starts_after_the_election_is_ready_when_it_receives_the_stream()
-    {
-        var meter = new NodeMeter();
-        Assert.Equal("no leader is known", meter.Read(NodeId.Business(1)).NotReady);
-
-        meter.OnStreamReceived(LogIndex.Zero);
-
-        Assert.Null(meter.Read(NodeId.Business(1)).NotReady);
-    }
-
-    [Fact]
-    public void A_validator_is_ready_only_while_it_knows_a_leader()
-    {
-        var meter = new NodeMeter();
-        var node = NodeId.Validator(1);
-        Assert.False(meter.Read(node).IsReady);
-
-        meter.On(new LeaderChanged(node, new Term(1), NodeId.Validator(2)));
-        Assert.True(meter.Read(node).IsReady);
-
-        meter.On(new LeaderChanged(node, new Term(2), NodeId.None));
-        Assert.Equal((false, "no leader is known"), (meter.Read(node).IsReady, meter.Read(node).NotReady));
-    }
-
     [Theory]
     [InlineData(6, 10)]
     [InlineData(34, 60)]

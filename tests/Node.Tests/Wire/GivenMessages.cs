@@ -58,6 +58,8 @@ internal static class GivenMessages
     public static IReadOnlyDictionary<string, Gen<NetworkMessage>> ByName { get; } =
         new SortedDictionary<string, Gen<NetworkMessage>>(StringComparer.Ordinal)
     {
+        [nameof(CommitQuery)] = Gen.Select(Time, Gen.Bool, (at, serves) => (NetworkMessage)new CommitQuery(at, serves)),
+        [nameof(CommitReport)] = Gen.Select(Time, Index, Gen.Bool, (at, commit, other) => (NetworkMessage)new CommitReport(at, commit, other)),
         [nameof(ArchiveRequest)] = Request.Select(r => (NetworkMessage)r),
         [nameof(ArchivePart)] = Gen.Select(Request, Entries(WithBody), Gen.ULong, Gen.Bool, Gen.Bool, (r, entries, hash, skips, isLast) =>
             (NetworkMessage)new ArchivePart(r, entries, [.. entries.Select((_, i) => new ArchivePart.Link(i != 1, hash, ~hash))])

@@ -57,6 +57,10 @@ public static partial class WireCodec
                 return ReadArchiveRequest(ref reader);
             case WireType.ArchivePart:
                 return ReadArchivePart(ref reader);
+            case WireType.CommitQuery:
+                return new CommitQuery(reader.Time(), reader.Flag());
+            case WireType.CommitReport:
+                return new CommitReport(reader.Time(), reader.Index(), reader.Flag());
             default:
                 return ReadConsensus(ref reader, type, from, to);
         }

@@ -33,6 +33,8 @@ public static partial class WireCodec
         FoundingNotice => WireType.FoundingNotice,
         ArchiveRequest => WireType.ArchiveRequest,
         ArchivePart => WireType.ArchivePart,
+        CommitQuery => WireType.CommitQuery,
+        CommitReport => WireType.CommitReport,
         _ => throw new ArgumentException(
             $"A {message.GetType().Name} has no wire format; add its type to {nameof(WireCodec)}.", nameof(message)),
     };
@@ -151,6 +153,15 @@ public static partial class WireCodec
             case StreamRefused refused:
                 writer.Term(refused.Term);
                 writer.Node(refused.Leader);
+                break;
+            case CommitQuery query:
+                writer.Time(query.AskedAt);
+                writer.Flag(query.ServesClients);
+                break;
+            case CommitReport report:
+                writer.Time(report.AskedAt);
+                writer.Index(report.Commit);
+                writer.Flag(report.AnotherServes);
                 break;
             case StreamSubscribe subscribe:
                 writer.Index(subscribe.After);

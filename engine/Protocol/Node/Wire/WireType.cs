@@ -22,6 +22,8 @@ internal enum WireType : byte
     FoundingNotice = 16,
     ArchiveRequest = 24,
     ArchivePart = 25,
+    CommitQuery = 26,
+    CommitReport = 27,
 
     /// <summary>Flag added to the type of a consensus message that includes the sender's disk generation.</summary>
     WithDiskGeneration = 64,

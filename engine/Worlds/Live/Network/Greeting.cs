@@ -51,6 +51,9 @@ internal readonly record struct GreetingAnswer(
 
     /// <inheritdoc cref="Greeting.Release"/>
     public string Release { get; init; } = ProgramRelease.Text;
+
+    /// <summary>Whether the node knows <see cref="Aurigraph.Node.Wire.CommitQuery"/> and its answer. Releases up to 0.3.0 do not.</summary>
+    public bool KnowsQueries { get; init; } = true;
 }
 
 /// <summary>Kind of the dialling side.</summary>

@@ -18,8 +18,8 @@ namespace Aurigraph.Live.Network;
 /// cluster name with its length (1), text with its length (2), oldest version (2).</para>
 /// <para>The first version is the newest that a side speaks. A connection uses the newest that both speak. This layout must never change,
 /// so that any two releases can name each other in a refusal.</para>
-/// <para>Greeting and answer may end with the release and its length (1). Readers ignore what follows the fields that they know, and the
-/// proofs cover all bytes, so a field at the end needs no new version.</para></summary>
+/// <para>Greeting and answer may end with the release and its length (1), and the answer then with flags (1). Readers ignore what
+/// follows the fields that they know, and the proofs cover all bytes, so a field at the end needs no new version.</para></summary>
 internal static class Handshake
 {
     /// <summary>The first version with this layout. Of an earlier one, only the number can be read.</summary>
@@ -32,6 +32,7 @@ internal static class Handshake
     public const int MaxSize = 2048;
 
     private const uint Magic = 0x4E525541; // "AURN"
+    private const byte KnowsQueriesFlag = 1;
 
     /// <summary>Maximum characters of a text. Each has at most three bytes.</summary>
     private const int MaxText = 400;
@@ -72,6 +73,7 @@ internal static class Handshake
         at.Text16(answer.Text.Length > MaxText ? answer.Text[..MaxText] : answer.Text);
         at.UInt16(answer.Oldest);
         at.Text8(answer.Release);
+        at.Byte(answer.KnowsQueries ? KnowsQueriesFlag : default);
         return Finish(bytes, at.Position);
     }
 
@@ -119,7 +121,12 @@ internal static class Handshake
     {
         var at = new Reader(rest);
         return new GreetingAnswer(at.UInt16(), (RefusalKind)at.Byte(), at.Node(), at.Int64(), at.Window(),
-            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Text16()) { Oldest = at.UInt16(), Release = at.Release() };
+            at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Text16())
+        {
+            Oldest = at.UInt16(),
+            Release = at.Release(),
+            KnowsQueries = (at.Flags() & KnowsQueriesFlag) != 0,
+        };
     }
 
     /// <summary>Returns the end of a message that names the release of the other side; empty if it is this one, or not known.</summary>
@@ -244,6 +251,8 @@ internal static class Handshake
 
         // It goes into logs, so it keeps only printable characters.
         public string Release() => _rest.IsEmpty ? "" : string.Concat(Text8().Where(c => c is >= ' ' and <= '~'));
+
+        public byte Flags() => _rest.IsEmpty ? default : Byte();
 
         private ReadOnlySpan<byte> Take(int count)
         {

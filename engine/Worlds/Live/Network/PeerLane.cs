@@ -28,6 +28,7 @@ internal sealed class PeerLane
     private Task _running = Task.CompletedTask;
     private int _started;
     private volatile int _version;
+    private volatile bool _knowsQueries;
     private long _connections;
     private long _failures;
     private string? _lastReport;
@@ -49,6 +50,9 @@ internal sealed class PeerLane
 
     /// <summary>The protocol version of the lane; 0 while it is down.</summary>
     public int Version => _version;
+
+    /// <summary>Whether the peer knew queries for the commit index when the lane was last up; null if it never was.</summary>
+    public bool? KnowsQueries => Volatile.Read(ref _connections) == 0 ? null : _knowsQueries;
 
     /// <summary>Bytes sent and not yet credited.</summary>
     public long InFlight => Volatile.Read(ref _connection)?.InFlight ?? 0;
@@ -150,6 +154,7 @@ internal sealed class PeerLane
             () => _network.Drained(_peer, _class));
         using CancellationTokenRegistration closing = stop.Register(connection.Dispose);
         _network.Reached(_peer, except: this);
+        _knowsQueries = answer.KnowsQueries;
         Volatile.Write(ref _connections, _connections + 1);
         int version = _version = Math.Min(versions.Newest, answer.Version);
         Volatile.Write(ref _connection, connection);

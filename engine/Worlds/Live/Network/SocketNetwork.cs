@@ -133,6 +133,10 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     internal int VersionOf(NodeId peer, TrafficClass trafficClass) =>
         _lanes.TryGetValue(peer, out PeerLane[]? lanes) ? lanes[(int)trafficClass].Version : 0;
 
+    /// <inheritdoc cref="PeerLane.KnowsQueries"/>
+    internal bool? KnowsQueries(NodeId peer) =>
+        _lanes.TryGetValue(peer, out PeerLane[]? lanes) ? lanes[(int)TrafficClass.Control].KnowsQueries : null;
+
     /// <summary>Breaks the lane to a peer, as a network failure would. It connects again.</summary>
     internal void Break(NodeId peer, TrafficClass trafficClass)
     {

@@ -184,15 +184,18 @@ public sealed record NodeReading
     /// <summary>The protocol versions that it speaks, and that its network uses.</summary>
     public ProtocolStatus? Protocol { get; init; }
 
-    /// <summary>Whether the node can serve: it knows a leader, has applied what it knew to be committed a second ago and, if it is a
-    /// validator, is a voter.</summary>
+    /// <summary>Whether the node can serve: a leader with a quorum answers it, it keeps up with the log and, if it is a validator, it
+    /// is a voter.</summary>
     public required bool IsReady { get; init; }
 
     /// <summary>Why it is not ready; null when it is.</summary>
     public string? NotReady { get; init; }
 
-    /// <summary>Why its ledger is probably not that of the network, with the remedy; null if nothing says so.</summary>
-    public string? OtherHistory { get; init; }
+    /// <summary>Why its ledger must not be shown as current: it is cut off, behind, or of another history. Null if it may.</summary>
+    public string? Outdated { get; init; }
+
+    /// <summary>Whether no leader with a quorum has answered it recently, so that what it admits would not become final.</summary>
+    public bool IsCutOff { get; init; }
 
     /// <summary>The services that this node uses; empty if it uses none.</summary>
     public IReadOnlyList<ServiceReading> Services { get; init; } = [];

@@ -11,6 +11,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Nodes.Orders;
+using Aurigraph.Live.Readiness;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
@@ -155,7 +156,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         var addresses = new AddressBook(experiment);
         Container container = experiment.Deployment.ContainerOf(Id);
         NodeSettings settings = SettingsOf(experiment, container);
-        var meter = new NodeMeter(experiment.Live.Slowdown);
+        var meter = new NodeMeter();
         _ = meter.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
 
         // The journal closes last: the stores write to it until they have closed.
@@ -208,8 +209,13 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Signatures = _shared.Verifier,
             Witness = history,
         });
+        var readiness = new ReadinessWatch(settings, meter, history, voters);
         NodeEntrance? entrance = settings.IsOrigin ? new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null) : null;
-        var arrivals = new NodeArrivals(_log) { Archives = feed is null ? null : new ArchiveExchange(experiment, Id, feed, _log) };
+        var arrivals = new NodeArrivals(_log)
+        {
+            Archives = feed is null ? null : new ArchiveExchange(experiment, Id, feed, _log),
+            Readiness = readiness,
+        };
         arrivals.Bind(history.Before(entry.Receiver), meter);
         var agreement = new NetworkAgreement(
             experiment, Id, _options.DataFolder(Id), () => storage.Log.DiskGeneration, entry, history, _log);
@@ -224,7 +230,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
         system.ActorOf(entry.Props, "node");
         _entry = entry;
-        var counters = new NodeCounters(meter, memory, network, storage, _shared.Membership.View, Id);
+        var counters = new NodeCounters(meter, readiness, memory, network, storage, _shared.Membership.View, Id);
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         SingleSubmissions? submissions =
@@ -268,7 +274,6 @@ internal sealed partial class LiveNode : IAsyncDisposable
             RecordSettings = () => Storage.Folders.StoredSettings.Write(folder, stored),
         });
         history.FoundForeign += _options.Nodes.Count == 1 ? Break : refusal => _log.Fail($"serves nothing: {refusal.Message}");
-        meter.History = history;
         meter.Broken += cause =>
         {
             if (!history.Explains(cause))
@@ -291,6 +296,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             options, _faults is null ? arrivals : new CutArrivals(arrivals, _faults.Paths), sessions, OnNetworkEvent));
         _network = network;
         _port.Bind(_faults is null ? network : new CutPort(network, _faults.Paths));
+        arrivals.Readiness?.Start(network, _port, options.Loop!);
         network.Start();
         // Business and slim nodes talk to each other only along a tree. Such a lane connects with its first message.
         foreach (NodeId peer in options.Peers.Keys.Where(p => Id.Role == NodeRole.Validator || p.Role == NodeRole.Validator))

@@ -1,6 +1,7 @@
 using Aurigraph.Live.Archives;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Readiness;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
@@ -18,6 +19,9 @@ internal sealed class NodeArrivals(ILogger log) : IArrivals
     /// <summary>Takes the messages about archives, which no actor does; null if the node keeps no archive.</summary>
     public ArchiveExchange? Archives { get; init; }
 
+    /// <summary>Sees every message, and takes those about readiness, which no actor does.</summary>
+    public ReadinessWatch? Readiness { get; init; }
+
     /// <summary>Sets the node. Call it before the network starts.</summary>
     public void Bind(INetworkReceiver receiver, NodeMeter meter) => (_receiver, _meter) = (receiver, meter);
 
@@ -25,9 +29,10 @@ internal sealed class NodeArrivals(ILogger log) : IArrivals
     public void Arrived(in Arrival arrival)
     {
         ReportLeader(arrival);
+        Readiness?.Receive(arrival.From, arrival.Message);
         if (arrival.Message is ArchiveRequest or ArchivePart)
             Archives?.Receive(arrival.From, arrival.Message);
-        else
+        else if (arrival.Message is not (CommitQuery or CommitReport))
             _receiver!.Receive(arrival.From, arrival.Message, arrival.Class);
         arrival.Delivered();
     }

@@ -1,6 +1,7 @@
 using Aurigraph.Live.Membership;
 using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Readiness;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage;
 using Aurigraph.Storage.States;
@@ -11,13 +12,14 @@ namespace Aurigraph.Live.Nodes;
 
 /// <summary>Combines the counters of a node's parts.</summary>
 internal sealed class NodeCounters(
-    NodeMeter meter, CountedMemory memory, SocketNetwork network, NodeStorage storage, MembershipView membership, NodeId node)
+    NodeMeter meter, ReadinessWatch readiness, CountedMemory memory, SocketNetwork network, NodeStorage storage, MembershipView membership,
+    NodeId node)
 {
     /// <summary>Reads all measurements for the endpoints.</summary>
     public NodeReading Read()
     {
         NetworkCounts counts = network.Counts;
-        return meter.Read(node) with
+        return meter.Read(node, readiness.Judge()) with
         {
             Memory = MemoryHeld(),
             SentBytes = Enum.GetValues<TrafficClass>().ToDictionary(

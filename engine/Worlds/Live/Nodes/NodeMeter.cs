@@ -1,4 +1,4 @@
-using Aurigraph.Live.Network.Agreement;
+using Aurigraph.Live.Readiness;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Batches;
@@ -10,8 +10,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Live.Nodes;
 
 /// <summary>Collects the measurements that a node's own endpoints report. Counts start with its process. Thread-safe.</summary>
-/// <param name="slowdown">The factor of a scale model.</param>
-internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
+internal sealed class NodeMeter : INodeProbe
 {
     private static readonly double[] Bounds =
         [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 20, 30, 60, 120, 300, 600, 1800, double.PositiveInfinity];
@@ -28,16 +27,14 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
     private long _elections;
     private Term _term;
     private NodeId _leader;
-    private bool _receivesStream;
     private LogIndex _commitIndex;
+    private Term _commitTerm;
     private LogIndex _appliedIndex;
     private ulong _stateHash = StableHash.Empty;
     private ulong? _balancesHash;
 
     // Of the entry that is being applied. It is shown together with that entry's index.
     private ulong? _nextBalancesHash;
-    private LogIndex _committedBefore;
-    private VirtualTime _committedBeforeAt;
     private string? _obstacle;
     private readonly TaskCompletionSource _following = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -47,8 +44,15 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
     /// <summary>Raised when an invariant is violated.</summary>
     public event Action<Exception>? Broken;
 
-    /// <summary>Knows whether the node's history is that of its network. Set before the node starts.</summary>
-    public HistoryGuard? History { get; set; }
+    /// <summary>Where the node stands in consensus and in the log.</summary>
+    public NodePosition Position
+    {
+        get
+        {
+            lock (_gate)
+                return new NodePosition(_term, _leader, _commitIndex, _commitTerm, _appliedIndex, _obstacle);
+        }
+    }
 
     /// <summary>Last applied index, and the state hash there.</summary>
     public (LogIndex Index, ulong Hash) State
@@ -86,8 +90,9 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
             case BatchFinal final:
                 OnFinal(final.Batch);
                 break;
-            case Committed committed:
-                Commit(committed.Entries[^1].Index);
+            case Committed { Entries: [.., var last] }:
+                lock (_gate)
+                    (_commitIndex, _commitTerm) = (LogIndex.Max(_commitIndex, last.Index), last.Term);
                 break;
             case Executed executed:
                 lock (_gate)
@@ -134,12 +139,7 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
     }
 
     /// <summary>A validator sends the committed stream to this business or slim node.</summary>
-    public void OnStreamReceived(LogIndex applied)
-    {
-        Commit(applied);
-        lock (_gate)
-            _receivesStream = true;
-    }
+    public void OnStreamReceived(LogIndex applied) => Commit(applied);
 
     /// <summary>Sets the checkpoint that the node starts from.</summary>
     public void StartFrom(LedgerState state)
@@ -149,15 +149,10 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
     }
 
     /// <summary>Reads the measurements known here. The caller fills in the rest.</summary>
-    public NodeReading Read(NodeId self)
+    public NodeReading Read(NodeId self, Standing standing = default)
     {
         lock (_gate)
         {
-            string? otherHistory = History is { IsApart: true } ? History.Obstacle : null;
-            string? notReady = otherHistory ?? _obstacle ?? (_leader.IsNone && !_receivesStream ? "no leader is known"
-                : _appliedIndex < _committedBefore
-                    ? $"entry {_committedBefore} is committed, but entry {_appliedIndex} is the last one applied"
-                    : History?.Obstacle);
             return new NodeReading
             {
                 State = self.Role != NodeRole.Validator ? "observer"
@@ -186,9 +181,10 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
                 RefusedConnections = new Dictionary<string, long>(),
                 Unreachable = [],
                 Up = [],
-                IsReady = notReady is null,
-                NotReady = notReady,
-                OtherHistory = otherHistory,
+                IsReady = standing.NotReady is null,
+                NotReady = standing.NotReady,
+                Outdated = standing.Outdated,
+                IsCutOff = standing.IsCutOff,
             };
         }
     }
@@ -240,13 +236,8 @@ internal sealed class NodeMeter(double slowdown = 1) : INodeProbe
 
     private void Commit(LogIndex index)
     {
-        VirtualTime now = MonotonicClock.Instance.Now;
         lock (_gate)
-        {
-            if (now - _committedBeforeAt >= Duration.FromSeconds(slowdown))
-                (_committedBefore, _committedBeforeAt) = (_commitIndex, now);
             _commitIndex = LogIndex.Max(_commitIndex, index);
-        }
     }
 
     private void Record(Duration finality)

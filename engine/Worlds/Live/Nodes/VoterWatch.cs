@@ -1,4 +1,5 @@
 using Aurigraph.Consensus.Membership;
+using Aurigraph.Node;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -15,6 +16,10 @@ internal sealed class VoterWatch(LedgerState state, ILogStore log) : INodeProbe
 
     /// <summary>The voters; null until the cluster is founded.</summary>
     public IReadOnlyList<NodeId>? Voters => _members?.Voters ?? log.DiskGeneration.Founders?.Select(f => f.Node).ToArray();
+
+    /// <summary>Returns the members, or the initial ones of these settings if the state names none.</summary>
+    public MemberConfiguration MembersOr(NodeSettings settings) =>
+        _members ?? (settings with { DiskGeneration = log.DiskGeneration }).Configuration;
 
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)

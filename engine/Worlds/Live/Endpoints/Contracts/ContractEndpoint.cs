@@ -19,11 +19,12 @@ internal static class ContractEndpoint
         if (hash.Length != HashLength || !hash.All(char.IsAsciiHexDigitLower))
             throw new RequestRefusedException(new Refusal(StatusCodes.Status400BadRequest,
                 "this is not the hash of a contract", "the SHA-256 of its code, as 64 hexadecimal digits", "id"));
-        if (context.View.Read().OtherHistory is { } doubt)
-            throw new RequestRefusedException(new Refusal(StatusCodes.Status503ServiceUnavailable, doubt, "another node"));
         ContractStore stored = context.Settings.Contracts() ?? throw new RequestRefusedException(new Refusal(
             StatusCodes.Status421MisdirectedRequest, "this node executes no transactions, so it keeps no contracts",
             "a validator or a business node"));
+        if (context.View.Read().Outdated is { } reason)
+            throw new RequestRefusedException(
+                new Refusal(StatusCodes.Status503ServiceUnavailable, reason, "ask again later, or ask another node"));
         ReadOnlyMemory<byte> code = stored.Find(hash);
         if (code.IsEmpty)
             throw new RequestRefusedException(new Refusal(StatusCodes.Status404NotFound, "no contract with this hash is stored here",

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
 
-/// <summary>Returns the balance and the last nonce of an account, as far as this node has applied the log.</summary>
+/// <summary>Returns the balance and the last nonce of an account, unless this node is cut off or behind.</summary>
 internal sealed class AccountEndpoint(EndpointContext context)
 {
     /// <summary>Requests stay at a stalled ledger after their clients have given up, so the limit on connections is no bound.</summary>
@@ -24,8 +24,6 @@ internal sealed class AccountEndpoint(EndpointContext context)
     private async Task SendAsync(HttpContext http)
     {
         long account = AccountOf((string)http.Request.RouteValues["id"]!);
-        if (context.View.Read().OtherHistory is { } doubt)
-            throw Unavailable(doubt);
         AccountReading reading;
         try
         {
@@ -57,6 +55,8 @@ internal sealed class AccountEndpoint(EndpointContext context)
         if (context.View.Accounts is not { } read)
             throw new RequestRefusedException(new Refusal(StatusCodes.Status421MisdirectedRequest,
                 "this node executes no transactions, so it keeps no accounts", "a validator or a business node"));
+        if (context.View.Read().Outdated is { } reason)
+            throw Unavailable(reason);
         if (Interlocked.Increment(ref _waiting) > WaitingMax)
         {
             Interlocked.Decrement(ref _waiting);
