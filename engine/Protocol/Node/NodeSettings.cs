@@ -84,6 +84,10 @@ public sealed record NodeSettings
     /// <summary>The accounts that transactions transfer money between; null when transactions have no content.</summary>
     public AccountSettings? Accounts { get; init; }
 
+    /// <summary>For how many of the last executed transfers an admitting node remembers the outcome. It keeps at least
+    /// <see cref="RecentTransfers.Capacity"/>.</summary>
+    public int KeptOutcomes { get; init; }
+
     /// <summary>Whether this node keeps balances.</summary>
     public bool KeepsAccounts => Accounts is not null && Executes;
 

@@ -28,11 +28,18 @@ internal static class MemoryAdvice
             string? shortage = fits && experiment.Costs.Software is null
                 ? ProcessBudget.Shortage(experiment, same.MaxBy(c => c.Nodes.Count)!) : null;
             warnings.When(shortage is not null, "memory.too-little-for-live", $"{shortage}. The simulation runs it with the stated sizes.");
+            string? outcomes = fits && shortage is null ? OutcomeShortfall(experiment, same.MaxBy(c => c.Nodes.Count)!) : null;
+            warnings.When(outcomes is not null, "memory.outcomes-short",
+                $"{names}: at the highest rate of the stages, {outcomes}. A client that reconnects later does not learn them.");
             warnings.When(fits && (container.Memory - needed).Bytes < container.Memory.Bytes / 10, "memory.little-left",
                 $"{names}: only {Text(container.Memory - needed)} of {Text(container.Memory)} are left for the load, " +
                 $"less than a tenth ({parts}).");
         }
     }
+
+    private static string? OutcomeShortfall(ExperimentDefinition experiment, Container container) =>
+        experiment.Costs.Software is null && OutcomeMemory.IsKeptBy(experiment, container.Role)
+            ? OutcomeMemory.Shortfall(experiment, ProcessBudget.Of(experiment, ProcessBudget.ProcessesOf(container).First())) : null;
 
     private static string Text(ByteCount size) => $"{(size.Bytes / 1e6).ToString("0.#", CultureInfo.InvariantCulture)}MB";
 }

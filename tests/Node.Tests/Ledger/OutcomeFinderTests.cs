@@ -14,7 +14,7 @@ public sealed class OutcomeFinderTests
     private static readonly Transfer TooDear = new(1, 2, 60, 101);
 
     private readonly AccountBook _book = new(Accounts);
-    private readonly OutcomeFinder _finder = new(Given.B1, Accounts);
+    private readonly OutcomeFinder _finder = new(Given.B1, Accounts, kept: 100_001);
 
     [Fact]
     public void Each_transfer_gets_its_own_outcome_also_behind_skipped_ones() => Assert.Equal(
@@ -29,6 +29,14 @@ public sealed class OutcomeFinderTests
 
         Assert.Equal([EarlierTransfer.Applied, EarlierTransfer.Uncovered, EarlierTransfer.Other, EarlierTransfer.Unknown],
             Execute(Given.B1, Paid, TooDear, Paid with { To = 3 }, Paid with { Nonce = 1 }).Select(result => result.Earlier));
+    }
+
+    [Fact]
+    public void The_outcome_of_a_transfer_is_known_after_as_many_others_as_are_kept_although_its_nonce_is_too_old()
+    {
+        Execute(NodeId.Business(2), [Paid, .. Enumerable.Range(1_000, 100_000).Select(nonce => new Transfer(1, 2, 0, (ulong)nonce))]);
+
+        Assert.Equal(new TransferResult(NonceTooOld, EarlierTransfer.Applied), Execute(Given.B1, Paid).Single());
     }
 
     [Fact]

@@ -57,7 +57,9 @@ internal sealed class Sizing(DesignSpace space, double tps, Margin margin)
     {
         foreach ((int index, Container entry) in design.Entries.Index().ToList())
         {
-            bool keeps = isTrusted && entry.FixedMemory <= entry.Memory && entry.FixedMemory <= space.Now.Entry(index).FixedMemory;
+            double outcomes = entry.Nodes.Count * OutcomeMemory.SpareNeeded(design.Experiment, entry.Role, tps);
+            bool keeps = isTrusted && entry.FixedMemory.Bytes + outcomes <= entry.Memory.Bytes
+                && entry.FixedMemory <= space.Now.Entry(index).FixedMemory;
             if (!keeps && Math.Max(Needed(design.Experiment, entry), Sold(entry)) is var needed && needed > entry.Memory.Bytes)
                 design = design.WithEntry(index, c => c with { Memory = Memory(needed) });
         }
@@ -133,6 +135,7 @@ internal sealed class Sizing(DesignSpace space, double tps, Margin margin)
         if (container.Role == experiment.Workload.SubmitTo)
             ofNode += experiment.Mempool.MaxBytes.Bytes + (Math.Min(experiment.Mempool.MaxBytes.Bytes / size,
                 5 * WindowSeconds * tps / (experiment.Workload.ToLeader ? 1 : origins)) * ((4 * size) + 640));
+        ofNode += OutcomeMemory.SpareNeeded(experiment, container.Role, tps);
         var store = StoreModel.Of(experiment, container);
         ofNode += 3 * store.ChangedBytes(Math.Min(store.CheckpointTransactionsMax, tps * StoreModel.CheckpointInterval.Seconds));
         // A validator sets aside an eighth of its memory for the log between whole checkpoints.

@@ -32,7 +32,7 @@ public readonly record struct FootprintParts
     /// has the garbage of a larger young generation.</summary>
     public double CopyBytes { get; init; }
 
-    /// <summary>Bytes in the block cache, or of the balances if they are in memory.</summary>
+    /// <summary>Bytes in the block cache, or of the balances if they are in memory, and of the outcomes that nodes keep.</summary>
     public double StateBytes { get; init; }
 
     /// <summary>Bytes in the write buffers.</summary>

@@ -4,7 +4,8 @@ namespace Aurigraph.Experiment;
 
 /// <summary>Divides the memory limit of a live process among what its nodes need. Pure.
 /// <para>The runtime comes first, then what the windows of the scenario may put in flight, then the stores at their stated sizes. The
-/// rest is managed heap. Mempools, logs and remembered submissions get shares of it and leave room for the garbage collector.</para>
+/// rest is managed heap. Outcomes come first there. Mempools, logs and remembered submissions get shares of what is left, and leave room
+/// for the garbage collector.</para>
 /// <para>The constants are rounded up from what nodes use on Linux x86-64.</para></summary>
 public sealed record ProcessBudget
 {
@@ -56,6 +57,12 @@ public sealed record ProcessBudget
     /// <summary>Most transactions whose status a node remembers for HTTP clients.</summary>
     private const int RememberedMax = 100_000;
 
+    /// <summary>A few streams fit into the heap of a process without load.</summary>
+    private const long CallBytesMin = 2_000_000;
+
+    /// <summary>The calls of clients may borrow one part in this many of the room of <see cref="OpenTransactions"/>.</summary>
+    public const int RoomPerCalls = 3;
+
     /// <summary>How long a node keeps a status after its transaction has settled, even beyond <see cref="RememberedSubmissions"/>. Such
     /// statuses use the room of <see cref="OpenTransactions"/>, and give way to those.</summary>
     public static Duration StatusRetention { get; } = Duration.FromSeconds(5);
@@ -93,6 +100,14 @@ public sealed record ProcessBudget
 
     /// <summary>Transactions whose status an admitting node remembers for HTTP clients, at most 100,000.</summary>
     public required int RememberedSubmissions { get; init; }
+
+    /// <summary>Transfers whose outcome an admitting node remembers: see <see cref="OutcomeMemory"/>. 0 if no node of the process sets
+    /// memory aside for that.</summary>
+    public required int KeptOutcomes { get; init; }
+
+    /// <summary>The most that the gRPC streams of an admitting node hold, with their buffers and waiting results. While they do, it
+    /// has fewer <see cref="OpenTransactions"/>.</summary>
+    public required ByteCount Calls { get; init; }
 
     /// <summary>Entries that a validator keeps behind its checkpoint: at most <c>consensus.retainedEntries</c>.</summary>
     public required int RetainedEntries { get; init; }
@@ -188,7 +203,10 @@ public sealed record ProcessBudget
         long heap = Math.Max(heapLeast, limit - outside - checkpoints - store);
 
         int origins = nodes.Count(n => n.Role == experiment.Workload.SubmitTo);
-        double share = 0.7 * (heap - heapLeast) / Math.Max(1, validators + origins);
+        int keepers = nodes.Count(n => OutcomeMemory.IsKeptBy(experiment, n.Role));
+        int outcomes = keepers == 0 ? 0 : OutcomeMemory.CountWithin(experiment, (double)(heap - heapLeast) / keepers);
+        long outcomeBytes = (long)keepers * outcomes * OutcomeMemory.IndexedBytes;
+        double share = 0.7 * Math.Max(0, heap - heapLeast - outcomeBytes) / Math.Max(1, validators + origins);
         double originShare = share + (containers.Sum(c => UnusedByLog(experiment, c, share)) / Math.Max(1, origins));
         long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
         long submissionsMin = Math.Clamp(SubmissionsMinBytes / size, 1, SubmissionsMin);
@@ -199,12 +217,14 @@ public sealed record ProcessBudget
             Least = new ByteCount(outside + heapLeast + storeLeast),
             Usual = new ByteCount(outside + heapLeast + store),
             Heap = new ByteCount(heap),
-            HeapForLoad = new ByteCount(heap - HeapBytes - containers.Sum(c => NodeHeapBytes + BalanceBytes(experiment, c))),
+            HeapForLoad = new ByteCount(heap - HeapBytes - outcomeBytes - containers.Sum(c => NodeHeapBytes + BalanceBytes(experiment, c))),
             Cache = new ByteCount(Math.Max(stores * CacheBytesMin, (long)(cache * storeShare))),
             StoreShare = storeShare,
             StateBuffer = new ByteCount(stores == 0 ? long.MaxValue : Waiting(checkpoints, stores)),
             OpenTransactions = Math.Max(submissionsMin, OpenWithin(0.75 * originShare, size, OwnWindowBytes(experiment, containers))),
             RememberedSubmissions = (int)Math.Clamp(0.25 * share / (size + SubmissionBytes), submissionsMin, RememberedMax),
+            KeptOutcomes = outcomes,
+            Calls = new ByteCount(Math.Max(CallBytesMin, (long)(0.75 * originShare / RoomPerCalls))),
             // A log is compacted in steps of a quarter, and only behind its checkpoint.
             RetainedEntries = (int)Math.Min(experiment.Consensus.RetainedEntries, logEntries / 1.5),
             LogEntries = logEntries,

@@ -108,7 +108,7 @@ public sealed class ProcessFootprint
             BodyRate = nodes * HighestBodyRate(bodies * (1 + (OriginCopies * _admittedShare)), load.Seconds),
             LedgerGarbage = _keepsAccounts ? Filled(nodes * _transactions / LedgerGarbageTransactions) : 0,
             CopyBytes = ((queued + statuses) * _transactionBytes) + (CheckpointCopies * checkpoint * nodes) + _youngBytes,
-            StateBytes = StateBytes(nodes),
+            StateBytes = StateBytes(nodes) + (nodes * Math.Min(_transactions, Budget.KeptOutcomes) * OutcomeMemory.StoredBytes),
             BufferBytes = nodes * buffered,
         };
     }

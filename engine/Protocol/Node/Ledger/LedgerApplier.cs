@@ -57,8 +57,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         Witness(_balances);
     }
 
-    private OutcomeFinder? NewOutcomes() =>
-        settings is { IsOrigin: true, KeepsAccounts: true } ? new OutcomeFinder(settings.Self, settings.Accounts!) : null;
+    private OutcomeFinder? NewOutcomes() => settings is { IsOrigin: true, KeepsAccounts: true }
+        ? new OutcomeFinder(settings.Self, settings.Accounts!, settings.KeptOutcomes) : null;
 
     private ILedgerBalances OpenBalances()
     {

@@ -7,12 +7,10 @@ namespace Aurigraph.Node.Ledger;
 /// executed transfers of all origins. That memory is no part of the replicated state, and decides nothing. Not thread-safe.</summary>
 /// <param name="self">The node.</param>
 /// <param name="accounts">The accounts of the ledger.</param>
-internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts)
+/// <param name="kept">How many transfers it remembers. It never keeps fewer than a ledger without ordered nonces recognises.</param>
+internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int kept = 0)
 {
-    private const int SlotBits = 14;
-
-    // A transfer has one slot, and displaces what is there.
-    private readonly (Transfer Transfer, TransferOutcome Outcome)[] _recent = new (Transfer, TransferOutcome)[1 << SlotBits];
+    private readonly ExecutedTransfers _executed = new(Math.Max(kept, RecentTransfers.Capacity), accounts);
 
     /// <summary>Takes in the next executed batch.</summary>
     /// <returns>The result of each of its transactions; empty if another node has admitted them.</returns>
@@ -25,11 +23,16 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts)
         (int skipped, int failed) = (0, 0);
         for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
         {
-            TransferResult result = TakesNext(execution.Skipped, ref skipped, i)
-                ? OfSkipped(transfer, execution.Nonces.IsEmpty ? null : execution.Nonces.Span[i])
-                : OfExecuted(transfer, hasFailed: TakesNext(execution.Failed, ref failed, i - skipped));
+            if (TakesNext(execution.Skipped, ref skipped, i))
+            {
+                if (isOwn)
+                    results[i] = new TransferResult(WhySkipped(execution, i), _executed.Before(transfer));
+                continue;
+            }
+            TransferOutcome outcome = TakesNext(execution.Failed, ref failed, i - skipped) ? WhyFailed(transfer) : TransferOutcome.Applied;
+            _executed.Add(transfer, outcome);
             if (isOwn)
-                results[i] = result;
+                results[i] = new TransferResult(outcome);
         }
         return results;
     }
@@ -41,18 +44,11 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts)
         return isNext;
     }
 
-    /// <summary>Fibonacci hashing of payer and nonce.</summary>
-    private static int SlotOf(in Transfer transfer)
+    private static TransferOutcome WhySkipped(Execution execution, int position)
     {
-        const ulong Golden = 0x9E3779B97F4A7C15;
-        return (int)(((((ulong)transfer.From * Golden) + transfer.Nonce) * Golden) >> (64 - SlotBits));
-    }
-
-    private TransferResult OfExecuted(in Transfer transfer, bool hasFailed)
-    {
-        TransferOutcome outcome = hasFailed ? WhyFailed(transfer) : TransferOutcome.Applied;
-        _recent[SlotOf(transfer)] = (transfer, outcome);
-        return new TransferResult(outcome);
+        if (execution.Nonces.IsEmpty)
+            return TransferOutcome.Repeated;
+        return execution.Nonces.Span[position] == NonceStatus.Used ? TransferOutcome.NonceUsed : TransferOutcome.NonceTooOld;
     }
 
     private TransferOutcome WhyFailed(in Transfer transfer)
@@ -60,25 +56,5 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts)
         if (transfer.IsWithin(accounts))
             return TransferOutcome.Uncovered;
         return transfer.To < 0 ? TransferOutcome.NoTransfer : TransferOutcome.Invalid;
-    }
-
-    private TransferResult OfSkipped(in Transfer transfer, NonceStatus? nonce)
-    {
-        (Transfer before, TransferOutcome outcome) = _recent[SlotOf(transfer)];
-        bool tookNonce = nonce is not null && (before.From, before.Nonce) == (transfer.From, transfer.Nonce);
-        EarlierTransfer earlier = outcome switch
-        {
-            TransferOutcome.Applied when before == transfer => EarlierTransfer.Applied,
-            TransferOutcome.Uncovered when before == transfer => EarlierTransfer.Uncovered,
-            not TransferOutcome.Unknown when before != transfer && tookNonce => EarlierTransfer.Other,
-            _ => EarlierTransfer.Unknown,
-        };
-        TransferOutcome reason = nonce switch
-        {
-            null => TransferOutcome.Repeated,
-            NonceStatus.Used => TransferOutcome.NonceUsed,
-            _ => TransferOutcome.NonceTooOld,
-        };
-        return new TransferResult(reason, earlier);
     }
 }

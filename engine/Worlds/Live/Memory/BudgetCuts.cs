@@ -39,6 +39,8 @@ internal static class BudgetCuts
             cuts.Add($"a batch has at most {batch:N0} transactions instead of {stated:N0}");
         if (nodes.Any(n => n.Role == NodeRole.Validator) && budget.RetainedEntries < experiment.Consensus.RetainedEntries)
             cuts.Add($"a log retains {budget.RetainedEntries:N0} entries instead of {experiment.Consensus.RetainedEntries:N0}");
+        if (OutcomeMemory.Shortfall(experiment, budget) is { } outcomes)
+            cuts.Add($"{outcomes}");
         return cuts.Count == 0 ? null
             : $"to stay within the memory limits, {string.Join(", and ", cuts.Select(FormattableString.Invariant))}";
     }
