@@ -48,7 +48,7 @@ public static class PlanDocument
             ["calculatedTps"] = answer.CalculatedTps,
             ["refuted"] = answer.Refuted is { Trial: { } trial } refuted
                 ? new JsonObject { ["tps"] = refuted.Target.Tps, ["failure"] = DesignWords.Failure(trial) } : null,
-            ["hints"] = Texts(answer.Hints),
+            ["hints"] = Texts([.. answer.Hints.Append(PlanReport.PayingTwice(answer)).OfType<string>()]),
             ["frontier"] =
                 new JsonArray([.. answer.Frontier.Select(p => new JsonObject { ["tps"] = p.Limit?.Tps, ["price"] = p.PricePlanned })]),
             ["draws"] = Draws(plan),

@@ -46,9 +46,21 @@ public static class PlanReport
         };
     }
 
+    /// <summary>Warns if real clients, or those of a lost node, may send a transfer again that the ledger does not recognise; else null.
+    /// No design changes the key, because a network that has started cannot.</summary>
+    internal static string? PayingTwice(PlanAnswer answer)
+    {
+        Workload load = answer.Scenario.Workload;
+        bool sendsAgain = load.Protocol != ClientProtocol.Driver || load.FailsOver || answer.Rules.Survive is not null;
+        return !sendsAgain || answer.Scenario.Storage.Nonces == NonceRule.Ordered ? null
+            : "sending a transfer again can pay twice; it needs ordered nonces, so give a new network `storage.nonces: ordered`";
+    }
+
     /// <summary>What limits every design, one line each.</summary>
     private static IEnumerable<string> Cautions(PlanAnswer answer)
     {
+        if (PayingTwice(answer) is { } warning)
+            yield return warning;
         if (answer.IsOutOfTime)
             yield return "the search ran out of time, so this is the best so far; raise --time-limit";
         IEnumerable<string?> limited = answer.First.Target.Conditions.Select(c => c.LimitedFinality).Append(null);

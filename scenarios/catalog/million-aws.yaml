@@ -60,7 +60,7 @@ network:
   chunk: 256KB
   window: 150MB
   peerBuffer: 10MB
-storage: { retention: 1d, state: memory, checkpointInterval: 5s }
+storage: { retention: 1d, state: memory, checkpointInterval: 5s, nonces: ordered }
 workload:
   transactionSize: 250B
   client: { protocol: grpc-batch, failover: true }

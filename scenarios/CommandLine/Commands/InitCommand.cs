@@ -69,9 +69,7 @@ internal static class InitCommand
     {
         try
         {
-            ScenarioDraft draft = ComposeDraft.Read(request, given);
-            Terminal.Warn(draft.Remarks);
-            return Write(path, draft, json);
+            return Write(path, ComposeDraft.Read(request, given), json);
         }
         catch (ComposeException problem)
         {
@@ -81,6 +79,7 @@ internal static class InitCommand
 
     private static int Write(string path, ScenarioDraft draft, bool json)
     {
+        Terminal.Warn(draft.Remarks);
         string text = draft.Text(path);
         ScenarioReading reading = ScenarioReader.ReadText(text, path);
         if (!reading.IsValid)

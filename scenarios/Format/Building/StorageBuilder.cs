@@ -12,7 +12,7 @@ internal static class StorageBuilder
     private const int BalanceSize = 8;
 
     /// <summary>Balances and nonces lie in one array, which has at most 2^31 numbers.</summary>
-    private const int OrderedAccountsMax = 700_000_000;
+    public const int OrderedAccountsMax = 700_000_000;
 
     /// <summary>Removes <c>accountSize</c> if the size of the state is given, or adds an error if both are.</summary>
     public static void Complete(KeyValues storage, ReadContext context)

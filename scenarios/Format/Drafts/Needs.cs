@@ -7,6 +7,7 @@ namespace Aurigraph.Scenarios.Drafts;
 public sealed record Needs(DraftChoices Choices)
 {
     private const int QuorumMin = 3;
+    private const long AccountsUnstated = 1_000_000;
 
     /// <summary>The limit of the 95th percentile of finality; null for one that suits the network.</summary>
     public Duration? Finality { get; init; }
@@ -57,14 +58,19 @@ public sealed record Needs(DraftChoices Choices)
             (NodeRole.Business, Choices.Business ?? (isPlain ? 2 : sites)),
             (NodeRole.Slim, Retention is null ? 0 : Math.Min(2, Servers ?? 2)),
         ];
-        IEnumerable<ContainerDraft> containers =
-            from role in roles
-            from site in Enumerable.Range(0, Math.Min(sites, role.Count))
-            let weights = roles.Sum(other => Share(other.Count, site, sites) * WeightOf(other.Role))
-            let sharers = roles.Sum(other => Share(other.Count, site, sites))
-            select Container(role.Role, Share(role.Count, site, sites), weights, sharers) with { Keys = KeysOf(site, regions) };
-        return new ScenarioDraft(Choices.Name, [.. containers], Choices.Rate ?? 1_000)
+        ContainerDraft[] containers =
+        [
+            .. from role in roles
+               from site in Enumerable.Range(0, Math.Min(sites, role.Count))
+               let weights = roles.Sum(other => Share(other.Count, site, sites) * WeightOf(other.Role))
+               let sharers = roles.Sum(other => Share(other.Count, site, sites))
+               select Container(role.Role, Share(role.Count, site, sites), weights, sharers) with { Keys = KeysOf(site, regions) },
+        ];
+        string? unordered = Nonces.Obstacle(containers);
+        return new ScenarioDraft(Choices.Name, containers, Choices.Rate ?? 1_000)
         {
+            NonceKeys = unordered is null ? Nonces.Keys : null,
+            Remarks = unordered is null ? [] : [unordered],
             Network = Network,
             Hosts = [.. Enumerable.Range(1, Servers ?? 0).Select(Host)],
             Settings = (isDistant ? "consensus: { electionTimeout: 1s, heartbeat: 100ms }  # several round trips between regions\n" : "")
@@ -87,7 +93,9 @@ public sealed record Needs(DraftChoices Choices)
 
     private double Cores => Choices.Cores ?? 2;
 
-    private ByteCount Memory => Choices.Memory ?? new ByteCount(2_000_000_000);
+    private ByteCount Memory => Choices.Memory ?? Nonces.AmpleMemory;
+
+    private NonceChoice Nonces => new(Accounts ?? AccountsUnstated);
 
     /// <summary>How many of some containers a site gets when they are dealt in turn.</summary>
     private static int Share(int count, int site, int sites) => (count + sites - 1 - site) / sites;

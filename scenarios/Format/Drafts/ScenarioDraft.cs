@@ -35,6 +35,9 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
     /// <inheritdoc cref="Needs.Clients"/>
     internal string? Clients { get; init; }
 
+    /// <summary>The keys of <c>storage</c> that order nonces; null to leave them as they are.</summary>
+    internal string? NonceKeys { get; init; }
+
     /// <summary>Further sections of the scenario, as YAML.</summary>
     internal string Settings { get; init; } = "";
 
@@ -118,21 +121,23 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
         return text.ToString().ReplaceLineEndings("\n");
     }
 
-    /// <summary>Smaller caches for small containers; by default, a process needs 0.5 GB before its first transaction.</summary>
+    /// <summary>Small containers get smaller caches; by default, a process needs 0.5 GB before its first transaction.</summary>
     private string Storage()
     {
         long smallest = Containers.Min(c => c.Memory.Bytes) / 1_000_000;
-        string? retention = Retention is not { } kept ? null
-            : $"retention: {(kept.Seconds % 86_400 == 0 ? $"{kept.Seconds / 86_400}d" : kept)}";
-        if (smallest >= 1_000)
-            return retention is null ? "" : $"\nstorage: {{ {retention} }}  # archives delete what is older\n";
-        string more = retention is null ? "" : $", {retention}";
-        return string.Create(CultureInfo.InvariantCulture, $$"""
-
-            # A guess for containers that state none of their own: the containers are small, so their caches are, too.
-            storage: { cache: {{Math.Max(4, smallest / 8)}}MB, writeBuffer: {{Math.Max(2, smallest / 32)}}MB{{more}} }
-            node: { threads: 64 }
-
-            """);
+        bool isSmall = smallest < 1_000;
+        List<(string Keys, string Why)> parts = [];
+        if (NonceKeys is not null)
+            parts.Add((NonceKeys, "With ordered nonces, a client can send a transfer again and pays once. They cannot be set later."));
+        if (isSmall)
+        {
+            parts.Add((FormattableString.Invariant($"cache: {Math.Max(4, smallest / 8)}MB, writeBuffer: {Math.Max(2, smallest / 32)}MB"),
+                "A guess for containers that state none of their own: the containers are small, so their caches are, too."));
+        }
+        if (Retention is { } kept)
+            parts.Add(($"retention: {(kept.Seconds % 86_400 == 0 ? $"{kept.Seconds / 86_400}d" : kept)}", "Archives delete older data."));
+        string comments = string.Concat(parts.Select(part => $"# {part.Why}\n"));
+        string storage = parts.Count == 0 ? "" : $"\n{comments}storage: {{ {string.Join(", ", parts.Select(part => part.Keys))} }}\n";
+        return isSmall ? storage + "node: { threads: 64 }\n" : storage;
     }
 }

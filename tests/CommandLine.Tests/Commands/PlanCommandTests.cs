@@ -37,6 +37,17 @@ public sealed class PlanCommandTests : IDisposable
         Assert.Matches(@"(?m)^    if 200us: (9,99\d|10,00\d)/s -> (19,99\d|20,00\d)/s, short of the target$", outcome.Output);
     }
 
+    [Theory]
+    [InlineData("--survive", "node")]
+    [InlineData("--set", "workload.client.protocol=http")]
+    public async Task Without_ordered_nonces_a_plan_warns_of_paying_twice_and_keeps_the_key(string option, string value)
+    {
+        CommandOutcome outcome = (await _folder.RunAsync("plan", "guessed.yaml", option, value, "--no-verify", "--details")).Exits(0);
+
+        Assert.Contains("can pay twice", outcome.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("--set storage.nonces", outcome.Output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_target_that_some_draws_reach_is_not_ruled_out()
     {
@@ -98,6 +109,8 @@ public sealed class PlanCommandTests : IDisposable
 
         Assert.InRange(outcome.OutputLines.Count, 10, 20);
         Assert.Matches(@"^Order \d+ machines with .* USD a month", outcome.Output);
+        Assert.DoesNotContain("pay twice", outcome.Output, StringComparison.Ordinal);
+        Assert.Contains("nonces: ordered", File.ReadAllText(_folder["designs/recommended.yaml"]), StringComparison.Ordinal);
         Assert.Contains("org-3", File.ReadAllText(_folder["designs/bill.csv"]), StringComparison.Ordinal);
         (await _folder.RunAsync("run", "designs/recommended.yaml", "--seed", "9", "--set", "faults=[{at: 1s, crash: org-1}]")).Exits(0);
         (await _folder.RunAsync("rollout", "designs/recommended.yaml")).Exits(0);
