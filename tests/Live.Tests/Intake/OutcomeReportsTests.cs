@@ -51,7 +51,10 @@ public sealed class OutcomeReportsTests
 
         public void OnRejected(int first, int count, RejectionReason reason) => Heard.Add("rejected");
 
-        public void OnExecuted(int first, int count, ReadOnlySpan<TransferResult> results) =>
+        public void OnExecuted(int first, int count, ReadOnlySpan<TransferResult> results, LogIndex index)
+        {
+            Assert.Equal(results.IsEmpty ? 0 : 9, index.Value);
             Heard.Add(results is [var only] ? only.Outcome.ToString() : "unknown");
+        }
     }
 }

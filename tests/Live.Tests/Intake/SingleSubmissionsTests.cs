@@ -18,6 +18,7 @@ public sealed class SingleSubmissionsTests
 
     private readonly List<TransactionGroup> _submitted = [];
     private readonly ManualClock _clock = new();
+    private readonly NodeEntrance _entrance;
     private readonly SingleSubmissions _node;
     private bool _isServing = true;
     private int _wakeUps;
@@ -25,7 +26,8 @@ public sealed class SingleSubmissionsTests
     public SingleSubmissionsTests()
     {
         var gate = new AdmissionGate(Self, 10_000, Duration.FromSeconds(1_000), new SubmitterProbe());
-        _node = new SingleSubmissions(new NodeEntrance(Self, gate, _submitted.Add, () => _isServing),
+        _entrance = new NodeEntrance(Self, gate, _submitted.Add, () => _isServing) { Calls = new CallMemory(1_000, 3_000) };
+        _node = new SingleSubmissions(_entrance,
             new StatusTable(least: 2, most: 6, _clock) { OrdersNonces = true }, verifier: null, (_, _) => _wakeUps++);
     }
 
@@ -42,6 +44,27 @@ public sealed class SingleSubmissionsTests
         Assert.Equal([.. Bytes(1), .. Bytes(2), .. Bytes(3)], group.Content.ToArray());
         Assert.True(group.IsVerified);
         Assert.Equal(ids, ids.Select(id => FakeNodeView.NameOf(_node.Statuses.Find(id)!.Bytes.Span)));
+    }
+
+    [Fact]
+    public void A_batch_does_not_overtake_transactions_whose_requests_were_answered()
+    {
+        string[] ids = [.. Enumerable.Range(0, 1_500).Select(Submit)];
+
+        _entrance.Submit(new TransactionGroup([0], Bytes(9_999), null));
+        _node.Run();
+
+        Assert.Equal([1_000, 500, 1], _submitted.Select(group => group.Count));
+        Assert.All(ids, id => Assert.Equal("PENDING", _node.Statuses.Find(id)!.Status));
+    }
+
+    [Fact]
+    public void Streams_take_their_memory_from_the_room_of_transactions()
+    {
+        using (_entrance.Calls.TryOpenStream(500))
+            Assert.Equal(8_500, _entrance.Reserve(10_000));
+
+        Assert.Equal(1_500, _entrance.Reserve(10_000));
     }
 
     [Fact]
@@ -88,11 +111,12 @@ public sealed class SingleSubmissionsTests
     {
         string id = Finalized(1);
         TransferResult result = new(TransferOutcome.NonceUsed, EarlierTransfer.Other);
-        Newest.OnExecuted(0, 1, [result]);
+        Newest.OnExecuted(0, 1, [result], new LogIndex(20));
 
         string text = StatusText.Write(_node.Statuses.Find(id)!, Self);
 
         Assert.Equal((6, result, "USED"), (text.Split(' ').Length, StatusText.Read(id, text)!.Result, text.Split(' ')[4]));
+        Assert.Equal((20, 3), (StatusText.Read(id, text)!.Index.Value, text.Split(' ')[1].Split('/').Length));
     }
 
     private static byte[] Bytes(int nonce)

@@ -6,6 +6,7 @@ using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.V11;
 using Grpc.Core;
@@ -18,7 +19,8 @@ namespace Aurigraph.Live.Grpc;
 /// the client has taken its results. The flow control of HTTP/2 stops the client meanwhile.</summary>
 /// <param name="node">The endpoints of a node that admits transactions.</param>
 /// <param name="batches">What the client sends.</param>
-internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batches)
+/// <param name="answers">Takes the results.</param>
+internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batches, BatchAnswers answers)
 {
     private static readonly TimeSpan Recheck = TimeSpan.FromMilliseconds(2);
 
@@ -27,7 +29,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
 
     private readonly NodeEntrance _entrance = node.View.Entrance ?? throw new ArgumentException("The node admits nothing.", nameof(node));
     private readonly NodeIdentity _identity = node.View.Identity;
-    private readonly BatchAnswers _answers = new();
+    private readonly StreamOrder _order = new(node.View.Identity.OrdersNonces, node.Settings);
 
     private int Size => _identity.TransactionSize + _identity.SignatureSize;
 
@@ -38,28 +40,30 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     public async Task RunAsync(IServerStreamWriter<BatchResults> results, CancellationToken aborted)
     {
         using CancellationTokenSource givesUp = new(Timeout.InfiniteTimeSpan, node.Settings.Clock);
-        await using CancellationTokenRegistration onGivingUp = givesUp.Token.Register(_answers.Close);
-        await using CancellationTokenRegistration onAbort = aborted.Register(_answers.Close);
-        Task writing = _answers.WriteAllAsync(results);
+        await using CancellationTokenRegistration onGivingUp = givesUp.Token.Register(answers.Close);
+        await using CancellationTokenRegistration onAbort = aborted.Register(answers.Close);
+        Task writing = answers.WriteAllAsync(results);
         try
         {
             await ReadAllAsync().ConfigureAwait(false);
         }
         finally
         {
-            _answers.EndInput();
+            answers.EndInput();
             givesUp.CancelAfter(node.Settings.KeepAliveTimeout);
             await using CancellationTokenRegistration onStop = node.Closing.Register(() => givesUp.CancelAfter(StopGrace));
             await writing.ConfigureAwait(false);
         }
-        if (_answers.IsComplete)
+        if (answers.IsComplete)
             return;
         node.Closing.ThrowIfCancellationRequested();
         throw new RequestRefusedException(new Refusal(StatusCodes.Status504GatewayTimeout, "some transfers have no result yet",
-            "they may still become final, so sending them again is safe only with ordered nonces", Reason: "timeout"));
+            ResendAdvice.For(_identity), Reason: "timeout"));
     }
 
     private static Refusal Wrong(string error, string expected) => new(StatusCodes.Status400BadRequest, error, expected, "transactions");
+
+    private static bool IsOfLoadDriver(Batch batch) => !batch.Due.IsEmpty;
 
     private async Task ReadAllAsync()
     {
@@ -69,31 +73,42 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
             if (rest > 0)
             {
                 // The client may assume another size. Even the whole transfers would then be read from the wrong bytes.
-                _answers.Refuse(number, 0, count + 1, Wrong($"the batch has {batch.Transactions.Length} bytes",
+                answers.Refuse(number, 0, count + 1, Wrong($"the batch has {batch.Transactions.Length} bytes",
                     $"a multiple of {Size}: {_identity.TransactionSize} of each transfer, {_identity.SignatureSize} of its signature"));
                 continue;
             }
-            for (int first = 0, length; first < count; first += length)
-            {
-                (length, Refusal? fault) = Alike(batch.Transactions.Span[(first * Size)..]);
-                if (fault is null)
-                    length = await SubmitAsync(batch, number, first, length).ConfigureAwait(false);
-                else
-                    _answers.Refuse(number, first, length, fault);
-            }
+            for (int first = 0; first < count;)
+                first += await TakeAsync(batch, number, first).ConfigureAwait(false);
         }
+    }
+
+    /// <summary>Submits or refuses the next transfers of a batch that share their fate, and returns their number.</summary>
+    private async ValueTask<int> TakeAsync(Batch batch, ulong number, int first)
+    {
+        if (first > 0)
+            await answers.UntilTakenAsync(batches.Ends).ConfigureAwait(false);
+        (int length, Refusal? fault) = Alike(batch.Transactions.Span[(first * Size)..]);
+        if (fault is null && _order.CountOvertaking(batch.Transactions.Span.Slice(first * Size, length * Size), Size) is > 0 and int ahead)
+        {
+            (length, fault) = (ahead, StreamOrder.Overtaking);
+            _entrance.Refuse(ahead, RejectionReason.Overloaded);
+        }
+        if (fault is null)
+            return await SubmitAsync(batch, number, first, length).ConfigureAwait(false);
+        answers.Refuse(number, first, length, fault);
+        return length;
     }
 
     private async ValueTask<Batch?> NextAsync(ulong number)
     {
-        await _answers.UntilTakenAsync(batches.Ends).ConfigureAwait(false);
+        await answers.UntilTakenAsync(batches.Ends).ConfigureAwait(false);
         try
         {
             return await batches.ReadAsync().ConfigureAwait(false);
         }
         catch (RequestRefusedException e) when (e.Refusal.Status != StatusCodes.Status408RequestTimeout)
         {
-            _answers.Refuse(number, first: 0, count: 0, e.Refusal);
+            answers.Refuse(number, first: 0, count: 0, e.Refusal);
             throw;
         }
     }
@@ -122,20 +137,35 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         long[] due = DueTimes(batch, first, count);
         long began = clock.GetTimestamp();
         int room;
-        while ((room = _entrance.Reserve(count)) == 0 && clock.GetElapsedTime(began) < node.Settings.SubmissionTimeout
-            && !batches.Ends.IsCancellationRequested)
+        while ((room = IsCutOff(batch) ? 0 : _entrance.Reserve(count)) == 0)
+        {
+            RejectionReason reason = IsCutOff(batch) ? RejectionReason.Unreachable : _entrance.Obstacle;
+            if (reason == RejectionReason.Unreachable || batches.Ends.IsCancellationRequested
+                || clock.GetElapsedTime(began) >= node.Settings.SubmissionTimeout)
+            {
+                Reject(batch, number, first, count, reason);
+                return count;
+            }
             await Task.Delay(Recheck, clock, CancellationToken.None).ConfigureAwait(false);
+        }
 
-        int taken = room == 0 ? count : room;
-        ReadOnlyMemory<byte> content = batch.Transactions.Memory.Slice(first * Size, taken * Size);
+        ReadOnlyMemory<byte> content = batch.Transactions.Memory.Slice(first * Size, room * Size);
         if (content.Length < batch.Transactions.Length)
-            (due, content) = (due[..taken], content.ToArray()); // A part would keep the whole batch in memory.
-        var group = new TransactionGroup(due, content, _answers.Expect(number, first, taken));
-        if (room > 0)
-            _entrance.SubmitReserved(group);
-        else
-            _entrance.Submit(group);
-        return taken;
+            (due, content) = (due[..room], content.ToArray()); // A part would keep the whole batch in memory.
+        _entrance.SubmitReserved(new TransactionGroup(due, content, answers.Expect(number, first, room)));
+        return room;
+    }
+
+    private bool IsCutOff(Batch batch) => !IsOfLoadDriver(batch) && _entrance.IsCutOff();
+
+    private void Reject(Batch batch, ulong number, int first, int count, RejectionReason reason)
+    {
+        _entrance.Refuse(count, reason);
+        Refusal refusal = RejectionReplies.Of(reason);
+        // The load driver never sends a transfer again, so its stream has nothing to wait for.
+        if (!IsOfLoadDriver(batch))
+            refusal = _order.OnRefused(batch.Transactions.Span[(first * Size)..], refusal);
+        answers.Refuse(number, first, count, refusal);
     }
 
     private long[] DueTimes(Batch batch, int first, int count)

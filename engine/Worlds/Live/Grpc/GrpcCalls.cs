@@ -97,6 +97,7 @@ internal sealed class GrpcCalls : IDisposable
         _node.Refusals.Add(RefusalKind.TooMany);
         response.ContentType = "application/grpc";
         response.Headers.GrpcStatus = ((int)StatusCode.ResourceExhausted).ToString();
+        response.Headers[GrpcMessages.ReasonTrailer] = "overloaded";
         response.Headers.GrpcMessage = "the node has as many calls as it may. Expected: call again later, or use a stream";
     }
 

@@ -3,6 +3,7 @@ using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Units;
 using Aurigraph.V11;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
@@ -16,6 +17,9 @@ internal static class GrpcMessages
 {
     /// <summary>The trailer that names the reason of a refusal.</summary>
     public const string ReasonTrailer = "aurigraph-reason";
+
+    /// <summary>The header in which a stream of batches says whether nonces are <c>ordered</c> or <c>any</c>.</summary>
+    public const string NoncesHeader = "aurigraph-nonces";
 
     private const string FieldTrailer = "aurigraph-field";
 
@@ -52,15 +56,16 @@ internal static class GrpcMessages
             FinalizedAt = known.FinalizedAt?.ToTimestamp(),
             NonceStatus = known.NonceStatus ?? "",
             TraceId = known.TraceId ?? "",
-            Executed = known.Result == default ? null : Of(known.Result),
+            Executed = known.Result == default ? null : Of(known.Result, known.Index),
         };
         if (reply.ContractHash.Length == 0)
             (reply.ToAddress, reply.Amount) = ((ulong)known.Head.To, (ulong)known.Head.Amount);
         return reply;
     }
 
-    /// <summary>Describes what the ledger did.</summary>
-    public static Execution Of(TransferResult result) => new() { Outcome = (Outcome)result.Outcome, Earlier = (Earlier)result.Earlier };
+    /// <summary>Describes what the ledger did, and with which entry of the log.</summary>
+    public static Execution Of(TransferResult result, LogIndex index) =>
+        new() { Outcome = (Outcome)result.Outcome, Earlier = (Earlier)result.Earlier, LogIndex = (ulong)index.Value };
 
     /// <summary>Describes a refusal within a stream.</summary>
     public static V11.Refusal Of(Refusal refusal) => new()

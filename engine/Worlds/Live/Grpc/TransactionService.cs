@@ -1,7 +1,9 @@
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
+using Aurigraph.Live.Intake;
 using Aurigraph.Live.Network;
+using Aurigraph.Node.Ports;
 using Aurigraph.V11;
 using Google.Protobuf;
 using Grpc.Core;
@@ -19,13 +21,16 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
 
     private static readonly TimeSpan WindowCheck = TimeSpan.FromMilliseconds(5);
 
+    private readonly CallMemory _memory = node.View.Entrance?.Calls ?? CallMemory.Unlimited();
+
     /// <inheritdoc/>
     public override Task<Transaction> Submit(SubmitRequest request, ServerCallContext context) => AnswerAsync(context, async () =>
     {
         node.Intake.RequirePermission(context.GetHttpContext());
+        using IDisposable room = _memory.TryOpenCall(request.CalculateSize()) ?? throw NoMemory();
         try
         {
-            return await SubmitAsync(request, context).ConfigureAwait(false);
+            return await SubmitAsync(GrpcMessages.BytesOf(request, node.View.Identity), context).ConfigureAwait(false);
         }
         catch (RequestRefusedException e)
         {
@@ -45,19 +50,21 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
         AnswerAsync(context, async () =>
         {
             node.Intake.RequirePermission(context.GetHttpContext());
+            using IDisposable room = _memory.TryOpenStream(CallMemory.SingleStreamBytes) ?? throw NoMemory();
             using ClientStream<SubmitRequest> requests = new(node, requestStream, context);
+            StreamOrder order = new(node.View.Identity.OrdersNonces, node.Settings);
             Queue<Task<SubmitResult>> window = new();
             Task answered = Task.CompletedTask;
             try
             {
                 while (await requests.ReadAsync().ConfigureAwait(false) is { } request)
                 {
-                    Task<SubmitResult> deciding = ResultOfAsync(request, context);
+                    Task<SubmitResult> deciding = Decide(request, order, context, out bool overtakes);
                     Task<SubmitResult> result = WriteInTurnAsync(answered, deciding, responseStream, requests);
                     window.Enqueue(result);
                     answered = result;
                     // A node without room refuses at once. The stream then waits with its next request, not with this result.
-                    if (deciding.IsCompletedSuccessfully && (await deciding.ConfigureAwait(false)).Refused is { } refused)
+                    if (!overtakes && deciding.IsCompletedSuccessfully && (await deciding.ConfigureAwait(false)).Refused is { } refused)
                         await node.Intake.SlowDownAsync(refused.Reason, requests.Ends).ConfigureAwait(false);
                     if (window.Count < Window || (await window.Dequeue().ConfigureAwait(false)).Admitted is not { } oldest)
                         continue;
@@ -79,9 +86,12 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
         AnswerAsync(context, async () =>
         {
             node.Intake.RequirePermission(context.GetHttpContext());
-            await context.WriteResponseHeadersAsync([]).ConfigureAwait(false); // The client learns that its token is good.
+            using IDisposable room = _memory.TryOpenStream(CallMemory.BatchStreamBytes) ?? throw NoMemory();
+            // The client learns that its token is good, and whether it may send a transfer twice.
+            await context.WriteResponseHeadersAsync([new(GrpcMessages.NoncesHeader, node.View.Identity.NonceRule)]).ConfigureAwait(false);
             using ClientStream<Batch> batches = new(node, requestStream, context);
-            await new BatchCall(node, batches).RunAsync(responseStream, context.CancellationToken).ConfigureAwait(false);
+            using BatchAnswers answers = new(_memory);
+            await new BatchCall(node, batches, answers).RunAsync(responseStream, context.CancellationToken).ConfigureAwait(false);
             return true;
         });
 
@@ -103,20 +113,51 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
         }
     }
 
-    private async Task<SubmitResult> ResultOfAsync(SubmitRequest request, ServerCallContext context)
+    private static Task<SubmitResult> Refused(Refusal refusal) => Task.FromResult(new SubmitResult { Refused = GrpcMessages.Of(refusal) });
+
+    private RequestRefusedException NoMemory()
     {
+        node.Refusals.Add(RefusalKind.TooMany);
+        return new RequestRefusedException(new Refusal(StatusCodes.Status429TooManyRequests,
+            "the node has no memory for another call, and has taken nothing of this one",
+            "call again later or at another node, use fewer streams, or give the node more `memory`", Reason: "overloaded"));
+    }
+
+    /// <exception cref="RequestRefusedException">The stream ends.</exception>
+    private Task<SubmitResult> Decide(SubmitRequest request, StreamOrder order, ServerCallContext context, out bool overtakes)
+    {
+        overtakes = false;
+        byte[] transaction;
         try
         {
-            return new SubmitResult { Admitted = await SubmitAsync(request, context).ConfigureAwait(false) };
+            transaction = GrpcMessages.BytesOf(request, node.View.Identity);
         }
         catch (RequestRefusedException e)
         {
-            return new SubmitResult { Refused = GrpcMessages.Of(e.Refusal) };
+            return Refused(e.Refusal);
+        }
+        overtakes = order.CountOvertaking(transaction, transaction.Length) > 0;
+        if (!overtakes)
+            return ResultOfAsync(transaction, order, context);
+        node.View.Entrance?.Refuse(1, RejectionReason.Overloaded);
+        return Refused(StreamOrder.Overtaking);
+    }
+
+    /// <summary>A node without room refuses before this returns, so the order learns of it before the next request is read.</summary>
+    private async Task<SubmitResult> ResultOfAsync(byte[] transaction, StreamOrder order, ServerCallContext context)
+    {
+        try
+        {
+            return new SubmitResult { Admitted = await SubmitAsync(transaction, context).ConfigureAwait(false) };
+        }
+        catch (RequestRefusedException e)
+        {
+            return new SubmitResult { Refused = GrpcMessages.Of(order.OnRefused(transaction, e.Refusal)) };
         }
     }
 
-    private async Task<Transaction> SubmitAsync(SubmitRequest request, ServerCallContext context) => GrpcMessages.Of(
-        await node.Intake.SubmitAsync(GrpcMessages.BytesOf(request, node.View.Identity), context.GetHttpContext()).ConfigureAwait(false));
+    private async Task<Transaction> SubmitAsync(byte[] transaction, ServerCallContext context) =>
+        GrpcMessages.Of(await node.Intake.SubmitAsync(transaction, context.GetHttpContext()).ConfigureAwait(false));
 
     private async Task<T> AnswerAsync<T>(ServerCallContext context, Func<Task<T>> answer)
     {
@@ -131,7 +172,7 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
         catch (OperationCanceledException) when (node.Closing.IsCancellationRequested)
         {
             throw GrpcMessages.Ending(new Refusal(StatusCodes.Status503ServiceUnavailable, "the node stops",
-                "send the transactions that are not final to another node"));
+                ResendAdvice.For(node.View.Identity)));
         }
         // The library ends a call whose client has gone, or whose connection has failed.
         catch (Exception e) when (e is not (RpcException or IOException or OperationCanceledException)

@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Units;
 
 namespace Aurigraph.Live.Intake;
 
@@ -59,10 +60,10 @@ internal sealed class GatheredGroup : IOutcomeReader
     }
 
     /// <inheritdoc/>
-    public void OnExecuted(int first, int count, ReadOnlySpan<TransferResult> results)
+    public void OnExecuted(int first, int count, ReadOnlySpan<TransferResult> results, LogIndex index)
     {
         for (int i = 0; i < results.Length; i++)
-            Members[first + i].OnExecuted(results[i]);
+            Members[first + i].OnExecuted(results[i], index);
         Share(first, results.Length);
     }
 

@@ -1,5 +1,6 @@
 using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Units;
 
 namespace Aurigraph.Live.Intake;
 
@@ -10,5 +11,6 @@ internal interface IOutcomeReader : ISubmitter
     /// <param name="first">Index of the first one among those submitted together.</param>
     /// <param name="count">Number of transactions.</param>
     /// <param name="results">One for each; empty if this node will not learn them.</param>
-    void OnExecuted(int first, int count, ReadOnlySpan<TransferResult> results);
+    /// <param name="index">The entry of the log that holds them; zero if there are no results.</param>
+    void OnExecuted(int first, int count, ReadOnlySpan<TransferResult> results, LogIndex index);
 }

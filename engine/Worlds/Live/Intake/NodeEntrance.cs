@@ -7,28 +7,46 @@ using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Intake;
 
-/// <summary>The way into a node that the transactions of all protocols share. Thread-safe.</summary>
+/// <summary>The way into a node that the transactions of all protocols share. It keeps their order of arrival.
+/// Thread-safe.</summary>
 /// <param name="node">The node.</param>
 /// <param name="gate">Limits its open transactions.</param>
 /// <param name="submit">Passes transactions to its actors.</param>
 /// <param name="isServing">Whether its ledger is known to be that of the network.</param>
 public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<TransactionGroup> submit, Func<bool> isServing)
 {
+    /// <summary>The memory of the calls that bring transactions.</summary>
+    public CallMemory Calls { get; init; } = CallMemory.Unlimited();
+
+    /// <summary>Whether the node has not heard from a leader for longer than an election takes. The endpoints then refuse clients, which
+    /// are better off at another node. A load driver is not refused, so that it measures an outage as a simulation does.</summary>
+    public Func<bool> IsCutOff { get; init; } = () => false;
+
+    /// <summary>Why the node turns transactions away if they get no room.</summary>
+    public RejectionReason Obstacle => isServing() ? RejectionReason.Overloaded : RejectionReason.Unreachable;
+
+    /// <summary>Passes on the single transactions that have arrived and wait for others; null if there can be none.</summary>
+    internal Action? PassOnWaiting { get; set; }
+
     private static VirtualTime Now => MonotonicClock.Instance.Now;
 
-    /// <inheritdoc cref="AdmissionGate.Reserve"/>
-    public int Reserve(int count) => gate.Reserve(count, Now);
+    /// <summary>Takes room for as many of some transactions as fit, and rejects nothing. A node that does not serve has none.</summary>
+    /// <returns>How many fit, from 0 to <paramref name="count"/>.</returns>
+    public int Reserve(int count) => isServing() ? gate.Reserve(count, Now, Calls.DisplacedTransactions) : 0;
 
     /// <summary>Takes room for one transaction before it costs any work.</summary>
     /// <returns>Why it is rejected instead; null if it has room.</returns>
     public RejectionReason? ReserveOne()
     {
-        RejectionReason reason = isServing() ? RejectionReason.Overloaded : RejectionReason.Unreachable;
-        if (reason == RejectionReason.Overloaded && Reserve(1) == 1)
+        if (Reserve(1) == 1)
             return null;
-        gate.Refuse(1, reason, Now);
+        RejectionReason reason = Obstacle;
+        Refuse(1, reason);
         return reason;
     }
+
+    /// <summary>Counts at least one transaction as rejected that has taken no room.</summary>
+    public void Refuse(int count, RejectionReason reason) => gate.Refuse(count, reason, Now);
 
     /// <summary>Gives back the room of one transaction that is not submitted after all.</summary>
     public void ReleaseOne() => gate.Release(1);
@@ -42,6 +60,14 @@ public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<Transac
 
     /// <summary>The same for transactions that already have their room.</summary>
     public void SubmitReserved(TransactionGroup group)
+    {
+        // Their clients have had an answer, and may have sent this group because of it.
+        PassOnWaiting?.Invoke();
+        SubmitGathered(group);
+    }
+
+    /// <summary>The same for the single transactions that have waited longest.</summary>
+    internal void SubmitGathered(TransactionGroup group)
     {
         if (isServing())
             submit(group);

@@ -15,7 +15,7 @@ namespace Aurigraph.Live.Intake;
 internal sealed class OutcomeReports(NodeId self, long waitingMax) : INodeProbe
 {
     private readonly Queue<FinalGroup> _final = new();
-    private readonly Queue<(BatchId Batch, ReadOnlyMemory<TransferResult> Results)> _executed = new();
+    private readonly Queue<PassedBatch> _executed = new();
     private long _finalCount;
     private long _executedCount;
     private BatchId _lastFinal;
@@ -29,11 +29,11 @@ internal sealed class OutcomeReports(NodeId self, long waitingMax) : INodeProbe
                 OnFinal(final.Batch);
                 break;
             case Executed { Results.IsEmpty: false } executed:
-                OnPassed(executed.Batch, executed.Results);
+                OnPassed(new PassedBatch(executed.Batch, executed.Results, executed.Index));
                 break;
             case SnapshotRestored restored:
                 foreach (OriginMark mark in restored.State.Marks.Where(mark => mark.Origin == self))
-                    OnPassed(new BatchId(self, mark.Incarnation, mark.Sequence), results: default);
+                    OnPassed(new PassedBatch(new BatchId(self, mark.Incarnation, mark.Sequence), Results: default, LogIndex.Zero));
                 break;
             default:
                 break;
@@ -56,19 +56,19 @@ internal sealed class OutcomeReports(NodeId self, long waitingMax) : INodeProbe
         Merge();
     }
 
-    private void OnPassed(BatchId batch, ReadOnlyMemory<TransferResult> results)
+    private void OnPassed(PassedBatch passed)
     {
-        _executed.Enqueue((batch, results));
-        _executedCount += results.Length;
+        _executed.Enqueue(passed);
+        _executedCount += passed.Results.Length;
         Merge();
     }
 
     private void Merge()
     {
-        while (_executed.TryPeek(out (BatchId Batch, ReadOnlyMemory<TransferResult> Results) passed))
+        while (_executed.TryPeek(out PassedBatch passed))
         {
             while (_final.TryPeek(out FinalGroup next) && !next.Batch.IsAfter(passed.Batch))
-                ReportOldest(next.Batch == passed.Batch ? passed.Results.Span : default);
+                ReportOldest(next.Batch == passed.Batch ? passed : default);
 
             // Batches of earlier incarnations are executed, but never reported as final.
             if (passed.Batch.IsAfter(_lastFinal) && _executedCount <= waitingMax)
@@ -76,15 +76,18 @@ internal sealed class OutcomeReports(NodeId self, long waitingMax) : INodeProbe
             _executedCount -= _executed.Dequeue().Results.Length;
         }
         while (_finalCount > waitingMax)
-            ReportOldest(ofBatch: default);
+            ReportOldest(passed: default);
     }
 
-    private void ReportOldest(ReadOnlySpan<TransferResult> ofBatch)
+    private void ReportOldest(in PassedBatch passed)
     {
         FinalGroup group = _final.Dequeue();
         _finalCount -= group.Count;
-        group.Reader.OnExecuted(group.First, group.Count, ofBatch.IsEmpty ? default : ofBatch.Slice(group.Offset, group.Count));
+        ReadOnlySpan<TransferResult> results = passed.Results.IsEmpty ? default : passed.Results.Span.Slice(group.Offset, group.Count);
+        group.Reader.OnExecuted(group.First, group.Count, results, passed.Index);
     }
+
+    private readonly record struct PassedBatch(BatchId Batch, ReadOnlyMemory<TransferResult> Results, LogIndex Index);
 
     private readonly record struct FinalGroup(BatchId Batch, int Offset, IOutcomeReader Reader, int First, int Count);
 }

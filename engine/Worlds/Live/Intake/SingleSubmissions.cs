@@ -12,19 +12,33 @@ namespace Aurigraph.Live.Intake;
 
 /// <summary>Admits transactions that arrive one by one. The thread of the request checks the signature. The node's loop takes all that
 /// have arrived, at most once per <see cref="Granularity.SubmissionPause"/>, so its work hardly grows with the rate. Thread-safe.</summary>
-/// <param name="entrance">Leads to the node.</param>
-/// <param name="statuses">Remembers the transactions.</param>
-/// <param name="verifier">Checks signatures; null if transactions are not signed.</param>
-/// <param name="runOnLoop">Has the node's loop run work at an instant.</param>
-internal sealed class SingleSubmissions(
-    NodeEntrance entrance, StatusTable statuses, ITransactionVerifier? verifier, Action<VirtualTime, IRunnable> runOnLoop) : IRunnable
+internal sealed class SingleSubmissions : IRunnable
 {
+    private readonly NodeEntrance _entrance;
+    private readonly ITransactionVerifier? _verifier;
+    private readonly Action<VirtualTime, IRunnable> _runOnLoop;
+
     // Each has its room in the node, which bounds the queue.
     private readonly ConcurrentQueue<TrackedTransaction> _arrived = new();
+
+    // Held from taking transactions out of the queue until the node has them, and for the groups of the statuses.
+    private readonly Lock _passing = new();
     private int _isScheduled;
     private bool _isSweepDue;
 
-    public StatusTable Statuses => statuses;
+    /// <summary>Begins to admit.</summary>
+    /// <param name="entrance">Leads to the node. From now on, no group overtakes a single transaction there.</param>
+    /// <param name="statuses">Remembers the transactions.</param>
+    /// <param name="verifier">Checks signatures; null if transactions are not signed.</param>
+    /// <param name="runOnLoop">Has the node's loop run work at an instant.</param>
+    public SingleSubmissions(
+        NodeEntrance entrance, StatusTable statuses, ITransactionVerifier? verifier, Action<VirtualTime, IRunnable> runOnLoop)
+    {
+        (_entrance, Statuses, _verifier, _runOnLoop) = (entrance, statuses, verifier, runOnLoop);
+        entrance.PassOnWaiting = PassOnAll;
+    }
+
+    public StatusTable Statuses { get; }
 
     /// <summary>Passes a transaction to the node once. If it is already known and was not rejected, only its ID is returned, also under
     /// overload. One that finds no room is neither verified nor remembered, so it displaces no status of an admitted one.</summary>
@@ -35,27 +49,26 @@ internal sealed class SingleSubmissions(
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(transaction, hash);
         UInt128 key = BinaryPrimitives.ReadUInt128BigEndian(hash);
-        if (statuses.UnderWay(key) is { } known)
-            return new SubmissionOutcome(known.Id, null);
+        if (Statuses.UnderWay(key) is { } known)
+            return new SubmissionOutcome(known.Id, null) { IsRepeated = true };
 
-        if (entrance.ReserveOne() is { } reason)
+        if (_entrance.ReserveOne() is { } reason)
             return new SubmissionOutcome(null, reason.ToString().ToLowerInvariant());
-        bool isValid = verifier?.Verify(transaction) ?? true;
-        var arrived = new TrackedTransaction(key, transaction, due, statuses.Now);
-        if (isValid && statuses.TryAdd(arrived))
+        bool isValid = _verifier?.Verify(transaction) ?? true;
+        var arrived = new TrackedTransaction(key, transaction, due, Statuses.Now);
+        if (isValid && Statuses.TryAdd(arrived))
             Enqueue(arrived);
         else
-            entrance.ReleaseOne();
+            _entrance.ReleaseOne();
         return isValid ? new SubmissionOutcome(arrived.Id, null) : new SubmissionOutcome(null, "invalid");
     }
 
     /// <summary>Submits what has arrived. Only for the node's loop.</summary>
     public void Run()
     {
-        List<TrackedTransaction> members = [];
-        while (members.Count < Granularity.SubmissionMax && _arrived.TryDequeue(out TrackedTransaction? next))
-            members.Add(next);
-        if (members.Count == 0)
+        int count = PassOnGroup();
+        Sweep();
+        if (count == 0)
         {
             // A transaction that arrived just now has still found the flag set.
             Interlocked.Exchange(ref _isScheduled, 0);
@@ -64,36 +77,62 @@ internal sealed class SingleSubmissions(
             return;
         }
 
-        var group = new GatheredGroup(statuses, [.. members]);
-        statuses.Keep(group);
-        Sweep();
-        entrance.SubmitReserved(group.ToSubmit());
-        Duration pause = members.Count < Granularity.SubmissionMax ? Granularity.SubmissionPause : Duration.Zero;
-        runOnLoop(MonotonicClock.Instance.Now + pause, this);
+        Duration pause = count < Granularity.SubmissionMax ? Granularity.SubmissionPause : Duration.Zero;
+        _runOnLoop(MonotonicClock.Instance.Now + pause, this);
     }
 
     void IThreadPoolWorkItem.Execute() => Run();
 
+    private void PassOnAll()
+    {
+        lock (_passing)
+        {
+            // Those that arrive meanwhile may wait.
+            for (int left = _arrived.Count; left > 0; left -= Granularity.SubmissionMax)
+                PassOnGroup();
+        }
+    }
+
+    /// <summary>Gives the node those that have waited longest, and returns their number.</summary>
+    private int PassOnGroup()
+    {
+        lock (_passing)
+        {
+            List<TrackedTransaction> members = [];
+            while (members.Count < Granularity.SubmissionMax && _arrived.TryDequeue(out TrackedTransaction? next))
+                members.Add(next);
+            if (members.Count == 0)
+                return 0;
+            var group = new GatheredGroup(Statuses, [.. members]);
+            Statuses.Keep(group);
+            _entrance.SubmitGathered(group.ToSubmit());
+            return members.Count;
+        }
+    }
+
     private void Enqueue(TrackedTransaction arrived)
     {
         _arrived.Enqueue(arrived);
-        statuses.Shared?.Share(arrived);
+        Statuses.Shared?.Share(arrived);
         Schedule();
     }
 
     private void Schedule()
     {
         if (Interlocked.Exchange(ref _isScheduled, 1) == 0)
-            runOnLoop(MonotonicClock.Instance.Now, this);
+            _runOnLoop(MonotonicClock.Instance.Now, this);
     }
 
     /// <summary>Statuses must make room for batches also if no further single transaction arrives.</summary>
     private void Sweep()
     {
-        if (!statuses.ForgetExpired() || _isSweepDue)
-            return;
+        lock (_passing)
+        {
+            if (!Statuses.ForgetExpired() || _isSweepDue)
+                return;
+        }
         _isSweepDue = true;
-        runOnLoop(MonotonicClock.Instance.Now + ProcessBudget.StatusRetention, new ActionRunnable(() =>
+        _runOnLoop(MonotonicClock.Instance.Now + ProcessBudget.StatusRetention, new ActionRunnable(() =>
         {
             _isSweepDue = false;
             Sweep();

@@ -14,7 +14,7 @@ internal sealed class StatusTable(int least, long most, TimeProvider time)
 {
     private readonly ConcurrentDictionary<UInt128, TrackedTransaction> _byKey = new();
 
-    // Only the node's loop uses these.
+    // Only one thread at a time uses these.
     private readonly Queue<GatheredGroup> _groups = new();
     private long _count;
 
@@ -41,7 +41,7 @@ internal sealed class StatusTable(int least, long most, TimeProvider time)
     /// <summary>Returns all remembered transactions.</summary>
     public IReadOnlyList<IStatusSource> Remembered() => [.. _byKey.Select(pair => pair.Value)];
 
-    /// <summary>Notes the newest group. Only for the node's loop.</summary>
+    /// <summary>Notes the newest group. Not at the same time as another call of this or of <see cref="ForgetExpired"/>.</summary>
     public void Keep(GatheredGroup group)
     {
         _groups.Enqueue(group);

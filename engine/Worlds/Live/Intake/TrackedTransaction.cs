@@ -20,6 +20,7 @@ internal sealed class TrackedTransaction(UInt128 key, byte[] bytes, VirtualTime 
     private volatile Stage _stage;
     private DateTime _final;
     private TransferResult _result;
+    private LogIndex _index;
 
     private enum Stage : byte
     {
@@ -45,8 +46,8 @@ internal sealed class TrackedTransaction(UInt128 key, byte[] bytes, VirtualTime 
     {
         Stage.Pending => new(Id, "PENDING", new DateTimeOffset(admitted), null, Bytes),
         Stage.Rejected => new(Id, "REJECTED", new DateTimeOffset(admitted), null, Bytes),
-        Stage.Final => Final(result: default),
-        _ => Final(_result),
+        Stage.Final => Final(result: default, LogIndex.Zero),
+        _ => Final(_result, _index),
     };
 
     public void MoveTo(GatheredGroup group, int place)
@@ -63,16 +64,17 @@ internal sealed class TrackedTransaction(UInt128 key, byte[] bytes, VirtualTime 
         _stage = Stage.Final;
     }
 
-    public void OnExecuted(TransferResult result)
+    public void OnExecuted(TransferResult result, LogIndex index)
     {
-        _result = result;
+        (_result, _index) = (result, index);
         _stage = Stage.Executed;
     }
 
-    private TransactionStatus Final(TransferResult result) =>
+    private TransactionStatus Final(TransferResult result, LogIndex index) =>
         new(Id, "FINALIZED", new DateTimeOffset(admitted), new DateTimeOffset(_final), Bytes)
         {
             Result = result,
+            Index = index,
             NonceStatus = _group!.Table.OrdersNonces ? OutcomeWords.NonceStatusOf(result.Outcome) : null,
         };
 }

@@ -91,6 +91,12 @@ public sealed record NodeIdentity
 
     /// <summary>Whether the nonces of each payer must rise.</summary>
     public bool OrdersNonces { get; init; }
+
+    /// <summary>The same as a value of <c>storage.nonces</c>.</summary>
+    public string NonceRule => OrdersNonces ? "ordered" : "any";
+
+    /// <summary>For how many of the network's last transfers the node can tell a client what became of them.</summary>
+    public int KeptOutcomes { get; init; }
 }
 
 /// <summary>Measurements of a node. Counters start with its process. Values that the node does not measure are null.</summary>
@@ -205,12 +211,15 @@ public sealed record NodeReading
 /// <param name="Id">ID of the transaction; null if it was rejected.</param>
 /// <param name="Rejection">Why it was rejected, as in summary.json (overloaded, memory, invalid, unreachable); null if it was
 /// admitted.</param>
-public sealed record SubmissionOutcome(string? Id, string? Rejection);
+public sealed record SubmissionOutcome(string? Id, string? Rejection)
+{
+    /// <summary>Whether the node already knew the transaction, and did not take it again.</summary>
+    public bool IsRepeated { get; init; }
+}
 
 /// <summary>Status of a transaction.</summary>
 /// <param name="Id">Its ID.</param>
-/// <param name="Status">PENDING: admitted and not yet final. FINALIZED: committed on a quorum and applied. REJECTED: rejected by the
-/// node.</param>
+/// <param name="Status">PENDING: admitted and not yet final. FINALIZED: committed on a quorum. REJECTED: rejected by the node.</param>
 /// <param name="AdmittedAt">When it was admitted.</param>
 /// <param name="FinalizedAt">When the node that admitted it knew it to be final; null until then.</param>
 /// <param name="Bytes">The whole transaction.</param>
@@ -223,4 +232,7 @@ public sealed record TransactionStatus(
 
     /// <summary>What the ledger did with it, once this node has applied the batch.</summary>
     public TransferResult Result { get; init; }
+
+    /// <summary>The entry of the log that holds it; zero until there is a <see cref="Result"/>.</summary>
+    public LogIndex Index { get; init; }
 }

@@ -4,6 +4,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Time;
 using Aurigraph.Node;
+using Aurigraph.Node.Admission;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
@@ -24,6 +25,15 @@ internal sealed partial class LiveNode
     private static AccountSettings? AccountsOnDisk(ExperimentDefinition experiment, NodeSettings settings) =>
         settings.KeepsAccounts && experiment.Storage.IsOnDisk ? settings.Accounts : null;
 
+    /// <summary>The part of its container's memory within which a node counts its accounts.</summary>
+    private static ByteCount CountedShare(Container container) =>
+        new(Math.Max(1, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count);
+
+    /// <summary>The actors reject what exceeds the counted memory, but only when later transactions of a stream are already on their way.
+    /// Where order matters, the gate therefore keeps the mempool within the half that bodies leave free.</summary>
+    private static long MempoolCapacityOf(OriginSettings origin, Container container) => Math.Min(Mempool.CapacityOf(origin),
+        origin.KeepsOrder ? Math.Max(1, CountedShare(container).Bytes / 2 / origin.TransactionBytes) : long.MaxValue);
+
     private NodeSettings SettingsOf(ExperimentDefinition experiment, Container container)
     {
         int index = container.Nodes.ToList().IndexOf(Id);
@@ -39,6 +49,7 @@ internal sealed partial class LiveNode
             Origin = settings.Origin with { BatchBytes = ByteCount.Min(settings.Origin.BatchBytes, ProcessBudget.BatchBytes(experiment)) },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
             Accounts = AccountsOf(experiment),
+            KeptOutcomes = _shared.Budget.KeptOutcomes,
             MayGrow = !experiment.ChangesMembers,
             IncarnationFloor = Storage.Folders.NodeIdentity.IncarnationFloor,
             StartedAt = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
@@ -116,6 +127,7 @@ internal sealed partial class LiveNode
         SignatureSize = (int)experiment.Crypto.SignatureSize.Bytes,
         Accounts = experiment.Workload.Accounts.Count,
         OrdersNonces = experiment.Storage.Nonces == NonceRule.Ordered,
+        KeptOutcomes = settings.IsOrigin && Executes(settings) ? Math.Max(settings.KeptOutcomes, RecentTransfers.Capacity) : 0,
     };
 
     /// <summary>The accounts of a live ledger.</summary>

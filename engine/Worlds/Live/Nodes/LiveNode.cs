@@ -16,7 +16,6 @@ using Aurigraph.Live.Services;
 using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
 using Aurigraph.Node;
-using Aurigraph.Node.Admission;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
@@ -191,10 +190,9 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
             journal is null ? probe : new ProbeChain(journal, probe))
         {
-            MempoolCapacity = Mempool.CapacityOf(settings.Origin),
+            MempoolCapacity = MempoolCapacityOf(settings.Origin, container),
         };
-        var memory = new CountedMemory(
-            new ByteCount(Math.Max(1, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count));
+        var memory = new CountedMemory(CountedShare(container));
         var entry = new NodeEntry(BehindGate(settings), new NodePorts
         {
             Network = _port,
@@ -210,7 +208,11 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Witness = history,
         });
         var readiness = new ReadinessWatch(settings, meter, history, voters);
-        NodeEntrance? entrance = settings.IsOrigin ? new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null) : null;
+        NodeEntrance? entrance = !settings.IsOrigin ? null : new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null)
+        {
+            Calls = CallMemory.Of(_shared.Budget),
+            IsCutOff = () => readiness.Judge().IsCutOff,
+        };
         var arrivals = new NodeArrivals(_log)
         {
             Archives = feed is null ? null : new ArchiveExchange(experiment, Id, feed, _log),

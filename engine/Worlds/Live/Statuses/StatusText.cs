@@ -10,8 +10,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Live.Statuses;
 
 /// <summary>A status as a value in Redis: rank, node, ticks of admission, ticks of finality or 0, nonce status or a dash, and the
-/// transaction in Base64, separated by spaces. A result follows the node, as in <c>business-1/nonce-used/other</c>: nodes of 0.2.0
-/// accept no further field, and do not read that one of a final status.</summary>
+/// transaction in Base64, separated by spaces. The log index and the result follow the node, as in
+/// <c>business-1@20/nonce-used/other</c>: older releases accept no further field, and do not read the node of a final status.</summary>
 internal static class StatusText
 {
     /// <summary>Writes each value that is ahead of the stored one, and returns what the last key then holds. The last argument is the
@@ -53,7 +53,8 @@ internal static class StatusText
             _ => status.NonceStatus is null && status.Result == default ? 2 : 4,
         };
         (TransferOutcome outcome, EarlierTransfer earlier) = status.Result;
-        string result = outcome == TransferOutcome.Unknown ? "" : $"/{OutcomeWords.Of(outcome)}/{OutcomeWords.Of(earlier)}";
+        string result = outcome == TransferOutcome.Unknown ? ""
+            : $"@{status.Index.Value.ToString(CultureInfo.InvariantCulture)}/{OutcomeWords.Of(outcome)}/{OutcomeWords.Of(earlier)}";
         return string.Create(CultureInfo.InvariantCulture, $"{rank} {node}{result} {status.AdmittedAt.UtcTicks} "
             + $"{status.FinalizedAt?.UtcTicks ?? 0} {status.NonceStatus ?? "-"} {Convert.ToBase64String(status.Bytes.Span)}");
     }
@@ -73,8 +74,13 @@ internal static class StatusText
         {
             NonceStatus = nonce == "-" ? null : nonce,
             Result = node.Split('/') is [_, var outcome, var earlier] ? OutcomeWords.Read(outcome, earlier) : default,
+            Index = IndexIn(node),
         };
     }
+
+    private static LogIndex IndexIn(string node) =>
+        node.Split('/')[0].Split('@') is [_, var text] && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long at)
+            ? new LogIndex(at) : LogIndex.Zero;
 
     private static DateTimeOffset? TimeOf(string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long ticks) && ticks <= DateTimeOffset.MaxValue.UtcTicks

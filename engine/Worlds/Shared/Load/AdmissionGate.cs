@@ -65,11 +65,14 @@ public sealed class AdmissionGate(NodeId node, long most, Duration horizon, INod
 
     /// <summary>Takes room for as many of some transactions as fit, and rejects nothing. The caller gives those to the node without
     /// <see cref="Admit"/>, or calls <see cref="Release"/>.</summary>
+    /// <param name="count">The number of transactions.</param>
+    /// <param name="now">The current time.</param>
+    /// <param name="displaced">So many fewer fit into memory at the moment, because something else has their room.</param>
     /// <returns>How many fit, from 0 to <paramref name="count"/>.</returns>
-    public int Reserve(int count, VirtualTime now)
+    public int Reserve(int count, VirtualTime now, long displaced = 0)
     {
         lock (_gate)
-            return _limit.Take((int)Math.Min(count, MempoolRoom), now);
+            return _limit.Take((int)Math.Min(count, MempoolRoom), now, displaced);
     }
 
     /// <summary>Gives back the room of transactions that will not become final.</summary>

@@ -32,22 +32,25 @@ internal sealed class AdmissionLimit(long most, Duration horizon)
     public long Open => _open;
 
     /// <summary>Decides about transactions without taking them. Those that the limit does not allow count as refused.</summary>
+    /// <param name="count">The number of transactions.</param>
+    /// <param name="now">The current time.</param>
+    /// <param name="displaced">So many fewer fit into memory at the moment.</param>
     /// <returns>How many it allows, from 0 to <paramref name="count"/>.</returns>
-    public long Allow(long count, VirtualTime now)
+    public long Allow(long count, VirtualTime now, long displaced = 0)
     {
         Duration period = now - (_periodStart ??= now);
         if (period * 2 >= horizon)
             EndPeriod(period, now);
-        long allowed = Math.Clamp(Limit - _open, 0, count);
+        long allowed = Math.Clamp(Math.Min(Limit, _most - displaced) - _open, 0, count);
         _hasRefused |= allowed < count;
         return allowed;
     }
 
     /// <summary>Takes as many transactions of a group as the limit allows.</summary>
     /// <returns>How many, from 0 to <paramref name="count"/>.</returns>
-    public int Take(int count, VirtualTime now)
+    public int Take(int count, VirtualTime now, long displaced = 0)
     {
-        int taken = (int)Allow(count, now);
+        int taken = (int)Allow(count, now, displaced);
         _open += taken;
         return taken;
     }

@@ -27,6 +27,7 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     private readonly Channel<TransactionGroup> _submitted = Channel.CreateUnbounded<TransactionGroup>();
     private NodeEndpoints? _node;
     private GrpcClient? _client;
+    private bool _isCutOff;
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -92,6 +93,70 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task With_ordered_nonces_nothing_overtakes_a_refused_transfer_until_it_comes_again()
+    {
+        using Call call = await OpenAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.Zero }, ordersNonces: true);
+        await call.RequestStream.WriteAsync(Of(1, 1, 1, 1));
+        Assert.True(await call.ResponseStream.MoveNext());
+        Assert.Contains("in their order", call.ResponseStream.Current.Results.Single().Refused.Expected, StringComparison.Ordinal);
+        await FinishNextAsync();
+
+        // The second batch has a new transfer, then the refused one, and then the new one again.
+        await SendAllAsync(call, WithNonces(100, 3, 100));
+        await FinishNextAsync();
+
+        Assert.Equal(["1:0+1 the stream has refused an earlier transaction, which this one would overtake", "1:1+2 Unspecified",
+            "1:1+2 final", "OK"], (await ReadAllAsync(call)).Where(text => text[0] != '0').Order(StringComparer.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(true, "ordered", "send it again")]
+    [InlineData(false, "any", "can pay twice")]
+    public async Task A_node_that_stops_advises_sending_again_only_with_ordered_nonces(bool ordersNonces, string rule, string advice)
+    {
+        using Call call = await OpenAsync(ordersNonces: ordersNonces);
+        Assert.Equal(rule, (await call.ResponseHeadersAsync).GetValue("aurigraph-nonces"));
+
+        await _node!.DisposeAsync();
+
+        RpcException ended = await Assert.ThrowsAsync<RpcException>(() => call.ResponseStream.MoveNext());
+        Assert.Contains(advice, ended.Status.Detail, StringComparison.Ordinal);
+        Assert.Equal(ordersNonces, ended.Status.Detail.Contains("again", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_stream_beyond_the_memory_is_refused_while_single_calls_and_the_other_streams_go_on()
+    {
+        using Call first = await OpenAsync(memory: new CallMemory(CallMemory.BatchStreamBytes, transactions: 0));
+        await first.ResponseHeadersAsync;
+
+        using Call second = _client!.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
+        Assert.Equal(["ResourceExhausted"], await ReadAllAsync(second));
+        await _client.Calls.SubmitAsync(GrpcClient.Transfer(1), deadline: GrpcClient.Deadline);
+        await SendAllAsync(first, Of(1));
+        await FinishNextAsync(TransferOutcome.Applied);
+
+        List<BatchResult> results = await first.ResponseStream.ReadAllAsync().SelectMany(message => message.Results).ToListAsync();
+        Assert.Equal((Outcome.Applied, 20UL), (results[^1].Executed.Outcome, results[^1].Executed.LogIndex));
+        using Call third = _client.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
+        await SendAllAsync(third);
+        Assert.Equal(["OK"], await ReadAllAsync(third));
+    }
+
+    [Fact]
+    public async Task A_node_that_reaches_no_leader_refuses_batches_and_single_calls()
+    {
+        _isCutOff = true;
+        using Call call = await OpenAsync();
+        await SendAllAsync(call, Of(1, 2));
+
+        Assert.Equal(["0:0+2 the node cannot reach a leader", "OK"], await ReadAllAsync(call));
+        RpcException refused =
+            await Assert.ThrowsAsync<RpcException>(() => _client!.Calls.SubmitAsync(GrpcClient.Transfer(1)).ResponseAsync);
+        Assert.Equal((StatusCode.Unavailable, "unreachable"), (refused.StatusCode, refused.Trailers.GetValue("aurigraph-reason")));
+    }
+
+    [Fact]
     public async Task Streams_that_compete_for_room_are_never_refused()
     {
         using Call first = await OpenAsync();
@@ -126,11 +191,15 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
         Array.ForEach(held, call => call.Dispose());
     }
 
-    private static Batch Of(params long[] payers)
+    private static Batch Of(params long[] payers) => BatchOf([.. payers.Select((payer, i) => (payer, (ulong)i))]);
+
+    private static Batch WithNonces(params ulong[] nonces) => BatchOf([.. nonces.Select(nonce => (1L, nonce))]);
+
+    private static Batch BatchOf((long Payer, ulong Nonce)[] transfers)
     {
-        byte[] content = new byte[payers.Length * Size];
-        for (int i = 0; i < payers.Length; i++)
-            new Node.Transactions.Transfer(payers[i], 8, 1, (ulong)i).Write(content.AsSpan(i * Size, Size));
+        byte[] content = new byte[transfers.Length * Size];
+        for (int i = 0; i < transfers.Length; i++)
+            new Node.Transactions.Transfer(transfers[i].Payer, 8, 1, transfers[i].Nonce).Write(content.AsSpan(i * Size, Size));
         return new Batch { Transactions = ByteString.CopyFrom(content) };
     }
 
@@ -156,9 +225,15 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
         return [.. read, failure is null ? "OK" : Assert.IsType<RpcException>(failure).StatusCode.ToString()];
     }
 
-    private async Task<Call> OpenAsync(EndpointSettings? settings = null)
+    private async Task<Call> OpenAsync(EndpointSettings? settings = null, bool ordersNonces = false, CallMemory? memory = null)
     {
-        FakeNodeView view = new(Self) { Entrance = new NodeEntrance(Self, _gate, group => _submitted.Writer.TryWrite(group), () => true) };
+        NodeEntrance entrance = new(Self, _gate, group => _submitted.Writer.TryWrite(group), () => true)
+        {
+            Calls = memory ?? CallMemory.Unlimited(),
+            IsCutOff = () => _isCutOff,
+        };
+        FakeNodeView view = new(Self) { Entrance = entrance };
+        view.Identity = view.Identity with { OrdersNonces = ordersNonces };
         settings ??= new EndpointSettings { SubmissionTimeout = Patience };
         _node = await NodeEndpoints.StartAsync(view, settings with { GrpcPort = 0, HeaderTimeout = Patience, CloseTimeout = Patience });
         _client = new GrpcClient(_node.GrpcPort!.Value);
@@ -169,6 +244,7 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     {
         TransactionGroup group = await _submitted.Reader.ReadAsync().AsTask().WaitAsync(Patience);
         _gate.On(new BatchFinal(Self, new OriginBatch([group], group.Count, group.Content.Length), default));
-        ((IOutcomeReader)group.Submitter!).OnExecuted(0, group.Count, Array.ConvertAll(outcomes, outcome => new TransferResult(outcome)));
+        TransferResult[] results = Array.ConvertAll(outcomes, outcome => new TransferResult(outcome));
+        ((IOutcomeReader)group.Submitter!).OnExecuted(0, group.Count, results, new LogIndex(20));
     }
 }

@@ -169,6 +169,40 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
         Assert.Equal(((int)StatusCode.InvalidArgument, "fromAddress"), (results[1].Refused.Code, results[1].Refused.Field));
     }
 
+    [Theory]
+    [InlineData(false, "refused 2 1 2")]
+    [InlineData(true, "refused refused 1 2")]
+    public async Task With_ordered_nonces_a_stream_takes_nothing_before_the_transaction_that_found_no_room(bool isOrdered, string taken)
+    {
+        _view.Identity = _view.Identity with { OrdersNonces = isOrdered };
+        _view.Submission = (_, _) =>
+            Task.FromResult(_view.Submitted.Count == 1 ? new SubmissionOutcome(null, "overloaded") : new SubmissionOutcome("1", null));
+        await StartAsync();
+        using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
+        foreach (ulong nonce in (ulong[])[1, 2, 1, 2])
+            await stream.RequestStream.WriteAsync(Transfer(nonce));
+        await stream.RequestStream.CompleteAsync();
+
+        List<SubmitResult> results = await stream.ResponseStream.ReadAllAsync().ToListAsync();
+
+        Assert.Equal(taken, string.Join(' ', results.Select(r => r.Admitted is null ? "refused" : $"{r.Admitted.Nonce}")));
+    }
+
+    [Fact]
+    public async Task A_repeated_submission_gets_the_present_status_and_the_name_of_the_scheme_may_have_any_case()
+    {
+        _view.Submission = (bytes, _) =>
+        {
+            _view.Known["1"] = Status("1", "FINALIZED", bytes) with { Result = new(TransferOutcome.Applied), Index = new LogIndex(20) };
+            return Task.FromResult(new SubmissionOutcome("1", null) { IsRepeated = true });
+        };
+        await StartAsync(new EndpointSettings { Token = Token });
+
+        Transaction reply = await Calls.SubmitAsync(Transfer(1), new Metadata { { "authorization", $"bearer {Token}" } });
+
+        Assert.Equal((TransactionState.Finalized, Outcome.Applied, 20UL), (reply.Status, reply.Executed.Outcome, reply.Executed.LogIndex));
+    }
+
     [Fact]
     public async Task A_stream_submits_in_order_while_earlier_results_wait_as_they_do_for_Redis()
     {

@@ -14,6 +14,9 @@ internal static class InfoEndpoint
     public static void Map(RouteTable routes, EndpointContext context) =>
         routes.MapGet("/api/v11/info", http => JsonReply.SendAsync(http, StatusCodes.Status200OK, Of(context)));
 
+    private static long BatchStreamsOf(EndpointContext context) => context.GrpcPort is null || context.View.Entrance is not { } entrance
+        ? 0 : Math.Min(entrance.Calls.BatchStreamsMax, context.Settings.ConcurrentConnectionsMax);
+
     private static JsonObject Of(EndpointContext context)
     {
         NodeIdentity identity = context.View.Identity;
@@ -55,6 +58,9 @@ internal static class InfoEndpoint
                 ["transaction_bytes"] = identity.TransactionSize,
                 ["signature_bytes"] = identity.SignatureSize,
                 ["contract_bytes"] = ContractDeployment.Room(identity.TransactionSize),
+                ["nonces"] = identity.NonceRule,
+                ["outcomes_kept"] = identity.KeptOutcomes,
+                ["batch_streams"] = BatchStreamsOf(context),
             },
             ["build"] = new JsonObject { ["version"] = identity.Version, ["commit"] = ProgramRelease.Commit },
             ["protocol"] = context.View.Read().Protocol?.ToJson(),

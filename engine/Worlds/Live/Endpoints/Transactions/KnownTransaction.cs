@@ -1,5 +1,6 @@
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Units;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
 
@@ -20,6 +21,9 @@ internal sealed record KnownTransaction(string Id, string Status, ReadOnlyMemory
 
     /// <summary>What the ledger did with it.</summary>
     public TransferResult Result { get; init; }
+
+    /// <summary>The entry of the log that holds it; zero until there is a <see cref="Result"/>.</summary>
+    public LogIndex Index { get; init; }
 
     /// <summary>The ID of its trace, as 32 hex digits.</summary>
     public string? TraceId { get; init; }

@@ -1,4 +1,5 @@
 using Aurigraph.Live.Endpoints.Replies;
+using Aurigraph.Node.Ports;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
@@ -6,6 +7,12 @@ namespace Aurigraph.Live.Endpoints.Transactions;
 /// <summary>Error replies for rejected transactions.</summary>
 internal static class RejectionReplies
 {
+    /// <summary>Whether the node may take the same transaction later.</summary>
+    public static bool IsTemporary(Refusal refusal) => refusal.Reason is "overloaded" or "memory" or "unreachable";
+
+    /// <summary>Returns the reply for a rejection reason.</summary>
+    public static Refusal Of(RejectionReason reason) => Of(reason.ToString().ToLowerInvariant());
+
     /// <summary>Returns the reply for a rejection reason, named as in summary.json.</summary>
     public static Refusal Of(string reason) => reason switch
     {

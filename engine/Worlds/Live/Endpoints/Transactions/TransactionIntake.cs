@@ -10,6 +10,7 @@ using Aurigraph.Live.Endpoints.Telemetry;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 using Microsoft.AspNetCore.Http;
@@ -51,6 +52,7 @@ internal sealed class TransactionIntake(EndpointContext context)
     {
         if (ContractDeployment.IsMarked(transaction))
             RequireDeployable(ContractDeployment.CodeOf(transaction));
+        RequireLeader(transaction, http.Request);
         using Activity? span = context.Traces.Begin(http.Request);
         SubmissionOutcome outcome = await OfferAsync(transaction, http).ConfigureAwait(false);
         if (span is not null)
@@ -58,7 +60,9 @@ internal sealed class TransactionIntake(EndpointContext context)
         if (outcome.Rejection is { } reason)
             throw new RequestRefusedException(RejectionReplies.Of(reason));
         string admitted = outcome.Id ?? throw new InvariantException("A transaction was admitted without an ID.");
-        return new KnownTransaction(admitted, KnownTransaction.Pending, transaction, context.View.Find(admitted)?.AdmittedAt);
+        TransactionStatus? status = context.View.Find(admitted);
+        return outcome.IsRepeated && status is not null
+            ? Known(status) : new KnownTransaction(admitted, KnownTransaction.Pending, transaction, status?.AdmittedAt);
     }
 
     /// <summary>Holds up a client whose transaction was refused, if the reason is overload. See <see cref="RejectionPace"/>.</summary>
@@ -83,17 +87,30 @@ internal sealed class TransactionIntake(EndpointContext context)
         TransactionStatus status = found ?? throw new RequestRefusedException(new Refusal(StatusCodes.Status404NotFound,
             "no transaction with this ID is known here",
             "the ID of a transaction submitted to this node; a node remembers the last 100,000 until it restarts", "id"));
-        return new KnownTransaction(status.Id, status.Status, status.Bytes, status.AdmittedAt)
-        {
-            FinalizedAt = status.FinalizedAt,
-            NonceStatus = status.NonceStatus,
-            Result = status.Result,
-            TraceId = context.Settings.TraceOf(id),
-        };
+        return Known(status);
     }
 
     /// <summary>Returns whether a transaction that was submitted here still waits for its outcome.</summary>
     public bool IsPending(string id) => context.View.Find(id)?.Status == KnownTransaction.Pending;
+
+    private KnownTransaction Known(TransactionStatus status) => new(status.Id, status.Status, status.Bytes, status.AdmittedAt)
+    {
+        FinalizedAt = status.FinalizedAt,
+        NonceStatus = status.NonceStatus,
+        Result = status.Result,
+        Index = status.Index,
+        TraceId = context.Settings.TraceOf(status.Id),
+    };
+
+    /// <summary>A transaction that the node already holds is never refused: its client would think that no copy can be paid.</summary>
+    private void RequireLeader(byte[] transaction, HttpRequest request)
+    {
+        if (context.View.Entrance is not { } entrance || request.Headers.ContainsKey(DueHeader) || !entrance.IsCutOff()
+            || context.View.Find(IdOf(transaction)) is { Status: not "REJECTED" })
+            return;
+        entrance.Refuse(1, RejectionReason.Unreachable);
+        throw new RequestRefusedException(RejectionReplies.Of(RejectionReason.Unreachable));
+    }
 
     /// <summary>Every deployment of a client passes here before it is ordered.</summary>
     private void RequireDeployable(ReadOnlySpan<byte> code)
@@ -110,10 +127,17 @@ internal sealed class TransactionIntake(EndpointContext context)
                 Reason: "full"));
     }
 
-    /// <summary>Compares the token of a request in constant time. Digests hide the length, too.</summary>
-    private bool IsAuthorized(HttpRequest request) => context.Settings.Token is not { } token || CryptographicOperations.FixedTimeEquals(
-        SHA256.HashData(Encoding.UTF8.GetBytes(request.Headers.Authorization.ToString())),
-        SHA256.HashData(Encoding.UTF8.GetBytes($"Bearer {token}")));
+    /// <summary>Compares the token of a request in constant time. Digests hide the length, too. The name of the scheme may have any
+    /// case (RFC 9110, 11.1).</summary>
+    private bool IsAuthorized(HttpRequest request)
+    {
+        const string Scheme = "Bearer ";
+        if (context.Settings.Token is not { } token)
+            return true;
+        string header = request.Headers.Authorization.ToString();
+        return header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) && CryptographicOperations.FixedTimeEquals(
+            SHA256.HashData(Encoding.UTF8.GetBytes(header[Scheme.Length..])), SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+    }
 
     private VirtualTime DueOf(HttpRequest request) =>
         context.Settings.TrustsDueTimes && long.TryParse(request.Headers[DueHeader], CultureInfo.InvariantCulture, out long due)
@@ -133,7 +157,7 @@ internal sealed class TransactionIntake(EndpointContext context)
         {
             throw new RequestRefusedException(new Refusal(StatusCodes.Status504GatewayTimeout,
                 "the node neither admitted nor rejected the transaction in time",
-                $"it may still have been admitted: check {Path}/{IdOf(transaction)} before you send another one", Reason: "timeout"));
+                $"check {Path}/{IdOf(transaction)}; {ResendAdvice.For(context.View.Identity)}", Reason: "timeout"));
         }
         finally
         {
