@@ -16,7 +16,8 @@ public sealed class DeathTests
     {
         var watch = new DeathWatch();
 
-        (IReadOnlyList<string> violations, _) = SimulationRun.Check(Given.Experiment(Scenario(fault)), watch, CancellationToken.None);
+        (IReadOnlyList<string> violations, _, _) =
+            SimulationRun.Check(Given.Experiment(Scenario(fault)), watch, CancellationToken.None);
 
         Assert.Empty(violations);
         Assert.InRange(watch.Deaths, 5, int.MaxValue);
