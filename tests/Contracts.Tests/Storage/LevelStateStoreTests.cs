@@ -31,6 +31,30 @@ public sealed class LevelStateStoreTests
         File.Delete(path);
     }
 
+    [RequiresTheory(typeof(InstalledLevelDb))]
+    [InlineData(100)]
+    [InlineData(100_000)] // It takes several records.
+    public void A_last_write_whose_end_never_reached_the_disk_is_dropped(int length)
+    {
+        using var state = new StateInFolder(LevelDatabase.Open);
+        using (var database = LevelDatabase.Open(state.Folder, state.Settings))
+        {
+            database.Put("first"u8, "kept"u8);
+            database.Commit(isSynced: true);
+            database.Put("last"u8, [.. Enumerable.Repeat((byte)7, length)]);
+            database.Commit(isSynced: true);
+        }
+        string journal = Directory.GetFiles(state.Folder, "*.log").Single();
+        byte[] bytes = File.ReadAllBytes(journal);
+        bytes.AsSpan(bytes.Length - (length / 2)).Clear();
+        File.WriteAllBytes(journal, bytes);
+
+        using var again = LevelDatabase.Open(state.Folder, state.Settings);
+
+        Assert.Equal("kept"u8.ToArray(), again.Get("first"u8));
+        Assert.Null(again.Get("last"u8));
+    }
+
     private sealed class LevelStateStore : StateStoreContract, IDisposable
     {
         private readonly StateInFolder _state = new(LevelDatabase.Open);

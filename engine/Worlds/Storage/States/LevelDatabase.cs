@@ -1,6 +1,8 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
+using Aurigraph.Storage.Audits;
 using Aurigraph.Storage.Segments;
+using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.States;
 
@@ -52,9 +54,11 @@ internal sealed class LevelDatabase : IKeyValueDatabase
 
     /// <summary>Opens a database; creates it if it is missing.</summary>
     /// <exception cref="StorageException">The library is missing, or the database cannot be opened.</exception>
+    /// <exception cref="IOException">Its write-ahead log cannot be read.</exception>
     public static LevelDatabase Open(string folder, StateStoreSettings settings)
     {
         LevelDbLibrary.Require(folder);
+        DropUnfinishedWrite(folder);
         return new LevelDatabase(folder, settings);
     }
 
@@ -159,6 +163,18 @@ internal sealed class LevelDatabase : IKeyValueDatabase
         _closed = true;
         LevelDbLibrary.Close(_database);
         Release();
+    }
+
+    /// <summary>A write that has failed, or that a power loss has torn, may have its full length but not all its bytes. LevelDB would
+    /// refuse that as damage. It overlooks only a write that is cut short.</summary>
+    private static void DropUnfinishedWrite(string folder)
+    {
+        string[] journals = Directory.Exists(folder) ? Directory.GetFiles(folder, "*.log") : [];
+        if (journals.OrderBy(path => path.Length).ThenBy(path => path, StringComparer.Ordinal).LastOrDefault() is not { } last
+            || DatabaseJournal.Check(last) is not { } unfinished)
+            return;
+        using SafeFileHandle file = File.OpenHandle(last, FileMode.Open, FileAccess.Write);
+        RandomAccess.SetLength(file, unfinished.Offset);
     }
 
     /// <summary>LevelDB closes a full write-ahead log without a sync. A synced write to the next one could then outlast the writes that it
