@@ -236,6 +236,13 @@ public sealed class ReplicaActorProposalsTests : IDisposable
         _node.Propose(First);
         Assert.Equal([newer.Id], _node.Ordered(Given.V2));
         ProposalRejected rejected = Assert.Single(_node.Sent<ProposalRejected>(Given.B1), r => r.Reason != ProposalRejection.Gap);
+        Assert.Equal((First.Id, ProposalRejection.TooManyParked), (rejected.First, rejected.Reason));
+
+        // Only now can no other leader commit the older one.
+        _node.Confirm();
+        _node.Forget();
+        _node.Propose(First);
+        rejected = Assert.Single(_node.Sent<ProposalRejected>(Given.B1));
         Assert.Equal((First.Id, ProposalRejection.StaleIncarnation), (rejected.First, rejected.Reason));
     }
 

@@ -59,6 +59,61 @@ public sealed class OriginActorTests : IDisposable
     }
 
     [Fact]
+    public void An_origin_sends_its_batches_again_until_its_incarnation_is_later_than_that_of_the_ledger()
+    {
+        const long FiftyYears = 50 * 365 * 86_400_000L;
+        Follow(Given.V1);
+        SubmitBatches(2);
+        int rejections = 0;
+        for (BatchId first; (first = Proposals(Given.V1)[0].References[0].Id).Incarnation <= FiftyYears && rejections < 20; rejections++)
+        {
+            _node.Forget();
+            var stale = new ProposalRejected(first, ProposalRejection.StaleIncarnation, Given.V1, new Term(1));
+            _node.Receive(Given.V1, stale);
+            _node.Receive(Given.V1, stale);
+        }
+
+        long incarnation = _node.Log.Recover().Incarnation;
+        BatchId[] expected = [new(Given.B1, incarnation, 1), new(Given.B1, incarnation, 2)];
+        Assert.Equal(11, rejections);
+        Assert.Equal(expected, Proposals(Given.V1).SelectMany(p => p.References).Select(r => r.Id));
+        Assert.Equal(expected, _node.Sent<BodyPush>(Given.V2).Select(p => p.Body.Reference.Id));
+        _node.Receive(Given.V1, new FinalNotice(expected[1], default));
+        Assert.Equal(2, _node.Probe.Final.Count);
+        _node.AssertSound();
+    }
+
+    [Fact]
+    public void An_origin_that_is_overtaken_after_a_final_batch_sends_nothing_again()
+    {
+        Follow(Given.V1);
+        SubmitBatches(2);
+        Final(1);
+        _node.Forget();
+
+        Reject(ProposalRejection.StaleIncarnation);
+
+        Assert.Empty(_node.Sent<BodyPush>());
+        Assert.NotEmpty(_node.Probe.Failures);
+    }
+
+    [Fact]
+    public void Starts_from_one_copy_of_a_folder_differ_in_their_incarnations_although_the_clock_is_behind()
+    {
+        using var node = new NodeBench(Given.Node(Given.B1) with { IncarnationFloor = 100, StartedAt = 1_000 }, start: false);
+        HashSet<long> taken = [];
+        for (int start = 0; start < 3; start++)
+        {
+            node.Log.Restore(5_000, new HardState(new Term(1), NodeId.None, LogIndex.Zero));
+            node.Start();
+            taken.Add(node.Log.Recover().Incarnation);
+            node.Crash();
+        }
+
+        Assert.Equal(3, taken.Count(incarnation => incarnation > 5_000));
+    }
+
+    [Fact]
     public void Messages_about_an_earlier_incarnation_are_ignored()
     {
         _node.Crash();

@@ -15,10 +15,16 @@ namespace Aurigraph.Node.Dissemination;
 /// final. Other batches wait here, within the limits of the mempool.</remarks>
 internal sealed class OriginActor : UntypedActor
 {
+    /// <summary>An hour, since live incarnations count milliseconds. Each further leap is four times as far.</summary>
+    private const long FirstLeap = 3_600_000;
+    private const int LeapGrowthsMax = 14;
+
+    /// <summary>Two starts from the same stored incarnation take the same next one once in so many times.</summary>
+    private const long RandomStepMax = 1 << 24;
+
     private readonly NodeSettings _settings;
     private readonly NodePorts _ports;
     private readonly NodeLink _link;
-    private readonly OriginWindow _window;
 
     // Batches that are not sent yet.
     private readonly Queue<OriginBatch> _waiting = new();
@@ -30,7 +36,10 @@ internal sealed class OriginActor : UntypedActor
     private readonly Dictionary<NodeId, List<long>> _owedBodies = [];
 
     private readonly RetransmissionTimer _retransmission;
+    private OriginWindow _window;
     private long _incarnation;
+    private int _leaps;
+    private bool _hasFinalBatch;
     private bool _incarnationDurable;
     private long _lastSequence;
     private BatchReference? _lastSent;
@@ -51,17 +60,7 @@ internal sealed class OriginActor : UntypedActor
         _settings = settings;
         _ports = ports;
         _link = link;
-        _window = new OriginWindow(
-            settings.Origin.Window,
-            settings.Validators.Count,
-            settings.Replica.Quorum.Size(settings.Validators.Count - settings.Joining.Count),
-            sendsToAll: settings.Replica.Dissemination == DisseminationMode.Parallel)
-        {
-            CreditDelay = settings.Origin.CreditDelay,
-            Slowdown = settings.Slowdown,
-            OutageAfter = settings.Replica.ElectionTimeoutMax,
-            RuleAmongCreditors = settings.MayGrow ? settings.Replica.Quorum : null,
-        };
+        _window = WindowOf(settings);
         _retransmission = new RetransmissionTimer(
             Duration.Min(Duration.FromSeconds(1) * settings.Slowdown, settings.Replica.ElectionTimeoutMin),
             settings.Replica.ElectionTimeoutMax, settings.Slowdown);
@@ -71,9 +70,12 @@ internal sealed class OriginActor : UntypedActor
 
     protected override void PreStart()
     {
-        long last = Math.Max(_ports.Log.Recover().Incarnation, Math.Max(_settings.IncarnationFloor, _settings.StartedAt));
-        _incarnation = Math.Max(last, _ports.Log.DiskGeneration.StartedAt) + 1;
-        _ports.Log.RaiseIncarnation(_incarnation, Self, IncarnationDurable.Instance);
+        long last = Math.Max(_ports.Log.Recover().Incarnation, _settings.IncarnationFloor);
+        // A clock that is behind does not tell this start from another one on an older copy of the folder. A simulation has no such copy.
+        if (_settings.IncarnationFloor > 0 && _settings.StartedAt <= last)
+            last += _ports.Generator.Derive("incarnation").NextInt64(RandomStepMax);
+        _incarnation = Math.Max(Math.Max(last, _settings.StartedAt), _ports.Log.DiskGeneration.StartedAt) + 1;
+        StoreIncarnation();
     }
 
     protected override void OnReceive(object message)
@@ -141,6 +143,24 @@ internal sealed class OriginActor : UntypedActor
                 Unhandled(message);
                 break;
         }
+    }
+
+    private static OriginWindow WindowOf(NodeSettings settings) => new(
+        settings.Origin.Window,
+        settings.Validators.Count,
+        settings.Replica.Quorum.Size(settings.Validators.Count - settings.Joining.Count),
+        sendsToAll: settings.Replica.Dissemination == DisseminationMode.Parallel)
+    {
+        CreditDelay = settings.Origin.CreditDelay,
+        Slowdown = settings.Slowdown,
+        OutageAfter = settings.Replica.ElectionTimeoutMax,
+        RuleAmongCreditors = settings.MayGrow ? settings.Replica.Quorum : null,
+    };
+
+    private void StoreIncarnation()
+    {
+        _incarnationDurable = false;
+        _ports.Log.RaiseIncarnation(_incarnation, Self, IncarnationDurable.Instance);
     }
 
     private void SendWaiting()
@@ -264,14 +284,36 @@ internal sealed class OriginActor : UntypedActor
             case ProposalRejection.Gap:
                 ProposeAll(rejected.First.Sequence);
                 break;
+            case ProposalRejection.StaleIncarnation when !_hasFinalBatch:
+                TakeLaterIncarnation();
+                break;
             case ProposalRejection.StaleIncarnation:
-                throw new InvariantException(
-                    _settings.Self,
-                    $"batch {rejected.First} was rejected as one of an old incarnation, but this node runs incarnation {_incarnation}");
+                throw new InvariantException(_settings.Self, $"batch {rejected.First} was rejected as one of an old incarnation, after "
+                    + "earlier ones were final; another process seems to run as this node");
             default:
                 ProposeAgainLater();
                 break;
         }
+    }
+
+    /// <summary>The ledger knows a later incarnation: this node has lost its folder, and its clock is behind what it once was. No batch of
+    /// the present incarnation can be applied, so all are sent again under a later one. The rejection does not say how much
+    /// later.</summary>
+    private void TakeLaterIncarnation()
+    {
+        OriginBatch[] unsent = [.. _open, .. _waiting];
+        _open.Clear();
+        _waiting.Clear();
+        _owedBodies.Clear();
+        foreach (OriginBatch batch in unsent)
+        {
+            batch.IsProposed = false;
+            _waiting.Enqueue(batch);
+        }
+        (_window, _lastSequence, _lastSent, _inFlight) = (WindowOf(_settings), 0, null, 0);
+        (_proposeAgain, _hasUnsentBodies) = (false, false);
+        _incarnation += FirstLeap << (2 * Math.Min(_leaps++, LeapGrowthsMax));
+        StoreIncarnation();
     }
 
     /// <summary>Proposes again after a delay. The leader is short of room, and an immediate retry would add to its load.</summary>
@@ -301,6 +343,7 @@ internal sealed class OriginActor : UntypedActor
         }
         if (!any)
             return;
+        _hasFinalBatch = true;
         _progressAt = _ports.Clock.Now;
         if (_settings.Origin.MaxInFlight > 0)
             SendWaiting();

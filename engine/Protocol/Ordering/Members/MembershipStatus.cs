@@ -15,8 +15,9 @@ public sealed record MembershipStatus(MembershipState Kind, IReadOnlyList<NodeId
         MembershipState.Voter => null,
         MembershipState.Unfounded when Nodes.Count == 0 => "the cluster is being founded: all its initial voters have answered",
         MembershipState.Unfounded =>
-            $"the cluster is not founded yet: waiting for {string.Join(", ", Nodes)}. A new cluster needs all its initial voters, " +
-            "with empty data folders. The wait also ends when a validator answers that already knows the cluster",
+            $"the cluster is not founded yet: waiting for {string.Join(", ", Nodes)}. A new cluster needs all its initial voters. " +
+            "If the cluster has run before, start the other validators with the data folders that they have: the wait also ends when " +
+            "one answers that already knows the cluster",
         MembershipState.Rejoining =>
             "this validator does not vote in its current disk generation: the leader adds it as a new member, " +
             "and it votes once it has caught up",

@@ -12,10 +12,10 @@ public enum ProposalRejection
     /// <summary>The leader did not get the body in time, neither from the origin nor from validators.</summary>
     BodyUnavailable,
 
-    /// <summary>Too many references of this origin are waiting at the leader.</summary>
+    /// <summary>Too many references of this origin are waiting at the leader, or one of a newer incarnation is not applied yet.</summary>
     TooManyParked,
 
-    /// <summary>A newer incarnation of the origin has already proposed.</summary>
+    /// <summary>A batch of a newer incarnation of the origin is applied.</summary>
     StaleIncarnation,
 
     /// <summary>The leader lacks earlier references of this origin. The rejection names the first missing one.</summary>

@@ -123,7 +123,7 @@ internal sealed class ProposalSequencer(
         BatchId id = reference.Id;
         (long incarnation, long sequence) = tails.Of(id.Origin);
         if (id.Incarnation < incarnation)
-            return Reject(id, ProposalRejection.StaleIncarnation);
+            return RejectOvertaken(id);
         if (id.Incarnation == incarnation && id.Sequence <= sequence)
         {
             if (applied.Contains(id))
@@ -134,7 +134,7 @@ internal sealed class ProposalSequencer(
         {
             long held = pending.First().Value.Reference.Id.Incarnation;
             if (held > id.Incarnation)
-                return Reject(id, ProposalRejection.StaleIncarnation);
+                return RejectOvertaken(id);
             if (held < id.Incarnation)
                 pending.Clear();
         }
@@ -209,6 +209,11 @@ internal sealed class ProposalSequencer(
         Reject(lost, ProposalRejection.BodyUnavailable);
         pending.Clear();
     }
+
+    /// <summary>An origin sends a stale batch again under another ID. So a batch is stale only once the later incarnation is applied:
+    /// until then, another leader may still commit it.</summary>
+    private bool RejectOvertaken(BatchId id) =>
+        Reject(id, applied.IsPast(id) && !applied.Contains(id) ? ProposalRejection.StaleIncarnation : ProposalRejection.TooManyParked);
 
     private bool Reject(BatchId first, ProposalRejection reason)
     {

@@ -18,7 +18,8 @@ internal sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceive
     /// because the node has not answered any.</summary>
     private const int HeldMax = 1024;
 
-    private const string Remedy = "Move the whole data folder aside, since it may hold transactions that the network has not. Then start "
+    private const string Remedy = "Check that the network commits without this node; if it does not, keep all data folders as they are. "
+        + "Move the whole data folder aside only if it does, and keep it: it may hold transactions that the network has not. Then start "
         + "the node with an empty folder, or with its own copy from the backup that the validators were restored from";
 
     private readonly Lock _gate = new();
