@@ -17,6 +17,8 @@
 //       each role of `million` alone at its full rate, and the CPU time of its threads beside the simulation; 7 GB, two minutes
 //   stores FOLDER [NAME...]
 //       our log of batches and logs of other libraries on the disk of FOLDER; some minutes
+//   archives PROGRAM FOLDER [SEGMENTS]
+//       the start of a slim node, and its writer, against the size of its archive; 2 GB, under two minutes
 //   history FILE|CONNECTION
 //       fills a new history with 10,000 results and lists them; fails above 200 ms; under a minute
 //   lookups FOLDER [ACCOUNTS [BYTES]]
@@ -89,6 +91,8 @@ if (args is ["scale", var charts])
     ScaleStudy.Run(charts);
     return 0;
 }
+if (args is ["archives", .. var archives])
+    return await ArchiveGrowth.RunAsync(archives).ConfigureAwait(false);
 if (args is ["history", var history])
     return HistoryListing.Run(history);
 if (args is ["lookups", var disk, .. var sizes])

@@ -69,7 +69,7 @@ public static class StorageProvider
             IStateStore state = OpenState(path, settings, counters, failed);
             if (state is IDisposable closing)
                 opened.Push(closing);
-            var archive = new DurableArchive(Path.Combine(path, ArchiveFolder), segments, counters, notes, failed);
+            var archive = new DurableArchive(Path.Combine(path, ArchiveFolder), segments, counters, notes, failed, time);
             opened.Push(archive);
             return new NodeStorage(folder, settings, log, state, archive, counters, notes, time, failed);
         }

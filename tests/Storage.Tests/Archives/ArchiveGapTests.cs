@@ -52,7 +52,7 @@ public sealed class ArchiveGapTests : IDisposable
     }
 
     [Theory]
-    [InlineData(-1, 100, 1, 1)] // nothing is old enough
+    [InlineData(0, 100, 1, 1)] // nothing is old enough
     [InlineData(1, 0, 1, 1)] // the export has not said how far it is
     [InlineData(1, 15, 2, 15)]
     [InlineData(1, 100, 20, 30)]
@@ -212,6 +212,9 @@ public sealed class ArchiveGapTests : IDisposable
     private static async Task ExpireAsync(TemporaryFolder folder, int daysLater, long needed)
     {
         await using NodeStorage storage = Open(folder);
-        await storage.FeedArchive(storage.RecoverState()).ExpireAsync(DateTime.UtcNow.AddDays(daysLater), needed);
+        ArchiveFeed feed = storage.FeedArchive(storage.RecoverState());
+        await feed.AgeAsync(TimeSpan.Zero);
+        await feed.AgeAsync(TimeSpan.FromDays(daysLater));
+        await feed.ExpireAsync(TimeSpan.FromHours(1), needed, _ => { });
     }
 }

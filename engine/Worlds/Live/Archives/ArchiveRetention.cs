@@ -1,23 +1,49 @@
+using Aurigraph.Live.Logging;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Archives;
 
-/// <summary>Deletes what an archive has kept for <c>storage.retention</c>, by the machine's clock.</summary>
-internal static class ArchiveRetention
+/// <summary>Counts the time for which a node runs towards the age of its archive, and deletes what has been kept for
+/// <c>storage.retention</c>. It takes that time from the monotonic clock, and reads the time of day only to warn of a step.</summary>
+/// <param name="archive">The archive.</param>
+/// <param name="retention">How long it keeps a segment; above 0. Null for ever: the ages then serve a retention that is set later.</param>
+/// <param name="neededFrom">Returns the first index that must stay, however old it is.</param>
+/// <param name="log">The node's log.</param>
+/// <param name="time">The machine's clocks.</param>
+internal sealed class ArchiveRetention(ArchiveFeed archive, Duration? retention, Func<long> neededFrom, ILogger log, TimeProvider time)
 {
-    /// <summary>So an archive holds at most a hundredth more than it must.</summary>
+    /// <summary>So an archive holds at most a few hundredths more than it must.</summary>
     private const int LooksPerRetention = 100;
 
+    private static readonly TimeSpan StepMin = TimeSpan.FromMinutes(1);
+
+    private (long Timestamp, DateTimeOffset TimeOfDay) _looked = (time.GetTimestamp(), time.GetUtcNow());
+
     /// <summary>Runs until it is stopped.</summary>
-    /// <param name="archive">The archive.</param>
-    /// <param name="retention">How long it keeps a segment; above 0.</param>
-    /// <param name="neededFrom">Returns the first index that must stay, however old it is.</param>
-    /// <param name="stop">Stops it.</param>
-    public static async Task RunAsync(ArchiveFeed archive, Duration retention, Func<long> neededFrom, CancellationToken stop)
+    public async Task RunAsync(CancellationToken stop)
     {
-        using PeriodicTimer looks = new(TimeSpan.FromSeconds(Math.Clamp(retention.Seconds / LooksPerRetention, 0.2, 10)));
+        double seconds = Math.Clamp((retention?.Seconds ?? double.MaxValue) / LooksPerRetention, 0.2, 10);
+        using PeriodicTimer looks = new(TimeSpan.FromSeconds(seconds), time);
         while (await looks.WaitForNextTickAsync(stop).ConfigureAwait(false))
-            await archive.ExpireAsync(DateTime.UtcNow - retention.ToTimeSpan(), neededFrom()).WaitAsync(stop).ConfigureAwait(false);
+            await LookAsync().WaitAsync(stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Counts the time since the last look, and deletes what is due.</summary>
+    public Task LookAsync()
+    {
+        (long Timestamp, DateTimeOffset TimeOfDay) now = (time.GetTimestamp(), time.GetUtcNow());
+        TimeSpan passed = time.GetElapsedTime(_looked.Timestamp, now.Timestamp);
+        TimeSpan step = now.TimeOfDay - _looked.TimeOfDay - passed;
+        _looked = now;
+        Task aged = archive.AgeAsync(passed);
+        if (retention is not { } kept)
+            return aged;
+        if (step.Duration() >= StepMin)
+            log.Warn($"the machine's clock has jumped {(step > TimeSpan.Zero ? "forward" : "back")} by "
+                + $"{(long)step.Duration().TotalSeconds} s. The retention counts only the time for which the node runs, so this deletes "
+                + "nothing. Check the clock");
+        return archive.ExpireAsync(kept.ToTimeSpan(), neededFrom(), deletion => log.Inform($"the retention deletes {deletion}"));
     }
 }

@@ -55,7 +55,7 @@ internal sealed class ArchiveSupply(ArchiveFeed archive, double slowdown, ILogge
                 ? part
                 : Refuse(request, $"entry {part.Entries[0].Index} fits into no frame; raise `batching.maxBytes` to what it was then");
         }
-        catch (Exception failure) when (failure is StorageException or IOException)
+        catch (Exception failure) when (failure is StorageException or IOException or UnauthorizedAccessException)
         {
             return Refuse(request, failure.Message);
         }

@@ -106,7 +106,8 @@ internal sealed class ArchiveWalk(ArchiveReader archive, Dictionary<NodeId, Batc
     private string Gap(ExportCursor cursor, ArchivedEntry entry)
     {
         string cause = Expired > 0 && cursor.Index <= Expired
-            ? $"`storage.retention` has deleted this node's archive before entry {entry.Index}; export from a node that has the entries"
+            ? $"`storage.retention` has deleted this node's archive before entry {entry.Index}; use a later backup of the database, "
+                + "or export from a node that has the entries"
             : $"this node's archive has a gap before entry {entry.Index}, as after a snapshot"
                 + (HasMet ? "" : ", or is of another ledger, which needs an empty database")
                 + "; the export goes on when another slim node has filled it";

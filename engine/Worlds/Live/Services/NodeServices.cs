@@ -18,13 +18,14 @@ internal sealed class NodeServices : IAsyncDisposable
     private readonly LedgerRules _rules;
     private readonly LedgerExport? _export;
     private readonly Duration? _retention;
+    private readonly ILogger _log;
     private readonly OpenParts _running = new();
 
     /// <summary>Reads the passwords that this node needs, and connects to nothing yet.</summary>
     /// <exception cref="ServiceException">A password file cannot be used.</exception>
     public NodeServices(ExperimentDefinition experiment, NodeId node, ILogger log)
     {
-        (_rules, _retention) = (LedgerRules.Of(experiment), experiment.Storage.Retention);
+        (_rules, _retention, _log) = (LedgerRules.Of(experiment), experiment.Storage.Retention, log);
         if (experiment.Live.Services.Postgres is { } postgres && postgres.ExporterIn(experiment.Deployment) == node)
             _export = new LedgerExport(postgres, log);
         if (experiment.Live.Services.Redis is not { } redis || node.Role != experiment.Workload.SubmitTo)
@@ -48,8 +49,9 @@ internal sealed class NodeServices : IAsyncDisposable
     {
         if (_export is { } export && archive is not null)
             _running.Add(new BackgroundWork(stop => export.RunAsync(archive, _rules, stop)));
-        if (_retention is { } kept && archive is not null)
-            _running.Add(new BackgroundWork(stop => ArchiveRetention.RunAsync(archive, kept, NeededByExport, stop)));
+        if (archive is not null)
+            _running.Add(new BackgroundWork(
+                new ArchiveRetention(archive, _retention, NeededByExport, _log, TimeProvider.System).RunAsync));
         if (Statuses is { } statuses && submissions is not null)
             _running.Add(new BackgroundWork(stop => statuses.RunAsync(submissions.Remembered, ledger, stop)));
     }

@@ -50,7 +50,7 @@ public sealed class ArchiveExcerpt
     {
         if (archive.Extent.LastUpTo(last) is not { } span)
             return null;
-        var search = new ArchiveReader(archive, span.First);
+        var search = new ArchiveReader(archive, archive.LogOf(span).Find(span, last).Index);
         ArchivedEntry end = search.Next()!;
         ArchivedEntry? after;
         while ((after = search.Next()) is not null && after.Index <= last)

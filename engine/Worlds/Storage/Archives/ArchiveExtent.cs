@@ -9,6 +9,9 @@ internal sealed class ArchiveExtent(ArchiveStart? start)
 {
     private readonly Lock _lock = new();
     private readonly SortedList<(long First, int Log, long Segment, long Offset), ArchiveSpan> _spans = [];
+
+    // The span of each log that was put last, and so may grow.
+    private readonly Dictionary<int, ArchiveSpan> _latest = [];
     private volatile ArchiveStart? _start = start;
 
     /// <summary>The last index that the retention has deleted; 0 if there is none.</summary>
@@ -17,22 +20,45 @@ internal sealed class ArchiveExtent(ArchiveStart? start)
     /// <summary>The highest index; 0 if there is none.</summary>
     public long LastIndex => LastUpTo(long.MaxValue)?.Last ?? 0;
 
-    /// <summary>Adds a span, or replaces a shorter one that begins at the same record.</summary>
+    /// <summary>Adds the next span of a log, as part of the one before it if it continues that.</summary>
     public void Put(ArchiveSpan span)
     {
         lock (_lock)
-            _spans[(span.First, span.Log, span.Segment, span.Offset)] = span;
+        {
+            ArchiveSpan joined = _latest.GetValueOrDefault(span.Log)?.JoinedWith(span) ?? span;
+            _spans[KeyOf(joined)] = _latest[span.Log] = joined;
+        }
     }
 
-    /// <summary>The span with the highest index in each of the oldest segments of a log, oldest first.</summary>
-    public IReadOnlyList<ArchiveSpan> SegmentEnds(int log, int count)
+    /// <summary>Adds a span of a catalog. It is joined to none, since records that no span has may lie before it.</summary>
+    public void Restore(ArchiveSpan span)
+    {
+        lock (_lock)
+            _spans[KeyOf(span)] = _latest[span.Log] = span;
+    }
+
+    /// <summary>Replaces a span by a part of it, or by nothing.</summary>
+    public void Replace(ArchiveSpan span, ArchiveSpan? part)
     {
         lock (_lock)
         {
-            IEnumerable<ArchiveSpan> own = _spans.Values.Where(s => s.Log == log);
-            long last = own.Select(s => s.Segment).Distinct().Order().Take(count).LastOrDefault();
-            return [.. own.Where(s => s.Segment <= last).OrderBy(s => (s.Segment, -s.Last)).DistinctBy(s => s.Segment)];
+            _spans.Remove(KeyOf(span));
+            if (part is not null)
+                _spans[KeyOf(part)] = part;
+            if (_latest.GetValueOrDefault(span.Log) != span)
+                return;
+            if (part is null)
+                _latest.Remove(span.Log);
+            else
+                _latest[span.Log] = part;
         }
+    }
+
+    /// <summary>The spans of a log, in the order of their records.</summary>
+    public IReadOnlyList<ArchiveSpan> SpansOf(int log)
+    {
+        lock (_lock)
+            return [.. _spans.Values.Where(s => s.Log == log).OrderBy(s => s.Place)];
     }
 
     /// <summary>Moves the start, and hides the spans that end before it from readers.</summary>
@@ -41,11 +67,8 @@ internal sealed class ArchiveExtent(ArchiveStart? start)
         lock (_lock)
         {
             _start = later;
-            for (int i = _spans.Count - 1; i >= 0; i--)
-            {
-                if (_spans.GetValueAtIndex(i).Last <= later.Index)
-                    _spans.RemoveAt(i);
-            }
+            foreach (ArchiveSpan span in _spans.Values.Where(s => s.Last <= later.Index).ToArray())
+                Replace(span, null);
         }
     }
 
@@ -79,4 +102,6 @@ internal sealed class ArchiveExtent(ArchiveStart? start)
         search.Add(end);
         return search.Gaps;
     }
+
+    private static (long, int, long, long) KeyOf(ArchiveSpan span) => (span.First, span.Log, span.Segment, span.Offset);
 }

@@ -73,31 +73,22 @@ public sealed class ArchiveFeed : IArchive, IStateStore, INodeProbe
     /// <returns>Completes when they are durable; never if the write fails, which stops the node.</returns>
     public Task FillAsync(IReadOnlyList<(LogEntry Entry, HashLink? Link)> entries)
     {
-        var durable = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _archive.Fill([.. entries.Select(e => e.Entry)], [.. entries.Select(e => e.Link)]);
-        _archive.WhenDurable(() =>
-        {
-            Interlocked.Add(ref _filled, entries.Count);
-            durable.SetResult();
-        });
-        return durable.Task;
+        return OnWriterAsync(() => Interlocked.Add(ref _filled, entries.Count));
     }
+
+    /// <summary>Counts a time for which the node has run towards the age of its full segments. Nothing else makes them older.</summary>
+    /// <returns>Completes when that is durable; never if it fails, which stops the node.</returns>
+    public Task AgeAsync(TimeSpan passed) => OnWriterAsync(() => _archive.Age(passed));
 
     /// <summary>Deletes the oldest segments. What they held, and any gap before their end, no longer counts as missing.
     /// What another archive has been taking since the last call stays, because its export may need that.</summary>
-    /// <param name="writtenBefore">A segment stays if it was written at this UTC time or later.</param>
+    /// <param name="retention">A segment stays until it has this age; see <see cref="AgeAsync"/>.</param>
     /// <param name="neededFrom">The entry with this index stays, and all after it.</param>
+    /// <param name="deleting">Learns what goes before any file does, on the writer's thread.</param>
     /// <returns>Completes when that is done; never if it fails, which stops the node.</returns>
-    public Task ExpireAsync(DateTime writtenBefore, long neededFrom)
-    {
-        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _archive.WhenDurable(() =>
-        {
-            _archive.Expire(writtenBefore, Math.Min(neededFrom, _archive.TakeLowestGiven()));
-            done.SetResult();
-        });
-        return done.Task;
-    }
+    public Task ExpireAsync(TimeSpan retention, long neededFrom, Action<ArchiveDeletion> deleting) =>
+        OnWriterAsync(() => _archive.Expire(retention, Math.Min(neededFrom, _archive.TakeLowestGiven()), deleting));
 
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)
@@ -152,6 +143,18 @@ public sealed class ArchiveFeed : IArchive, IStateStore, INodeProbe
         _stored = state.Applied;
         // It must not overtake a checkpoint that waits.
         _archive.WhenDurable(() => _state.Restore(state, accounts, bytes, replyTo, completion));
+    }
+
+    /// <summary>Runs an action once all entries so far are durable.</summary>
+    private Task OnWriterAsync(Action action)
+    {
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _archive.WhenDurable(() =>
+        {
+            action();
+            done.SetResult();
+        });
+        return done.Task;
     }
 
     /// <summary>Moves the head, and returns the hash that it had.</summary>

@@ -1,6 +1,4 @@
-using System.Buffers.Binary;
 using Aurigraph.Ordering.Batches;
-using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Units;
 
@@ -13,10 +11,12 @@ public sealed class ArchiveReader
 {
     private readonly DurableArchive _archive;
     private ArchiveSpan? _span;
-    private long _offset;
+    private (long Segment, long Offset) _next;
+
+    // Where the records of the segment of _next end; null until that is needed.
+    private long? _end;
     private long _passed;
-    private LogEntry? _entry;
-    private ContentAddress? _body;
+    private ArchiveRecord? _record;
 
     internal ArchiveReader(DurableArchive archive, long from) => (_archive, _passed) = (archive, from - 1);
 
@@ -27,56 +27,43 @@ public sealed class ArchiveReader
     {
         if (_span is null || _span.Last <= _passed)
         {
-            if (_archive.Extent.FirstBeyond(_passed) is not { } next)
+            if (_archive.Extent.FirstBeyond(_passed) is not { } span)
                 return null;
-            bool hasGrown = _span is not null && (next.Log, next.Segment, next.Offset) == (_span.Log, _span.Segment, _span.Offset);
-            (_span, _offset) = (next, hasGrown ? _offset : next.Offset);
+            if (!GoesOnWith(span))
+                (_next, _end) = (_archive.LogOf(span).Find(span, _passed + 1).Place, null);
+            _span = span;
         }
-        ArchivedEntry entry;
         do
-            entry = _archive.With(_span, Read);
-        while (entry.Index <= _passed);
-        _passed = entry.Index;
-        return entry;
+            _record = ReadNext(_span);
+        while (_record.Index <= _passed);
+        _passed = _record.Index;
+        return new ArchivedEntry(_passed, _record.Entry.Term.Value, (_record.Entry.Payload as BatchPayload)?.Reference, _record.Link);
     }
 
     /// <summary>Reads the body of the entry that <see cref="Next"/> returned last; null if it has none.</summary>
     /// <exception cref="CorruptStoreException">The body is damaged.</exception>
     /// <exception cref="IOException">The disk cannot be read.</exception>
-    public byte[]? ReadBody() => _body is { } body ? _archive.With(_span!, s => body.Read(s.File, s.Path)) : null;
+    public byte[]? ReadBody() =>
+        _record?.Body is { } body ? _archive.LogOf(_span!).With(body.Segment, s => body.Read(s.File, s.Path)) : null;
 
     /// <summary>Reads the entry that <see cref="Next"/> returned last as the log had it, with its body.</summary>
     /// <exception cref="CorruptStoreException">The body is damaged.</exception>
     /// <exception cref="IOException">The disk cannot be read.</exception>
-    public LogEntry ReadWhole() => _entry!.Payload is BatchPayload batch && ReadBody() is { } content
-        ? BatchPayload.Carrying(_entry, new BatchBody(batch.Reference, new Payload(content.Length, content)))
-        : _entry;
+    public LogEntry ReadWhole() => _record!.Entry.Payload is BatchPayload batch && ReadBody() is { } content
+        ? BatchPayload.Carrying(_record.Entry, new BatchBody(batch.Reference, new Payload(content.Length, content)))
+        : _record.Entry;
 
-    private ArchivedEntry Read(Segment segment)
-    {
-        RecordHeader header = RecordHeader.Read(Bytes(segment, _offset, RecordHeader.Size), segment.Number, _offset)
-            ?? throw new CorruptStoreException(segment.Path, _offset, "the header of a record is damaged");
-        byte[] meta = Bytes(segment, _offset + RecordHeader.Size, header.MetaLength);
-        if (Crc32C.Of(meta) != header.MetaCrc)
-            throw new CorruptStoreException(segment.Path, _offset, "a record is damaged");
-        (LogEntry entry, HashLink? link, bool hasBody) = ArchiveRecords.Read(meta.AsSpan(header.Contents * RecordHeader.RowSize));
-        _entry = entry;
-        _body = hasBody
-            ? new ContentAddress(segment.Number, _offset + RecordHeader.Size + header.MetaLength,
-                BinaryPrimitives.ReadInt32LittleEndian(meta), BinaryPrimitives.ReadUInt32LittleEndian(meta.AsSpan(sizeof(int))))
-            : null;
-        _offset += header.Length;
-        return new ArchivedEntry(entry.Index.Value, entry.Term.Value, (entry.Payload as BatchPayload)?.Reference, link);
-    }
+    /// <summary>Whether a span is the one that was read to its end, and has grown since. The retention may have moved its start.</summary>
+    private bool GoesOnWith(ArchiveSpan span) =>
+        _span?.Log == span.Log && _span.Place.CompareTo(span.Place) <= 0 && span.Place.CompareTo(_next) <= 0;
 
-    private static byte[] Bytes(Segment segment, long offset, int count)
+    private ArchiveRecord ReadNext(ArchiveSpan span)
     {
-        byte[] bytes = new byte[count];
-        for (int read = 0; read < count;)
-        {
-            int more = RandomAccess.Read(segment.File, bytes.AsSpan(read), offset + read);
-            read += more > 0 ? more : throw new CorruptStoreException(segment.Path, offset, "the segment ends within a record");
-        }
-        return bytes;
+        ArchiveLog log = _archive.LogOf(span);
+        if (_next.Segment < span.LastSegment && _next.Offset >= (_end ??= log.EndOf(_next.Segment)))
+            (_next, _end) = ((_next.Segment + 1, SegmentHeader.Size), null);
+        ArchiveRecord record = log.RecordAt(_next.Segment, _next.Offset);
+        _next.Offset = record.End;
+        return record;
     }
 }

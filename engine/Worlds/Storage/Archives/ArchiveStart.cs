@@ -7,7 +7,7 @@ namespace Aurigraph.Storage.Archives;
 
 /// <summary>The last entry that an archive has deleted for its retention. It is durable before any segment goes, so what is missing up to
 /// here is never taken for a gap, and what is missing after it always is.</summary>
-/// <param name="Index">The index of the entry.</param>
+/// <param name="Index">The index of the entry, or a later one before the first entry that stays.</param>
 /// <param name="Hash">The ledger's hash after it; null if it had no link.</param>
 internal sealed record ArchiveStart(long Index, ulong? Hash)
 {

@@ -18,23 +18,23 @@ internal sealed class DurableArchive : IArchive, IDisposable
     /// <summary>Writes wait while segments are deleted.</summary>
     private const int ExpiredAtOnceMax = 128;
 
-    private readonly List<ArchiveLog> _logs = [];
+    private readonly ArchiveLog[] _logs;
     private readonly GroupWriter _writer;
     private readonly List<Action> _afterCommit = [];
     private readonly Lock _givenLock = new();
     private long _lowestGiven = long.MaxValue;
 
-    /// <summary>Opens the archive in a folder and checks the files there.</summary>
-    public DurableArchive(
-        string folder, SegmentLogSettings settings, StorageCounters counters, ICollection<RecoveryNote> notes, Action<Exception> failed)
+    /// <summary>Opens the archive in a folder. Reads only the segments that its catalogs do not describe.</summary>
+    public DurableArchive(string folder, SegmentLogSettings settings, StorageCounters counters, ICollection<RecoveryNote> notes,
+        Action<Exception> failed, TimeProvider time)
     {
         (Folder, Extent) = (folder, new ArchiveExtent(ArchiveStart.Read(folder)));
         _writer = new GroupWriter("archive writer", folder, Commit, failed, counters, settings.Disk);
+        _logs = [.. ArchiveFolders.Of(folder).Select((path, number) => new ArchiveLog(number, path, settings, counters, Extent))];
         try
         {
-            foreach (string log in ArchiveFolders.Of(folder))
-                _logs.Add(new ArchiveLog(_logs.Count, log, settings, counters, notes));
-            Commit();
+            foreach (ArchiveLog log in _logs)
+                log.Open(time.GetUtcNow().UtcDateTime, notes);
         }
         catch
         {
@@ -64,8 +64,8 @@ internal sealed class DurableArchive : IArchive, IDisposable
     /// <summary>Calls an action on the writer's thread once all entries stored so far are durable; never if a write fails.</summary>
     public void WhenDurable(Action action) => _writer.Enqueue(new QueuedWrite(() => _afterCommit.Add(action), 0, null, null));
 
-    /// <summary>Reads from the segment of a span within the <see cref="Extent"/>. Thread-safe.</summary>
-    public T With<T>(ArchiveSpan span, Func<Segment, T> read) => _logs[span.Log].With(span.Segment, read);
+    /// <summary>The log of a span within the <see cref="Extent"/>. Thread-safe.</summary>
+    public ArchiveLog LogOf(ArchiveSpan span) => _logs[span.Log];
 
     /// <summary>Notes that another archive is taking entries from an index on. Thread-safe.</summary>
     public void NoteGiven(long index)
@@ -81,21 +81,31 @@ internal sealed class DurableArchive : IArchive, IDisposable
             return Interlocked.Exchange(ref _lowestGiven, long.MaxValue);
     }
 
+    /// <summary>See <see cref="ArchiveFeed.AgeAsync"/>. Call it only from <see cref="WhenDurable"/>.</summary>
+    public void Age(TimeSpan passed) => _logs[ArchiveFolders.Streamed].Age(passed);
+
     /// <summary>See <see cref="ArchiveFeed.ExpireAsync"/>. Call it only from <see cref="WhenDurable"/>.</summary>
-    public void Expire(DateTime writtenBefore, long neededFrom)
+    public void Expire(TimeSpan retention, long neededFrom, Action<ArchiveDeletion> deleting)
     {
+        ArchiveLog streamed = _logs[ArchiveFolders.Streamed];
         // The last entry stays: a node that restarts knows its history by it.
         long kept = Math.Min(neededFrom, Extent.LastIndex);
-        ArchiveSpan? last = Extent.SegmentEnds(ArchiveFolders.Streamed, ExpiredAtOnceMax + 1).SkipLast(1)
-            .TakeWhile(end => end.Last < kept && With(end, segment => File.GetLastWriteTimeUtc(segment.File)) < writtenBefore)
-            .MaxBy(end => end.Last);
-        if (last is null || last.Last < Extent.Expired)
+        (long Segment, ArchiveStart? Start)[] due =
+        [
+            .. streamed.SegmentsOf(retention).Take(ExpiredAtOnceMax).Select(segment => (segment, Start: streamed.StartAfter(segment)))
+                .TakeWhile(old => old.Start is null || old.Start.Index < kept),
+        ];
+        if (due.Length == 0)
             return;
-        var start = new ArchiveStart(last.Last, last.After);
-        start.Write(Folder);
-        Extent.BeginAfter(start);
-        foreach ((int number, ArchiveLog log) in _logs.Index())
-            log.RemoveBefore(Extent.SegmentEnds(number, 1) is [var first, ..] ? first.Segment : long.MaxValue);
+        long before = Extent.Expired;
+        if (due.Select(old => old.Start).MaxBy(later => later?.Index) is { } start && start.Index > before)
+        {
+            start.Write(Folder);
+            Extent.BeginAfter(start);
+        }
+        deleting(new ArchiveDeletion(before + 1, Extent.Expired, due[0].Segment, due[^1].Segment));
+        streamed.RemoveBefore(due[^1].Segment + 1);
+        _logs[ArchiveFolders.Filled].RemoveBefore(Extent.SpansOf(ArchiveFolders.Filled) is [var first, ..] ? first.Segment : long.MaxValue);
     }
 
     /// <summary>Completes queued writes and closes the files.</summary>
@@ -115,7 +125,7 @@ internal sealed class DurableArchive : IArchive, IDisposable
     private void Commit()
     {
         foreach (ArchiveLog log in _logs)
-            log.Commit(Extent);
+            log.Commit();
         foreach (Action action in _afterCommit)
             action();
         _afterCommit.Clear();

@@ -7,48 +7,52 @@ namespace Aurigraph.Storage.Archives;
 /// <param name="log">The log; see <see cref="ArchiveFolders"/>.</param>
 internal sealed class SpanBuilder(int log)
 {
-    /// <summary>Bounds what a reader skips to reach an index.</summary>
-    private const int EntriesMax = 8_192;
-
     private readonly List<ArchiveSpan> _closed = [];
     private ArchiveSpan? _open;
     private Dictionary<NodeId, (BatchId First, BatchId Last)>? _batches;
-    private (long Index, ulong? Hash) _last;
-    private int _entries;
-    private bool _hasGrown;
+    private long _segment;
+    private bool _notesBatches;
+
+    /// <summary>The index of the last record, and the hash after it; null if it had no link.</summary>
+    public (long Index, ulong? Hash) Reached { get; private set; }
+
+    /// <summary>Goes on after a span whose records are not read again.</summary>
+    public void Follow(ArchiveSpan span) => Reached = (span.Last, span.After);
 
     /// <summary>Adds the next record of the log.</summary>
     public void Add(long segment, long offset, LogEntry entry, HashLink? link)
     {
         long index = entry.Index.Value;
-        bool isLinked = link is { } hashes && hashes.Before == _last.Hash && index > _last.Index;
-        bool follows = isLinked || (link is null && _last.Hash is null && index == _last.Index + 1);
-        if (!follows || _open?.Segment != segment || _entries == EntriesMax)
+        if (segment != _segment || !ArchiveSpan.AreConsecutive(Reached, (index, link?.Before)))
         {
-            if (_hasGrown)
-                _closed.Add(Current());
-            (_open, _batches, _entries) = (new ArchiveSpan(log, segment, offset, index, link?.Before), isLinked ? null : [], 0);
+            Close();
+            _notesBatches = link is null || Reached.Hash is null;
         }
+        if (_open is null)
+            (_open, _batches) = (new ArchiveSpan(log, segment, offset, index, link?.Before), _notesBatches ? [] : null);
         if (_batches is not null && entry.Payload is BatchPayload { Reference.Id: var id })
-        {
-            _batches[id.Origin] = _batches.TryGetValue(id.Origin, out (BatchId First, BatchId Last) seen)
-                ? (seen.First, id.IsAfter(seen.Last) ? id : seen.Last)
-                : (id, id);
-        }
-        (_last, _entries, _hasGrown) = ((index, link?.After), _entries + 1, true);
+            ArchiveSpan.Note(_batches, (id, id));
+        (_segment, Reached) = (segment, (index, link?.After));
     }
 
     /// <summary>Shows what was added since the last call to readers. It must be durable.</summary>
     public void Publish(ArchiveExtent extent)
     {
-        if (!_hasGrown)
-            return;
+        Close();
         foreach (ArchiveSpan span in _closed)
             extent.Put(span);
-        extent.Put(Current());
         _closed.Clear();
-        _hasGrown = false;
     }
 
-    private ArchiveSpan Current() => _open! with { Last = _last.Index, After = _last.Hash, Batches = _batches?.ToDictionary() };
+    private void Close()
+    {
+        if (_open is null)
+            return;
+        ArchiveSpan span = _open with { Last = Reached.Index, After = Reached.Hash, Batches = _batches };
+        _open = null;
+        if (_closed.Count > 0 && _closed[^1].JoinedWith(span) is { } joined)
+            _closed[^1] = joined;
+        else
+            _closed.Add(span);
+    }
 }

@@ -74,11 +74,15 @@ internal sealed class SettingsEvidence(string path, LedgerSettings wanted, State
         return contents;
     }
 
+    /// <summary>All batches of an archive have the same settings, so its last segment with a body is enough.</summary>
     private ArchivedBatches ReadArchive()
     {
         string folder = Path.Combine(path, StorageProvider.ArchiveFolder);
         var batches = new ArchivedBatches(RequireSize);
-        SegmentFolder.Read(folder, batches, []);
+        var present = SegmentNumbers.In(folder);
+        SegmentNumbers left = SegmentFolder.Read(folder, present, known: present, batches, []).Numbers;
+        while (batches.Last is null && (left = left.Within(0, left.Last - 1)).Last > 0)
+            SegmentFolder.ReadSegment(folder, left, left.Last, batches, []);
         if (batches.Last is { } last)
             RequireSignature(Read(folder, last));
         return batches;

@@ -14,7 +14,7 @@ public static class StoredSettings
     private const string EngineKey = "storage.engine";
     private const string Separator = ": ";
 
-    /// <summary>Makes sure that a node may open a folder with its settings. Changes nothing. A folder without a record is read whole, so
+    /// <summary>Makes sure that a node may open a folder with its settings. Changes nothing. Without a record it reads the log, so
     /// this blocks.</summary>
     /// <param name="path">The data folder; it may be missing.</param>
     /// <param name="settings">The settings of the node, with their <see cref="NodeStorageSettings.Ledger"/>.</param>

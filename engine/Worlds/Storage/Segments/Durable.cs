@@ -99,16 +99,18 @@ internal static partial class Durable
             WithFolder(path, "Cannot sync the folder", folder => TrySync(folder, isDataOnly: false));
     }
 
-    /// <summary>Replaces a small file atomically: after a crash it has the old or the new content.</summary>
+    /// <summary>Replaces a small file atomically: after a crash it has the old or the new content. Without syncs, a power loss may
+    /// leave neither.</summary>
     /// <exception cref="IOException">The write or a sync failed.</exception>
-    public static void Replace(string path, ReadOnlySpan<byte> content)
+    public static void Replace(string path, ReadOnlySpan<byte> content, bool isSynced = true)
     {
         string fresh = path + ".new";
         try
         {
             using SafeFileHandle file = File.OpenHandle(fresh, FileMode.Create, FileAccess.Write);
             RandomAccess.Write(file, content, 0);
-            SyncWhole(file, fresh);
+            if (isSynced)
+                SyncWhole(file, fresh);
         }
         catch (IOException) when (File.Exists(fresh))
         {
@@ -116,7 +118,8 @@ internal static partial class Durable
             throw;
         }
         File.Move(fresh, path, overwrite: true);
-        SyncFolder(Path.GetDirectoryName(path)!);
+        if (isSynced)
+            SyncFolder(Path.GetDirectoryName(path)!);
     }
 
     private static void WithFolder(string path, string failure, Func<int, bool> trySync)

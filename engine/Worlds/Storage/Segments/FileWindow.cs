@@ -7,7 +7,7 @@ namespace Aurigraph.Storage.Segments;
 /// <summary>Reads a file from front to back through one buffer.</summary>
 internal sealed class FileWindow(SafeFileHandle file)
 {
-    private readonly byte[] _buffer = new byte[1 << 20];
+    private readonly byte[] _buffer = new byte[Math.Clamp(RandomAccess.GetLength(file), 1, 1 << 20)];
     private long _start;
     private int _length;
 

@@ -1,0 +1,152 @@
+using System.Collections.Concurrent;
+using Aurigraph.Live.Archives;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Storage.Archives;
+using Aurigraph.Units;
+using Microsoft.Extensions.Logging;
+
+namespace Aurigraph.Storage.Tests.Archives;
+
+/// <summary>The retention is 30 days. The archive has entries 1 to 30 in ten segments.</summary>
+public sealed class ArchiveRetentionTests : IDisposable
+{
+    private readonly GivenArchive _archive = new();
+    private readonly Clocks _time = new();
+    private readonly Lines _log = new();
+
+    public void Dispose() => _archive.Dispose();
+
+    [Theory]
+    [InlineData(31, "forward")]
+    [InlineData(-31, "back")]
+    public async Task A_step_of_the_clock_deletes_nothing_and_is_logged(int days, string direction)
+    {
+        await _archive.WriteAsync(1, 30);
+        await using NodeStorage storage = _archive.Open(_time);
+        ArchiveFeed feed = storage.FeedArchive(LedgerState.Empty);
+        ArchiveRetention retention = RetentionOf(feed);
+        await retention.LookAsync();
+
+        _time.Now += TimeSpan.FromDays(days);
+        await retention.LookAsync();
+        await retention.LookAsync();
+
+        Assert.Equal(0, feed.Expired);
+        Assert.Contains($"clock has jumped {direction}", Assert.Single(_log.Written), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(400, 0, true)] // The clock is ahead at the start.
+    [InlineData(400, 0, false)]
+    [InlineData(-400, 0, true)]
+    [InlineData(0, 400, true)] // The files are from the future.
+    [InlineData(0, 400, false)]
+    [InlineData(0, -400, true)] // They were written with a clock that was behind.
+    [InlineData(0, -400, false)]
+    public async Task Segments_go_after_the_running_time_of_the_retention_whatever_clock_and_files_say(
+        int clockDays, int fileDays, bool hasCatalog)
+    {
+        await _archive.WriteAsync(1, 30);
+        for (int segment = 1; segment <= 10; segment++)
+            File.SetLastWriteTimeUtc(_archive.SegmentAt(segment), _time.Now.UtcDateTime.AddDays(fileDays));
+        if (!hasCatalog)
+            File.Delete(_archive.Catalog);
+        _time.Now += TimeSpan.FromDays(clockDays);
+
+        Assert.Equal(0, await RunAsync(days: 15));
+        Assert.Equal(0, await RunAsync(days: 14));
+        Assert.Equal(27, await RunAsync(days: 2));
+        Assert.Equal(["the retention deletes segments 1 to 9 of the archive, with entries 1 to 27"], _log.Written);
+        Assert.Empty(_archive.Verify().Damage);
+    }
+
+    [Fact]
+    public async Task An_archive_of_an_earlier_release_keeps_the_ages_that_it_had_at_its_last_write()
+    {
+        await _archive.WriteAsync(1, 30);
+        File.Delete(_archive.Catalog);
+        for (int segment = 1; segment <= 10; segment++)
+            File.SetLastWriteTimeUtc(_archive.SegmentAt(segment), _time.Now.UtcDateTime.AddDays(-100 + (3 * segment)));
+
+        Assert.Equal(0, await RunAsync(days: 2));
+        Assert.Equal(6, await RunAsync(days: 5));
+    }
+
+    [Fact]
+    public async Task A_reader_and_a_writer_go_on_while_the_oldest_segments_are_deleted()
+    {
+        await using (NodeStorage storage = _archive.Open(_time))
+        {
+            ArchiveFeed feed = storage.FeedArchive(LedgerState.Empty);
+            ArchiveRetention retention = RetentionOf(feed);
+            ArchiveReader reader = feed.ReadFrom(0);
+            for (int first = 1; first < 100; first += 10)
+            {
+                _archive.Write(feed, first, first + 9);
+                _time.Run(TimeSpan.FromDays(10));
+                await retention.LookAsync();
+                Assert.Equal(GivenArchive.Indexes(first, first + 9), GivenArchive.Read(reader));
+            }
+        }
+        (long[] indexes, string gaps) = await _archive.ReadAsync();
+        Assert.Equal(GivenArchive.Indexes(70, 100), indexes);
+        Assert.Empty(gaps);
+    }
+
+    [Fact]
+    public void Ages_take_little_room_and_are_never_too_high_nor_much_too_low()
+    {
+        const int Looks = 10_000;
+        SegmentAges ages = SegmentAges.None;
+        for (int segment = 1; segment <= Looks; segment++)
+            ages = ages.After(TimeSpan.FromSeconds(1), 1, segment);
+
+        Assert.InRange(ages.Marks.Count, 100, 1_000);
+        Assert.All(GivenArchive.Indexes(1, 99), hundreds =>
+            Assert.InRange(Looks - ages.LastOf(TimeSpan.FromSeconds(100 * hundreds)), 100 * hundreds, 101 * hundreds));
+    }
+
+    private ArchiveRetention RetentionOf(ArchiveFeed feed) =>
+        new(feed, Duration.FromSeconds(30 * 86_400), () => long.MaxValue, _log, _time);
+
+    /// <summary>Runs the node for some days, and returns the last deleted index.</summary>
+    private async Task<long> RunAsync(int days)
+    {
+        await using NodeStorage storage = _archive.Open(_time);
+        ArchiveFeed feed = storage.FeedArchive(LedgerState.Empty);
+        ArchiveRetention retention = RetentionOf(feed);
+        await retention.LookAsync();
+        _time.Run(TimeSpan.FromDays(days));
+        await retention.LookAsync();
+        return feed.Expired;
+    }
+
+    private sealed class Clocks : TimeProvider
+    {
+        private long _ticks;
+
+        public DateTimeOffset Now { get; set; } = DateTimeOffset.UtcNow;
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public void Run(TimeSpan time) => (_ticks, Now) = (_ticks + time.Ticks, Now + time);
+
+        public override DateTimeOffset GetUtcNow() => Now;
+
+        public override long GetTimestamp() => _ticks;
+    }
+
+    private sealed class Lines : ILogger
+    {
+        public ConcurrentQueue<string> Written { get; } = new();
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
+            Written.Enqueue(formatter(state, exception));
+    }
+}
