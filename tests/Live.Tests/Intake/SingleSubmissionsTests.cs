@@ -49,13 +49,13 @@ public sealed class SingleSubmissionsTests
     [Fact]
     public void A_batch_does_not_overtake_transactions_whose_requests_were_answered()
     {
-        string[] ids = [.. Enumerable.Range(0, 1_500).Select(Submit)];
+        for (int nonce = 0; nonce < 1_500; nonce++)
+            Submit(nonce);
 
-        _entrance.Submit(new TransactionGroup([0], Bytes(9_999), null));
+        _entrance.Submit(new TransactionGroup([0], Bytes(1_500), null));
         _node.Run();
 
-        Assert.Equal([1_000, 500, 1], _submitted.Select(group => group.Count));
-        Assert.All(ids, id => Assert.Equal("PENDING", _node.Statuses.Find(id)!.Status));
+        Assert.Equal(Enumerable.Range(0, 1_501).SelectMany(Bytes), _submitted.SelectMany(group => group.Content.ToArray()));
     }
 
     [Fact]
