@@ -1,5 +1,6 @@
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
+using TransferOutcome = Aurigraph.Node.Ledger.TransferOutcome;
 
 namespace Aurigraph.Node.Tests.Ledger;
 
