@@ -15,7 +15,7 @@ public sealed class DesignTrialTests
     private static readonly PlanRules Surviving = new() { Survive = LossUnit.Container };
 
     [Fact]
-    public async Task After_a_loss_one_validator_serves_the_subscribers_of_two_as_calculated()
+    public async Task After_a_loss_the_other_validators_share_its_subscribers_as_calculated()
     {
         ExperimentDefinition design = Design();
 
@@ -23,14 +23,16 @@ public sealed class DesignTrialTests
 
         double calculated = Strain.Of(design, 200_000, LossUnit.Container).Single(s => s.Resource == Resources.StreamLoop).Use;
         Assert.Null(trial.Failure);
-        Assert.Equal(Resources.EventLoop, trial.Busiest.Name);
-        Assert.InRange(trial.Busiest.Utilisation / calculated, 0.85, 1.15);
+        Bottleneck busiest = trial.Losses.Where(loss => loss.Lost.StartsWith("validator", StringComparison.Ordinal))
+            .Select(loss => loss.Result.Bottleneck).MaxBy(b => b.Utilisation)!;
+        Assert.Equal(Resources.EventLoop, busiest.Name);
+        Assert.InRange(busiest.Utilisation / calculated, 0.85, 1.15);
     }
 
     [Fact]
     public async Task A_disk_that_is_too_busy_only_while_subscribers_catch_up_is_foreseen()
     {
-        ExperimentDefinition design = Design("costs.diskBandwidth=150MB/s");
+        ExperimentDefinition design = Design("costs.diskBandwidth=150MB/s", "deployment.containers[2].count=7");
 
         DesignTrial trial = await DesignTrial.RunAsync(new SimulatedRunner(), design, Target(200_000), Surviving);
 

@@ -46,7 +46,8 @@ public sealed class OrderTests
     public void A_target_that_packet_loss_forbids_names_the_links_as_the_remedy()
     {
         PlanTarget target = new(20_000, [new Threshold("finality.p95 < 1s", "finality.p95", "<", 1_000)]);
-        var study = new PlanStudy(Load(Plain with { Regions = 3 }), target, Kept with { IsForOrder = true, Machines = Aws });
+        PlanRules rules = Kept with { IsForOrder = true, Machines = Aws, Fixed = ["consensus.dissemination"] };
+        var study = new PlanStudy(Load(Plain with { Regions = 3 }, "consensus.dissemination=leader"), target, rules);
 
         PlanObstacle obstacle = study.Planner.Recommend(Margin.Usual, near: null).Obstacle!;
 

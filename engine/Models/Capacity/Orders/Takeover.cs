@@ -79,6 +79,8 @@ internal sealed class Takeover
         double nsPerSubscriber = _own.Keys.Sum(c => _demand.FollowLoops[_layout.Others(c).Loop]) / _own.Values.Sum();
         double withoutStream = _demand.Loops[Layout.All(container).Loop] + _demand.Loops[loop] - _demand.FollowLoops[loop];
         double served = Math.Ceiling((double)_served / nodes);
-        return (((withoutStream / nodes) + (served * nsPerSubscriber)) / 1e9) + _demand.Paused[container];
+        double busy = ((withoutStream / nodes) + (served * nsPerSubscriber)) / 1e9;
+        // As a run reports it: a share of the time in which no collection stops the thread.
+        return busy / Math.Max(1e-9, 1 - _demand.Paused[container]);
     }
 }

@@ -175,7 +175,7 @@ internal sealed class DesignSpace
             .Select(o => o.Option),
     ];
 
-    /// <summary>After a loss, one validator serves the subscribers of two. So a recommendation may need a follower for each subscriber,
+    /// <summary>After a loss, other validators take over its subscribers. So a recommendation may need a follower for each subscriber,
     /// and as an option of its own, that number moves together with theirs.</summary>
     private (int, Func<Design, Design>)[] ValidatorAxis()
     {

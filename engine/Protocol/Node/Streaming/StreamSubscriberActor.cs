@@ -336,8 +336,11 @@ internal sealed class StreamSubscriberActor : UntypedActor
         bool isIdle = _applied == _subscription.Received && _archiveWrites == 0;
         _backlog.Credit(isIdle ? _applied : _completed);
         _subscription.Check(isIdle, holdsUpStream: !_backlog.Allows(0) || IsPacedByChildren);
-        if (!former.IsNone && _subscription.Publisher is var next && next != former)
-            _ports.Probe.On(new ProtocolNoted(_settings.Self, $"turns from {former} to {next} for the committed stream"));
+        if (former.IsNone || _subscription.Publisher == former)
+            return;
+        // The log leaves out repeated lines of one wording, and a return follows its departure within seconds.
+        string verb = _subscription.FollowsBest ? "returns" : "turns";
+        _ports.Probe.On(new ProtocolNoted(_settings.Self, $"{verb} from {former} to {_subscription.Publisher} for the committed stream"));
     }
 
     private sealed record Archived(StreamPart Part);

@@ -54,6 +54,10 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <summary>Whether a validator sends older entries, as fast as credit allows.</summary>
     public bool IsCatchingUp => !_followsParent && Reported > Received;
 
+    /// <summary>Whether the node follows the publisher that it is meant to: its parent if it has one, otherwise its best
+    /// validator.</summary>
+    public bool FollowsBest => Publisher == (settings.Parent.IsNone ? _choice.Best : settings.Parent);
+
     private Duration Quiet => clock.Now - VirtualTime.Max(_heardAt, _subscribedAt);
 
     /// <summary>Asks for the stream after <see cref="Received"/>: from the same publisher again, or from the best one if there is
