@@ -40,8 +40,11 @@
 //   wipes PROGRAM FOLDER [--losses N] [--each N] [--spacing S] [--seed S] [--live] [--shared]
 //       wipes the disk of a validator and crashes another one at random times
 //       With --shared, these three put several nodes into a process, and hit both single nodes and whole containers.
+//   power PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--port P] [--keep]
+//       cuts the power of nodes on disk images at random calls, also after kills and failed writes; needs root; some seconds per round
 using System.Globalization;
 using Aurigraph.Benchmarks.Crashes;
+using Aurigraph.Benchmarks.Crashes.Power;
 using Aurigraph.Benchmarks.Etcd;
 using Aurigraph.Benchmarks.Learning;
 using Aurigraph.Benchmarks.Network;
@@ -76,6 +79,8 @@ if (args is ["faults", .. var faults])
     return MixedFaultStudy.Run(faults);
 if (args is ["wipes", .. var wipes])
     return WipeStudy.Run(wipes);
+if (args is ["power", .. var power])
+    return PowerStudy.Run(power, Console.Out);
 if (args is ["decisions", .. var pairs])
     return DecisionStudy.Run(pairs);
 if (args is ["consensus", var place, .. var settings])
