@@ -18,7 +18,7 @@
 //   stores FOLDER [NAME...]
 //       our log of batches and logs of other libraries on the disk of FOLDER; some minutes
 //   archives PROGRAM FOLDER [SEGMENTS]
-//       the start of a slim node, and its writer, against the size of its archive; 2 GB, under two minutes
+//       the start of a slim node, and its writer, against the size of its archive; 2 GB, about four minutes
 //   history FILE|CONNECTION
 //       fills a new history with 10,000 results and lists them; fails above 200 ms; under a minute
 //   lookups FOLDER [ACCOUNTS [BYTES]]
