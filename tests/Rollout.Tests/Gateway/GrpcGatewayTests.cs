@@ -35,6 +35,19 @@ public sealed class GrpcGatewayTests
     public void Ports_that_the_rollout_needs_are_refused(string port, string message) => Assert.Contains(message,
         Assert.Throws<RolloutException>(() => SampleRollout.Read(WithServers.With("9100", port))).Message, StringComparison.Ordinal);
 
+    [Fact]
+    public void Every_port_ends_the_connections_of_a_node_that_is_down_and_streams_go_to_the_node_with_the_fewest()
+    {
+        string[] backends = SampleRollout.Read(WithServers.Text).Files["hosts/a/haproxy/haproxy.cfg"].Split("\nbackend ");
+        string[] withChecks = [.. backends.Where(backend => backend.Contains("option httpchk", StringComparison.Ordinal))];
+
+        Assert.Equal(["business", "admission", "grpc-nodes"], withChecks.Select(backend => backend.Split('\n')[0]));
+        Assert.All(withChecks, backend => Assert.Contains(
+            "check inter 1000ms fall 3 rise 2 on-marked-down shutdown-sessions", backend, StringComparison.Ordinal));
+        Assert.Contains("balance leastconn", withChecks[^1], StringComparison.Ordinal);
+        Assert.Contains("observe layer4 error-limit 3 on-error mark-down", withChecks[^1], StringComparison.Ordinal);
+    }
+
     /// <summary>The stand-ins speak what gRPC needs of a gateway: HTTP/2 without TLS, with trailers.</summary>
     [Requires("haproxy")]
     public async Task Each_connection_goes_to_the_next_admitting_node_and_stays_there()

@@ -23,7 +23,8 @@ public sealed record Workload
     /// <summary>Whether clients of a public protocol use TLS.</summary>
     public bool UsesTls { get; init; }
 
-    /// <summary>Whether the clients of a node that is down turn to the other admitting nodes at once, as behind a load balancer.</summary>
+    /// <summary>Whether the clients of a node that is down turn to the other admitting nodes, after
+    /// <see cref="GatewayChecks.FailoverDelay"/>.</summary>
     public bool FailsOver { get; init; }
 
     /// <summary>The role of the nodes that admit transactions.</summary>

@@ -182,13 +182,17 @@ internal sealed class GatewayConfiguration
                 default_backend grpc-nodes
 
             """));
-        Backend("grpc-nodes", "tcp", admitting, a => a.GrpcPort!.Value, balance: "leastconn");
+        // Dead nodes have the fewest connections. With two of them, retries would go from one to the other until the checks fail.
+        string observing = admitting.Count > 2 ? Invariant($" observe layer4 error-limit {GatewayChecks.Failures} on-error mark-down") : "";
+        Backend("grpc-nodes", "tcp", admitting, a => a.GrpcPort!.Value, balance: "leastconn", observing);
         _text.Append("    timeout server 1h\n");
     }
 
     /// <summary>The nodes of a container or host die together, and other requests move the round robin on. So there are more retries
     /// than nodes.</summary>
-    private void Backend(string name, string mode, List<PlannedAddress> nodes, Func<PlannedAddress, int> port, string balance = "roundrobin")
+    private void Backend(
+        string name, string mode, List<PlannedAddress> nodes, Func<PlannedAddress, int> port, string balance = "roundrobin",
+        string observing = "")
     {
         _text.Append(Invariant($"""
 
@@ -200,7 +204,7 @@ internal sealed class GatewayConfiguration
                 option httpchk
                 http-check send meth GET uri /q/health/ready
                 http-check expect status 200
-                default-server {Checks} maxconn 1024 {Resolution}
+                default-server {Checks}{observing} maxconn 1024 {Resolution}
 
             """));
         foreach (PlannedAddress node in nodes)

@@ -18,12 +18,16 @@ internal sealed class ClientStream<T> : IDisposable
     private readonly HttpContext _http;
     private readonly CancellationTokenSource _silence;
     private readonly CancellationTokenSource _ends;
+    private readonly StreamAge? _age;
+    private bool _hasRead;
 
     public ClientStream(EndpointContext node, IAsyncStreamReader<T> requests, ServerCallContext call)
     {
         (_node, _requests, _http) = (node, requests, call.GetHttpContext());
         _silence = new CancellationTokenSource(Timeout.InfiniteTimeSpan, node.Settings.Clock);
         _ends = CancellationTokenSource.CreateLinkedTokenSource(_silence.Token, call.CancellationToken, node.Closing);
+        // The client of any other stream must ask this node what became of its transactions, so it has to stay.
+        _age = requests is IAsyncStreamReader<V11.Batch> ? StreamAge.Begin(node, _http) : null;
     }
 
     /// <summary>Cancelled when reading ends early. Results must not be written with it: the library would reset the stream, and the client
@@ -34,9 +38,12 @@ internal sealed class ClientStream<T> : IDisposable
     public Task EndAsync() => _ends.CancelAsync();
 
     /// <summary>Returns the next request; null after the last. A silent stream must end: it takes the place of a call.</summary>
-    /// <exception cref="RequestRefusedException">The client is silent, or its message cannot be read.</exception>
+    /// <exception cref="RequestRefusedException">The client is silent, its message cannot be read, or the stream is old.</exception>
     public async ValueTask<T?> ReadAsync()
     {
+        if (_hasRead)
+            _age?.Check();
+        _hasRead = true;
         TimeSpan patience = _node.Settings.KeepAliveTimeout;
         _silence.CancelAfter(patience);
         try

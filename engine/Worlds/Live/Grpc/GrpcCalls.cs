@@ -84,6 +84,12 @@ internal sealed class GrpcCalls : IDisposable
                 _hasEndedCalls = true;
                 await http.Response.CompleteAsync().ConfigureAwait(false);
             }
+            else if (http.Features.Get<StreamAge>() is { HasEnded: true })
+            {
+                // The connection closes with its last call, and the client may still be sending.
+                await http.Response.CompleteAsync().ConfigureAwait(false);
+                await Task.Delay(Linger).ConfigureAwait(false);
+            }
         }
         finally
         {

@@ -9,4 +9,5 @@ namespace Aurigraph.Live.Readiness;
 /// <param name="CommitTerm">On a validator, the term of the last entry that it has committed since its start.</param>
 /// <param name="Applied">The last index that it has applied.</param>
 /// <param name="Obstacle">Why a validator does not vote; null if it does, and on other nodes.</param>
-internal readonly record struct NodePosition(Term Term, NodeId Leader, LogIndex Commit, Term CommitTerm, LogIndex Applied, string? Obstacle);
+internal readonly record struct NodePosition(
+    Term Term, NodeId Leader, LogIndex Commit, Term CommitTerm, LogIndex Applied, string? Obstacle);

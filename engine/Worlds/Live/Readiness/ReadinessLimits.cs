@@ -10,7 +10,7 @@ namespace Aurigraph.Live.Readiness;
 /// <param name="QuorumSilenceMax">A leader answers only if it has heard from a quorum within this time.</param>
 internal sealed record ReadinessLimits(Duration QueryInterval, Duration SilenceMax, Duration LagMax, Duration QuorumSilenceMax)
 {
-    /// <summary>Derives the limits of a node. The silence outlasts an election, so an ordinary one takes no node from the gateway.</summary>
+    /// <summary>Derives the limits of a node. The silence outlasts an ordinary election.</summary>
     /// <param name="consensus">The settings of its network, whose times include the slowdown.</param>
     /// <param name="streamDelay">How long entries are collected on purpose before the node gets them.</param>
     /// <param name="slowdown">The factor of a scale model.</param>

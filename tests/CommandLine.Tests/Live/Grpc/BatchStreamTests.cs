@@ -70,6 +70,34 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task An_old_stream_ends_after_the_results_of_what_it_took_and_its_client_can_open_a_new_one()
+    {
+        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces: true);
+        await SendAllAsync(call, Of(1), Of(2));
+        await FinishNextAsync(TransferOutcome.Applied);
+
+        Assert.Equal(
+            ["0:0+1 Applied", "0:0+1 final", "1:0+0 the stream has reached its greatest age, so that streams even out over the nodes",
+                "Unavailable"],
+            (await ReadAllAsync(call)).Order(StringComparer.Ordinal));
+        using Call next = _client!.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
+        await SendAllAsync(next, Of(2));
+        await FinishNextAsync(TransferOutcome.Applied);
+        Assert.Contains("0:0+1 Applied", await ReadAllAsync(next), StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public async Task Where_sending_again_can_pay_twice_a_stream_never_gets_too_old()
+    {
+        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces: false);
+        await SendAllAsync(call, Of(1), Of(2));
+        await FinishNextAsync(TransferOutcome.Applied);
+        await FinishNextAsync(TransferOutcome.Applied);
+
+        Assert.Equal("OK", (await ReadAllAsync(call))[^1]);
+    }
+
+    [Fact]
     public async Task Transfers_without_room_wait_for_it()
     {
         using Call call = await OpenAsync();
