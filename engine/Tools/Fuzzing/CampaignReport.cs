@@ -50,8 +50,8 @@ public static class CampaignReport
     {
         string expected = waits.AreUsuallyQuick(seeds) ? "" : $", although {100 * Resumptions.QuickShare:0} % should";
         return string.Create(CultureInfo.InvariantCulture,
-            $"{seeds - waits.SlowSeeds:#,0} of {Counted.Of(seeds, "seed")} resumed commits within {Resumptions.QuickWait} election timeouts" +
-            $"{expected}; seed {waits.LongestSeed} took longest, {waits.LongestWait:0.0} timeouts");
+            $"{seeds - waits.SlowSeeds:#,0} of {Counted.Of(seeds, "seed")} resumed commits within {Resumptions.QuickWait} election " +
+            $"timeouts{expected}; seed {waits.LongestSeed} took longest, {waits.LongestWait:0.0} timeouts");
     }
 
     private static Section Described(Failure failure, string? capsule)
