@@ -26,6 +26,19 @@ public sealed class LedgerTrailTests : IDisposable
         Assert.Null(read.Find(new LogIndex(10)));
     }
 
+    [Requires(Need.Linux)]
+    public void A_trail_that_the_disk_cannot_read_begins_anew()
+    {
+        // The first page of a process is never mapped, so reading it gives an input/output error.
+        File.CreateSymbolicLink(Path.Combine(_folder.Path, LedgerTrail.FileName), "/proc/self/mem");
+
+        var trail = LedgerTrail.Read(_folder.Path);
+        Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
+        Save(trail, 1, 3);
+
+        Assert.Equal(Point(3), LedgerTrail.Read(_folder.Path).Head);
+    }
+
     [Fact]
     public void A_damaged_record_is_left_out_and_never_taken_for_another_history()
     {

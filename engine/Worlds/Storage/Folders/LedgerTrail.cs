@@ -20,6 +20,9 @@ public sealed class LedgerTrail
 
     private const int RecordSize = 32;
 
+    // EIO.
+    private const int InputOutputError = 5;
+
     private readonly Record[] _records = new Record[1 + Capacity];
 
     // The records that differ from the file lie in this range.
@@ -35,7 +38,7 @@ public sealed class LedgerTrail
         set => Put(0, Record.Of(value, 0, 0));
     }
 
-    /// <summary>Reads the trail of a data folder; an empty one if it has none.</summary>
+    /// <summary>Reads the trail of a data folder; an empty one if it has none, or if the disk has lost it.</summary>
     /// <exception cref="DataFolderException">The file cannot be read.</exception>
     public static LedgerTrail Read(string folder)
     {
@@ -45,8 +48,7 @@ public sealed class LedgerTrail
             return trail;
         try
         {
-            using SafeFileHandle file = File.OpenHandle(path);
-            RandomAccess.Read(file, MemoryMarshal.AsBytes(trail._records.AsSpan()), 0);
+            ReadOrGiveUp(path, trail._records);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -100,6 +102,22 @@ public sealed class LedgerTrail
         (int from, int until) = _changed;
         _changed = (int.MaxValue, 0);
         return from < until ? ((long)from * RecordSize, MemoryMarshal.AsBytes(_records.AsSpan(from..until)).ToArray()) : null;
+    }
+
+    /// <summary>After a failed write, Linux can refuse to read that page until the disk is mounted again. The file is then deleted, which
+    /// loses no more than a power failure may, and lets the node start.</summary>
+    private static void ReadOrGiveUp(string path, Span<Record> records)
+    {
+        try
+        {
+            using SafeFileHandle file = File.OpenHandle(path);
+            RandomAccess.Read(file, MemoryMarshal.AsBytes(records), 0);
+        }
+        catch (IOException failure) when (failure.HResult == InputOutputError)
+        {
+            File.Delete(path);
+            records.Clear();
+        }
     }
 
     private static int SlotOf(LogIndex index) => 1 + (int)(index.Value % Capacity);
