@@ -70,6 +70,23 @@ public sealed class NearestPublisherTests
             $"{{ at: 2s, link: {{ from: validator-{n}, to: business-1 }}, bandwidth: 1Mbps, oneWay: true, for: 1h }}")))));
 
     [Fact]
+    public void A_node_whose_event_loop_is_overloaded_tries_at_most_one_other_validator() => Assert.InRange(Given.Log("""
+        warmup: 1s
+        duration: 12s
+        drain: 100ms
+        crypto: { scheme: none }
+        deployment:
+          containers:
+            - { role: validator, count: 4, cores: 8, memory: 4GB }
+            - { role: business, cores: 4, memory: 4GB }
+        consensus: { electionTimeout: 600ms, heartbeat: 100ms }
+        batching: { maxDelay: 20ms }
+        mempool: { maxTransactions: 1000 }
+        costs: { messagePerByte: 500ns }
+        workload: { transactionSize: 500B, stages: [ { rate: 1500/s, for: rest } ] }
+        """).Count(line => line.Contains("turns from", StringComparison.Ordinal)), 0, 1);
+
+    [Fact]
     public void A_slim_node_rather_lags_than_leaves_a_gap_in_its_archive()
     {
         string scenario = Zones.Replace("protocol: sequencer", "protocol: sequencer, retainedEntries: 2", StringComparison.Ordinal)

@@ -12,6 +12,9 @@ internal sealed class LagWatch(double slowdown, Duration collectTime)
 {
     private const int PauseDoublingsMax = 4;
 
+    // An overloaded node catches up for a moment after any change, because a backlog comes in large messages.
+    private const int TimelyEntriesMin = 10;
+
     // Longer than the stalls of a healthy validator, such as a checkpoint on a shared disk.
     private readonly Duration _lateAfter = (Duration.FromMilliseconds(750) * slowdown) + collectTime;
     private readonly Duration _backlogLateAfter = (Duration.FromMilliseconds(2750) * slowdown) + collectTime;
@@ -29,6 +32,7 @@ internal sealed class LagWatch(double slowdown, Duration collectTime)
     // The changes of publisher that have not helped so far, and when the next one is allowed.
     private int _attempts;
     private VirtualTime _pausedUntil;
+    private int _timelyInARow;
 
     /// <summary>The validator that the node last left for its lag, until it is known that leaving it has helped; otherwise none.</summary>
     public NodeId Suspect { get; private set; }
@@ -39,13 +43,18 @@ internal sealed class LagWatch(double slowdown, Duration collectTime)
     /// <summary>Takes in the applied index of a validator other than the publisher.</summary>
     public void OnAnswer(NodeId from, LogIndex applied, LogIndex received, VirtualTime now)
     {
-        if (from == Suspect && applied <= received)
-            EndPause();
         if (applied < _front || applied < received)
             return;
         (_front, _gap) = (applied, applied - received);
         if (_awaited is null || received >= _awaited.Index)
             _awaited = new Mark(from, applied, received, now);
+    }
+
+    /// <summary>A validator is well behind the node. If the node has left it for its lag, it was right to do so.</summary>
+    public void OnBehind(NodeId validator)
+    {
+        if (validator == Suspect)
+            EndPause();
     }
 
     /// <summary>Takes note of the node's progress. Call it at each check.</summary>
@@ -56,7 +65,8 @@ internal sealed class LagWatch(double slowdown, Duration collectTime)
         _position = position;
         if (_awaited is null || position.Received < _awaited.Index)
             return;
-        if (now - _awaited.At < _lateAfter)
+        _timelyInARow = now - _awaited.At < _lateAfter ? Math.Min(_timelyInARow + 1, TimelyEntriesMin) : 0;
+        if (_timelyInARow == TimelyEntriesMin)
             EndPause();
         _awaited = null;
     }
@@ -85,7 +95,7 @@ internal sealed class LagWatch(double slowdown, Duration collectTime)
     public void OnLeft(NodeId publisher, VirtualTime now)
     {
         _pausedUntil = now + (_firstPause * (1L << Math.Min(_attempts++, PauseDoublingsMax)));
-        (Suspect, _advancedAt) = (publisher, now);
+        (Suspect, _advancedAt, _timelyInARow) = (publisher, now, 0);
     }
 
     private void EndPause() => (Suspect, _attempts, _pausedUntil) = (NodeId.None, 0, VirtualTime.Zero);

@@ -54,6 +54,8 @@ internal sealed class PublisherChoice
         if (!_standings.OnAnswer(from, applied, _earlier.Received, now))
             return false;
         _lag.OnAnswer(from, applied, received, now);
+        if (applied < _earlier.Received)
+            _lag.OnBehind(from);
         return true;
     }
 

@@ -113,7 +113,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         switch (message)
         {
             case StreamBatch batch:
-                if (!_restoring && _subscription.Hear(from, batch.Applied))
+                if (!_restoring && _subscription.Hear(from, batch.Applied, hasContent: batch.Entries.Count > 0))
                     OnBatch(batch);
                 break;
             case StreamCredit credit:
@@ -260,7 +260,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         }
         if (!_subscription.AcceptsSnapshot())
             return;
-        _subscription.Hear(from, LogIndex.Max(_subscription.Reported, chunk.Mark.Index));
+        _subscription.Hear(from, LogIndex.Max(_subscription.Reported, chunk.Mark.Index), hasContent: true);
         _subscription.OnProgress();
         if (_snapshot.Take(from, chunk) is not { } restore)
             return;

@@ -76,7 +76,10 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     }
 
     /// <summary>Takes note of a message of the stream. Returns whether it is from the publisher.</summary>
-    public bool Hear(NodeId from, LogIndex reported)
+    /// <param name="from">The sender.</param>
+    /// <param name="reported">The index that it reports.</param>
+    /// <param name="hasContent">Whether it has entries or state. It may then have waited on its way, so it answers no question.</param>
+    public bool Hear(NodeId from, LogIndex reported, bool hasContent)
     {
         if (from == _silent && from != Publisher)
             ReturnTo(from);
@@ -91,7 +94,8 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             _followsParent = true;
             Subscribe();
         }
-        else if (from.Role == NodeRole.Validator && !Publisher.IsNone && !_choice.OnAnswer(from, reported, Received, clock.Now))
+        else if (from.Role == NodeRole.Validator && !Publisher.IsNone
+            && (hasContent || !_choice.OnAnswer(from, reported, Received, clock.Now)))
         {
             // An earlier publisher. It would keep its log for this node, and later send it snapshots.
             Request(from, StreamContent.None);
