@@ -80,7 +80,7 @@ public sealed class StreamPaths
             (workload.TransactionSize + _experiment.Crypto.SignatureSize).Bytes * (_experiment.Network.Compression?.Ratio ?? 1);
         bool isThroughLeader = _experiment.Consensus.Dissemination == DisseminationMode.Leader;
         StreamNode[] origins = workload.ToLeader ? [] : [.. _nodes.Where(node => node.Id.Role == workload.SubmitTo)];
-        var byId = _nodes.ToDictionary(node => node.Id);
+        Dictionary<NodeId, StreamNode> byId = _nodes.ToDictionary(node => node.Id);
         ILookup<int, StreamNode> relayed = _edges.ToLookup(edge => byId[edge.Parent].Machine, edge => byId[edge.Child]);
         MachineLink LinkOf(int machine)
         {

@@ -121,6 +121,7 @@ internal static class ArchiveGrowth
     {
         var start = new ProcessStartInfo(program, ["node", "--config", scenario, "--id", "slim-1", "--data", archive.Folder])
         {
+            UseShellExecute = false,
             RedirectStandardError = true,
             RedirectStandardOutput = true,
         };

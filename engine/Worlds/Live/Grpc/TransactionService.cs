@@ -123,6 +123,7 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
             "call again later or at another node, use fewer streams, or give the node more `memory`", Reason: "overloaded"));
     }
 
+    /// <summary>Submits or refuses one request of a stream.</summary>
     /// <exception cref="RequestRefusedException">The stream ends.</exception>
     private Task<SubmitResult> Decide(SubmitRequest request, StreamOrder order, ServerCallContext context, out bool overtakes)
     {

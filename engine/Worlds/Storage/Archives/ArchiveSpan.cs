@@ -56,7 +56,7 @@ internal sealed record ArchiveSpan(int Log, long Segment, long Offset, long Firs
         bool isNear = next.Segment - LastSegment is 0 or 1;
         if (!isNear || !AreConsecutive((Last, After), (next.First, next.Before)) || (Batches is null) != (next.Batches is null))
             return null;
-        Dictionary<NodeId, (BatchId First, BatchId Last)>? batches = Batches?.ToDictionary();
+        var batches = Batches?.ToDictionary();
         foreach ((BatchId First, BatchId Last) later in next.Batches?.Values ?? [])
             Note(batches!, later);
         return this with { LastSegment = next.LastSegment, Last = next.Last, After = next.After, Batches = batches };
