@@ -44,8 +44,9 @@ internal static partial class Durable
         }
         catch (IOException)
         {
-            // The system reports the failure only once. The next start must read what the disk has, not what it should have got.
-            Uncache(file);
+            // The system reports the failure only once, and then takes the pages for written. The next sync must try them again.
+            using SafeFileHandle writable = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
+            WriteAgain(writable, 0, RandomAccess.GetLength(writable));
             throw;
         }
     }
