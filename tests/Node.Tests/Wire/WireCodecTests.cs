@@ -36,7 +36,7 @@ public sealed class WireCodecTests
     {
         Type[] types = [.. typeof(NetworkMessage).Assembly.GetTypes().Where(t => t.IsSubclassOf(typeof(NetworkMessage))
             && t != typeof(ConsensusMessage)), .. typeof(ProtocolMessage).Assembly.GetTypes().Where(t => t.IsSubclassOf(typeof(ProtocolMessage)) && !t.IsAbstract)];
-        Assert.Equal(33, types.Length);
+        Assert.Equal(35, types.Length);
         Assert.All(types, type => Assert.Contains(GivenMessages.ByName.Keys, name => name.StartsWith(type.Name, StringComparison.Ordinal)));
     }
 

@@ -18,7 +18,7 @@ internal sealed class ClientStream<T> : IDisposable
     private readonly HttpContext _http;
     private readonly CancellationTokenSource _silence;
     private readonly CancellationTokenSource _ends;
-    private readonly StreamAge? _age;
+    private StreamAge? _age;
     private bool _hasRead;
 
     public ClientStream(EndpointContext node, IAsyncStreamReader<T> requests, ServerCallContext call)
@@ -51,6 +51,9 @@ internal sealed class ClientStream<T> : IDisposable
             bool hasNext = await _requests.MoveNext(Ends).ConfigureAwait(false);
             _silence.CancelAfter(Timeout.InfiniteTimeSpan);
             _node.Gate.NoteActivity(_http);
+            // The load driver sends nothing again and stays with its node, so its stream may last for ever.
+            if (hasNext && _requests.Current is V11.Batch { Due.IsEmpty: false })
+                _age = null;
             return hasNext ? _requests.Current : null;
         }
         catch (OperationCanceledException) when (_silence.IsCancellationRequested)

@@ -144,10 +144,11 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     {
         using Call call = await OpenAsync(ordersNonces: ordersNonces);
         Assert.Equal(rule, (await call.ResponseHeadersAsync).GetValue("aurigraph-nonces"));
+        Task<bool> reading = call.ResponseStream.MoveNext();
 
         await _node!.DisposeAsync();
 
-        RpcException ended = await Assert.ThrowsAsync<RpcException>(() => call.ResponseStream.MoveNext());
+        RpcException ended = await Assert.ThrowsAsync<RpcException>(() => reading);
         Assert.Contains(advice, ended.Status.Detail, StringComparison.Ordinal);
         Assert.Equal(ordersNonces, ended.Status.Detail.Contains("again", StringComparison.Ordinal));
     }
