@@ -5,6 +5,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 
 /// <summary>A few rounds of the study <c>power</c> in tests/Benchmarks.</summary>
 [Trait("Category", "live")]
+[Collection(SerialCollection.Name)]
 public sealed class PowerCutTests
 {
     /// <summary>In the third round, a validator is killed before it syncs its log. It restarts, and then loses power.</summary>

@@ -112,7 +112,7 @@ public sealed class OriginWindowTests
         window.Credit(1, 20, back);
 
         Assert.True(window.Admits(50, back));
-        Assert.InRange(window.BlockTimeout.Milliseconds, 100, 200);
+        Assert.False(window.Reaches(2));
     }
 
     [Fact]
@@ -203,5 +203,5 @@ public sealed class OriginWindowTests
     }
 
     private static OriginWindow Of(long limit) =>
-        new(new ByteCount(limit), validators: 3, quorum: 2, sendsToAll: true) { OutageAfter = Duration.FromSeconds(1) };
+        new(new ByteCount(limit), validators: 3, quorum: 2, sendsToAll: true) { ElectionTimeout = Duration.FromSeconds(1) };
 }

@@ -28,7 +28,6 @@ internal static class FuzzMutants
         OfNode("a batch of an earlier incarnation makes one of the current incarnation final",
             new Edit("Dissemination/OriginActor.cs", "if (applied.Id.Incarnation == _incarnation)", "")),
         OfNode("after an outage, an origin waits even longer for a dead validator",
-            new Edit("Dissemination/OriginWindow.cs", "now - VirtualTime.Max(sentAt, _releasedAt) > OutageAfter;", "now < _releasedAt;"),
             new Edit("Dissemination/OriginWindow.cs", "if (InFlight == 0)", "if (InFlight < 0)")),
         new("a write without a vote erases the stored vote", "engine/Worlds/Simulation",
             new Edit("Storage/VirtualLogStore.cs", "_state = write.ProtocolState ?? _state;", "_state = write.ProtocolState;")),

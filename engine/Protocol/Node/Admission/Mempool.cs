@@ -14,6 +14,9 @@ public sealed class Mempool(OriginSettings settings)
     /// <summary>Whether no transaction fits. New ones are then refused at once.</summary>
     public bool IsFull => FreeTransactions <= 0;
 
+    /// <summary>Whether it is more than half full, which it is not while the node keeps up with its clients.</summary>
+    public bool IsCrowded => Transactions > FreeTransactions;
+
     /// <summary>The transactions that fit into the empty mempool of a node.</summary>
     public static long CapacityOf(OriginSettings settings) =>
         Math.Min(settings.MempoolTransactions, settings.MempoolBytes.Bytes / settings.TransactionBytes);

@@ -47,6 +47,7 @@ internal sealed class OriginActor : UntypedActor
     private Term _term;
     private NodeId _leader;
     private VirtualTime _progressAt;
+    private VirtualTime _creditedAt;
     private VirtualTime _progressTimeoutAt = VirtualTime.Never;
     private bool _proposeAgain;
 
@@ -67,6 +68,8 @@ internal sealed class OriginActor : UntypedActor
     }
 
     private bool ThroughLeader => _settings.Replica.Dissemination == DisseminationMode.Leader;
+
+    private Duration BlockWait => Duration.Min(_window.BlockTimeout, _window.ElectionTimeout);
 
     protected override void PreStart()
     {
@@ -89,6 +92,7 @@ internal sealed class OriginActor : UntypedActor
             case Received { Message: BodyCredit credit } received:
                 if (credit.Incarnation == _incarnation)
                 {
+                    _creditedAt = _ports.Clock.Now;
                     _window.Credit(_settings.Validators.IndexOf(received.From), credit.Sequence, _ports.Clock.Now);
                     SendWaiting();
                 }
@@ -153,7 +157,7 @@ internal sealed class OriginActor : UntypedActor
     {
         CreditDelay = settings.Origin.CreditDelay,
         Slowdown = settings.Slowdown,
-        OutageAfter = settings.Replica.ElectionTimeoutMax,
+        ElectionTimeout = settings.Replica.ElectionTimeoutMax,
         RuleAmongCreditors = settings.MayGrow ? settings.Replica.Quorum : null,
     };
 
@@ -381,15 +385,15 @@ internal sealed class OriginActor : UntypedActor
         if (_blockTimerArmed)
             return;
         _blockTimerArmed = true;
-        var wait = Duration.Min(_window.BlockTimeout, _window.OutageAfter);
-        Context.System.Scheduler.ScheduleTellOnce(wait.ToTimeSpan(), Self, BlockTimedOut.Instance, Self);
+        Context.System.Scheduler.ScheduleTellOnce(BlockWait.ToTimeSpan(), Self, BlockTimedOut.Instance, Self);
     }
 
     /// <summary>If every batch is final and the window is still full, credits may have been lost with their connections. A validator
     /// answers the proposal of an applied batch with its credit, and a follower rejects every proposal.</summary>
     private void AskForCredits()
     {
-        if (!_blocked || _open.Count > 0 || _lastSent is not { } last)
+        bool isQuiet = _ports.Clock.Now - _creditedAt >= BlockWait;
+        if (!_blocked || _open.Count > 0 || !isQuiet || _lastSent is not { } last)
             return;
         var question = new Proposal([last], null);
         for (int validator = 0; validator < _settings.Validators.Count; validator++)

@@ -14,10 +14,10 @@ internal sealed class OriginWindow
 {
     private const int ForgetMin = 64;
 
-    // So many pauses of OutageAfter may pass while the whole network waits for one silent validator.
+    // The whole network waits for a validator that has been silent for at most so many election timeouts.
     private const int IdleWaitsMax = 3;
 
-    // A validator is absent if it answers no question for so many pauses of OutageAfter.
+    // A validator is absent if it answers no question for so many election timeouts.
     private const int AnswerWaitsMax = 2;
     private static readonly Duration BlockTimeoutMin = Duration.FromMilliseconds(100);
     private static readonly Duration ProbationMin = Duration.FromSeconds(5);
@@ -37,10 +37,6 @@ internal sealed class OriginWindow
     private long _released;
     private int _absent;
     private double _releaseNanoseconds;
-    private VirtualTime _releasedAt;
-
-    // When the last outage ended. Batches that were sent before it say nothing about the usual time to release.
-    private VirtualTime _resumedAt;
 
     /// <summary>Creates the window.</summary>
     /// <param name="limit">Bytes, in total and per validator.</param>
@@ -62,8 +58,8 @@ internal sealed class OriginWindow
     /// <summary>The factor of a scale model, which stretches the time-outs; at least 1.</summary>
     public double Slowdown { get; init; } = 1;
 
-    /// <summary>A longer pause between releases is an outage: the longest election timeout. Above zero.</summary>
-    public required Duration OutageAfter { get; init; }
+    /// <summary>The longest election timeout, which bounds how long the node stands still; above zero.</summary>
+    public required Duration ElectionTimeout { get; init; }
 
     /// <summary>If set, the quorum follows by this rule from the validators that have ever credited. Validators that wait to be added
     /// credit nothing, and must not stop the node. This only paces the node: the consensus core decides what is committed.</summary>
@@ -89,7 +85,7 @@ internal sealed class OriginWindow
     {
         ref Receiver receiver = ref _receivers[validator];
         receiver.AskedSince ??= now;
-        if (receiver.IsAbsent || now - receiver.AskedSince.Value < OutageAfter * AnswerWaitsMax)
+        if (receiver.IsAbsent || now - receiver.AskedSince.Value < ElectionTimeout * AnswerWaitsMax)
             return;
         receiver.IsAbsent = true;
         _absent++;
@@ -114,9 +110,9 @@ internal sealed class OriginWindow
             return true;
         bool admits = true;
         Duration silence = Duration.Max(BlockTimeout, CreditDelay) * 3;
-        // With nothing in flight, waiting is a standstill, however slow the network has been.
+        // With nothing in flight, waiting is a standstill. The usual time to release must not set its length: an outage raises that time.
         if (InFlight == 0)
-            silence = Duration.Min(silence, Duration.Max(OutageAfter, CreditDelay) * IdleWaitsMax);
+            silence = Duration.Min(silence, Duration.Max(ElectionTimeout, CreditDelay) * IdleWaitsMax);
         for (int i = 0; i < _receivers.Length; i++)
         {
             ref Receiver receiver = ref _receivers[i];
@@ -172,22 +168,8 @@ internal sealed class OriginWindow
         {
             _unreleased.Dequeue();
             _released = first.Cumulative;
-            LearnFrom(first.At, now);
+            _releaseNanoseconds += ((now - first.At).Nanoseconds - _releaseNanoseconds) / 16;
         }
-    }
-
-    /// <summary>Updates the usual time to release. An outage counts once, and only with <see cref="OutageAfter"/>. If all batches that
-    /// waited through it counted, the node would then wait for a dead validator longer than the outage had lasted.</summary>
-    private void LearnFrom(VirtualTime sentAt, VirtualTime now)
-    {
-        bool endsOutage = now - VirtualTime.Max(sentAt, _releasedAt) > OutageAfter;
-        _releasedAt = now;
-        if (endsOutage)
-            _resumedAt = now;
-        else if (sentAt < _resumedAt)
-            return;
-        Duration took = endsOutage ? OutageAfter : now - sentAt;
-        _releaseNanoseconds += (took.Nanoseconds - _releaseNanoseconds) / 16;
     }
 
     private bool IsCreditedByQuorum(long sequence)

@@ -71,6 +71,9 @@ internal sealed class LagWatch(double slowdown, Duration collectTime)
         _awaited = null;
     }
 
+    /// <summary>An earlier publisher's entries still arrive. The new ones may wait behind them, so this is no standstill.</summary>
+    public void OnLateEntries(VirtualTime now) => _advancedAt = now;
+
     /// <summary>Forgets the awaited entry, because the publisher is not to blame for its delay.</summary>
     public void Excuse() => _awaited = null;
 

@@ -62,6 +62,9 @@ internal sealed class PublisherChoice
     /// <summary>The delay of the entries that are due is not the publisher's fault.</summary>
     public void Excuse() => _lag.Excuse();
 
+    /// <inheritdoc cref="LagWatch.OnLateEntries"/>
+    public void OnLateEntries(VirtualTime now) => _lag.OnLateEntries(now);
+
     /// <summary>A validator could not continue the node's stream.</summary>
     public void OnUseless(NodeId validator, VirtualTime now) => _standings.OnLeft(validator, lags: false, now);
 

@@ -31,6 +31,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
     private bool _restoring;
     private int _archiveWrites;
     private LogIndex _applied;
+    private LogIndex _receivedAtCheck;
     private LogIndex _completed;
     private LogIndex _credited;
     private long _uncreditedBytes;
@@ -335,7 +336,10 @@ internal sealed class StreamSubscriberActor : UntypedActor
         NodeId former = _subscription.Publisher;
         bool isIdle = _applied == _subscription.Received && _archiveWrites == 0;
         _backlog.Credit(isIdle ? _applied : _completed);
-        _subscription.Check(isIdle, holdsUpStream: !_backlog.Allows(0) || IsPacedByChildren);
+        // A node that its clients overload reads the stream slowly. Another publisher would make it read a window of entries twice.
+        bool readsSlowly = _link.Mempool is { IsCrowded: true } && _subscription.Received > _receivedAtCheck;
+        _receivedAtCheck = _subscription.Received;
+        _subscription.Check(isIdle, holdsUpStream: !_backlog.Allows(0) || IsPacedByChildren || readsSlowly);
         if (former.IsNone || _subscription.Publisher == former)
             return;
         // The log leaves out repeated lines of one wording, and a return follows its departure within seconds.

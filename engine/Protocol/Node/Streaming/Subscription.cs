@@ -88,6 +88,8 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             (_heardAt, Reported, _wasAnswered, _silent) = (clock.Now, reported, true, NodeId.None);
             return true;
         }
+        if (hasContent)
+            _choice.OnLateEntries(clock.Now);
         if (from == settings.Parent && !Publisher.IsNone && reported >= _returnsAt)
         {
             Request(Publisher, StreamContent.None);

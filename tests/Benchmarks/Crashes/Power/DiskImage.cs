@@ -18,6 +18,7 @@ internal sealed class DiskImage : IDisposable
 
     private readonly string _image;
     private readonly string _folder;
+    private bool _isMounted;
 
     /// <summary>Creates an empty disk, and mounts it as the data folder of a node.</summary>
     /// <exception cref="IOException">A step failed.</exception>
@@ -82,7 +83,8 @@ internal sealed class DiskImage : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
-        Unmount();
+        if (_isMounted)
+            Unmount();
         File.Delete(_image);
     }
 
@@ -130,7 +132,15 @@ internal sealed class DiskImage : IDisposable
     }
 
     // With discard, the blocks of deleted files go back to the store.
-    private void Mount() => Run("mount", "--no-mtab", "-t", "ext4", "-o", "loop,discard,noinit_itable", _image, _folder);
+    private void Mount()
+    {
+        Run("mount", "--no-mtab", "-t", "ext4", "-o", "loop,discard,noinit_itable", _image, _folder);
+        _isMounted = true;
+    }
 
-    private void Unmount() => LinuxCalls.Require(LinuxCalls.Unmount(_folder, 0), $"unmount {_folder}");
+    private void Unmount()
+    {
+        LinuxCalls.Require(LinuxCalls.Unmount(_folder, 0), $"unmount {_folder}");
+        _isMounted = false;
+    }
 }

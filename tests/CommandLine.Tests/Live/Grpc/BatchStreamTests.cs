@@ -86,11 +86,16 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
         Assert.Contains("0:0+1 Applied", await ReadAllAsync(next), StringComparer.Ordinal);
     }
 
-    [Fact]
-    public async Task Where_sending_again_can_pay_twice_a_stream_never_gets_too_old()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_stream_never_gets_too_old_where_sending_again_can_pay_twice_or_if_it_is_a_load_driver(bool isDriver)
     {
-        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces: false);
-        await SendAllAsync(call, Of(1), Of(2));
+        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces: isDriver);
+        Batch first = Of(1);
+        if (isDriver)
+            first.Due = Google.Protobuf.ByteString.CopyFrom(new byte[sizeof(long)]);
+        await SendAllAsync(call, first, Of(2));
         await FinishNextAsync(TransferOutcome.Applied);
         await FinishNextAsync(TransferOutcome.Applied);
 
