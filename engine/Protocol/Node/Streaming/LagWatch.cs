@@ -51,10 +51,11 @@ internal sealed class LagWatch(double slowdown, Duration collectTime)
     }
 
     /// <summary>A validator is well behind the node. If the node has left it for its lag, it was right to do so.</summary>
+    /// <remarks>The pause goes on. Sending the stream may be what made that validator lag, and the next one would then lag too.</remarks>
     public void OnBehind(NodeId validator)
     {
         if (validator == Suspect)
-            EndPause();
+            Suspect = NodeId.None;
     }
 
     /// <summary>Takes note of the node's progress. Call it at each check.</summary>

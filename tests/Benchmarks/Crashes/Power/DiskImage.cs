@@ -11,6 +11,7 @@ internal sealed class DiskImage : IDisposable
     private const nuint ShutDownRequest = 0x8004_587D;
     private const long WithoutJournal = 2;
     private const uint WriteAndWait = 7;
+    private const int MountAttemptsMax = 20;
 
     /// <summary>Journal, bitmaps and inodes lie within these first bytes. They get their room at once, so that a full store fails the
     /// writes of the node and not those of the file system.</summary>
@@ -134,8 +135,18 @@ internal sealed class DiskImage : IDisposable
     // With discard, the blocks of deleted files go back to the store.
     private void Mount()
     {
-        Run("mount", "--no-mtab", "-t", "ext4", "-o", "loop,discard,noinit_itable", _image, _folder);
-        _isMounted = true;
+        for (int attempt = 1; !_isMounted; attempt++)
+        {
+            try
+            {
+                Run("mount", "--no-mtab", "-t", "ext4", "-o", "loop,discard,noinit_itable", _image, _folder);
+                _isMounted = true;
+            }
+            catch (IOException) when (attempt < MountAttemptsMax)
+            {
+                // The kernel may still be releasing the loop device of the last mount.
+            }
+        }
     }
 
     private void Unmount()
