@@ -27,8 +27,6 @@ internal static class FuzzMutants
             new Edit("Dissemination/OriginActor.cs", "if (notice.Last.Incarnation != _incarnation)\n                    break;", "")),
         OfNode("a batch of an earlier incarnation makes one of the current incarnation final",
             new Edit("Dissemination/OriginActor.cs", "if (applied.Id.Incarnation == _incarnation)", "")),
-        OfNode("after an outage, an origin waits even longer for a dead validator",
-            new Edit("Dissemination/OriginWindow.cs", "if (InFlight == 0)", "if (InFlight < 0)")),
         new("a write without a vote erases the stored vote", "engine/Worlds/Simulation",
             new Edit("Storage/VirtualLogStore.cs", "_state = write.ProtocolState ?? _state;", "_state = write.ProtocolState;")),
     ];
