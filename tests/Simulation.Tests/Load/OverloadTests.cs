@@ -31,7 +31,7 @@ public sealed class OverloadTests
     [Theory]
     [InlineData(7_000, SlowDisk)]
     [InlineData(7_000, SlowDisk, ThroughLeader)]
-    [InlineData(3_000, "network.nic=10Mbps")]
+    [InlineData(3_400, "network.nic=10Mbps")]
     [InlineData(2_200, "network.nic=10Mbps", ThroughLeader, "batching.maxDelay=100ms")]
     [InlineData(24_000, "crypto.scheme=ed25519", "crypto.verify=every-validator")]
     [InlineData(22_000, "crypto.scheme=ed25519", "workload.submitTo=leader", ThroughLeader)]
