@@ -36,6 +36,11 @@ public sealed class FullSizeBacklogTests
         AssertRecovers("deployment.containers[1].memory=256MB", "mempool.maxBytes=1GB", "workload.stages[0].rate=1000/s", "drain=10s");
 
     [Fact]
+    public void A_batch_of_all_that_waited_for_the_first_leader_fits_into_a_validator_with_a_stated_budget() => AssertRecovers(
+        "deployment.containers[0].memory=256MB", "runtime.base=150MB", "node.threadStack=16KB", "storage.cache=1MB", "drain=20s",
+        "batching.policy=waiting", "batching.underWay=1", "batching.maxBytes=200MB", "consensus.electionTimeout=1s");
+
+    [Fact]
     public void A_disk_that_fills_without_a_fault_is_a_finding() =>
         Assert.Equal("survival", Run("deployment.containers[0].disk.size=120MB")?.Property);
 

@@ -10,6 +10,10 @@ public sealed class RandomScenarioTests
         Assert.Equal([], DrawnSeeds.Simulated.Concat(DrawnSeeds.Live).SelectMany(r => r.Errors).Select(e => e.ToString()));
 
     [Fact]
+    public void A_seed_with_very_large_hosts_draws_a_valid_scenario() =>
+        Assert.Equal([], RandomScenario.Read(102_868).Errors.Select(e => e.ToString()));
+
+    [Fact]
     public void Drawn_faults_are_written_out() => Assert.All(DrawnSeeds.Simulated.Take(100), reading =>
     {
         Assert.DoesNotContain("chaos", reading.OwnYaml, StringComparison.Ordinal);

@@ -46,6 +46,20 @@ public sealed class ResumptionTests
         $"consensus.dissemination={dissemination}", "deployment.containers[0].count=4",
         "faults=[{ at: 3s, leave: validator-4 }, { at: 8s, crash: validator-3 }]");
 
+    [Theory]
+    [InlineData("validator-1")]
+    [InlineData("validator-2")]
+    [InlineData("validator-3")]
+    public void A_validator_that_leaves_runs_until_the_others_know_that_they_have_a_quorum_without_it(string leaver) =>
+        AssertResumesQuickly(
+            "deployment.containers[0].count=4", "network.messageBatching.maxDelay=2ms",
+            $"faults=[{{ at: 3s, crash: validator-4 }}, {{ at: 8s, leave: {leaver} }}]");
+
+    [Fact]
+    public void Entries_that_were_committed_with_a_validator_that_has_left_are_not_reported_as_lost() => Assert.Null(Run(
+        "deployment.containers[0].count=5", "workload.stages=[{ rate: 200/s, for: 7s }, { rate: 0/s, for: rest }]", "safety.liveness=off",
+        "faults=[{ at: 3s, crash: validator-4 }, { at: 3s, crash: validator-5 }, { at: 12s, leave: validator-3 }]").Finding);
+
     [Fact]
     public void Time_without_a_quorum_is_no_wait()
     {

@@ -11,6 +11,9 @@ public sealed class ClientTraffic
     /// <summary>The name of the gateway in <c>deployment.infrastructure</c>.</summary>
     public const string GatewayName = "haproxy";
 
+    /// <summary>The header by which a gateway makes itself known when it asks whether a node is ready.</summary>
+    public const string GatewayHeader = "Aurigraph-Gateway";
+
     /// <summary>Room for the fields of a message beside its transactions.</summary>
     private const int FieldBytes = 16;
 

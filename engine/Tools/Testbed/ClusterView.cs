@@ -114,6 +114,7 @@ internal sealed class ClusterView : IDisposable
                 break;
             case ConfigurationAdopted adopted:
                 Members.OnConfigurationAdopted(adopted.Index, adopted.Configuration);
+                Members.OnReached(node, adopted.Index);
                 break;
             case DiskGenerationBegan began:
                 Members.OnDiskGeneration(node, began.DiskGeneration);
@@ -127,6 +128,7 @@ internal sealed class ClusterView : IDisposable
                 break;
             case SnapshotRestored restored:
                 state.Applied = restored.State.Applied.Value;
+                Members.OnReached(node, restored.State.Applied);
                 break;
             case NodeFailed failed:
                 Failures.Add($"{node}: {failed.Cause.Message}");

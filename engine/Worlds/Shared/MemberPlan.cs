@@ -53,7 +53,7 @@ public sealed class MemberPlan(IEnumerable<NodeId> voters, IEnumerable<NodeId> j
     /// <summary>Marks the requested changes that have taken effect as done. Call it after each change of the configuration or of this
     /// plan.</summary>
     /// <param name="voters">The current voters.</param>
-    /// <param name="members">The current voters and learners.</param>
+    /// <param name="members">The current voters and learners, and the removed validators that must not stop yet.</param>
     /// <param name="now">The current time.</param>
     /// <returns>The validators that have left; the caller stops them.</returns>
     public IReadOnlyList<NodeId> CompleteChanges(IReadOnlyList<NodeId> voters, IReadOnlyList<NodeId> members, VirtualTime now)

@@ -93,6 +93,15 @@ public sealed class ObserverTreeTests : IDisposable
     }
 
     [Fact]
+    public void An_observer_that_its_parent_answers_and_refuses_at_one_instant_does_not_stay_with_a_dead_validator()
+    {
+        _node.ReceiveTogether(Parent,
+            new StreamBatch([], new LogIndex(9), StreamContent.None, default), new StreamRefused(Term.Zero, NodeId.None));
+        KeepAlive(Parent, index: 9, times: 4);
+        Assert.Equal([Parent, Given.V2, Given.V3], Publishers);
+    }
+
+    [Fact]
     public void A_relay_catches_up_at_the_pace_of_its_child_unless_that_returns_no_credit()
     {
         Subscribe(after: 0);

@@ -17,6 +17,9 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     private bool _followsParent = !settings.Parent.IsNone;
     private bool _trustsParent = !settings.Parent.IsNone;
     private bool _wasAnswered;
+
+    // Whether the publisher was heard since the last subscription. Times cannot tell: an earlier one may be heard at the same instant.
+    private bool _hearsPublisher;
     private Term _term;
     private NodeId _leader;
     private VirtualTime _subscribedAt = clock.Now;
@@ -85,7 +88,8 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             ReturnTo(from);
         if (from == Publisher)
         {
-            (_heardAt, Reported, _wasAnswered, _silent) = (clock.Now, reported, true, NodeId.None);
+            (_heardAt, Reported, _silent) = (clock.Now, reported, NodeId.None);
+            _wasAnswered = _hearsPublisher = true;
             return true;
         }
         if (hasContent)
@@ -155,7 +159,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     {
         bool isStuck = Reported > Received && isIdle && clock.Now - _progressAt >= _standstill + settings.ObserverDelay;
         bool isSilent = Quiet >= _silence;
-        if (isSilent && _silent.IsNone && !_followsParent && _heardAt > _subscribedAt)
+        if (isSilent && _silent.IsNone && !_followsParent && _hearsPublisher)
             _silent = Publisher;
         if (Publisher.IsNone || _gapAfter == Received)
             Subscribe();
@@ -177,7 +181,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
         bool isFallingSilent = Quiet + (CommittedStream.CheckInterval * settings.Slowdown) >= _silence;
         foreach (NodeId validator in _choice.Ask(Publisher, isFallingSilent, clock.Now))
             link.Send(validator, StreamSubscribe.Question, TrafficClass.Control);
-        if (_trustsParent && _heardAt >= _subscribedAt)
+        if (_trustsParent && _hearsPublisher)
             AskParent();
     }
 
@@ -215,7 +219,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
 
     private void SubscribeTo(NodeId publisher)
     {
-        (Publisher, _wayBack) = (publisher, NodeId.None);
+        (Publisher, _wayBack, _hearsPublisher) = (publisher, NodeId.None, false);
         _subscribedAt = _progressAt = clock.Now;
         (Reported, _subscribedAfter, _reportedBefore, _returnsAt, _gapAfter) = (Received, Received, null, null, null);
         _choice.Excuse();

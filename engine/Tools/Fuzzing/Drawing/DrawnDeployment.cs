@@ -13,6 +13,9 @@ internal sealed class DrawnDeployment
     /// <summary>What is set aside before the first transaction may take this share of the memory, as in a plan.</summary>
     private const double FixedShare = 0.75;
 
+    /// <summary>The largest size that a scenario may state.</summary>
+    private const long HostMemoryBytesMax = 1_000_000_000_000;
+
     private readonly Swarm _swarm;
     private readonly Outline _outline;
     private readonly OrderedDictionary<NodeRole, Swarm> _entries = [];
@@ -47,7 +50,7 @@ internal sealed class DrawnDeployment
             return;
         foreach ((NodeRole role, Swarm entry) in _entries)
             entry.Sometimes("disk.size", ProcessBudget.Text(DiskNeeded(experiment, ContainerOf(experiment, role))));
-        if (_swarm.Chance("hosts", 0.15))
+        if (_swarm.Chance("hosts", 0.15) && _entries.Keys.All(role => FitsOneHost(experiment, role)))
             _swarm.Keys.Set("deployment.hosts", _entries.Keys.Select(role => HostOf(experiment, role)).ToList());
     }
 
@@ -70,6 +73,9 @@ internal sealed class DrawnDeployment
         entry.Sometimes("storage.writeBuffers", 1, 3);
         entry.Sometimes("node.threads", 2, 64);
     }
+
+    private static bool FitsOneHost(ExperimentDefinition experiment, NodeRole role) =>
+        experiment.Deployment.Containers.Where(c => c.Role == role).Sum(c => c.Memory.Bytes) <= HostMemoryBytesMax;
 
     /// <summary>One host for all containers of a role.</summary>
     private KeyTree HostOf(ExperimentDefinition experiment, NodeRole role)

@@ -101,7 +101,7 @@ internal sealed partial class LiveFaults
             _due.Dequeue();
             await action(now).ConfigureAwait(false);
         }
-        foreach (NodeId left in _members.CompleteChanges(_view.Members.Voters, _view.Members.Members, VirtualTime.Zero + now))
+        foreach (NodeId left in _members.CompleteChanges(_view.Members.Voters, _view.Members.Needed, VirtualTime.Zero + now))
         {
             Down.Add(left);
             _underWay.Add(Task.Run(() => EndAsync(left))); // Takes seconds; other faults must fire meanwhile.

@@ -25,11 +25,11 @@ internal sealed class StreamAge
     public bool HasEnded { get; private set; }
 
     /// <summary>Starts to count the age of a stream, and makes it a feature of the request.</summary>
-    /// <returns>Null if the stream may last for ever: a client that sends again could pay twice, or the client is the load driver of a
-    /// live run, which stays with its node.</returns>
+    /// <returns>Null if the stream may last for ever: there is no gateway, a client that sends again could pay twice, or the client is
+    /// the load driver of a live run, which stays with its node.</returns>
     public static StreamAge? Begin(EndpointContext node, HttpContext http)
     {
-        if (!node.View.Identity.OrdersNonces || node.Settings.TrustsDueTimes)
+        if (!node.HasGateway || !node.View.Identity.OrdersNonces || node.Settings.TrustsDueTimes)
             return null;
         var age = new StreamAge(http, node.Settings);
         http.Features.Set(age);

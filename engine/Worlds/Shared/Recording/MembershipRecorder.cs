@@ -11,6 +11,7 @@ public sealed class MembershipRecorder(IReadOnlyList<NodeId> first, QuorumRule r
     private const long UnknownDiskGeneration = -1;
 
     private readonly Dictionary<NodeId, long> _diskGenerations = [];
+    private readonly Dictionary<NodeId, LogIndex> _reached = [];
     private LogIndex _index;
     private MemberConfiguration? _configuration;
 
@@ -25,6 +26,10 @@ public sealed class MembershipRecorder(IReadOnlyList<NodeId> first, QuorumRule r
     /// <summary>The current voters and learners.</summary>
     public IReadOnlyList<NodeId> Members { get; private set; } = first;
 
+    /// <summary>The members, and the validators that were removed while no quorum of the voters knows it. The others may still need the
+    /// votes of those to elect a leader, so they must not be stopped yet.</summary>
+    public IReadOnlyList<NodeId> Needed { get; private set; } = first;
+
     /// <summary>The number of voters in a quorum.</summary>
     public int Quorum => rule.Size(Voters.Count);
 
@@ -32,7 +37,7 @@ public sealed class MembershipRecorder(IReadOnlyList<NodeId> first, QuorumRule r
     /// votes.</summary>
     public bool Counts(NodeId node) => node.Role != NodeRole.Validator || Voters.Contains(node);
 
-    /// <summary>Raised when the members have changed.</summary>
+    /// <summary>Raised when <see cref="Members"/> or <see cref="Needed"/> have changed.</summary>
     public event Action? Changed;
 
     /// <summary>A validator uses the configuration of an entry from now on.</summary>
@@ -46,6 +51,17 @@ public sealed class MembershipRecorder(IReadOnlyList<NodeId> first, QuorumRule r
         if (index <= _index)
             return;
         (_index, Voters, Members) = (index, configuration.AllVoters, configuration.Members);
+        Needed = [.. Needed.Union(Members)];
+        Changed?.Invoke();
+    }
+
+    /// <summary>A node knows the members as of an entry, because it has adopted them or has restored a snapshot.</summary>
+    public void OnReached(NodeId node, LogIndex index)
+    {
+        _reached[node] = LogIndex.Max(index, _reached.GetValueOrDefault(node));
+        if (Needed.Count == Members.Count || Voters.Count(voter => _reached.GetValueOrDefault(voter) >= _index) < Quorum)
+            return;
+        Needed = Members;
         Changed?.Invoke();
     }
 

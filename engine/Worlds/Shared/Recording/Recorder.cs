@@ -190,9 +190,11 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
             case SnapshotRestored { State: var state }:
                 Commits.OnRestored(nodeEvent.Node, state.Applied, state.Hash, now);
                 CatchUps.OnRestored(nodeEvent.Node);
+                Members.OnReached(nodeEvent.Node, state.Applied);
                 break;
             case ConfigurationAdopted adopted:
                 Members.OnConfigurationAdopted(adopted.Index, adopted.Configuration);
+                Members.OnReached(adopted.Node, adopted.Index);
                 break;
             case DiskGenerationBegan began:
                 Members.OnDiskGeneration(began.Node, began.DiskGeneration);

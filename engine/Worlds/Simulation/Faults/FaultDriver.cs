@@ -175,7 +175,7 @@ internal sealed class FaultDriver
     /// its handlers.</summary>
     private void OnMembersChanged()
     {
-        foreach (NodeId left in _members.CompleteChanges(_world.Recorder.Members.Voters, _world.Recorder.Members.Members, _kernel.Now))
+        foreach (NodeId left in _members.CompleteChanges(_world.Recorder.Members.Voters, _world.Recorder.Members.Needed, _kernel.Now))
             At(_kernel.Now, () => _world.Find(left).Crash());
     }
 

@@ -22,10 +22,13 @@ internal static class LossAudit
     }
 
     /// <summary>Compares the acknowledged transactions with the log that a quorum of validators holds durably. Validators that are down
-    /// count as well.</summary>
+    /// count as well. So does one that has left, if every quorum of the remaining voters contains a holder of the entry: no leader can
+    /// then be elected without the entry.</summary>
     private static AuditResult Compare(SimulatedWorld world)
     {
         VirtualLogStore[] logs = [.. world.Recorder.Members.Voters.Select(v => world.Find(v).Log)];
+        VirtualLogStore[] departed = [.. world.Experiment.Deployment.Nodes(NodeRole.Validator).Except(world.Recorder.Members.Members)
+            .Select(v => world.Find(v).Log)];
         int quorum = world.Experiment.Consensus.Quorum.Size(logs.Length);
         for (LogIndex index = world.Recorder.Commits.Committed; index > LogIndex.Zero; index = index.Previous)
         {
@@ -36,7 +39,11 @@ internal static class LossAudit
                 .GroupBy(log => log.TermAt(index))
                 .OrderByDescending(g => g.Count())
                 .FirstOrDefault();
-            if (holders is null || holders.Count() + compacted < quorum)
+            if (holders is null)
+                continue;
+            int voters = holders.Count() + compacted;
+            int others = departed.Count(log => log.BeginIndex > index || log.TermAt(index) == holders.Key);
+            if (voters + others < quorum || voters <= logs.Length - quorum)
                 continue;
             VirtualLogStore holder = holders.First();
             return world.Recorder.Acknowledgements.Audit(holder.BeginIndex, holder.Entries.TakeWhile(e => e.Index <= index));

@@ -79,11 +79,16 @@ internal sealed class ResumptionJudge
         foreach (SimulatedNode origin in _world.Nodes.Where(n => Recorder.Transactions.InFlightOf(n.Id) > 0 && Runs(n)))
         {
             SimulatedNode[] reached = [.. running.Where(v => Reaches(origin, v) && Reaches(v, origin))];
-            if (HasQuorum(reached) && IsCleanlyConnected(reached, running))
+            if (HasQuorum(reached) && !LacksLeaver(reached) && IsCleanlyConnected(reached, running))
                 return (origin, reached);
         }
         return null;
     }
+
+    /// <summary>Voters that have not learned of a removal still count the removed validator, so they may have no quorum without
+    /// it.</summary>
+    private bool LacksLeaver(SimulatedNode[] group) =>
+        Recorder.Members.Needed.Except(Recorder.Members.Members).Except(group.Select(v => v.Id)).Any();
 
     /// <summary>Whether the members of a group reach each other, and no other validator has a path from or to them. Raft promises no
     /// progress while a validator is only partly cut off.</summary>

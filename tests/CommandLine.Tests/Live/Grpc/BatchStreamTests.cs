@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
@@ -72,7 +73,7 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task An_old_stream_ends_after_the_results_of_what_it_took_and_its_client_can_open_a_new_one()
     {
-        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces: true);
+        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces: true, hasGateway: true);
         await SendAllAsync(call, Of(1), Of(2));
         await FinishNextAsync(TransferOutcome.Applied);
 
@@ -87,11 +88,13 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_stream_never_gets_too_old_where_sending_again_can_pay_twice_or_if_it_is_a_load_driver(bool isDriver)
+    [InlineData(false, true, false)]
+    [InlineData(true, false, false)]
+    [InlineData(true, true, true)]
+    public async Task A_stream_never_gets_too_old_where_sending_again_can_pay_twice_without_a_gateway_or_for_a_load_driver(
+        bool ordersNonces, bool hasGateway, bool isDriver)
     {
-        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces: isDriver);
+        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces, hasGateway: hasGateway);
         Batch first = Of(1);
         if (isDriver)
             first.Due = Google.Protobuf.ByteString.CopyFrom(new byte[sizeof(long)]);
@@ -128,7 +131,7 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task With_ordered_nonces_nothing_overtakes_a_refused_transfer_until_it_comes_again()
     {
-        using Call call = await OpenAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.Zero }, ordersNonces: true);
+        using Call call = await OpenAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.Zero }, ordersNonces: true, hasGateway: true);
         await call.RequestStream.WriteAsync(Of(1, 1, 1, 1));
         Assert.True(await call.ResponseStream.MoveNext());
         Assert.Contains("in their order", call.ResponseStream.Current.Results.Single().Refused.Expected, StringComparison.Ordinal);
@@ -259,7 +262,8 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
         return [.. read, failure is null ? "OK" : Assert.IsType<RpcException>(failure).StatusCode.ToString()];
     }
 
-    private async Task<Call> OpenAsync(EndpointSettings? settings = null, bool ordersNonces = false, CallMemory? memory = null)
+    private async Task<Call> OpenAsync(
+        EndpointSettings? settings = null, bool ordersNonces = false, CallMemory? memory = null, bool hasGateway = false)
     {
         NodeEntrance entrance = new(Self, _gate, group => _submitted.Writer.TryWrite(group), () => true)
         {
@@ -270,6 +274,11 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
         view.Identity = view.Identity with { OrdersNonces = ordersNonces };
         settings ??= new EndpointSettings { SubmissionTimeout = Patience };
         _node = await NodeEndpoints.StartAsync(view, settings with { GrpcPort = 0, HeaderTimeout = Patience, CloseTimeout = Patience });
+        if (hasGateway)
+        {
+            using HttpClient gateway = new() { DefaultRequestHeaders = { { ClientTraffic.GatewayHeader, "1" } } };
+            (await gateway.GetAsync(new Uri(_node.Address, "/q/health/ready"))).Dispose();
+        }
         _client = new GrpcClient(_node.GrpcPort!.Value);
         return _client.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
     }
