@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Fuzzing.Drawing;
 using Aurigraph.Scenarios;
 
@@ -8,12 +9,19 @@ namespace Aurigraph.Fuzzing;
 /// combinations.</summary>
 public static class RandomScenario
 {
+    // A store rewrites an account many times for each transfer, so accounts of this size leave a backlog of minutes.
+    private const long HugeAccountBytes = 50_000;
+    private const int HugeAccountDrains = 4;
+
     /// <summary>Draws and reads the scenario of a seed, for a simulation.</summary>
     public static ScenarioReading Read(ulong seed) => Read(seed, isLive: false);
 
     /// <summary>Draws and reads a scenario for real processes on two cores, with 6 s of load. Its windows and backlogs have full
     /// size.</summary>
     public static ScenarioReading ReadLive(ulong seed) => Read(seed, isLive: true);
+
+    private static bool HasHugeAccounts(ExperimentDefinition experiment) =>
+        experiment.Storage.IsOnDisk && experiment.Storage.DataSize.Bytes / experiment.Workload.Accounts.Count >= HugeAccountBytes;
 
     private static ScenarioReading Read(ulong seed, bool isLive)
     {
@@ -25,13 +33,16 @@ public static class RandomScenario
         swarm.Always("warmup", "0s");
         swarm.Always("duration", $"{outline.LoadMs}ms");
         // Long enough to work off the backlog of the slowest settings. Healthy runs end much earlier.
-        swarm.Always("drain", $"{(isLive ? 30_000 : 60_000 + (200 * outline.TimeoutMs))}ms");
+        int drainMs = isLive ? 30_000 : 60_000 + (200 * outline.TimeoutMs);
+        swarm.Keys.Set("drain", $"{drainMs}ms");
         var deployment = new DrawnDeployment(swarm, outline);
         new DrawnSettings(swarm, outline).Draw();
         ScenarioReading settings = ReadKeys();
         if (!settings.IsValid)
             return settings;
         deployment.Fit(settings.Experiment);
+        if (!isLive && HasHugeAccounts(settings.Experiment))
+            swarm.Keys.Set("drain", $"{HugeAccountDrains * drainMs}ms");
 
         var faults = new DrawnFaults(swarm, outline);
         faults.DrawPlanned();

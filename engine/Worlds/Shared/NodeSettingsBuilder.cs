@@ -39,7 +39,7 @@ public sealed class NodeSettingsBuilder
         _direct = [.. _subscribers.Where(s => !_parents.ContainsKey(s))];
         _window = LoadWindows.OfBodies(experiment);
         _observerWindow = LoadWindows.OfObservers(experiment);
-        _batchBytes = ByteCount.Min(ProcessBudget.ModelledBatchBytes(experiment), FrameLimits.BatchMax);
+        _batchBytes = ByteCount.Min(ProcessBudget.BatchBytes(experiment), FrameLimits.BatchMax);
         _frames = FramesOf(experiment);
     }
 

@@ -102,6 +102,17 @@ public sealed class ObserverTreeTests : IDisposable
     }
 
     [Fact]
+    public void A_node_waits_longer_for_its_next_publisher_if_the_last_one_was_only_slow()
+    {
+        _node.Run(1_600);
+        Feed(Parent, 1);
+        _node.Run(2_500);
+        Assert.Equal([Parent, Given.V2], Publishers);
+        _node.Run(500);
+        Assert.Equal([Parent, Given.V2, Given.V3], Publishers);
+    }
+
+    [Fact]
     public void A_relay_catches_up_at_the_pace_of_its_child_unless_that_returns_no_credit()
     {
         Subscribe(after: 0);

@@ -28,7 +28,7 @@ internal readonly record struct OriginLoad(NodeId Node, int Container, double Ra
         ExperimentDefinition experiment, (NodeId Node, int Container, double Share)[] origins, double tps, double round)
     {
         double full = Math.Min(experiment.Batching.MaxTransactions,
-            Math.Max(1, ProcessBudget.ModelledBatchBytes(experiment).Bytes / BytesPerTransaction(experiment)));
+            Math.Max(1, ProcessBudget.BatchBytes(experiment).Bytes / BytesPerTransaction(experiment)));
         if (experiment.Mempool.MaxInFlight > 0)
             full = Math.Min(full, experiment.Mempool.MaxInFlight);
         double delay = experiment.Batching.Policy == BatchingPolicy.Waiting ? round / experiment.Batching.UnderWay

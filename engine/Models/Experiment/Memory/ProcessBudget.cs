@@ -124,12 +124,6 @@ public sealed record ProcessBudget
         return ByteCount.Min(experiment.Batching.MaxBytes, new ByteCount(Math.Max(BatchBytesMin, share / 8)));
     }
 
-    /// <summary>Largest size of a batch in a simulation: that of a live node, unless the scenario states what a process holds. A
-    /// batch of all that wait is always limited, because it grows with every outage.</summary>
-    public static ByteCount ModelledBatchBytes(ExperimentDefinition experiment) =>
-        experiment.ModelsProcessMemory || experiment.Batching.Policy == BatchingPolicy.Waiting
-            ? BatchBytes(experiment) : experiment.Batching.MaxBytes;
-
     /// <summary>Most bytes of changed state that a node of a container lets wait for its disk: its share of the write buffers. With
     /// <see cref="ExperimentDefinition.ModelsProcessMemory"/>, it is at most <see cref="StateBuffer"/>.</summary>
     public static ByteCount StateBufferOf(ExperimentDefinition experiment, Container container)

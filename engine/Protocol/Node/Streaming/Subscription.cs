@@ -10,6 +10,8 @@ namespace Aurigraph.Node.Streaming;
 /// keeps its own children meanwhile, and returns once both it and its parent have caught up.</remarks>
 internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink link, LogIndex received)
 {
+    private const long PatienceMax = 16;
+
     private readonly Duration _silence = Duration.FromMilliseconds(1500) * settings.Slowdown;
     private readonly Duration _standstill = Duration.FromMilliseconds(6000) * settings.Slowdown;
     private readonly PublisherChoice _choice = new(settings);
@@ -20,6 +22,10 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
 
     // Whether the publisher was heard since the last subscription. Times cannot tell: an earlier one may be heard at the same instant.
     private bool _hearsPublisher;
+
+    // By how much the time-outs are stretched, and whether that was raised since the last subscription.
+    private long _patience = 1;
+    private bool _hasRaisedPatience;
     private Term _term;
     private NodeId _leader;
     private VirtualTime _subscribedAt = clock.Now;
@@ -63,6 +69,8 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
 
     private Duration Quiet => clock.Now - VirtualTime.Max(_heardAt, _subscribedAt);
 
+    private Duration QuietMax => _silence * _patience;
+
     /// <summary>Asks for the stream after <see cref="Received"/>: from the same publisher again, or from the best one if there is
     /// none.</summary>
     public void Subscribe() => SubscribeTo(_followsParent ? settings.Parent : Publisher.IsNone ? _choice.Best : Publisher);
@@ -90,10 +98,11 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
         {
             (_heardAt, Reported, _silent) = (clock.Now, reported, NodeId.None);
             _wasAnswered = _hearsPublisher = true;
+            _patience = reported <= Received ? 1 : _patience;
             return true;
         }
         if (hasContent)
-            _choice.OnLateEntries(clock.Now);
+            OnLateEntries();
         if (from == settings.Parent && !Publisher.IsNone && reported >= _returnsAt)
         {
             Request(Publisher, StreamContent.None);
@@ -157,8 +166,8 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <param name="holdsUpStream">Whether so much waits in this node that its publisher may lack credit.</param>
     public void Check(bool isIdle, bool holdsUpStream)
     {
-        bool isStuck = Reported > Received && isIdle && clock.Now - _progressAt >= _standstill + settings.ObserverDelay;
-        bool isSilent = Quiet >= _silence;
+        bool isStuck = Reported > Received && isIdle && clock.Now - _progressAt >= (_standstill * _patience) + settings.ObserverDelay;
+        bool isSilent = Quiet >= QuietMax;
         if (isSilent && _silent.IsNone && !_followsParent && _hearsPublisher)
             _silent = Publisher;
         if (Publisher.IsNone || _gapAfter == Received)
@@ -167,6 +176,15 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             MoveOn();
         else if (!_followsParent)
             CompareValidators(holdsUpStream);
+    }
+
+    /// <summary>A publisher that this node has left still delivers, so it was slow and not dead. Each change wastes a window of entries
+    /// and crowds the link further, so the node waits twice as long for the next publisher, until it has caught up.</summary>
+    private void OnLateEntries()
+    {
+        _choice.OnLateEntries(clock.Now);
+        if (!_hasRaisedPatience)
+            (_patience, _hasRaisedPatience) = (Math.Min(2 * _patience, PatienceMax), true);
     }
 
     private void CompareValidators(bool holdsUpStream)
@@ -178,7 +196,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             _wayBack = change.IsWorthSnapshot ? NodeId.None : former;
             return;
         }
-        bool isFallingSilent = Quiet + (CommittedStream.CheckInterval * settings.Slowdown) >= _silence;
+        bool isFallingSilent = Quiet + (CommittedStream.CheckInterval * settings.Slowdown) >= QuietMax;
         foreach (NodeId validator in _choice.Ask(Publisher, isFallingSilent, clock.Now))
             link.Send(validator, StreamSubscribe.Question, TrafficClass.Control);
         if (_trustsParent && _hearsPublisher)
@@ -206,7 +224,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     {
         if (_followsParent)
             Request(settings.Parent, StreamContent.None);
-        NodeId next = _followsParent ? _choice.Best : _choice.After(Publisher, wasSilent: Quiet >= _silence, clock.Now);
+        NodeId next = _followsParent ? _choice.Best : _choice.After(Publisher, wasSilent: Quiet >= QuietMax, clock.Now);
         _followsParent = false;
         SubscribeTo(next);
     }
@@ -219,7 +237,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
 
     private void SubscribeTo(NodeId publisher)
     {
-        (Publisher, _wayBack, _hearsPublisher) = (publisher, NodeId.None, false);
+        (Publisher, _wayBack, _hearsPublisher, _hasRaisedPatience) = (publisher, NodeId.None, false, false);
         _subscribedAt = _progressAt = clock.Now;
         (Reported, _subscribedAfter, _reportedBefore, _returnsAt, _gapAfter) = (Received, Received, null, null, null);
         _choice.Excuse();
