@@ -9,6 +9,8 @@ internal static class CapacityCharts
     /// <summary>The charts with the names of their files. Curves are numbered because their names come from the input.</summary>
     public static IEnumerable<(string Name, Chart Chart)> Of(StudyView view)
     {
+        yield return ("throughput", ThroughputBars.Of(view));
+        yield return ("memory-use", MemoryUse.Of(view));
         yield return ("load-finality", LoadFinalityDrawing.Of(view));
         yield return ("ladder", LadderDrawing.Of(view));
         if (view.Subject is { Capacity: { Inputs.Count: > 0, Knee: not null } } subject)

@@ -9,6 +9,7 @@ using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
+using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Writers;
 
 namespace Aurigraph.Reports.Capacity;
@@ -28,22 +29,22 @@ public static class CapacityReport
     {
         ArgumentNullException.ThrowIfNull(study);
         var view = StudyView.Of(study, options ?? CapacityReportOptions.Default);
-        var verdict = CapacityVerdict.Of(view);
-        var recommendation = Recommendation.Of(view);
         string[] labels = [.. view.Experiments.Select(e => ScenarioLabel.Long(e.Name))];
-        return new Report("capacity report", verdict.Sentence, view.Caveats)
+        return new Report("capacity report", Headline.Of(view), view.Caveats)
         {
             Title = $"Capacity: {string.Join(", ", labels.Take(LabelsMax))}{(labels.Length > LabelsMax ? " and more" : "")}",
             Subjects = CapacityPage.Subjects(view),
             Date = view.Options.Date,
-            Advice = recommendation is null ? null
-                : new Advice(recommendation.Take, recommendation.Why, CapacityPage.Grounds(view, recommendation)),
-            Lead = CapacityPage.Lead(view, verdict),
+            Lead = CapacityPage.Lead(view),
             Body = CapacityPage.Body(view),
-            Summary = CapacitySummary.Of(view, verdict, recommendation),
+            Summary = CapacitySummary.Of(view),
             Assets = new PageAssets("capacity.css"),
         };
     }
+
+    /// <summary>What the knees alone say, for a study that is still running.</summary>
+    /// <param name="study">The study so far. At least one of its scenarios has a knee or an estimate.</param>
+    public static string EarlyVerdict(CapacityStudy study) => Headline.FromLoads(study);
 
     /// <summary>Checks before a study that its report can be written. Creates the parent of the folder and leaves no other
     /// traces.</summary>
@@ -80,12 +81,26 @@ public static class CapacityReport
             // Without a finished scenario, a chart would say that no load was sustained.
             if (study.Scenarios.Count > 0)
                 CapacityCharts.Write(Path.Combine(into, "charts"), view);
-            if (study.SearchedScenario is { } scenario)
-                Text(into, Recommendation.FileName, scenario);
+            foreach ((string name, string content) in Designs(study))
+                Text(into, name, content);
             Text(into, "report.md", twin);
             Text(into, "report.html", page);
             Text(into, Marker, document);
         }, Marker);
+    }
+
+    /// <summary>The scenarios with the best settings, and the design on other hardware with its page.</summary>
+    private static IEnumerable<(string Name, string Content)> Designs(CapacityStudy study)
+    {
+        foreach (ScenarioCapacity tuned in study.Scenarios.Where(s => s.Tuned?.ScenarioText is not null))
+            yield return (SettingsWords.FileOf(tuned.Name), tuned.Tuned!.ScenarioText!);
+        if (study.SearchedScenario is { } scenario)
+            yield return (Recommendation.FileName, scenario);
+        if (study.Search is { } search)
+        {
+            string target = $"{DesignWords.Rate(search.Scenario.Workload.PeakRate)}, {study.ServiceLevel}";
+            yield return (OtherHardware.PageName, HtmlWriter.Page(PlanReport.Of(search, target)));
+        }
     }
 
     private static bool HasFinishedScenarios(string folder)

@@ -8,10 +8,6 @@ public sealed record CapacityReportOptions
     /// <summary>Options without any information.</summary>
     public static CapacityReportOptions Default { get; } = new();
 
-    /// <summary>The number of laws that hold, for example "31 laws hold in this version's tests"; null when they were not
-    /// checked.</summary>
-    public string? Laws { get; init; }
-
     /// <summary>Source and age of the costs, for example "reference, 11 Nov 2026 (13 days old)"; null to show only their names.</summary>
     public string? CostTable { get; init; }
 
@@ -27,6 +23,9 @@ public sealed record CapacityReportOptions
 
     /// <summary>The date of the study, for the header. Null omits it, so that equal studies give equal pages.</summary>
     public DateOnly? Date { get; init; }
+
+    /// <summary>Whether a terminal gets more than the first screen.</summary>
+    public bool HasDetails { get; init; }
 
     /// <summary>Path of the page, as the terminal tells it to the reader.</summary>
     public string PagePath { get; init; } = "report.html";

@@ -1,6 +1,8 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Model;
@@ -11,6 +13,8 @@ namespace Aurigraph.Reports.Capacity;
 /// about.</summary>
 internal sealed class StudyView
 {
+    private const int ChartedMax = 8;
+
     private StudyView(CapacityStudy study, CapacityReportOptions options)
     {
         Study = study;
@@ -41,12 +45,18 @@ internal sealed class StudyView
     /// <summary>The view of <see cref="CapacityStudy.Subject"/>.</summary>
     public ScenarioView? Subject => Scenarios.FirstOrDefault(s => ReferenceEquals(s.Capacity, Study.Subject));
 
+    /// <summary>The scenario that the first screen is about: the recommended one, or else the subject.</summary>
+    public ScenarioView? Featured => Subject is null ? null : Recommendation.Chosen(this) ?? Subject;
+
+    /// <summary>The scenarios that the charts of the first screen have room for, in the requested order.</summary>
+    public IReadOnlyList<ScenarioView> Charted => [.. Scenarios.Intersect(Scenarios.OrderBy(s => s != Featured).Take(ChartedMax))];
+
     /// <summary>All scenarios, the finished ones first.</summary>
     public IEnumerable<ExperimentDefinition> Experiments =>
         Study.Scenarios.Select(s => s.Experiment).Concat(Study.Unfinished.Select(s => s.Experiment));
 
     /// <summary>The caveats of all scenarios.</summary>
-    public Caveats Caveats => Caveats.Of(Experiments).WithClients(Experiments);
+    public Caveats Caveats => Caveats.Of(Experiments);
 
     public IReadOnlyList<ScenarioView> WithKnee => [.. Scenarios.Where(s => s.Capacity.Knee is not null)];
 
@@ -55,6 +65,10 @@ internal sealed class StudyView
     /// <summary>The titles of the documents that a list of short names refers to. A name may have a section after it.</summary>
     public string Titles(string names) => string.Join("; ", names.Split(", ").Select(name =>
         Study.Sources.FirstOrDefault(s => s.Name == name.Split(' ')[0]) is { } source ? source.Title + name[source.Name.Length..] : name));
+
+    /// <summary>The knee; if the search ended below it, the highest rate that was tried; otherwise 0.</summary>
+    public static double Sustained(ScenarioCapacity scenario) =>
+        scenario.Knee?.Mid ?? (scenario.Outcome == CapacityOutcome.Unbounded ? HighestSustained(scenario) : 0);
 
     /// <summary>The highest rate that a probe sustained; 0 when there is none.</summary>
     public static double HighestSustained(ScenarioCapacity scenario) =>
@@ -86,6 +100,15 @@ internal sealed class ScenarioView
 
     /// <summary>Name for charts.</summary>
     public string Short { get; }
+
+    /// <summary>Name for a row of a small chart.</summary>
+    public string RowName => Label.Length <= 11 ? Label : Short.Length <= 11 ? Short : $"{Short[..4]}…{Short[^6..]}";
+
+    /// <summary>Where a measurement of the knee is expected; null without a knee.</summary>
+    public LikelyRange? Likely => Capacity.Likely;
+
+    /// <summary>The cores that its containers can use together.</summary>
+    public double Cores => Capacity.Experiment.Deployment.CoresOf(Capacity.Experiment.Deployment.Containers);
 
     /// <summary>Highest planned rate; 0 when there is none.</summary>
     public double Need { get; }

@@ -52,6 +52,14 @@ internal sealed record Axis(double Low, double High, IReadOnlyList<double> Ticks
         return new Axis(ticks[0], ticks[^1], [.. ticks.Where((_, i) => i % every == 0)]) { IsLogarithmic = true };
     }
 
+    /// <summary>Logarithmic from the power of ten below a range to just beyond its end, with a tick at each power of ten.</summary>
+    public static Axis InPowersOfTen(double low, double high)
+    {
+        int first = (int)Math.Floor(Math.Log10(low)), last = Math.Max(first + 1, (int)Math.Floor(Math.Log10(high * 1.3)));
+        double[] ticks = [.. Enumerable.Range(first, last - first + 1).Select(power => Math.Pow(10, power))];
+        return new Axis(ticks[0], Math.Max(ticks[^1], high * 1.05), ticks) { IsLogarithmic = true };
+    }
+
     /// <summary>An axis for several series: linear, unless the smallest series would end within its first fortieth.</summary>
     /// <param name="maxima">The largest value of each series, positive; at least one.</param>
     /// <param name="minimum">The smallest value of all series, positive.</param>

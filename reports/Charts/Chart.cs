@@ -13,9 +13,12 @@ internal sealed record Chart(string Finding, string Drawn, Func<bool, SvgCanvas>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>The drawing of a chart that has nothing to show.</summary>
-    public static SvgCanvas Empty(bool narrow, string why)
+    public static SvgCanvas Empty(bool narrow, string why) => Empty(narrow ? "narrow" : "wide", narrow ? 368 : 560, why);
+
+    /// <summary>The same, with a class of the style sheet and a width in pixels.</summary>
+    public static SvgCanvas Empty(string css, int width, string why)
     {
-        SvgCanvas canvas = new(narrow ? "narrow" : "wide", narrow ? 368 : 560, 20, why);
+        SvgCanvas canvas = new(css, width, 20, why);
         canvas.Text("", 0, 14, why);
         return canvas;
     }

@@ -11,6 +11,9 @@ namespace Aurigraph.Reports.Checks;
 /// <summary>The conditions of a capacity study: the verdict on each scenario, and the horizon and figures that the user requires.</summary>
 public static class StudyConditions
 {
+    /// <summary>The name of the condition that a scenario sustains its planned load.</summary>
+    public const string Verdict = "verdict";
+
     /// <summary>Returns the conditions of each scenario, the verdict first.</summary>
     /// <param name="study">The study.</param>
     /// <param name="requirements">Limits on metrics of <see cref="MetricTable.OfStudy"/>, with their whole paths.</param>
@@ -24,7 +27,7 @@ public static class StudyConditions
         [
             .. StudyView.Of(study, CapacityReportOptions.Default).Scenarios.SelectMany(s => (CheckedCondition[])
             [
-                new(s.Capacity.Name, "verdict", s.Decision.Verdict != GoVerdict.No, Sentence(s)),
+                new(s.Capacity.Name, Verdict, s.Decision.Verdict != GoVerdict.No, Sentence(s)),
                 .. study.RequiresHorizon && s.Capacity.Horizon is { } horizon
                     ? [new(s.Capacity.Name, "horizon", horizon.Holds, $"It {horizon.Sentence}.")] : Array.Empty<CheckedCondition>(),
                 .. requirements.Select(r => Judge(s.Capacity.Name, documents[s.Capacity.Name], r)),

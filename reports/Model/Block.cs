@@ -24,6 +24,11 @@ internal sealed record Box(params IEnumerable<Block> Blocks) : Block
     public string Css { get; init; } = "";
 }
 
+/// <summary>Blocks that a page shows only on request, and does not print. Other writers give them a heading.</summary>
+/// <param name="Title">What the reader gets by opening it.</param>
+/// <param name="Blocks">The blocks.</param>
+internal sealed record Fold(string Title, params IEnumerable<Block> Blocks) : Block;
+
 /// <summary>The title of what follows.</summary>
 /// <param name="Finding">The title.</param>
 /// <param name="Detail">A smaller line below it; may be empty.</param>
@@ -43,6 +48,9 @@ public sealed record Prose(string Text, ProseStyle Style = ProseStyle.Plain) : B
 
     /// <summary>The file to which the paragraph leads, relative to the report; null for none. Never input.</summary>
     public string? Target { get; init; }
+
+    /// <summary>A link after the text: its words, and its file relative to the report. Null for none.</summary>
+    internal (string Words, string File)? Link { get; init; }
 
     /// <summary>Classes that replace those of its style; null keeps them. Never input.</summary>
     internal string? Css { get; init; }

@@ -44,9 +44,6 @@ internal enum FactLayout
     /// <summary>Small cells, each with its name above its text.</summary>
     Grid,
 
-    /// <summary>Columns, each with its name as a heading.</summary>
-    Answers,
-
     /// <summary>A list whose items start with their names.</summary>
     Bullets,
 

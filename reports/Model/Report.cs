@@ -26,9 +26,6 @@ public sealed record Report(string Kind, string Verdict, Caveats Caveats)
     /// <summary>The key figures above the verdict of a page.</summary>
     public IEnumerable<Block> Opening { get; init; } = [];
 
-    /// <summary>What to do. It is the headline of a page, and the verdict follows it; null if the verdict is the headline.</summary>
-    public Advice? Advice { get; init; }
-
     /// <summary>The sentences that complete the verdict.</summary>
     public IEnumerable<Block> Lead { get; init; } = [];
 
@@ -58,12 +55,6 @@ public sealed record Subject(string Text)
     /// <summary>Whether it has the colour of a failure.</summary>
     public bool IsAlarming { get; init; }
 }
-
-/// <summary>A recommendation, which prints on one page.</summary>
-/// <param name="Take">What to do.</param>
-/// <param name="Why">The reason, in a sentence.</param>
-/// <param name="Grounds">What supports it.</param>
-public sealed record Advice(string Take, string Why, IEnumerable<Block> Grounds);
 
 /// <summary>The command with which a reader goes on.</summary>
 /// <param name="Command">The command, ready for a shell.</param>

@@ -104,7 +104,7 @@ public static class OrderWords
     internal static string Few(IReadOnlyList<string> names) =>
         names.Count <= 4 ? string.Join(", ", names) : $"{string.Join(", ", names.Take(3))} and {names.Count - 3} more";
 
-    private static string Scheme(SignatureScheme scheme) => scheme switch
+    internal static string Scheme(SignatureScheme scheme) => scheme switch
     {
         SignatureScheme.Ed25519 => "Ed25519",
         SignatureScheme.EcdsaP256 => "ECDSA",

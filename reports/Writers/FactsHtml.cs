@@ -12,7 +12,6 @@ internal static class FactsHtml
         return facts.Layout switch
         {
             FactLayout.Grid => $"<dl class=\"trust\">\n{Each(GridCell)}</dl>\n",
-            FactLayout.Answers => $"<div class=\"answers\">\n{Each(f => $"<div><h2>{Name(f)}</h2><p>{Text(f)}</p></div>")}</div>\n",
             FactLayout.Bullets => $"<ul class=\"limits\">\n{Each(f => $"<li><b>{Name(f)}:</b> {Text(f)}</li>")}</ul>\n",
             FactLayout.Codes => $"<ul class=\"lines\">\n{Each(f => $"<li><code>{Name(f)}</code>{Text(f)}</li>")}</ul>\n",
             _ => $"<dl class=\"facts\">\n{Each(Pair)}</dl>\n",

@@ -53,17 +53,14 @@ public static class HtmlWriter
     {
         string verdict = Html.Headline(report.Verdict), lead = Of(report.Lead);
         string caveats = Of(report.Caveats.All.Select(caveat => caveat.AsProse()));
-        if (report.Advice is not { } advice)
-            return $"<h1{Class(report.IsAlarming ? "verdict fail" : "verdict")}>{verdict}</h1>\n{lead}{caveats}";
-        return $"<div class=\"decision\">\n<h1 class=\"verdict\">{Html.Prose(advice.Take)} "
-            + $"<span class=\"reason\">{Html.Prose(advice.Why)}</span></h1>\n{caveats}{Of(advice.Grounds)}</div>\n"
-            + $"<h2 class=\"verdict finding\">{verdict}</h2>\n{lead}";
+        return $"<h1{Class(report.IsAlarming ? "verdict fail" : "verdict")}>{verdict}</h1>\n{lead}{caveats}";
     }
 
     private static string Markup(Block block) => block switch
     {
         Section section => $"<section{Class(section.Css)}>\n{Of(section.Blocks)}</section>\n",
         Box box => $"<div{Class(box.Css)}>\n{Of(box.Blocks)}</div>\n",
+        Fold fold => $"<details>\n<summary>{Html.Escape(fold.Title)}</summary>\n{Of(fold.Blocks)}</details>\n",
         Heading heading => Title(heading),
         Prose prose => Paragraph(prose),
         Bullets list => $"<ul{Class(list.Css)}>\n{string.Concat(list.Items.Select(item => Item(list.Parts(item))))}</ul>\n",
@@ -95,7 +92,8 @@ public static class HtmlWriter
         };
         string name = prose.Name.Length > 0 ? $"<b>{Html.Prose(prose.Name)}</b> " : "";
         string text = Html.Prose(prose.Text);
-        return $"<p{Class(css)}>{name}{(prose.Target is { } target ? Link(target, text) : text)}</p>\n";
+        string more = prose.Link is var (words, file) ? $" {Link(Uri.EscapeDataString(file), Html.Escape(words))}" : "";
+        return $"<p{Class(css)}>{name}{(prose.Target is { } target ? Link(target, text) : text)}{more}</p>\n";
     }
 
     private static string Item(IReadOnlyList<string> parts) =>

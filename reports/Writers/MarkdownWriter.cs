@@ -15,9 +15,7 @@ public static class MarkdownWriter
         ArgumentNullException.ThrowIfNull(report);
         string verdict = Escape(report.Verdict), lead = Of(report.Lead);
         string caveats = Of(report.Caveats.All.Select(caveat => caveat.AsProse()));
-        string top = report.Advice is { } advice
-            ? $"# {Escape($"{advice.Take} {advice.Why}")}\n\n{caveats}{Of(advice.Grounds)}## {verdict}\n\n{lead}"
-            : $"# {verdict}\n\n{lead}{caveats}";
+        string top = $"# {verdict}\n\n{lead}{caveats}";
         string next = report.Next is { } step ? Of(new Heading("Next", step.Purpose), new Listing([step.Command])) : "";
         return top + Of(report.Opening) + Of(report.Body) + next;
     }
@@ -46,11 +44,11 @@ public static class MarkdownWriter
     {
         Section section => Of(section.Blocks),
         Box box => Of(box.Blocks),
+        Fold fold => Of([new Heading(fold.Title), .. fold.Blocks]),
         Heading heading => $"{(heading.IsMinor ? "###" : "##")} {Escape(heading.Finding)}\n\n{Paragraph(Escape(heading.Detail))}",
         Prose prose => Paragraph(Sentences(prose)),
         Bullets list => List(list.Items.Select(item => Item(list.Parts(item)))),
         Listing listing => Fenced(listing),
-        Facts { Layout: FactLayout.Answers } answers => string.Concat(answers.Items.Select(answer => Paragraph(Named(answer)))),
         Facts facts => List(facts.Items.Select(Named)),
         Tiles tiles => Markup(tiles.AsFacts()),
         ReportTable table => Table(table),
@@ -66,6 +64,7 @@ public static class MarkdownWriter
     private static string Sentences(Prose prose)
     {
         string text = prose.Target is { } target ? $"[{Escape(prose.Text)}]({target})" : Escape(prose.Text);
+        text += prose.Link is var (words, file) ? $" [{Escape(words)}]({Uri.EscapeDataString(file)})" : "";
         string named = prose.Name.Length > 0 ? $"**{Escape(prose.Name)}** {text}" : text;
         return prose.Style switch
         {

@@ -33,6 +33,7 @@ public static class TerminalWriter
     {
         Section section => Of(section.Blocks).Prepend(""),
         Box box => Of(box.Blocks),
+        Fold fold => Of([new Heading(fold.Title), .. fold.Blocks]),
         Heading heading => [heading.Detail.Length > 0 ? $"{heading.Finding}: {heading.Detail}" : heading.Finding],
         Prose prose => [Sentences(prose)],
         Bullets list => list.Items.Select(item => Indent + item),

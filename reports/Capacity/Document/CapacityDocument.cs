@@ -43,12 +43,12 @@ public static class CapacityDocument
             ["version"] = study.Version,
             ["commit"] = ProgramRelease.Commit,
             ["partial"] = study.Partial,
-            ["verdict"] = Of(CapacityVerdict.Of(view)),
-            ["recommendation"] = Recommendation.Of(view) is not { } taken ? null : new JsonObject
+            ["verdict"] = Of(CapacityVerdict.Of(view), FirstScreen.Of(view)),
+            ["recommendation"] = !Recommendation.IsMade(view) ? null : new JsonObject
             {
-                ["text"] = $"{taken.Take} {taken.Why}",
+                ["text"] = $"{Headline.Of(view)} {OtherHardware.Of(view)}".TrimEnd(),
                 ["scenario"] = Recommendation.Chosen(view)?.Capacity.Name,
-                ["design"] = Recommendation.DesignOf(view) is { } design ? Of(design) : null,
+                ["design"] = Recommendation.DesignOf(view) is { } design ? Of(design, study.SearchedWith) : null,
                 ["qualifies"] = study.Search?.Order?.Qualifies,
             },
             ["serviceLevel"] = study.ServiceLevel,
@@ -59,7 +59,10 @@ public static class CapacityDocument
             ["environment"] = Of(study.Environment),
             ["liveComparison"] = live is null ? null : Of(live),
             ["effort"] = Of(study.Effort),
-            ["scenarios"] = List(study.Scenarios, s => Of(s, study)),
+            ["scenarios"] = List(view.Scenarios, s => Of(s.Capacity, DailyWrites.Of(s), study)),
+            ["cases"] = List(study.Cases, c => new JsonObject { ["change"] = c.Change, ["tps"] = Number(c.Tps),
+                ["bestSettingsTps"] = Number(c.BestTps) }),
+            ["contrast"] = Of(study.Contrast),
             ["unfinished"] = List(study.Unfinished, s => new JsonObject { ["scenario"] = s.Experiment.Name,
                 ["estimatedKneeTps"] = Number(s.Knee?.Tps), ["basis"] = s.Knee?.BasisName }),
             ["bestDesigns"] =
@@ -103,23 +106,26 @@ public static class CapacityDocument
         _ => study.IsThorough ? "bisected" : "measured",
     };
 
-    private static JsonObject Of(Plan design) => new()
+    private static JsonObject Of(Plan design, IReadOnlyList<string> searchedWith) => new()
     {
         ["tps"] = Number(design.Target.Tps),
         ["price"] = Number(design.PricePlanned),
         ["bill"] = BillDocument.Of(design.Bill),
         ["highestTps"] = Number(design.Limit?.Tps),
-        ["changes"] = List(design.Changes, c => JsonValue.Create(c.Setting)),
+        ["priceWithoutArchive"] = Number(Math.Round(design.Bill.Total - design.Bill.ArchivePrice, 2)),
+        ["archivePricePerDay"] = Number(OtherHardware.ArchivePricePerDay(design)),
+        ["changes"] = List(searchedWith.Concat(design.Changes.Select(c => c.Setting)), setting => JsonValue.Create(setting)),
         ["givesUp"] = List(design.GivesUp, g => JsonValue.Create(g)),
     };
 
-    private static JsonObject Of(ScenarioCapacity scenario, CapacityStudy study) => new()
+    private static JsonObject Of(ScenarioCapacity scenario, DailyWrites? writes, CapacityStudy study) => new()
     {
         ["scenario"] = scenario.Name,
         ["outcome"] = Name(scenario.Outcome),
         ["remark"] = scenario.Remark,
         ["kneeTps"] = scenario.Knee is { } knee
             ? new JsonObject { ["low"] = Number(knee.Low), ["mid"] = Number(knee.Mid), ["high"] = Number(knee.High) } : null,
+        ["likelyTps"] = Of(scenario.Likely),
         ["kneeMethod"] = KneeMethod(scenario, study),
         ["fallbackReason"] = scenario.FallbackReason,
         ["seedSpread"] = scenario.Knee is { } spread
@@ -146,19 +152,47 @@ public static class CapacityDocument
             ["fatalMs"] = Number(overload.Fatal?.Milliseconds) } : null,
         ["horizon"] = scenario.Horizon is { } horizon ? HorizonDocument.Of(horizon) : null,
         ["cheapestChange"] = scenario.CheapestChange,
-        ["bestSettings"] = scenario.Tuned is not { } best ? null : new JsonObject
-        {
-            ["sustainedTps"] = Number(best.SustainedTps),
-            ["ceilingTps"] = Number(best.CeilingTps),
-            ["changes"] = List(best.Changes, c => JsonValue.Create(c.Setting)),
-        },
+        ["bestSettings"] = scenario.Tuned is { } best ? Of(best, scenario.Name) : null,
+        ["writtenBytesPerDay"] = Of(writes),
         ["claimMode"] = List(scenario.ClaimMode, s => new JsonObject { ["step"] = s.Text, ["kneeTps"] = Number(s.Knee) }),
         ["claims"] = List(study.Claims.Where(c => c.Scenario == scenario.Name), Of),
         ["curves"] = List(scenario.Curves, Of),
     };
 
-    private static JsonObject Of(CapacityVerdict verdict) =>
-        new() { ["sentence"] = verdict.Sentence, ["measurement"] = verdict.Measurement, ["beneath"] = verdict.Beneath };
+    private static JsonObject Of(CapacityVerdict verdict, FirstScreen screen) => new()
+    {
+        ["sentence"] = verdict.Sentence,
+        ["cause"] = screen.Cause,
+        ["remedy"] = screen.Remedy,
+        ["caveat"] = screen.Caveat,
+        ["measurement"] = verdict.Measurement,
+        ["beneath"] = verdict.Beneath,
+    };
+
+    private static JsonObject Of(BestSettings best, string scenario) => new()
+    {
+        ["sustainedTps"] = Number(best.SustainedTps),
+        ["ceilingTps"] = Number(best.CeilingTps),
+        ["likelyTps"] = Of(best.Likely),
+        ["finalityP95"] = Number(best.Finality.P95),
+        ["changes"] = List(best.Changes, c => JsonValue.Create(c.Setting)),
+        ["givesUp"] = List(best.GivesUp, g => JsonValue.Create(g)),
+        ["file"] = best.ScenarioText is null ? null : SettingsWords.FileOf(scenario),
+    };
+
+    private static JsonObject? Of(LikelyRange? range) =>
+        range is null ? null : new() { ["low"] = Number(range.Low), ["high"] = Number(range.High) };
+
+    private static JsonObject? Of(DailyWrites? writes) => writes is null ? null
+        : new() { ["validator"] = Number(writes.Validator), ["business"] = Number(writes.Business), ["archive"] = Number(writes.Archive) };
+
+    private static JsonObject? Of(ScenarioContrast? contrast) => contrast is null ? null : new()
+    {
+        ["reference"] = contrast.Reference,
+        ["scenario"] = contrast.Scenario,
+        ["changes"] = List(contrast.Changes, c => new JsonObject { ["keys"] = List(c.Keys, key => JsonValue.Create(key)),
+            ["from"] = c.From, ["to"] = c.To, ["gain"] = Number(c.Gain) }),
+    };
 
     private static JsonObject Of(KneeLimit limit) => new()
     {
@@ -250,7 +284,7 @@ public static class CapacityDocument
         return finality;
     }
 
-    // The peak at 70 % of the knee, as on the cards. An object with a property per role, for easy access.
+    // The peak at 70 % of the knee. An object with a property per role, for easy access.
     private static JsonObject? MemoryPeak(ScenarioCapacity scenario)
     {
         if (scenario.AtSeventyPercent is not { } point)

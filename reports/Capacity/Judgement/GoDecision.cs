@@ -19,7 +19,7 @@ internal sealed record GoDecision(GoVerdict Verdict, IReadOnlyList<Ground> Groun
         {
             CapacityOutcome.Sustained when scenario.Knee is { } knee =>
                 knee.Mid < need ? new(GoVerdict.No, [new Ground.KneeBelow(knee.Mid)])
-                : Conditions(scenario, knee, need, fullest).ToList() is [_, ..] conditions ? new(GoVerdict.GoIf, conditions)
+                : Conditions(scenario, need, fullest).ToList() is [_, ..] conditions ? new(GoVerdict.GoIf, conditions)
                 : new GoDecision(GoVerdict.Go, []),
             CapacityOutcome.Unbounded => new(GoVerdict.GoIf, [SearchEnded(StudyView.HighestSustained(scenario), need)]),
             _ => new(GoVerdict.No, [new Ground.NoKnee(scenario.Outcome)]),
@@ -28,10 +28,10 @@ internal sealed record GoDecision(GoVerdict Verdict, IReadOnlyList<Ground> Groun
 
     private static Ground.SearchEnded SearchEnded(double highest, double need) => new(highest, ReachesPlan: highest >= need && need > 0);
 
-    private static IEnumerable<Ground> Conditions(ScenarioCapacity scenario, KneeEstimate knee, double need, RoleMemory? fullest)
+    private static IEnumerable<Ground> Conditions(ScenarioCapacity scenario, double need, RoleMemory? fullest)
     {
-        if (knee.Low < need)
-            yield return new Ground.LowEndBelow(knee.Low);
+        if (scenario.Likely is { } likely && likely.Low < need)
+            yield return new Ground.LowEndBelow(likely.Low);
         if (fullest is not null && Headroom(fullest) < HeadroomMin)
             yield return new Ground.LittleMemory(fullest, Math.Max(0, Headroom(fullest)));
         if (scenario.Ceilings.FirstOrDefault(c => !c.BoundsCommits && c.Tps < need) is { } slowest)

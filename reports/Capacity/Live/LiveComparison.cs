@@ -10,9 +10,6 @@ namespace Aurigraph.Reports.Capacity.Live;
 /// <param name="Figures">Projected and measured figures, in the order of the result; at least one.</param>
 public sealed record LiveComparison(string Scenario, DateOnly Date, MachineEnvironment Machine, IReadOnlyList<ProjectedFigure> Figures)
 {
-    /// <summary>Shown in reports when no comparison is known.</summary>
-    public const string NoneKnown = "No live run has been compared on this machine: the error of the projection is unknown.";
-
     /// <summary>Whether the projection was fitted to a pilot run; null if the result does not say.</summary>
     public bool? Pilot { get; init; }
 }

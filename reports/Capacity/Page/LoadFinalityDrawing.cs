@@ -12,21 +12,25 @@ internal static class LoadFinalityDrawing
 
     /// <summary>Returns the chart.</summary>
     public static Chart Of(StudyView view) => new(CapacityFindings.LoadFinality(view),
-        "Markers: the highest sustained load. Lines: the probes of the search.", narrow => Draw(view, narrow));
+        "Against load, as written; a marker is the highest sustained load",
+        narrow => narrow ? Draw(view, "narrow", (368, 208, 4, 5)) : Draw(view, "wide", (648, 196, 6, 3)));
 
-    private static SvgCanvas Draw(StudyView view, bool narrow)
+    /// <summary>The drawing for the first screen, which fits every page.</summary>
+    public static SvgCanvas Small(StudyView view) => Draw(view, "figures", (368, 124, 4, 5));
+
+    private static SvgCanvas Draw(StudyView view, string css, (int Width, int Height, int Steps, int Lanes) size)
     {
         IReadOnlyList<LoadCurve> curves = LoadCurve.Of(view);
         if (curves.Count == 0)
-            return Chart.Empty(narrow, "No probe measured finality.");
-        (int width, int height, int steps, int lanes) = narrow ? (368, 208, 4, 5) : (648, 196, 6, 3);
+            return Chart.Empty(css, size.Width, "No probe measured finality.");
+        (int width, int height, int steps, int lanes) = size;
         double right = width - 8, most = LoadCurve.Ceiling(view, curves);
         Axis loads = Loads(curves, steps);
         // The end of a line does not depend on the height of the labels, so the lanes can be determined first.
         (int Lane, double Middle)[] labels = EndLabels.Place(
             [.. curves.Select(c => EndLabels.Of(Name(c), loads.Place(Clipped(c, most)[^1].Rate, Left, right)))], Left, width, lanes);
         double top = 39 + (15 * labels.Max(l => l.Lane)), bottom = top + height;
-        SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 50, Finding(view, curves));
+        SvgCanvas canvas = new(css, width, (int)bottom + 50, Finding(view, curves));
         ChartFrame frame = new(canvas, loads, Finalities(view, curves, height)) { Left = Left, Top = top, Right = right, Bottom = bottom };
         if (view.Level.LimitMs is { } level)
             canvas.Rectangle("band", Left, top, right - Left, frame.Y(level) - top);
@@ -67,7 +71,7 @@ internal static class LoadFinalityDrawing
     }
 
     private static string Name(LoadCurve curve) =>
-        curve.Scenario.Capacity.Knee is { } knee ? $"{curve.Scenario.Short} {NumberFormat.Short(knee.Mid)}" : curve.Scenario.Short;
+        curve.Scenario.Capacity.Knee is { } knee ? $"{curve.Scenario.Short} {LoadWords.About(knee.Mid)}" : curve.Scenario.Short;
 
     private static void Series(ChartFrame frame, LoadCurve curve, int lane, double middle)
     {
@@ -103,7 +107,7 @@ internal static class LoadFinalityDrawing
         return inside.Count > 0 ? inside : [(curve.Points[0].Rate, most)];
     }
 
-    // Marks the planned rate if it is the same for all scenarios. Otherwise only the cards show it.
+    // Marks the planned rate if it is the same for all scenarios.
     private static void Planned(ChartFrame frame, StudyView view)
     {
         double[] needs = [.. view.Scenarios.Select(s => s.Need).Where(n => n > 0).Distinct()];

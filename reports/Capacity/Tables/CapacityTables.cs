@@ -21,17 +21,16 @@ internal static class CapacityTables
     /// <summary>Inputs that explain at least this share of the variance have a row.</summary>
     private const double Explains = 0.005;
 
-    /// <summary>One row per scenario, with the contents of the cards.</summary>
+    /// <summary>One row for each scenario, with its figures at 70 % of the knee.</summary>
     public static ReportTable Scenarios(StudyView view) =>
         new("scenarios", CapacityFindings.Scenarios(view), $"{view.Study.ServiceLevel}; finality and memory at 70 % of the knee",
         [new("Scenario", ColumnKind.Head), new("Verdict", ColumnKind.Verdict), new("Sustained TPS", ColumnKind.Strong),
-         new("Interval", ColumnKind.Number), new("Planned", ColumnKind.Number), new("Claimed", ColumnKind.Number),
+         new("Planned", ColumnKind.Number), new("Claimed", ColumnKind.Number),
          new("p95 / p99", ColumnKind.Number), new("Memory left", ColumnKind.Number), new("Container lost", ColumnKind.Number),
          new("First limit"), new("Condition or reason")],
         [.. view.Scenarios.Select(s => new[]
         {
             s.Label, Go(s.Decision.Verdict), Sustained(s),
-            s.Capacity.Knee is { } k ? NumberFormat.Interval(k.Low, k.High) : NumberFormat.Nothing,
             s.Need > 0 ? NumberFormat.Short(s.Need) : NumberFormat.Nothing,
             s.ThroughputClaim is { Rate: { } rate } ? NumberFormat.Short(rate) : NumberFormat.Nothing, Percentiles(s),
             s.Headroom is { } free ? NumberFormat.Percent(free) : NumberFormat.Nothing,
@@ -53,7 +52,7 @@ internal static class CapacityTables
 
     /// <summary>Claims and their projections.</summary>
     public static ReportTable Claims(StudyView view) => new("claims", CapacityFindings.Claims(view),
-        view.Subject is { Capacity.Drawn: not null } ? "Intervals contain 90 % of all draws of the uncertain inputs"
+        view.Subject is { Capacity.Drawn: not null } ? "Intervals cover 90 % of the random samples of all uncertain inputs, your choices included"
         : $"Intervals contain 90 % of {NumberFormat.Plural(view.Study.Seeds.Count, "seed")} with costs drawn within their uncertainty",
         [new("Claim", ColumnKind.Head), new("Scenario"), new("Claimed", ColumnKind.Number), new("Projected", ColumnKind.Strong),
          new("Interval", ColumnKind.Number), new("Verdict", ColumnKind.Verdict), new("Why"), new("Source")],
@@ -67,10 +66,10 @@ internal static class CapacityTables
         string Gain(Ceiling ceiling) => scenario.Capacity.Gains.FirstOrDefault(g => g.Resource == ceiling.Resource) is { } gain
             ? NumberFormat.Change(gain.Gain) : NumberFormat.Nothing;
         return new($"ceilings-{scenario.Series.Css}", CapacityFindings.Ladder(scenario),
-            "Closed forms, transactions per second, lowest first; the gain is the rise of the simulated knee with a quarter more of "
+            "Calculated TPS, lowest first. The gain is how much the simulated load rises with a quarter more of "
                 + "the resource, or the next whole core",
             [new("Resource", ColumnKind.Head), new("Where"), new("Ceiling", ColumnKind.Strong), new("Gain", ColumnKind.Number),
-             new("Closed form", ColumnKind.Code), new("Law")],
+             new("Formula", ColumnKind.Code), new("Law")],
             [.. scenario.Ceilings.Take(RowsMax).Select(c => new[] { CapacityWords.Ceiling(c), c.Where,
                 NumberFormat.Short(c.Tps), Gain(c), c.Formula, c.Law })])
         {
@@ -82,8 +81,8 @@ internal static class CapacityTables
     /// <summary>Lowest ceiling and simulated knee of every scenario.</summary>
     public static ReportTable Order(StudyView view) =>
         new("order", CapacityFindings.Order(view),
-        "Closed form: the lowest ceiling that limits commits; simulated knee: inputs as stated, first seed",
-        [new("Scenario", ColumnKind.Head), new("Nodes", ColumnKind.Number), new("Lowest ceiling"), new("Closed form", ColumnKind.Number),
+        "The lowest calculated ceiling beside the simulated knee, which is the highest sustained load",
+        [new("Scenario", ColumnKind.Head), new("Nodes", ColumnKind.Number), new("Lowest ceiling"), new("Calculated", ColumnKind.Number),
          new("Simulated knee", ColumnKind.Strong), new("Difference", ColumnKind.Number)],
         [.. view.Scenarios.Select(s => new[]
         {
@@ -117,8 +116,8 @@ internal static class CapacityTables
         DesignShare most = view.Study.BestDesigns.MaxBy(b => b.Best)!;
         return new("best-designs",
             $"{ScenarioLabel.Long(most.Scenario)} sustains the most in {NumberFormat.Count(most.Best)} of "
-                + $"{NumberFormat.Count(most.Draws)} draws",
-            "All uncertain inputs are drawn together; an input that several scenarios state alike has the same value in all of them",
+                + $"{NumberFormat.Count(most.Draws)} random samples",
+            "All uncertain inputs are sampled together; an input that several scenarios state alike has the same value in all of them",
             [new("Scenario", ColumnKind.Head), new("Best in", ColumnKind.Strong), new("Low, 5 %", ColumnKind.Number),
              new("Median", ColumnKind.Number), new("High, 95 %", ColumnKind.Number), new("Does not fit", ColumnKind.Number)],
             [.. view.Study.BestDesigns.Select(b => (b, Drawn: view.Study.Scenarios.First(s => s.Name == b.Scenario).Drawn!))
@@ -135,7 +134,7 @@ internal static class CapacityTables
         $"{scenario.Label}: " + (drawn.MeasureFirst is { } first
             ? $"knowing {CapacityWords.Input(first.Input)} would narrow the interval by {NumberFormat.Percent(first.Narrowing)}"
             : "knowing a single input would hardly narrow the interval"),
-        "Share of the variance of sustained TPS (its logarithm, by closed forms) that an input explains, alone and together with others; "
+        "Share of the variance of sustained TPS (its logarithm, by formulas) that an input explains, alone and together with others; "
             + "width of the interval if it were known",
         [new("Input", ColumnKind.Code), new("As stated", ColumnKind.Number), new("Range"), new("Alone", ColumnKind.Number),
          new("Total", ColumnKind.Strong), new("Interval if known", ColumnKind.Number), new("Source")],
@@ -150,13 +149,6 @@ internal static class CapacityTables
             var n => $"{NumberFormat.Count(n)} more inputs explain less than half a percent each: sensitivities.csv.",
         },
     };
-
-    /// <summary>What has to be switched off before the claimed rate is reached.</summary>
-    public static ReportTable ClaimMode(ScenarioView scenario) => new($"claim-mode-{scenario.Series.Css}",
-        CapacityFindings.ClaimMode(scenario), "Each step includes the steps before it; sustained transactions per second",
-        [new("Switched off", ColumnKind.Head), new("Sustained", ColumnKind.Strong)],
-        [.. scenario.Capacity.ClaimMode.Take(RowsMax)
-            .Select(s => new[] { s.Text, s.Knee is { } knee ? NumberFormat.Short(knee) : "nothing" })]);
 
     /// <summary>Figures of the sources that contradict each other.</summary>
     public static ReportTable Contradictions(StudyView view) => new("contradictions", CapacityFindings.Contradictions(view),
@@ -206,14 +198,4 @@ internal static class CapacityTables
 
     private static string Left(int count, string file) =>
         count > RowsMax ? $"The first {RowsMax} of {NumberFormat.Count(count)}; all are in {file}." : "";
-
-    /// <summary>The plans that better settings would help, with the load that each sustains.</summary>
-    public static ReportTable Tuned(StudyView view) => new("tuned", "The same hardware with better settings", "sustained TPS, simulated",
-        [new("Plan", ColumnKind.Head), new("As written", ColumnKind.Number), new("At least", ColumnKind.Strong),
-         new("With", ColumnKind.Code)],
-        [.. from plan in view.Scenarios
-            let best = plan.Capacity.Tuned
-            where best is not null
-            let settings = string.Join(' ', best.Changes.Select(change => change.Setting))
-            select new[] { plan.Label, Sustained(plan), NumberFormat.Short(best.SustainedTps), settings }]);
 }

@@ -99,18 +99,6 @@ internal static class CapacityFindings
             ? "Arithmetic and simulation agree on the order" : "Arithmetic and simulation do not agree on the order";
     }
 
-    /// <summary>The step of claim mode that reaches the claim.</summary>
-    public static string ClaimMode(ScenarioView scenario)
-    {
-        double? claimed = scenario.ThroughputClaim?.Rate;
-        ClaimModeAnswer? reached = claimed is null ? null : scenario.Capacity.ClaimMode.FirstOrDefault(s => s.Knee >= claimed);
-        if (claimed is null)
-            return $"{scenario.Label}: the cost of its limits";
-        return reached is null
-            ? $"{scenario.Label} does not reach {NumberFormat.Short(claimed.Value)} even with all of this switched off"
-            : $"{scenario.Label} reaches {NumberFormat.Short(claimed.Value)} only with this step: {reached.Text}";
-    }
-
     /// <summary>How many contradictions the sources contain.</summary>
     public static string Contradictions(StudyView view) => view.Study.Contradictions.Count == 1
         ? "The sources contradict themselves once"

@@ -1,38 +1,35 @@
-using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Accuracy;
+using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Wording;
 
-/// <summary>The verdict at the top of a capacity report.</summary>
-/// <param name="Sentence">The load that the subject sustains under all inputs tried, compared with what was claimed or planned.</param>
+/// <summary>The verdict of capacity.json.</summary>
+/// <param name="Sentence">The headline of the report.</param>
 /// <param name="Measurement">The inputs that decide the result, and the one to measure first; empty when no input is uncertain.</param>
 /// <param name="Beneath">Scenarios that do not fit, the bottleneck of the subject, and the scope of the report.</param>
 internal sealed record CapacityVerdict(string Sentence, string Measurement, string Beneath)
 {
     /// <summary>The scope of a report, unless its costs are those of other software.</summary>
-    public const string OwnNode = "Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.";
+    private const string OwnNode = "Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.";
 
     /// <summary>The verdict on a study.</summary>
     public static CapacityVerdict Of(StudyView view)
     {
         string scope = view.Caveats.IsOfOtherSoftware ? "" : OwnNode;
         if (view.Subject is not { } subject)
-        {
-            return new CapacityVerdict(view.Study.Unfinished.Count == 0 ? "No scenario was studied."
-                : "Incomplete study: no scenario was finished, so there are only estimates.", "", scope);
-        }
+            return new CapacityVerdict(Headline.Of(view), "", scope);
         string[] beneath =
             [Misfits(view, subject), Limit(subject), DrawnWords.Binding(subject.Capacity.Drawn), Best(view), Outside(view), scope];
-        return new CapacityVerdict((view.Study.Partial ? "Incomplete study: " : "") + Subject(view, subject),
+        return new CapacityVerdict(Headline.Of(view),
             subject.Capacity.Knee is null ? "" : DrawnWords.Measurement(subject.Capacity.Drawn) + DrawnWords.Doubt(subject.Capacity),
             string.Join(' ', beneath.Where(s => s.Length > 0)));
     }
 
     /// <summary>Says which scenarios are far outside the validated range at their knee, with the figures of the subject or the first of
     /// them; empty if none is.</summary>
-    public static string Outside(StudyView view)
+    private static string Outside(StudyView view)
     {
         List<(string Label, string? Figures)> far = [.. view.Scenarios.OrderBy(s => s != view.Subject)
             .Select(s => (s.Label, Figures: s.Capacity is { Knee: { } knee } c ? c.Ledger?.Outside(c.Experiment, knee.Mid) : null))
@@ -53,56 +50,6 @@ internal sealed record CapacityVerdict(string Sentence, string Measurement, stri
                 $"{kin.Label} does not fit, nor {(n == 2 ? "does one other scenario" : $"do {NumberFormat.WordInside(n - 1)} others")}.",
             2 => $"{misfits[0].Label} and {misfits[1].Label} do not fit.",
             var n => $"{NumberFormat.Word(n)} of {NumberFormat.WordInside(view.Scenarios.Count)} scenarios do not fit.",
-        };
-    }
-
-    private static string Subject(StudyView view, ScenarioView subject)
-    {
-        string claimed = subject.ThroughputClaim is { Rate: { } rate } ? $"; claimed {NumberFormat.Short(rate)}" : "";
-        string level = view.Level.LimitMs is null ? $"under {view.Study.ServiceLevel}" : $"at {view.Level.Phrase(view.Study)}";
-        string name = $"{subject.Label} ({Assumed(subject)})";
-        return subject.Capacity switch
-        {
-            { Knee: { } knee, Drawn: { Count: > 0 } drawn } =>
-                $"{name} sustains between {NumberFormat.Short(knee.Low)} and {NumberFormat.Short(knee.High)} TPS "
-                    + $"{level}{Asked(subject, drawn)}.",
-            { Knee: { } knee } =>
-                $"{name} sustains {NumberFormat.Short(knee.Mid)} TPS ({NumberFormat.Interval(knee.Low, knee.High)}) {level}{claimed}.",
-            { Outcome: CapacityOutcome.Unbounded } =>
-                $"{name} sustains at least {NumberFormat.Short(StudyView.HighestSustained(subject.Capacity))} TPS {level}, where the "
-                    + $"search ended{claimed}.",
-            { Outcome: CapacityOutcome.DoesNotFit } => $"{name} does not fit its memory{Fitting(subject.Capacity.Drawn)}{claimed}.",
-            { Outcome: CapacityOutcome.MissesWhenIdle } => $"{name} misses {view.Study.ServiceLevel} even when idle{claimed}.",
-            _ => $"{name} has no knee: no load reached a steady state{claimed}.",
-        };
-    }
-
-    /// <summary>Compares the claimed rate, or else the planned one, with all draws.</summary>
-    private static string Asked(ScenarioView subject, DrawnCapacity drawn) => subject switch
-    {
-        { ThroughputClaim.Rate: { } rate } => $": {DrawnWords.Tried($"the claimed {NumberFormat.Short(rate)}", rate, drawn)}",
-        { Need: > 0 } => $": {DrawnWords.Tried($"the planned {NumberFormat.Short(subject.Need)}", subject.Need, drawn)}",
-        _ => "",
-    };
-
-    private static string Fitting(DrawnCapacity? drawn) => drawn switch
-    {
-        not { Count: > 0 } => "",
-        { Count: var all, Misfits: var misfits } when misfits == all => $" under any input tried (0 of {NumberFormat.Count(all)})",
-        { Count: var all, Misfits: var misfits } =>
-            $" with the inputs as stated, but does in {NumberFormat.Count(all - misfits)} of {NumberFormat.Count(all)} draws",
-    };
-
-    /// <summary>What the figures assume: where the state is stored, and the cores of a shared host.</summary>
-    private static string Assumed(ScenarioView subject)
-    {
-        IReadOnlyList<Experiment.Host> hosts = subject.Capacity.Experiment.Deployment.Hosts;
-        string state = subject.Capacity.Experiment.Storage.IsOnDisk ? "state on disk" : "state in memory";
-        return hosts.Count switch
-        {
-            0 => state,
-            1 => $"{state}, {NumberFormat.Plural(hosts[0].Cores, "core")}",
-            var n => $"{state}, {NumberFormat.Count(n)} hosts",
         };
     }
 

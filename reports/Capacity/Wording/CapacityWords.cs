@@ -105,9 +105,6 @@ internal static class CapacityWords
         _ => "knee not reached",
     };
 
-    /// <summary>"60K (45K–75K)".</summary>
-    public static string Knee(KneeEstimate knee) => $"{NumberFormat.Short(knee.Mid)} ({NumberFormat.Interval(knee.Low, knee.High)})";
-
     /// <summary>A gap in finality: "355 ms", "did not return", "not tested".</summary>
     public static string Gap(ScenarioCapacity plan) => plan.ContainerLossGapMs switch
     {

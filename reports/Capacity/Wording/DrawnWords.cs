@@ -9,23 +9,6 @@ internal static class DrawnWords
 {
     private const int DecidingMax = 3;
 
-    /// <summary>The number of draws that sustain a rate: "it reaches the claimed 1.0M in none of 512 draws".</summary>
-    /// <param name="rate">The rate with a description, for example "the claimed 1.0M".</param>
-    /// <param name="tps">The rate in transactions per second.</param>
-    /// <param name="drawn">The draws.</param>
-    public static string Tried(string rate, double tps, DrawnCapacity drawn)
-    {
-        int reaching = drawn.Reaching(tps);
-        string share = reaching switch
-        {
-            0 => "none of",
-            _ when reaching == drawn.Count => "all",
-            _ when 2 * reaching > drawn.Count => $"{NumberFormat.Count(reaching)} of",
-            _ => $"only {NumberFormat.Count(reaching)} of",
-        };
-        return $"it reaches {rate} in {share} {NumberFormat.Plural(drawn.Count, "draw")}";
-    }
-
     /// <summary>Names the inputs that decide the result and the one to measure first: "Decided by A and B; measure A first, which would
     /// narrow the interval by 43 %." Empty without draws.</summary>
     public static string Measurement(DrawnCapacity? drawn)

@@ -9,9 +9,9 @@ internal static class GoWords
 {
     /// <summary>The rule as stated in the report.</summary>
     public const string Rule =
-        "Go: the low end of the interval reaches the highest planned rate, every container has 10 % of its memory left at 70 % of the "
-            + "knee, all nodes keep up with it until the horizon, and commits go on after any one container or host is lost. "
-        + "Go if: the middle of the interval reaches it; conditions that are missing or untested are listed. No: everything else.";
+        "“Go” means that even the low end of the likely range reaches the planned load, that every container has 10 % of its memory "
+        + "left, that all nodes keep up until the horizon, and that commits go on after any one container or host is lost. “Go if” means "
+        + "that the prediction reaches the planned load, but one of those conditions is not met or was not tested. Otherwise it is “no”.";
 
     /// <summary>The conditions, or the reason against the scenario; without a full stop.</summary>
     public static string Reason(GoDecision decision, ScenarioCapacity scenario)
@@ -23,12 +23,12 @@ internal static class GoWords
             Ground.NoKnee { Outcome: CapacityOutcome.DoesNotFit } => "does not fit its memory",
             Ground.NoKnee { Outcome: CapacityOutcome.MissesWhenIdle } => "misses the service level when idle",
             Ground.NoKnee => "no load reached a steady state",
-            Ground.KneeBelow g => $"knee {NumberFormat.Short(g.Knee)} is below the {planned}{Tried(scenario, need)}",
+            Ground.KneeBelow g => $"knee {NumberFormat.Short(g.Knee)} is below the {planned}",
             Ground.SearchEnded { ReachesPlan: true } g =>
                 $"if memory suffices: {NumberFormat.Short(g.Highest)} was sustained, where the search ended",
             Ground.SearchEnded g => $"if a search above {NumberFormat.Short(g.Highest)} confirms it",
             Ground.LowEndBelow g =>
-                $"if inputs are as stated: the low end, {NumberFormat.Short(g.Low)}, is below the {planned}{Tried(scenario, need)}",
+                $"if a measurement confirms the prediction: the likely range begins at {NumberFormat.Short(g.Low)}, below the {planned}",
             Ground.LittleMemory g =>
                 $"if {CapacityWords.Role(g.Fullest.Role)} containers get more memory: {NumberFormat.Percent(g.FreeShare)} free",
             Ground.FallsBehind g => $"if nodes may fall ever further behind: {g.Where} follows at most {NumberFormat.Short(g.Followed)}",
@@ -41,12 +41,4 @@ internal static class GoWords
             _ => throw new ArgumentOutOfRangeException(nameof(decision), ground, "This ground has no words."),
         }));
     }
-
-    private static string Tried(ScenarioCapacity scenario, double need) => scenario.Drawn is not { Count: > 0 } drawn ? ""
-        : drawn.Reaching(need) switch
-    {
-        0 => $"; none of {NumberFormat.Plural(drawn.Count, "draw")} reaches it",
-        var reaching =>
-            $"; {NumberFormat.Count(reaching)} of {NumberFormat.Plural(drawn.Count, "draw")} {(reaching == 1 ? "reaches" : "reach")} it",
-    };
 }

@@ -34,7 +34,8 @@ internal static class ScenarioLabel
         return head + (Joining.Contains(rest[0]) ? " " : ", ") + string.Join(' ', rest);
     }
 
-    private static bool IsOption(string family) => family.Length == 8 && family.StartsWith("option-", StringComparison.Ordinal);
+    /// <summary>Whether a name is that of an option itself, such as <c>option-b</c>.</summary>
+    public static bool IsOption(string name) => name.Length == 8 && name.StartsWith("option-", StringComparison.Ordinal);
 
     private static string Cut(string text, int max) => text.Length <= max ? text : text[..(max - 1)].TrimEnd() + "…";
 }

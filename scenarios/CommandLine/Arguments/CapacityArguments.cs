@@ -29,20 +29,30 @@ internal sealed class CapacityArguments
 
     private readonly Option<string> _seeds = new("--seeds")
     {
-        Description = $"Searches the knee with this many seeds, from 1 to {CapacitySettings.SeedsMax}, and simulates as many draws of " +
-            $"the uncertain inputs. Default: {DefaultSeeds} seeds, of which all but the first get only a short overload.",
+        Description = $"Searches the highest load with this many seeds, from 1 to {CapacitySettings.SeedsMax}, and simulates as many " +
+            $"random samples of the uncertain inputs. By default there are {DefaultSeeds} seeds, and only the first gets a whole search.",
         HelpName = "N",
     };
 
     private readonly Option<bool> _thorough = new("--thorough")
     {
-        Description = "Bisects every knee, and not only those in doubt. Resolves 0.75 % instead of 3 %, and takes several times as long.",
+        Description = "Finds each highest load by bisection, to 0.75 % instead of 3 %. Takes several times as long.",
     };
 
     private readonly Option<bool> _curves = new("--curves")
     {
-        Description = "Also finds how the knee depends on validators, cores, batch settings, round trips and memory. " +
+        Description = "Also finds how the highest load depends on validators, cores, batch settings, round trips and memory. " +
             "Takes several times as long.",
+    };
+
+    private readonly Option<bool> _noPlan = new("--no-plan")
+    {
+        Description = "Does not search for other hardware if no scenario sustains its planned load.",
+    };
+
+    private readonly Option<bool> _details = new("--details")
+    {
+        Description = "Also prints the limit and the best settings of each scenario, and what the study cost.",
     };
 
     private readonly Option<string> _output = new("--out")
@@ -64,7 +74,8 @@ internal sealed class CapacityArguments
     private readonly Option<string?> _junit = CommonArguments.JUnit();
 
     /// <summary>All options, in the order of the help.</summary>
-    public IEnumerable<Option> All => [_slo, _require, _seeds, _thorough, _curves, _output, _measured, _json, _junit];
+    public IEnumerable<Option> All =>
+        [_slo, _require, _seeds, _thorough, _curves, _noPlan, _details, _output, _measured, _json, _junit];
 
     /// <summary>Reads the options.</summary>
     /// <param name="command">The parsed command line.</param>
@@ -84,6 +95,7 @@ internal sealed class CapacityArguments
         settings = new CapacitySettings(conditions, seeds)
         {
             WithCurves = reading.Flag(_curves),
+            PlansHardware = !reading.Flag(_noPlan),
             IsThorough = reading.Flag(_thorough),
             SearchesEachSeed = reading.Text(_seeds) is not null,
         };
@@ -99,7 +111,10 @@ internal sealed class CapacityArguments
     public CapacityOutput Wanted(ParseResult parsed) => new(
         parsed.GetValue(_output)!, parsed.GetValue(_measured), parsed.GetValue(_json), parsed.GetValue(_junit),
         [.. (parsed.GetValue(_require) ?? [])
-            .Select(text => ThresholdReader.ReadOfStudy(text, out Threshold? limit) is null ? limit : null).OfType<Threshold>()]);
+            .Select(text => ThresholdReader.ReadOfStudy(text, out Threshold? limit) is null ? limit : null).OfType<Threshold>()])
+    {
+        HasDetails = parsed.GetValue(_details),
+    };
 
     private IReadOnlyList<Threshold> Conditions(ArgumentReading reading)
     {
@@ -118,4 +133,8 @@ internal sealed class CapacityArguments
 /// <param name="Json">Whether to print only capacity.json.</param>
 /// <param name="JUnit">File for the conditions as JUnit XML; null for none.</param>
 /// <param name="Requirements">What the figures of every scenario must meet.</param>
-internal sealed record CapacityOutput(string Folder, string? Measured, bool Json, string? JUnit, IReadOnlyList<Threshold> Requirements);
+internal sealed record CapacityOutput(string Folder, string? Measured, bool Json, string? JUnit, IReadOnlyList<Threshold> Requirements)
+{
+    /// <summary>Whether to print more than the first screen.</summary>
+    public bool HasDetails { get; init; }
+}

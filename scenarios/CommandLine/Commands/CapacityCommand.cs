@@ -22,8 +22,8 @@ namespace Aurigraph.CommandLine.Commands;
 /// <summary><c>capacity FILE...</c>: finds the highest load that each scenario sustains, and its bottleneck.</summary>
 internal static class CapacityCommand
 {
-    private const string Description = "Finds the highest load that each scenario sustains within a service level, " +
-        "with its uncertainty and bottleneck, and writes a report.";
+    private const string Description = "Finds the highest load that each scenario sustains, what limits it, and the best settings for the " +
+        "same hardware. Writes a report.";
 
     /// <summary>Creates the command.</summary>
     public static Command Create()
@@ -76,10 +76,11 @@ internal static class CapacityCommand
             CapacityStudy study = place.Run(runner => StudyRun.Execute(order, scenarios, runner, place.Display, watched, interrupt.Token));
             folder = CapacityReport.FolderFor(study, folder);
             bool isGood = !study.Partial && StudyConditions.Of(study, wanted.Requirements).All(c => c.Holds);
+            var inTerminal = new CapacityReportOptions { PagePath = Path.Combine(folder, "report.html"), HasDetails = wanted.HasDetails };
             if (wanted.Json)
                 Console.Out.Write(CapacityDocument.Text(study, live));
             else
-                Terminal.PrintSummary(CapacityReport.Of(study, new() { PagePath = Path.Combine(folder, "report.html") }), isGood);
+                Terminal.PrintSummary(CapacityReport.Of(study, inTerminal), isGood);
             CapacityReport.Write(study, folder,
                 CapacityReportOptions.Default with { Date = DateOnly.FromDateTime(DateTime.Now), CostTable = CostTableOf(study),
                 MachineFactors = MachineOf(study), Live = live });
@@ -113,7 +114,9 @@ internal static class CapacityCommand
         IReadOnlyList<CheckedCondition> conditions = StudyConditions.Of(study, wanted.Requirements);
         JUnitFile.Write(wanted.JUnit, "capacity", conditions, TimeSpan.FromSeconds(study.Effort.Seconds));
         List<CheckedCondition> failed = [.. conditions.Where(c => !c.Holds)];
-        IEnumerable<string> lines = failed.Select(c => $"  fails       {c.Subject}: {c.Condition}: {c.Finding}");
+        // The first screen has already given the verdicts.
+        IEnumerable<string> lines = failed.Where(c => wanted.Json || wanted.HasDetails || c.Condition != StudyConditions.Verdict)
+            .Select(c => $"  fails       {c.Subject}: {c.Condition}: {c.Finding}");
         if (wanted.Json)
             Terminal.Warn(lines);
         else

@@ -8,6 +8,9 @@ namespace Aurigraph.Scenarios.Machines;
 public sealed class MachineFiles
 {
     private const string Example = "aws";
+
+    /// <summary>Stands for the catalog's list even if a file has its name. No path contains this character.</summary>
+    private const string SurelyExample = "\0" + Example;
     private const string ExampleSource = "AWS us-east-1 on demand, prices of 2026";
     private const int BytesMax = 5_000_000;
     private const int VolumesMax = 16;
@@ -46,7 +49,12 @@ public sealed class MachineFiles
         };
     }
 
-    private static bool IsExample(string source) => source == Example && !File.Exists(source);
+    /// <summary>The list of the catalog.</summary>
+    /// <exception cref="InvalidOperationException">The catalog is damaged.</exception>
+    public static MachineList OfCatalog() =>
+        Read([SurelyExample], out IReadOnlyList<string> errors) ?? throw new InvalidOperationException(errors[0]);
+
+    private static bool IsExample(string source) => source == SurelyExample || (source == Example && !File.Exists(source));
 
     private void Add(string source)
     {

@@ -49,7 +49,7 @@ internal static class WholeResults
 
     public static void WriteStudy(string folder)
     {
-        CapacityStudy study = SampleDecisions.Searched(SampleStudies.Drawn(50));
+        CapacityStudy study = SampleDecisions.Tuned(SampleDecisions.Searched(SampleStudies.Drawn(50)), 350_000);
         Duration outage = SampleResult.Experiment.Duration;
         study = study with
         {
@@ -58,7 +58,6 @@ internal static class WholeResults
             Scenarios = [.. study.Scenarios.Select(s => s with
             {
                 FallbackReason = "text",
-                Tuned = new([new("storage.state", "disk", "memory")], 2, 1),
                 RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)], Horizon = SampleDecisions.Horizon,
                 Experiment = s.Experiment with { Costs = s.Experiment.Costs with { Software = "etcd", FailedCheck = "all" } },
             })],

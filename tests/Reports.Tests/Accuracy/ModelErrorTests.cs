@@ -71,7 +71,7 @@ public sealed class ModelErrorTests
     }
 
     [Fact]
-    public void A_capacity_report_states_the_error_without_a_pilot_and_the_range_in_one_line()
+    public void A_capacity_report_states_the_error_of_the_model_and_that_the_design_is_untested()
     {
         CapacityStudy study = SampleStudies.Options with
         {
@@ -79,8 +79,8 @@ public sealed class ModelErrorTests
         };
 
         Assert.Contains(TrustFacts.Of(StudyView.Of(study, CapacityReportOptions.Default)),
-            f => f.Name == "Error without a pilot" && f.Text.Contains("highest throughput 25 %", StringComparison.Ordinal));
+            f => f.Name == "Mean error of predictions" && f.Text.Contains("highest throughput 25 %", StringComparison.Ordinal));
         Assert.Single(TerminalWriter.Lines(CapacityReport.Of(study)), l =>
-            l.Contains("(validated: 2 nodes to 5 nodes)", StringComparison.Ordinal));
+            l.Contains("no network like this one has been measured", StringComparison.Ordinal));
     }
 }

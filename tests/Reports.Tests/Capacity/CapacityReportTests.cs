@@ -51,7 +51,8 @@ public sealed partial class CapacityReportTests : IDisposable
         Assert.Equal(
             [
                 "capacity.json", "ceilings.csv", "charts/curve-1.png", "charts/curve-2.png", "charts/ladder.png",
-                "charts/load-finality.png", "charts/memory.png", "charts/tornado.png",
+                "charts/load-finality.png", "charts/memory-use.png", "charts/memory.png", "charts/throughput.png",
+                "charts/tornado.png",
                 "claims.csv", "contradictions.csv", "curves.csv", "gains.csv", "inputs.csv", "knees.csv", "probes.csv", "report.html",
                 "report.md", "sensitivities.csv",
             ],
@@ -133,7 +134,6 @@ public sealed partial class CapacityReportTests : IDisposable
         string page = Page(SampleStudies.HostileStudy,
             new CapacityReportOptions
             {
-                Laws = SampleStudies.Hostile,
                 CostTable = SampleStudies.Hostile,
                 Omissions = [SampleStudies.Hostile],
             });
@@ -149,23 +149,21 @@ public sealed partial class CapacityReportTests : IDisposable
     }
 
     [Fact]
-    public void The_first_screen_states_the_findings_and_what_was_not_measured()
+    public void Document_and_page_say_what_was_not_measured()
     {
         var verdict = CapacityVerdict.Of(View(SampleStudies.Options));
 
-        Assert.Equal("Option B, one host (state on disk, 16 cores) sustains 60K TPS (45K–75K) at p95 below 200 ms; claimed 1.0M.",
-            verdict.Sentence);
         Assert.StartsWith("Option B as written does not fit.", verdict.Beneath, StringComparison.Ordinal);
         Assert.EndsWith("Projects Aurigraph.Sim’s own node under these costs; the original software was never measured.", verdict.Beneath,
             StringComparison.Ordinal);
-        Assert.Contains("was never measured", Page(SampleStudies.Options), StringComparison.Ordinal);
+        Assert.Contains("not measurements of other software", Page(SampleStudies.Options), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("baseline", "go")]
     [InlineData("option-b-one-host", "go if")]
     [InlineData("option-b-as-written", "no")]
-    public void Each_card_carries_its_verdict(string scenario, string verdict)
+    public void Each_scenario_has_its_verdict(string scenario, string verdict)
     {
         ScenarioView view = View(SampleStudies.Options).Scenarios.Single(s => s.Capacity.Name == scenario);
 
@@ -199,7 +197,7 @@ public sealed partial class CapacityReportTests : IDisposable
         Assert.Contains("At 10/s, p95 is 212 ms", page, StringComparison.Ordinal);
         Assert.Contains(">misses when idle</b>", page, StringComparison.Ordinal);
         Assert.Contains(">not steady</b>", page, StringComparison.Ordinal);
-        Assert.Contains("<b>≥ 8.0G</b> TPS", page, StringComparison.Ordinal);
+        Assert.Contains("<b>≥ 8,000,000,000</b>", page, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -213,17 +211,6 @@ public sealed partial class CapacityReportTests : IDisposable
 
         Assert.Equal("Arithmetic and simulation agree on the order", CapacityFindings.Order(View(SampleStudies.Options)));
         Assert.Equal("Arithmetic and simulation do not agree on the order", CapacityFindings.Order(View(swapped)));
-    }
-
-    [Fact]
-    public void The_report_says_what_was_not_run()
-    {
-        string page = Page(SampleStudies.Options);
-
-        Assert.Contains("<dt>Laws passed</dt><dd>not run here</dd>", page, StringComparison.Ordinal);
-        Assert.Contains("none found", page, StringComparison.Ordinal);
-        Assert.Contains("<dd>31 laws hold</dd>", Page(SampleStudies.Options, new CapacityReportOptions { Laws = "31 laws hold" }),
-            StringComparison.Ordinal);
     }
 
     [Fact]

@@ -26,7 +26,7 @@ public class CapacityTextTests
         CapacityStudy study = SampleStudies.Options with { Scenarios = [doubtful] };
         JsonNode scenario = CapacityDocument.Build(study)["scenarios"]![0]!;
 
-        Assert.Contains($"  {Sentence}", TerminalWriter.Lines(CapacityReport.Of(study)));
+        Assert.Contains($"  {Sentence}", Details(study));
         Assert.Contains(Sentence, HtmlWriter.Page(CapacityReport.Of(study)), StringComparison.Ordinal);
         Assert.Equal(("bisected", doubtful.FallbackReason), ((string?)scenario["kneeMethod"], (string?)scenario["fallbackReason"]));
     }
@@ -37,8 +37,7 @@ public class CapacityTextTests
         ScenarioCapacity without = SampleStudies.Troubled.Scenarios[2] with { FallbackReason = "a short run carried no load" };
         CapacityStudy study = SampleStudies.Troubled with { Scenarios = [without] };
 
-        Assert.Contains("  wavering got the thorough search, because a short run carried no load.",
-            TerminalWriter.Lines(CapacityReport.Of(study)));
+        Assert.Contains("  wavering got the thorough search, because a short run carried no load.", Details(study));
         Assert.Null(CapacityDocument.Build(study)["scenarios"]![0]!["kneeMethod"]);
     }
 
@@ -53,4 +52,7 @@ public class CapacityTextTests
             CapacityDocument.Build(study)["scenarios"]!.AsArray().Select(s => (string?)s!["kneeMethod"]));
         Assert.Contains(resolution, MarkdownWriter.Text(CapacityReport.Of(study)), StringComparison.Ordinal);
     }
+
+    private static IReadOnlyList<string> Details(CapacityStudy study) =>
+        TerminalWriter.Lines(CapacityReport.Of(study, new CapacityReportOptions { HasDetails = true }));
 }

@@ -1,62 +1,112 @@
+using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Judgement;
-using Aurigraph.Reports.Capacity.Page;
+using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Writers;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Tests.Capacity;
 
+/// <summary>The first screen of a capacity report.</summary>
 public sealed class DecisionTests
 {
     private static readonly CapacityStudy Searched = SampleDecisions.Searched(SampleStudies.Options);
+    private static readonly CapacityStudy Tuned = SampleDecisions.Tuned(Searched, 350_000);
 
     [Fact]
-    public void A_design_that_holds_in_few_draws_is_not_recommended_and_the_subject_is_refuted()
-    {
-        Recommendation taken = Recommendation.Of(View(Searched))!;
+    public void The_headline_is_about_the_scenarios_that_were_given_and_not_about_other_hardware() => Assert.Equal(
+        "Do not roll out Option A, Option B, one host or Option B as written as written. "
+        + "Option B, one host sustains about 60,000 TPS of the planned 1,000,000, 39 % less than the baseline.",
+        CapacityReport.Of(Tuned).Verdict);
 
-        Assert.StartsWith("No design qualifies for 1.0M/s.", taken.Take, StringComparison.Ordinal);
-        Assert.EndsWith("but it holds in 2 of 32 draws, and 29 are needed.", taken.Take, StringComparison.Ordinal);
-        Assert.Contains("sustains only 60K of the planned 1.0M TPS", taken.Why, StringComparison.Ordinal);
-        Assert.Contains("1 validator instead of 9", taken.Conditions, StringComparison.Ordinal);
-        Assert.Contains(taken.Changes, change => change.Setting == "storage.state=memory");
-        Assert.StartsWith("2,018 EUR a month", taken.Cost, StringComparison.Ordinal);
-        Assert.StartsWith("It holds for 7 h: the disk of slim-container-1 is full", taken.Holds, StringComparison.Ordinal);
-        Assert.Contains("but in only 2 of 32 draws", taken.Trust, StringComparison.Ordinal);
+    [Fact]
+    public void The_first_line_says_if_no_setting_helps() =>
+        Assert.Contains("as written, and other settings do not help.", CapacityReport.Of(Searched).Verdict, StringComparison.Ordinal);
+
+    [Fact]
+    public void The_first_line_says_if_settings_are_enough_and_then_no_hardware_is_advised()
+    {
+        CapacityStudy study = SampleDecisions.Tuned(Searched, 1_100_000);
+
+        Assert.Contains("but other settings on the same hardware are enough.", CapacityReport.Of(study).Verdict, StringComparison.Ordinal);
+        Assert.Empty(FirstScreen.Of(View(study)).Hardware);
     }
 
     [Fact]
-    public void A_design_that_falls_short_is_not_called_a_solution() => Assert.StartsWith("No design was found for 1.0M TPS",
-        Recommendation.Of(View(SampleDecisions.Searched(SampleStudies.Options, 800_000)))!.Take, StringComparison.Ordinal);
-
-    [Fact]
-    public void A_plan_that_carries_the_load_is_recommended_without_a_design()
+    public void The_first_line_says_if_the_load_is_sustained_as_written()
     {
         StudyView view = View(SampleStudies.Options);
+
         Assert.Equal(view.Scenarios.Min(s => s.Decision.Verdict), Recommendation.Chosen(view)!.Decision.Verdict);
-        Assert.StartsWith($"Take {Recommendation.Chosen(view)!.Label}", Recommendation.Of(view)!.Take, StringComparison.Ordinal);
+        Assert.StartsWith($"Roll out {Recommendation.Chosen(view)!.Label}: it sustains the planned 50,000 TPS as written.",
+            Headline.Of(view), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void An_incomplete_study_recommends_nothing() => Assert.Null(Recommendation.Of(View(Searched with { Partial = true })));
+    public void Cause_remedy_hardware_and_caveat_follow_in_that_order_before_anything_that_is_folded()
+    {
+        string page = HtmlWriter.Page(CapacityReport.Of(Tuned)).Split("<main>")[1];
+        string[] parts = ["Do not roll out", "The limit is", "with balances in memory", "No hardware was found", "predictions", "<details>"];
+        int[] places = [.. parts.Select(part => page.IndexOf(part, StringComparison.Ordinal))];
+
+        Assert.DoesNotContain(-1, places);
+        Assert.Equal(places.Order(), places);
+        Assert.Contains("href=\"option-b-one-host-best.yaml\"", page, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(20_000, 90_000, "Even at the high end")]
+    [InlineData(20_000, 2_000_000, "measure before you decide")]
+    public void The_caveat_says_whether_the_error_could_change_the_verdict(double low, double high, string said)
+    {
+        CapacityStudy study = Searched with { Scenarios = [Searched.Subject! with { Likely = new LikelyRange(low, high) }] };
+
+        Assert.Contains(said, FirstScreen.Of(View(study)).Caveat, StringComparison.Ordinal);
+    }
 
     [Fact]
-    public void Each_chart_has_all_plans_and_the_design_before_any_claim_or_hash()
+    public void The_range_beside_a_figure_leaves_out_the_choices_of_the_user()
     {
-        string page = HtmlWriter.Page(CapacityReport.Of(Searched));
-        Assert.All(DecisionChart.Of(View(Searched)), chart => Assert.Equal(Searched.Scenarios.Count + 1, chart.Rows.Count));
-        Assert.InRange(page.IndexOf("How far to trust it", StringComparison.Ordinal), 1,
-            Math.Min(page.IndexOf("<section class=\"claims\"", StringComparison.Ordinal),
-                page.IndexOf(Searched.TraceHash, StringComparison.Ordinal)));
+        CapacityStudy study = Searched with { Scenarios = [Searched.Subject! with { Likely = new LikelyRange(51_000, 66_000) }] };
+
+        Assert.Contains("51,000 to 66,000", DecisionTables.Overview(View(study)).Rows[0]);
+    }
+
+    [Fact]
+    public void A_design_without_a_margin_is_not_called_a_solution() => Assert.Equal(
+        "No hardware was found that sustains 1,000,000 TPS with a safe margin. The nearest design takes 1 machine for 2,018 EUR a month "
+        + "(guessed prices), but it holds in 2 of 32 draws, and 29 are needed.", OtherHardware.Of(View(Searched)));
+
+    [Fact]
+    public void A_design_that_falls_short_is_not_called_a_solution() => Assert.StartsWith("No hardware was found for 1,000,000 TPS.",
+        OtherHardware.Of(View(SampleDecisions.Searched(SampleStudies.Options, 800_000))), StringComparison.Ordinal);
+
+    [Fact]
+    public void A_study_that_was_stopped_keeps_its_verdict_but_recommends_nothing()
+    {
+        StudyView view = View(Searched with { Partial = true, MostClaimed = "option-a" });
+
+        Assert.Matches("^Incomplete study: Do not roll out .* Option A sustains about 78,000 TPS", Headline.Of(view));
+        Assert.False(Recommendation.IsMade(view));
+        Assert.Empty(FirstScreen.Of(view).Remedy);
+    }
+
+    [Fact]
+    public void A_stated_disk_that_fills_after_the_horizon_gets_its_date()
+    {
+        var slow = SampleDecisions.Horizon with { Ends = [], Disks = [new("slim-container-1", 5_000_000_000_000, 0, 0, 1e12)] };
+        CapacityStudy study = Searched with { Scenarios = [Searched.Subject! with { Horizon = slow }] };
+
+        Assert.Contains("The disk of slim-container-1 is full after 10 days.", DecisionTables.Endurance(View(study)).Rows[0]);
     }
 
     [Fact]
     public void Names_stay_text_on_both_pages()
     {
-        CapacityStudy study = SampleDecisions.Searched(SampleStudies.HostileStudy);
+        CapacityStudy study = SampleDecisions.Tuned(SampleDecisions.Searched(SampleStudies.HostileStudy), 350_000);
         Assert.All([HtmlWriter.Page(CapacityReport.Of(study)), HtmlWriter.Page(PlanReport.Of(study.Search!, SampleStudies.Hostile))],
             page => Assert.DoesNotMatch("<script|<img", page));
     }

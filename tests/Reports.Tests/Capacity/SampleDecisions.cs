@@ -57,6 +57,26 @@ internal static class SampleDecisions
         return study with { Search = carried < 1_000_000 ? answer with { Nearest = design } : answer with { Order = order } };
     }
 
+    /// <summary>A study whose subject sustains a load with balances in memory, with cases and a contrast.</summary>
+    public static CapacityStudy Tuned(CapacityStudy study, double tps)
+    {
+        ScenarioCapacity subject = study.Subject!;
+        var best = new BestSettings([new("storage.state", "disk", "memory")], 1.2 * tps, tps)
+        {
+            Experiment = subject.Experiment with { Storage = subject.Experiment.Storage with { State = StateMode.Memory } },
+            Finality = SampleResult.Result.Finality,
+            GivesUp = ["all balances must fit into the memory of each node"],
+            Likely = new(0.5 * tps, 1.5 * tps),
+            ScenarioText = SampleResult.Yaml,
+        };
+        return study with
+        {
+            Scenarios = [.. study.Scenarios.Select(s => s == subject ? s with { Tuned = best } : s)],
+            Cases = [new("100M accounts", 3_000, 0)],
+            Contrast = new(study.Scenarios[0].Name, subject.Name, [new(["deployment.containers"], "4×3", "4×5", -0.4)]),
+        };
+    }
+
     private static ExperimentDefinition PlanningAMillion(ExperimentDefinition experiment) => experiment with
     {
         Workload = experiment.Workload with { Stages = [new(Duration.Zero, experiment.LoadTime, new Rate(1e6), new Rate(1e6))] },

@@ -147,6 +147,7 @@ internal static class SampleStudies
             Outcome = CapacityOutcome.Sustained,
             Remark = "The service level holds up to the knee.",
             Knee = new KneeEstimate(knee * 0.75, knee, knee * 1.25, knee * 0.99, knee * 1.01),
+            Likely = new(knee * 0.75, knee * 1.25),
             AtSeventyPercent = new LoadPoint(0.7 * knee, Result(experiment, 0.7 * knee, 67, 94, headroom)),
             AtKnee = new LoadPoint(knee, Result(experiment, knee, 193, 310, headroom - 0.03)),
             Ceilings =

@@ -1,7 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Study;
-using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Capacity.Document;
 using Aurigraph.Reports.Capacity.Page;
@@ -15,21 +14,8 @@ namespace Aurigraph.Reports.Tests.Capacity;
 /// <summary>The wording of a verdict follows from the draws.</summary>
 public class VerdictTests
 {
-    [Theory]
-    [InlineData(0, "it reaches the claimed 1.0M in none of 100 draws")]
-    [InlineData(7, "it reaches the claimed 1.0M in only 7 of 100 draws")]
-    [InlineData(100, "it reaches the claimed 1.0M in all 100 draws")]
-    public void The_first_sentence_states_how_many_draws_reach_the_claim(int reaching, string said)
-    {
-        string sentence = Of(SampleStudies.Drawn(reaching)).Sentence;
-
-        Assert.StartsWith("Option B, one host (state on disk, 16 cores) sustains between 45K and 75K TPS at p95 below 200 ms: ", sentence,
-            StringComparison.Ordinal);
-        Assert.EndsWith($": {said}.", sentence, StringComparison.Ordinal);
-    }
-
     [Fact]
-    public void The_second_sentence_names_the_deciding_input_and_the_most_useful_measurement() =>
+    public void The_document_names_the_deciding_input_and_the_most_useful_measurement() =>
         Assert.Equal(
             "Decided by disk read latency and storage cache of validator containers; measure disk read latency first, which would narrow the interval by 43 %.",
             Of(SampleStudies.Drawn(0)).Measurement);
@@ -73,56 +59,18 @@ public class VerdictTests
     }
 
     [Fact]
-    public void The_verdict_says_when_accounts_are_in_memory()
-    {
-        ScenarioCapacity b = SampleStudies.Drawn(0).Scenarios[0];
-        ExperimentDefinition memory = b.Experiment with { Storage = b.Experiment.Storage with { State = StateMode.Memory } };
-
-        Assert.Contains("(state in memory, 16 cores)",
-            Of(SampleStudies.Options with { Scenarios = [b with { Experiment = memory }] }).Sentence, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void The_verdict_says_whether_a_scenario_would_fit_with_other_inputs()
-    {
-        string Sentence(int misfits) => Of(SampleStudies.Options with
-        {
-            Scenarios = [SampleStudies.Options.Scenarios[3] with { Drawn = SampleStudies.Drawn(0, misfits).Scenarios[0].Drawn }],
-        }).Sentence;
-
-        Assert.Equal("Option B as written (state on disk, 16 cores) does not fit its memory under any input tried (0 of 100).",
-            Sentence(100));
-        Assert.Equal(
-            "Option B as written (state on disk, 16 cores) does not fit its memory with the inputs as stated, but does in 12 of 100 draws.",
-            Sentence(88));
-    }
-
-    [Fact]
     public void All_reports_give_the_same_verdict()
     {
         CapacityStudy study = SampleStudies.Drawn(0);
         var view = StudyView.Of(study, CapacityReportOptions.Default);
         var verdict = CapacityVerdict.Of(view);
 
-        Assert.Equal([verdict.Sentence, verdict.Measurement], TerminalWriter.Lines(CapacityReport.Of(study)).Take(2));
-        Assert.Contains(Html.Prose(verdict.Measurement), HtmlWriter.Page(CapacityReport.Of(view.Study, view.Options)),
-            StringComparison.Ordinal);
-        Assert.Contains(verdict.Measurement, MarkdownWriter.Text(CapacityReport.Of(view.Study, view.Options)), StringComparison.Ordinal);
+        Assert.Equal(verdict.Sentence, TerminalWriter.Lines(CapacityReport.Of(study))[0]);
+        Assert.Contains(Html.Prose(verdict.Sentence), HtmlWriter.Page(CapacityReport.Of(study)), StringComparison.Ordinal);
+        Assert.StartsWith($"# {verdict.Sentence}\n", MarkdownWriter.Text(CapacityReport.Of(study)), StringComparison.Ordinal);
         Assert.Equal((verdict.Sentence, verdict.Measurement),
             ((string?)CapacityDocument.Build(study)["verdict"]!["sentence"],
                 (string?)CapacityDocument.Build(study)["verdict"]!["measurement"]));
-    }
-
-    [Fact]
-    public void A_missed_plan_states_how_many_draws_reach_it()
-    {
-        ScenarioCapacity b = SampleStudies.Drawn(7).Scenarios[0];
-        ScenarioCapacity planned =
-            b with { Experiment = b.Experiment with { Workload = b.Experiment.Workload with { Stages = [
-                b.Experiment.Workload.Stages[0] with { To = new Units.Rate(1_000_000) }] } } };
-
-        Assert.EndsWith("; 7 of 100 draws reach it", new ScenarioView(planned, SeriesStyle.Assign(["b"])[0], []).Reason,
-            StringComparison.Ordinal);
     }
 
     [Fact]

@@ -49,7 +49,6 @@ public sealed class WriterTests
     {
         Subjects = [new(text), new(text) { Code = text, IsAlarming = true }, new(text) { Target = "other.html" }],
         Question = text,
-        Advice = new Advice(text, text, [new Facts(new Fact(text, text)) { Layout = FactLayout.Answers }]),
         Lead = [Prose.Beneath(text)],
         Body = Blocks(text),
         Next = new NextCommand(text, text),
@@ -60,6 +59,7 @@ public sealed class WriterTests
         new Section(new Heading(text, text), new Prose(text) { Name = text }) { Css = "columns" },
         new Box(new Heading(text) { IsMinor = true }, Prose.Note(text) with { Target = "events.html" }),
         new Heading(text),
+        new Fold(text, new Prose(text) { Link = (text, "plan.html") }),
         new Prose(text, ProseStyle.Strong),
         new Bullets([text]),
         new Bullets(["Set `seed`."]) { MarksCode = true },

@@ -1,67 +1,28 @@
-using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
-using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 
 namespace Aurigraph.Capacity.Planning;
 
-/// <summary>What a scenario sustains with other settings, but the same hardware, nodes, signature checks and archives.</summary>
-/// <param name="Changes">The settings; at least one.</param>
-/// <param name="CeilingTps">The lowest ceiling with them.</param>
-/// <param name="SustainedTps">A load that a simulation has sustained; the knee may be higher.</param>
+/// <summary>The settings with which the hardware of a scenario sustains the most. Containers, signature checks and what slim nodes keep
+/// stay as they are.</summary>
+/// <param name="Changes">The settings that differ from the scenario; at least one.</param>
+/// <param name="CeilingTps">The lowest ceiling with them, transactions per second.</param>
+/// <param name="SustainedTps">Their knee, rounded down to two digits and confirmed with a second seed.</param>
 public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double CeilingTps, double SustainedTps)
 {
-    private const double GainMin = 1.05;
+    /// <summary>The scenario with these settings.</summary>
+    public required ExperimentDefinition Experiment { get; init; }
 
-    /// <summary>The shares of the ceiling that are tried, until one is sustained.</summary>
-    private static readonly double[] Shares = [0.8, 0.54, 0.36, 0.24, 0.16];
+    /// <summary>Finality at <see cref="SustainedTps"/>.</summary>
+    public required Distribution Finality { get; init; }
 
-    private static readonly PlanRules SameHardware = new()
-    {
-        Fixed = ["deployment.containers[*].count", "deployment.containers[*].nodes"],
-        Kept = Enum.GetValues<Safeguard>(),
-    };
+    /// <summary>What the settings give up against the scenario, one clause each.</summary>
+    public IReadOnlyList<string> GivesUp { get; init; } = [];
 
-    /// <summary>Finds the settings; null if none sustain a quarter more than the scenario.</summary>
-    /// <param name="runner">Runs the simulations.</param>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="groups">The number of containers of each of its entries.</param>
-    /// <param name="knee">Its knee, above 0, with the service level.</param>
-    /// <param name="cancellation">Cancels the simulations.</param>
-    /// <exception cref="OperationCanceledException">They were cancelled.</exception>
-    public static async Task<BestSettings?> FindAsync(
-        IProbeRunner runner, ExperimentDefinition scenario, IReadOnlyList<int> groups, PlanTarget knee, CancellationToken cancellation)
-    {
-        var space = new DesignSpace(new Design(scenario, groups), knee, SameHardware with { Deadline = cancellation });
-        Design best = Climb(space);
-        (double ceiling, string limit) = LowestCeiling.Of(best.Experiment);
-        if (space.Changes(best) is not [_, ..] changes || !double.IsFinite(ceiling))
-            return null;
-        // Guess: the first two fail on a busy disk, from which validators also read for the nodes that follow them.
-        IEnumerable<double> shares = limit == Resources.DiskBandwidth ? Shares.Skip(2) : Shares;
-        foreach (double tps in shares.Select(share => Planner.Rounded(share * ceiling)).TakeWhile(tps => tps > 1.25 * knee.Tps))
-        {
-            PlanTarget load = knee with { Tps = tps };
-            if ((await DesignTrial.RunAsync(runner, best.Experiment, load, space.Rules).ConfigureAwait(false)).IsConfirmed)
-                return new BestSettings(changes, ceiling, tps);
-        }
-        return null;
-    }
+    /// <summary>Where a measurement of <see cref="SustainedTps"/> is expected; null if that was not determined.</summary>
+    public LikelyRange? Likely { get; init; }
 
-    /// <summary>Takes the single option that raises the lowest ceiling most, as long as one does.</summary>
-    private static Design Climb(DesignSpace space)
-    {
-        double CeilingOf(int[] choice) => space.At(choice) is { } design && Planner.IsMet(design.Experiment, space.Target, 0)
-            ? LowestCeiling.Of(design.Experiment).Tps : 0;
-        (int[] best, double ceiling) = (new int[space.Sizes.Count], LowestCeiling.Of(space.Now.Experiment).Tps);
-        while (true)
-        {
-            (int[] next, double higher) = space.Sizes.SelectMany((options, axis) => Enumerable.Range(0, options)
-                .Where(option => option != best[axis]).Select(option => (int[])[.. best[..axis], option, .. best[(axis + 1)..]]))
-                .Select(choice => (Choice: choice, Tps: CeilingOf(choice))).DefaultIfEmpty().MaxBy(tried => tried.Tps);
-            if (higher <= GainMin * ceiling)
-                return space.At(best) ?? space.Now;
-            (best, ceiling) = (next, higher);
-        }
-    }
+    /// <summary>The text of a scenario with these settings; null if none was written.</summary>
+    public string? ScenarioText { get; init; }
 }

@@ -23,6 +23,11 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
     /// <summary>What it takes from a list of machines, by the ID of the host. The containers of an entry then differ.</summary>
     public ImmutableDictionary<string, MachineOffer> Bought { get; init; } = ImmutableDictionary<string, MachineOffer>.Empty;
 
+    /// <summary>How often to write all balances, unless the scenario says it. A short interval keeps the replay after a restart short, but
+    /// many accounts take long to write.</summary>
+    public static Duration CheckpointIntervalFor(ExperimentDefinition scenario) =>
+        scenario.Storage.CheckpointInterval ?? Duration.FromSeconds(scenario.Workload.Accounts.Count > 1e7 ? 30 : 5);
+
     /// <summary>The index of the entry that a container comes from.</summary>
     public int EntryOf(string container)
     {

@@ -191,9 +191,7 @@ internal sealed class DesignSpace
     {
         if (Scenario.Storage is { Engine: StateEngine.Memory } or { Nonces: NonceRule.Ordered })
             yield break;
-        // A short interval keeps the replay after a restart short, but many accounts take long to write.
-        Duration interval = Scenario.Storage.CheckpointInterval ?? Duration.FromSeconds(Scenario.Workload.Accounts.Count > 1e7 ? 30 : 5);
-        yield return d => d.WithState(StateMode.Memory, interval);
+        yield return d => d.WithState(StateMode.Memory, Design.CheckpointIntervalFor(Scenario));
         yield return d => d.WithState(StateMode.Memory, null);
         yield return d => d.WithState(StateMode.Disk, null);
         // A cache that holds every account also saves CPU time, which buying for one resource after the other does not see.

@@ -20,6 +20,9 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     /// <summary>Whether each seed gets a search of its own. Otherwise a short overload shows how far its knee differs.</summary>
     public bool SearchesEachSeed { get; init; }
 
+    /// <summary>Whether to search for other hardware if no scenario sustains the planned load.</summary>
+    public bool PlansHardware { get; init; } = true;
+
     /// <summary>How long a load must hold; null to look <see cref="Horizons.Horizon.DefaultFor"/> ahead and only warn.</summary>
     public Duration? Horizon { get; init; }
 

@@ -53,6 +53,16 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
             WindowMin = Duration.Max(UsualWindowMin, pace.WindowMin),
         };
 
+    /// <summary>Returns a probe whose window is long enough for work that comes only now and then, such as a whole checkpoint.</summary>
+    internal static LoadProbe Covering(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, Duration window) =>
+        new(runner, serviceLevel)
+        {
+            StopsEarly = true,
+            Slack = Planning.DesignTrial.Slack,
+            Warmup = WarmupMin,
+            WindowMin = window,
+        };
+
     /// <summary>Returns a probe for loads well below the knee, which runs only long enough to show their finality.</summary>
     internal static LoadProbe Glance(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ShortRuns pace) =>
         new(runner, serviceLevel)

@@ -32,4 +32,10 @@ public enum ProbePurpose
 
     /// <summary>The trials of a design for the planned load.</summary>
     Recommendation,
+
+    /// <summary>The search for the best settings on the same hardware.</summary>
+    Settings,
+
+    /// <summary>The single differences between two scenarios.</summary>
+    Contrast,
 }

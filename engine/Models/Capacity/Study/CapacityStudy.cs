@@ -67,7 +67,19 @@ public sealed record CapacityStudy
     /// <summary>The search for a design, if no scenario sustains the planned load of <see cref="Subject"/>; otherwise null.</summary>
     public PlanAnswer? Search { get; init; }
 
-    /// <summary>The design of that search as the text of a scenario; null if there is none.</summary>
+    /// <summary>The overrides with which that search began, such as a retention for the archives.</summary>
+    public IReadOnlyList<string> SearchedWith { get; init; } = [];
+
+    /// <summary>What the subject would sustain if its user chose otherwise.</summary>
+    public IReadOnlyList<StudyCase> Cases { get; init; } = [];
+
+    /// <summary>Why a scenario sustains another load than the first; null if the study has one scenario, or found no reason.</summary>
+    public ScenarioContrast? Contrast { get; init; }
+
+    /// <summary>Name of the scenario with the most claims, which a study that was stopped is about; null for its first scenario.</summary>
+    public string? MostClaimed { get; init; }
+
+    /// <summary>The design of <see cref="Search"/> as the text of a scenario; null if there is none.</summary>
     public string? SearchedScenario { get; init; }
 
     /// <summary>The scenario that the report is about: the one with the most claims among those with a knee. Null without

@@ -56,8 +56,14 @@ public sealed record ScenarioCapacity
     /// <summary>The cheapest change that helps, in one sentence; null when none was searched for.</summary>
     public required string? CheapestChange { get; init; }
 
-    /// <summary>What it sustains with better settings; null if it carries its planned load, or none gain much.</summary>
+    /// <summary>Where a measurement of the knee is expected, with the user's choices as stated; null without a knee.</summary>
+    public LikelyRange? Likely { get; init; }
+
+    /// <summary>What its hardware sustains with the best settings; null if it needs none, or none help.</summary>
     public BestSettings? Tuned { get; init; }
+
+    /// <summary>Whether it misses its planned load, or sustains no load at all.</summary>
+    public bool NeedsBetterSettings => Knee is { } knee ? knee.Mid < Experiment.Workload.PeakRate : Outcome != CapacityOutcome.Unbounded;
 
     /// <summary>What has to be switched off, step by step, and the load sustained after each step; empty when not requested.</summary>
     public required IReadOnlyList<ClaimModeAnswer> ClaimMode { get; init; }

@@ -105,6 +105,13 @@ internal sealed class ProbeCounter : IDisposable
         }
     }
 
+    /// <summary>Shows the verdict that the knees alone allow, in a line that stays.</summary>
+    public void Announce(string verdict)
+    {
+        lock (_lock)
+            _task?.Announce("verdict", verdict, [new("text", $"\"{verdict.Replace('"', '\'')}\"")]);
+    }
+
     /// <summary>Reports that a probe begins.</summary>
     public void ProbeStarted(ExperimentDefinition experiment)
     {

@@ -1,19 +1,24 @@
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
+using Aurigraph.Scenarios.Machines;
 using Aurigraph.Studies.Planning;
 
 namespace Aurigraph.Studies.Capacity;
 
-/// <summary>Searches a design for a study in which no scenario carries the load: the recommendation of <c>plan</c> for the loss of a
-/// container, which a go must survive.</summary>
+/// <summary>Searches a design for a study in which no scenario carries the load: the recommendation of <c>plan</c> from the machines
+/// of the catalog, which survives the loss of any one of them.</summary>
 /// <remarks>Its runs are long and follow one another, so it begins as soon as early knees rule out the planned load. If the finished
 /// study disagrees with them, that search is discarded.</remarks>
 internal sealed class RecommendedDesign : IAsyncDisposable
 {
+    private static readonly string[] NewNetwork =
+        ["workload.client.protocol=grpc-batch", "storage.state=memory", "storage.checkpointInterval=5s", "storage.nonces=ordered"];
+
     private readonly IReadOnlyList<LoadedScenario> _scenarios;
     private readonly CapacitySettings _settings;
     private readonly IJobRunner _jobs;
@@ -40,10 +45,8 @@ internal sealed class RecommendedDesign : IAsyncDisposable
     {
         ScenarioCapacity subject = study.Subject!;
         double planned = subject.Experiment.Workload.PeakRate;
-        LoadedScenario? scenario = planned <= 0 || study.Scenarios.Any(s => s.Sustains(planned)) ? null
+        LoadedScenario? scenario = !_settings.PlansHardware || planned <= 0 || study.Scenarios.Any(s => s.Sustains(planned)) ? null
             : _scenarios.First(s => s.Experiment.Name == subject.Name);
-        if (scenario is not null)
-            display?.Say("No scenario sustains the planned load; searching for a design that does.");
         Outcome? outcome = await _early.TakeAsync(scenario).ConfigureAwait(false);
         if (outcome is null)
             _tally.ForgetRecommendation();
@@ -56,23 +59,34 @@ internal sealed class RecommendedDesign : IAsyncDisposable
             return study;
         }
         Plan? design = answer.Order?.Design ?? answer.Nearest;
-        if (design is null)
-            display?.Say("No design was found.");
-        // The folder of the report is not known here, so the text must not refer to other files.
-        string anywhere = Path.Combine("recommended", "design", "recommended.yaml");
         return study with
         {
             Search = answer,
-            SearchedScenario = design is null ? null : DesignFile.Text(DesignFile.Read(scenario, design, "recommended"), anywhere),
+            SearchedWith = [.. outcome.Start.Overrides.Skip(scenario.Overrides.Count)],
+            SearchedScenario = design is null ? null : DesignFile.TextOfStudy(DesignFile.Read(outcome.Start, design, "recommended")),
         };
     }
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _early.DisposeAsync();
 
+    /// <summary>Completes a scenario for an order. Without a retention, the price would be that of an archive which nobody asked for. A
+    /// scenario without a public protocol describes no network that has clients, so it gets the clients and nonces of a new one.</summary>
+    private static LoadedScenario ForOrder(LoadedScenario scenario)
+    {
+        ExperimentDefinition stated = scenario.Experiment;
+        string[] archive = stated.Storage.Retention is null && stated.Deployment.Containers.Any(DiskFootprint.Archives)
+            ? ["storage.retention=1d"] : [];
+        string[] clients = stated is { Workload.Protocol: ClientProtocol.Driver, Costs: { Node.IsStated: true, Software: null } }
+            ? NewNetwork : [];
+        return DesignFile.Changed(scenario, [.. archive, .. clients]) ?? DesignFile.Changed(scenario, archive) ?? scenario;
+    }
+
     /// <summary>A run keeps its slot to its end. So unless a slot is spare, the search lets the first knees go first.</summary>
     private async Task<LoadedScenario?> GuessSubjectAsync(CancellationToken cancellation)
     {
+        if (!_settings.PlansHardware)
+            return null;
         if (_jobs.Slots > _scenarios.Count && SubjectInNeed() is { } calculated)
             return calculated;
         await _tally.FirstKnees.WaitAsync(cancellation).ConfigureAwait(false);
@@ -87,11 +101,13 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         return _scenarios.All(s => KneeOf(s) < subject.Experiment.Workload.PeakRate) ? subject : null;
     }
 
-    private async Task<Outcome> SearchAsync(LoadedScenario scenario, CancellationToken cancellation)
+    private async Task<Outcome> SearchAsync(LoadedScenario subject, CancellationToken cancellation)
     {
+        LoadedScenario scenario = ForOrder(subject);
         var rules = new PlanRules
         {
-            Survive = LossUnit.Container,
+            Survive = LossUnit.Host,
+            Machines = MachineFiles.OfCatalog(),
             Fixed = ["deployment.containers[*].follow"],
             Kept = Enum.GetValues<Safeguard>(),
             Horizon = _settings.Horizon,
@@ -105,11 +121,11 @@ internal sealed class RecommendedDesign : IAsyncDisposable
             PlanAnswer answer = await search.FindOrderAsync().ConfigureAwait(false);
             // After its deadline, a search returns what it has.
             cancellation.ThrowIfCancellationRequested();
-            return new Outcome(answer, null);
+            return new Outcome(scenario, answer, null);
         }
         catch (CapacityException problem)
         {
-            return new Outcome(null, problem.Message);
+            return new Outcome(scenario, null, problem.Message);
         }
         finally
         {
@@ -117,6 +133,6 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         }
     }
 
-    /// <summary>The answer of a search, or why it has none.</summary>
-    private sealed record Outcome(PlanAnswer? Answer, string? Problem);
+    /// <summary>The scenario from which a search started, and its answer or why it has none.</summary>
+    private sealed record Outcome(LoadedScenario Start, PlanAnswer? Answer, string? Problem);
 }

@@ -25,6 +25,8 @@ public sealed record StudyRequest(IReadOnlyList<string> Files, IReadOnlyList<str
                 words.Add("--thorough");
             if (Settings.WithCurves)
                 words.Add("--curves");
+            if (!Settings.PlansHardware)
+                words.Add("--no-plan");
             if (Settings.Horizon is { Seconds: var seconds })
             {
                 words.Add(seconds % 3_600 == 0 ? FormattableString.Invariant($"--horizon {seconds / 3_600}h")

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
@@ -5,6 +6,7 @@ using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Reports.Capacity;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
@@ -18,10 +20,15 @@ public sealed class StudyRun
     private readonly IJobRunner _jobs;
     private readonly ProbeCounter _tally;
     private readonly SimulatedProbes _probes;
+    private readonly YieldingRunner _yielding;
     private readonly StudyClaims _claims = new();
 
+    // The latest finding for each scenario, which a study keeps if it is cancelled.
+    private readonly ConcurrentDictionary<string, ScenarioCapacity> _known = new(StringComparer.Ordinal);
+
     private StudyRun(IReadOnlyList<LoadedScenario> scenarios, IJobRunner jobs, ProbeCounter tally) =>
-        (_scenarios, _jobs, _tally, _probes) = (scenarios, jobs, tally, new SimulatedProbes(jobs, tally));
+        (_scenarios, _jobs, _tally, _probes, _yielding) =
+            (scenarios, jobs, tally, new SimulatedProbes(jobs, tally), new YieldingRunner(jobs));
 
     /// <summary>Runs the study. If it is cancelled, returns a partial one: the scenarios that are done, and the early knees of the
     /// others.</summary>
@@ -67,24 +74,34 @@ public sealed class StudyRun
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         SearchSet? searches = null;
-        Task<ScenarioCapacity>[] answers = [];
         try
         {
             searches = await SearchSet.BeginAsync(order, _scenarios, _probes, cancellation).ConfigureAwait(false);
             var design = new RecommendedDesign(_claims.MostClaimedFirst(_scenarios), searches.Order.Settings, _jobs, _tally, stop.Token);
             await using (design.ConfigureAwait(false))
             {
-                answers = [.. _scenarios.Zip(searches.Searches,
-                    (scenario, search) => Stopping(AnswerAsync(searches, scenario, search, stop.Token), stop))];
-                CapacityStudy study = Study(searches, await Task.WhenAll(answers).ConfigureAwait(false));
+                Task<ScenarioCapacity[]> answers = Task.WhenAll(_scenarios.Zip(searches.Searches,
+                    (scenario, search) => Stopping(AnswerAsync(searches, scenario, search, stop.Token), stop)));
+                await AnnounceVerdictAsync(searches, answers).ConfigureAwait(false);
+                CapacityStudy study = Study(searches, await answers.ConfigureAwait(false));
+                study = await ExplainAsync(study, cancellation).ConfigureAwait(false);
                 return await design.AddToAsync(study, display, cancellation).ConfigureAwait(false);
             }
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
-            ScenarioCapacity[] done = await Task.WhenAll(answers.Where(a => a.IsCompletedSuccessfully)).ConfigureAwait(false);
+            ScenarioCapacity[] done = [.. _scenarios.Select(s => _known.GetValueOrDefault(s.Experiment.Name)).OfType<ScenarioCapacity>()];
             return Study(searches ?? new SearchSet(order, "", [], new ProbeLog()), done) with { Partial = true };
         }
+    }
+
+    /// <summary>Whether the planned loads are sustained is known long before the ranges, causes and remedies are.</summary>
+    private async Task AnnounceVerdictAsync(SearchSet searches, Task answers)
+    {
+        Task knees = Task.WhenAll(_scenarios.Select(s => _tally.Settled(s.Experiment.Name)));
+        await Task.WhenAny(knees, answers).ConfigureAwait(false);
+        if (knees.IsCompleted)
+            _tally.Announce(CapacityReport.EarlyVerdict(Study(searches, [])));
     }
 
     private async Task<ScenarioCapacity> AnswerAsync(
@@ -97,33 +114,56 @@ public sealed class StudyRun
         {
             ScenarioCapacity found = await search.FindAsync(cancellation).ConfigureAwait(false);
             _probes.Entered(found.Name, SearchStage.Done);
+            found = Keep(found with { Likely = LikelyRangeOf(scenario, found) });
+            IProbeRunner tuning = ProbesFor(ProbePurpose.Settings);
+            found = Keep(found with
+            {
+                Tuned = await TunedScenario.FindAsync(scenario, found, settings.Conditions, tuning, cancellation).ConfigureAwait(false),
+            });
             if (found.Outcome is not (CapacityOutcome.Sustained or CapacityOutcome.DoesNotFit))
                 return found;
             if (found.Knee is not null && _claims.RateOf(found) is { } claimed)
             {
-                var probes = new SimulatedProbes(_jobs, _tally) { Purpose = ProbePurpose.Claims };
+                IProbeRunner probes = ProbesFor(ProbePurpose.Claims);
                 found = found with
                 {
                     ClaimMode = await ClaimModeSearch.FindAsync(probes, settings, found, claimed, searches.Log, cancellation)
                         .ConfigureAwait(false),
                 };
             }
-            found = found with { Tuned = await TunedAsync(scenario, found, settings, cancellation).ConfigureAwait(false) };
             PlanTarget wanted = ProposedChange.TargetOf(scenario.Experiment, found.Knee?.Mid ?? 0, settings.Conditions);
-            return wanted.Tps <= 0 ? found : found with
+            return Keep(wanted.Tps <= 0 ? found : found with
             {
                 CheapestChange = await change.TakeAsync(wanted).ConfigureAwait(false)
                     ?? await ProposedChange.FindAsync(scenario, wanted, cancellation).ConfigureAwait(false),
-            };
+            });
         }
     }
 
-    private Task<BestSettings?> TunedAsync(
-        LoadedScenario scenario, ScenarioCapacity found, CapacitySettings settings, CancellationToken cancellation) =>
-        found.Knee is not { Mid: > 0 and double knee } || knee >= scenario.Experiment.Workload.PeakRate
-            ? Task.FromResult<BestSettings?>(null)
-            : BestSettings.FindAsync(new SimulatedProbes(_jobs, _tally) { Purpose = ProbePurpose.Limit }, scenario.Experiment,
-                scenario.Reading.ContainerGroups, new PlanTarget(knee, settings.Conditions), cancellation);
+    private static LikelyRange? LikelyRangeOf(LoadedScenario scenario, ScenarioCapacity found)
+    {
+        if (found.Knee is not { Mid: > 0 } knee)
+            return null;
+        var range = LikelyRange.Of(scenario.Experiment, scenario.Reading.Draws!, knee.Mid);
+        return new LikelyRange(Math.Min(range.Low, knee.SeedLow), Math.Max(range.High, knee.SeedHigh));
+    }
+
+    private ScenarioCapacity Keep(ScenarioCapacity found) => _known[found.Name] = found;
+
+    /// <summary>These probes let the search for a first knee go first.</summary>
+    private SimulatedProbes ProbesFor(ProbePurpose purpose) => new(_yielding, _tally) { Purpose = purpose };
+
+    /// <summary>Adds the cases of the subject, and why it differs from the first scenario. If the subject is the first, the second takes
+    /// its place.</summary>
+    private async Task<CapacityStudy> ExplainAsync(CapacityStudy study, CancellationToken cancellation)
+    {
+        ScenarioCapacity subject = study.Subject!;
+        int place = _scenarios.Index().First(s => s.Item.Experiment.Name == subject.Name).Index;
+        ScenarioContrast? contrast = _scenarios.Count < 2 || study.Scenarios[0].Knee is not { Mid: > 0 } knee ? null
+            : await new ContrastStudy(ProbesFor(ProbePurpose.Contrast), study.Conditions)
+                .FindAsync(_scenarios[0], knee.Mid, _scenarios[Math.Max(1, place)], cancellation).ConfigureAwait(false);
+        return study with { Contrast = contrast, Cases = CaseStudy.Of(_scenarios[place], subject) };
+    }
 
     /// <summary>The target of the proposed change, as soon as the knee is known and the calculation delays no first knee.</summary>
     private async Task<PlanTarget?> GuessTargetAsync(
@@ -159,6 +199,7 @@ public sealed class StudyRun
             ReplayCommand = order.ReplayCommand,
             TraceHash = searches.Log.TraceHash,
             Partial = false,
+            MostClaimed = _claims.MostClaimedFirst(_scenarios)[0].Experiment.Name,
             RequiresHorizon = order.Settings.Horizon is not null,
             BestDesigns = DesignShare.Of([.. done.Where(s => s.Drawn is not null).Select(s => (s.Name, s.Drawn!))]),
         });

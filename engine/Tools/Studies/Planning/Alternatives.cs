@@ -22,7 +22,7 @@ internal sealed class Alternatives(LoadedScenario scenario, Planner planner, Ord
         Order priced = order with
         {
             Releases = [.. planner.Rules.Kept.Where(CostsSomething).Select(Released)],
-            Choices = [.. OtherChoices().SelectMany(Chosen)],
+            Choices = [.. OtherChoices.Of(scenario).SelectMany(Chosen)],
             OtherLoads = [.. Loads.Select(times => Like(Now, planner.Rules, times)).TakeWhile(plan => plan is not null).OfType<Plan>()],
         };
         return planner.Rules.Deadline.IsCancellationRequested ? order : priced;
@@ -48,23 +48,8 @@ internal sealed class Alternatives(LoadedScenario scenario, Planner planner, Ord
         return new Alternative(change, $"--release {kept.ToString().ToLowerInvariant()}", design?.Bill.Total);
     }
 
-    /// <summary>One other value of each choice: the last that the scenario lists for it, or else a usual one.</summary>
-    private IEnumerable<(string Change, string Setting)> OtherChoices()
-    {
-        (string, string) Other(string key, string usual, Func<string, string> words)
-        {
-            string value = scenario.Reading.Draws!.Inputs.Where(input => input.Path == key)
-                .SelectMany(input => input.Among.Append(input.High).Except([input.Nominal])).OfType<string>().LastOrDefault(usual);
-            return (words(value), $"{key}={value}");
-        }
-        bool isClassic = Now.Crypto.Scheme is SignatureScheme.Ed25519 or SignatureScheme.EcdsaP256;
-        yield return Other("crypto.scheme", isClassic ? "ml-dsa-65" : "ed25519", scheme => $"{scheme} signatures");
-        yield return Other("workload.transactionSize", $"{Now.Workload.TransactionSize * 2L}", size => $"transactions of {size}");
-        yield return Other("workload.accounts.count", NumberFormat.Short(10.0 * Now.Workload.Accounts.Count), n => $"{n} accounts");
-    }
-
     private IEnumerable<Alternative> Chosen((string Change, string Setting) choice) =>
-        DesignFile.With(scenario, choice.Setting) is { } other
+        DesignFile.Changed(scenario, [choice.Setting]) is { Experiment: var other }
             ? [new Alternative(choice.Change, $"--set {choice.Setting}", Like(other, planner.Rules)?.Bill.Total)] : [];
 
     private Plan? Like(ExperimentDefinition experiment, PlanRules rules, double times = 1) =>

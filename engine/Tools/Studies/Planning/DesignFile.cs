@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
@@ -14,44 +15,80 @@ internal static class DesignFile
     /// <summary>How such a file begins.</summary>
     public const string Mark = "# Written by `aurigraph-sim plan`.";
 
+    private const string Projection = "It is a projection: nobody has run it on real hardware.";
+
     private static readonly Duration Window = Duration.FromSeconds(60);
-    private static readonly string[] Unknowns =
-        ["costs", "machine", "network", "runtime", "deployment.hosts", "storage.writeAmplification"];
 
     /// <summary>Reads the scenario of a design.</summary>
     /// <param name="scenario">The user's scenario.</param>
     /// <param name="plan">The design.</param>
     /// <param name="name">What to add to the name of the scenario; null to keep it.</param>
-    public static ScenarioReading Read(LoadedScenario scenario, Plan plan, string? name = null)
+    public static ScenarioReading Read(LoadedScenario scenario, Plan plan, string? name = null) => Read(scenario,
+    [
+        .. Nominal(scenario, path => IsDecided(path, plan)), .. plan.Changes.Select(c => c.Setting), .. plan.Ranges.Select(r => r.Setting),
+        .. Dropped(scenario.Experiment, plan.Experiment), Named(scenario, name),
+        $"description=A design for {NumberFormat.Short(plan.Target.Tps)} transactions a second, as projected by the search",
+        .. Load(scenario, plan.Target),
+    ]);
+
+    /// <summary>Reads a scenario with its best settings, at a load that they sustain.</summary>
+    public static ScenarioReading Read(LoadedScenario scenario, BestSettings best, PlanTarget target) => Read(scenario,
+    [
+        .. Nominal(scenario, path => !UnknownCosts.Include(path)), .. best.Changes.Select(c => c.Setting),
+        .. Dropped(scenario.Experiment, best.Experiment), Named(scenario, "best"),
+        $"description=The same hardware with the best settings that were found, at {NumberFormat.Short(target.Tps)} transactions a second",
+        .. Load(scenario, target),
+    ]);
+
+    /// <summary>The text of a design's scenario for a file at a path.</summary>
+    public static string Text(ScenarioReading design, string path) => $"{Mark} {Projection}\n{Portable(design, path)}";
+
+    /// <summary>The text of a scenario that a capacity study writes. Its folder is not known yet, so it refers to no other file.</summary>
+    public static string TextOfStudy(ScenarioReading design) =>
+        $"# Written by `aurigraph-sim capacity`. {Projection}\n{Portable(design, Path.Combine("any", "other", "folder.yaml"))}";
+
+    /// <summary>The user's scenario with more settings; null if that is not valid.</summary>
+    public static LoadedScenario? Changed(LoadedScenario scenario, IReadOnlyList<string> settings) =>
+        Read(scenario, settings) is { Experiment: { } changed } reading
+            ? new LoadedScenario(scenario.File, [.. scenario.Overrides, .. settings], changed, reading) : null;
+
+    /// <summary>The user's scenario with changes that may remove nodes, and so without what names nodes; null if that is not
+    /// valid.</summary>
+    public static LoadedScenario? Changed(LoadedScenario scenario, IReadOnlyList<PlanChange> changes)
+    {
+        string[] faults = scenario.Experiment.Faults.Count > 0 ? ["faults=[]"] : [];
+        string[] addresses = scenario.Experiment.Live.Addresses.Count > 0 ? ["live.addresses=[]"] : [];
+        return Changed(scenario, [.. changes.Select(change => change.Setting), .. faults, .. addresses]);
+    }
+
+    private static ScenarioReading Read(LoadedScenario scenario, IReadOnlyList<string> settings) =>
+        ScenarioReader.ReadText(Portable(scenario.Reading, scenario.File), scenario.File, settings);
+
+    private static IEnumerable<string> Nominal(LoadedScenario scenario, Func<string, bool> isDecided) =>
+        scenario.Reading.Draws!.Inputs.Where(input => isDecided(input.Path)).Select(input => $"{input.Path}={input.Nominal}");
+
+    private static string Named(LoadedScenario scenario, string? suffix)
+    {
+        string own = scenario.Experiment.Name;
+        return suffix is null ? $"name='{own}'" : $"name='{own[..Math.Min(own.Length, 80)]}-{suffix}'";
+    }
+
+    private static string[] Load(LoadedScenario scenario, PlanTarget target)
     {
         // Transactions that come before the first leader would form a backlog.
         var quiet = Duration.FromSeconds(Math.Ceiling(3 * scenario.Experiment.Consensus.ElectionTimeoutMax.Seconds));
-        string rate = Invariant($"{plan.Target.Tps:0.####}/s"), own = scenario.Experiment.Name;
-        string[] settings =
+        string rate = Invariant($"{target.Tps:0.####}/s");
+        return
         [
-            .. scenario.Reading.Draws!.Inputs.Where(i => IsDecided(i.Path, plan)).Select(i => $"{i.Path}={i.Nominal}"),
-            .. plan.Changes.Select(c => c.Setting), .. plan.Ranges.Select(r => r.Setting),
-            .. Dropped(scenario.Experiment, plan.Experiment),
-            name is null ? $"name='{own}'" : $"name='{own[..Math.Min(own.Length, 80)]}-{name}'",
-            $"description=A design for {NumberFormat.Short(plan.Target.Tps)} transactions a second, as projected by the search",
             $"warmup={quiet + DesignTrial.Warmup}", $"duration={Window}",
             $"workload.stages=[{{rate: 0/s, for: {quiet}}}, {{rampTo: {rate}, over: 1s}}, {{rate: {rate}, for: rest}}]",
-            $"thresholds=[{string.Join(", ", plan.Target.Thresholds(Window).Select(t => $"'{t.Expression}'"))}]",
+            $"thresholds=[{string.Join(", ", target.Thresholds(Window).Select(t => $"'{t.Expression}'"))}]",
         ];
-        return ScenarioReader.ReadText(Portable(scenario.Reading, scenario.File), scenario.File, settings);
     }
 
-    /// <summary>The text of a design's scenario for a file at a path.</summary>
-    public static string Text(ScenarioReading design, string path) =>
-        $"{Mark} It is a projection: nobody has run it on real hardware.\n{Portable(design, path)}";
-
-    /// <summary>The user's scenario with one more setting; null if that is not valid.</summary>
-    public static ExperimentDefinition? With(LoadedScenario scenario, string setting) =>
-        ScenarioReader.ReadText(Portable(scenario.Reading, scenario.File), scenario.File, [setting]).Experiment;
-
     /// <summary>A recommendation is for the choices as the user stated them. Only what nobody knows stays uncertain.</summary>
-    private static bool IsDecided(string path, Plan plan) => plan.Decided.Contains(path)
-        || (plan.Aims.Contains(PlanAim.Recommended) && !Unknowns.Any(key => PlanRules.Covers(key, path)));
+    private static bool IsDecided(string path, Plan plan) =>
+        plan.Decided.Contains(path) || (plan.Aims.Contains(PlanAim.Recommended) && !UnknownCosts.Include(path));
 
     /// <summary>What belongs to the scenario's own run or to its own nodes.</summary>
     private static IEnumerable<string> Dropped(ExperimentDefinition scenario, ExperimentDefinition design)

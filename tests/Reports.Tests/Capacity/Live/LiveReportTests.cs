@@ -19,15 +19,9 @@ public sealed class LiveReportTests
     private static readonly StudyView View = StudyView.Of(SampleStudies.Options, new CapacityReportOptions { Live = Live });
 
     [Fact]
-    public void Without_a_live_run_both_reports_say_so_and_the_document_has_none()
+    public void Without_a_live_run_the_page_has_no_empty_box_and_the_document_has_none()
     {
-        var view = StudyView.Of(SampleStudies.Options, CapacityReportOptions.Default);
-        Assert.Contains($"<p>{LiveComparison.NoneKnown.Replace("'", "&#39;", StringComparison.Ordinal)}</p>",
-            HtmlWriter.Page(CapacityReport.Of(view.Study, view.Options)),
-            StringComparison.Ordinal);
-        Assert.Contains($"## Last known error of a projection\n\n{LiveComparison.NoneKnown}\n",
-            MarkdownWriter.Text(CapacityReport.Of(view.Study, view.Options)),
-            StringComparison.Ordinal);
+        Assert.DoesNotContain("live comparison", HtmlWriter.Page(CapacityReport.Of(SampleStudies.Options)), StringComparison.Ordinal);
         JsonObject document = CapacityDocument.Build(SampleStudies.Options);
         Assert.True(document.ContainsKey("liveComparison"));
         Assert.Null(document["liveComparison"]);

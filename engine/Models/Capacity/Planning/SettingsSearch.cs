@@ -1,0 +1,101 @@
+using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>Finds the <see cref="BestSettings"/> of a scenario. Formulas propose candidates, and the most promising one has its knee
+/// measured. The others then challenge it: each is offered a little more than that knee, and takes its place if it sustains that load.
+/// A run with another seed confirms the winner.</summary>
+/// <param name="runner">Runs the simulations.</param>
+/// <param name="serviceLevel">The conditions that a load must meet.</param>
+/// <param name="read">Reads the scenario with some changes, so that a written file means what was simulated. Returns null if the changes
+/// give no valid scenario.</param>
+public sealed class SettingsSearch(
+    IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, Func<IReadOnlyList<PlanChange>, ExperimentDefinition?> read)
+{
+    /// <summary>Settings must beat the scenario by this factor to be worth a change.</summary>
+    private const double GainMin = 1.08;
+
+    /// <summary>A challenger must beat the best candidate by this factor.</summary>
+    private const double Lead = 1.07;
+
+    /// <summary>A knee is seldom further above its ceiling.</summary>
+    private const double CeilingError = 1.05;
+
+    private const double FirstShare = 0.9;
+    private const int CandidatesMax = 10;
+    private const int ConfirmationsMax = 5;
+    private const double StepDown = 0.97;
+    private const long ConfirmationWindows = 2;
+
+    /// <summary>Runs the search.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="groups">The number of containers of each of its entries.</param>
+    /// <param name="knee">Its knee, transactions per second; 0 if it sustains no load.</param>
+    /// <param name="cancellation">Cancels the search.</param>
+    /// <returns>Null if no settings sustain at least 8 % more than the scenario.</returns>
+    /// <exception cref="OperationCanceledException">The search was cancelled.</exception>
+    public async Task<BestSettings?> FindAsync(
+        ExperimentDefinition scenario, IReadOnlyList<int> groups, double knee, CancellationToken cancellation)
+    {
+        var space = new SettingsSpace(new Design(scenario, groups), serviceLevel, cancellation);
+        IReadOnlyList<SettingsCandidate> peaks = await Task.Run(space.Peaks, cancellation).ConfigureAwait(false);
+        List<SettingsCandidate> waiting = [.. peaks.OrderByDescending(peak => peak.Score)];
+        HashSet<string> tried = new(StringComparer.Ordinal) { "" };
+        (SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee)? best = null;
+        double toBeat = GainMin * knee;
+        while (tried.Count <= CandidatesMax && waiting.Find(c => !tried.Contains(c.Id) && CeilingError * c.CeilingTps > toBeat) is { } next)
+        {
+            tried.Add(next.Id);
+            if (read(next.Changes) is not { } experiment)
+                continue;
+            double first = best is null ? FirstShare * next.Score : toBeat;
+            if (await KneeAsync(experiment, first, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
+                continue;
+            (best, toBeat) = ((next, experiment, higher), Lead * higher);
+            waiting.AddRange(space.Neighbours(next).OrderByDescending(neighbour => neighbour.Score));
+        }
+        if (best is not var (winner, tuned, measured)
+            || await ConfirmAsync(tuned, measured, cancellation).ConfigureAwait(false) is not { } confirmed || confirmed.Rate <= knee)
+            return null;
+        return new BestSettings(winner.Changes, winner.CeilingTps, confirmed.Rate)
+        {
+            Experiment = tuned,
+            Finality = confirmed.Finality,
+            GivesUp = [.. GivenUp.Between(scenario, tuned).Select(loss => loss.Text)],
+        };
+    }
+
+    /// <summary>The knee of a candidate; null if it is below the lowest load of interest.</summary>
+    private async Task<double?> KneeAsync(
+        ExperimentDefinition candidate, double first, double lowest, double ceiling, CancellationToken cancellation)
+    {
+        var search = new KneeSearch(ProbeFor(candidate, ceiling, windows: 1), new ProbeLog());
+        KneeBracket bracket = await search.FindAsync(candidate, candidate.Seed, first, Lead, FirstKneeSearch.Resolution,
+            Math.Max(lowest, ceiling / 100), 2 * ceiling, cancellation).ConfigureAwait(false);
+        return bracket.Sustained;
+    }
+
+    /// <summary>The knee is the best of many runs with one seed, so it may owe something to luck.</summary>
+    private async Task<Probe?> ConfirmAsync(ExperimentDefinition winner, double knee, CancellationToken cancellation)
+    {
+        LoadProbe probe = ProbeFor(winner, knee, ConfirmationWindows);
+        double rate = Planner.Rounded(knee);
+        for (int attempt = 0; attempt < ConfirmationsMax; attempt++)
+        {
+            Probe answer = await probe.AskAsync(winner, rate, unchecked(winner.Seed + 1), cancellation).ConfigureAwait(false);
+            if (answer.IsSustained)
+                return answer;
+            rate = Planner.Rounded(rate * Math.Pow(StepDown, attempt + 1));
+        }
+        return null;
+    }
+
+    private LoadProbe ProbeFor(ExperimentDefinition candidate, double tps, long windows)
+    {
+        Duration window = DesignTrial.FirstWindow(candidate, tps) * windows;
+        return LoadProbe.Covering(runner, serviceLevel, window);
+    }
+}

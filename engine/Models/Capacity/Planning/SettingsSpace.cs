@@ -1,0 +1,144 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Draws;
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>Ranks the combinations of <see cref="SettingsOptions"/> by formulas, so that only a few need a simulation. Not
+/// thread-safe.</summary>
+internal sealed class SettingsSpace
+{
+    /// <summary>A setting is changed only if it raises the score by this factor.</summary>
+    private const double GainMin = 1.03;
+
+    /// <summary>With this exponent, a second full resource costs a tenth of the score, and one that is half full almost nothing.</summary>
+    private const double Sharpness = 6;
+
+    private const double NoticeableUse = 0.3;
+    private const int HalvingsMax = 6;
+    private const int ValidatorsMin = 3;
+
+    private readonly Design _now;
+    private readonly PlanTarget _level;
+    private readonly CancellationToken _cancellation;
+    private readonly Func<Design, Design>[][] _axes;
+    private readonly (DesignKey Key, string Now)[] _keys;
+    private readonly Dictionary<string, SettingsCandidate?> _judged = new(StringComparer.Ordinal);
+
+    /// <summary>Creates the space around a scenario. Its faults are left out, because they name nodes that may be gone.</summary>
+    public SettingsSpace(Design now, IReadOnlyList<Threshold> serviceLevel, CancellationToken cancellation)
+    {
+        (_now, _level, _cancellation) = (now.With(e => e with { Faults = [] }), new PlanTarget(1, serviceLevel), cancellation);
+        _axes = SettingsOptions.Of(now.Experiment, _level.FinalityLimits.Any());
+        _keys = [.. DesignKey.AllOf(_now).Select(key => (key, key.Text(_now)))];
+    }
+
+    /// <summary>The best combination for each place of the balances. Formulas are less exact between those places than within
+    /// one.</summary>
+    /// <exception cref="OperationCanceledException">The search was cancelled.</exception>
+    public IReadOnlyList<SettingsCandidate> Peaks() =>
+        [.. Enumerable.Range(0, _axes[SettingsOptions.StateAxis].Length).Select(PeakWith).OfType<SettingsCandidate>()];
+
+    /// <summary>The combinations that differ from one in a single axis, at most two for each: the nearest option on either side that
+    /// changes anything. The last axes come first, because formulas judge batches and dissemination least well.</summary>
+    public IEnumerable<SettingsCandidate> Neighbours(SettingsCandidate of) =>
+        from axis in Enumerable.Range(0, _axes.Length).Reverse()
+        from side in Others(of.Choice, axis).Where(other => other.Id != of.Id).GroupBy(other => other.Choice[axis] > of.Choice[axis])
+        select side.MaxBy(other => other.Score)!;
+
+    private static int[] With(int[] choice, int axis, int option) => [.. choice[..axis], option, .. choice[(axis + 1)..]];
+
+    private static double Share(ExperimentDefinition experiment, string? organisation) =>
+        (double)experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator && c.Organisation == organisation)
+            .Sum(c => c.Nodes.Count) / experiment.Deployment.Nodes(NodeRole.Validator).Count();
+
+    /// <summary>Fewer nodes of one role often gain nothing until the other roles follow, so the climb also starts from single
+    /// nodes.</summary>
+    private SettingsCandidate? PeakWith(int state)
+    {
+        int[] asWritten = With(new int[_axes.Length], SettingsOptions.StateAxis, state);
+        int[] lean = [.. asWritten.Select((option, axis) => axis < SettingsOptions.RoleAxes ? 1 : option)];
+        int[][] starts = [asWritten, lean, With(lean, 0, 0), With(lean, SettingsOptions.RoleAxes, 1)];
+        SettingsCandidate? start = starts.Select(Judge).MaxBy(candidate => candidate?.Score ?? 0);
+        return start is null ? null : WithoutNeedless(Climb(start));
+    }
+
+    private SettingsCandidate Climb(SettingsCandidate from)
+    {
+        while (true)
+        {
+            int[] choice = from.Choice;
+            SettingsCandidate? next = Enumerable.Range(0, _axes.Length).Where(axis => axis != SettingsOptions.StateAxis)
+                .SelectMany(axis => Others(choice, axis)).MaxBy(other => other.Score);
+            if (next is null || next.Score < GainMin * from.Score)
+                return from;
+            from = next;
+        }
+    }
+
+    private SettingsCandidate WithoutNeedless(SettingsCandidate peak)
+    {
+        SettingsCandidate simplest = peak;
+        foreach (int axis in Enumerable.Range(0, _axes.Length).Where(axis => axis != SettingsOptions.StateAxis))
+        {
+            if (Judge(With(simplest.Choice, axis, 0)) is { } simpler && GainMin * simpler.Score > peak.Score)
+                simplest = simpler;
+        }
+        return simplest;
+    }
+
+    private IEnumerable<SettingsCandidate> Others(int[] choice, int axis) => Enumerable.Range(0, _axes[axis].Length)
+        .Where(option => option != choice[axis]).Select(option => Judge(With(choice, axis, option))).OfType<SettingsCandidate>();
+
+    /// <summary>Null if the combination is not allowed, does not fit, or is too slow at any load.</summary>
+    private SettingsCandidate? Judge(int[] choice)
+    {
+        _cancellation.ThrowIfCancellationRequested();
+        Design design = _axes.Index().Aggregate(_now, (changed, axis) => axis.Item[choice[axis.Index]](changed));
+        PlanChange[] changes =
+        [
+            .. _keys.Select(key => new PlanChange(key.Key.Path, key.Now, key.Key.Text(design)))
+                .Where(change => change.To != change.From && change.To != DesignKey.Unused),
+        ];
+        var unjudged = new SettingsCandidate(choice, changes, 0, 0);
+        if (!_judged.TryGetValue(unjudged.Id, out SettingsCandidate? judged))
+            _judged[unjudged.Id] = judged = IsAllowed(design.Experiment) ? Scored(unjudged, design.Experiment) : null;
+        return judged is null ? null : judged with { Choice = choice };
+    }
+
+    private SettingsCandidate? Scored(SettingsCandidate candidate, ExperimentDefinition experiment)
+    {
+        double ceiling = LowestCeiling.Of(experiment).Tps;
+        if (ceiling <= 0 || !double.IsFinite(ceiling))
+            return null;
+        double timely = Enumerable.Range(0, HalvingsMax).Select(halvings => ceiling / (1 << halvings))
+            .FirstOrDefault(tps => IsTimely(experiment, tps));
+        if (timely <= 0)
+            return null;
+        double crowding = CeilingLadder.Overloads(experiment, timely, NoticeableUse).Sum(resource => Math.Pow(resource.Use, Sharpness));
+        return candidate with { CeilingTps = ceiling, Score = timely / Math.Pow(Math.Max(1, crowding), 1 / Sharpness) };
+    }
+
+    private bool IsTimely(ExperimentDefinition experiment, double tps)
+    {
+        var floor = LatencyFloor.Of(experiment, tps);
+        return _level.FinalityLimits.All(limit => floor.Finality(limit.Share) <= limit.Seconds);
+    }
+
+    /// <summary>Settings may cost validators. But the network still survives the loss of as many containers, hosts and sites, and no
+    /// organisation gains votes over another.</summary>
+    private bool IsAllowed(ExperimentDefinition design)
+    {
+        ExperimentDefinition scenario = _now.Experiment;
+        IEnumerable<NodeId> linked = scenario.Network.Links.SelectMany(link => new[] { link.From, link.To })
+            .SelectMany(name => NodeId.TryParse(name, out NodeId node) ? [node] : Array.Empty<NodeId>());
+        int validators = scenario.Deployment.Nodes(NodeRole.Validator).Count();
+        return design.Deployment.Nodes(NodeRole.Validator).Count() >= Math.Min(ValidatorsMin, validators)
+            && Tolerance.Stated(scenario).Where(unit => unit != LossUnit.Node)
+                .All(unit => Tolerance.OfQuorum(design, unit) >= Tolerance.OfQuorum(scenario, unit))
+            && scenario.Deployment.Containers.Select(c => c.Organisation).Distinct()
+                .All(owner => Math.Abs(Share(design, owner) - Share(scenario, owner)) < 1e-9)
+            && !linked.Except(design.Deployment.AllNodes).Any();
+    }
+}

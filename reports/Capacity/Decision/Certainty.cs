@@ -1,0 +1,55 @@
+using Aurigraph.Capacity.Accuracy;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Planning;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Decision;
+
+/// <summary>The one caveat of the first screen: how far the figures may be off, and what they assume.</summary>
+internal static class Certainty
+{
+    /// <summary>The sentences for the scenario that the headline is about.</summary>
+    public static string Of(StudyView view, ScenarioView scenario)
+    {
+        string software = view.Caveats.IsOfOtherSoftware ? "These figures are predictions."
+            : "These figures are predictions for this project’s own node, not measurements of other software.";
+        string[] sentences = [software, Error(scenario.Capacity), Margin(scenario), Assumed(scenario.Capacity.Experiment)];
+        return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
+    }
+
+    private static string Error(ScenarioCapacity scenario)
+    {
+        if (scenario.Ledger?.FactorsOf(LedgerMetric.Throughput) is not { } error)
+            return "Their error has not been measured for these costs.";
+        bool isOutside = scenario.Ledger.Outside(scenario.Experiment, StudyView.Sustained(scenario)) is not null;
+        return FormattableString.Invariant($"In small tests, real throughput was {error.Low:0.##} to {error.High:0.#} times the prediction")
+            + (isOutside ? "; no network like this one has been measured." : ".");
+    }
+
+    /// <summary>Whether the error could change the verdict.</summary>
+    private static string Margin(ScenarioView scenario)
+    {
+        if (scenario is not { Likely: { } likely, Need: > 0 and double need })
+            return "";
+        return likely.High < need ? $"Even at the high end of its likely range, {scenario.Label} misses the planned load as written."
+            : likely.Low >= need ? $"Even at the low end of its likely range, {scenario.Label} sustains the planned load."
+            : $"The planned load lies within the likely range of {scenario.Label}, so measure before you decide.";
+    }
+
+    private static string Assumed(ExperimentDefinition scenario)
+    {
+        Workload load = scenario.Workload;
+        string[] choices =
+        [
+            $"{NumberFormat.Short(load.Accounts.Count)} accounts", $"transactions of {NumberFormat.Bytes(load.TransactionSize.Bytes)}",
+            scenario.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{OrderWords.Scheme(scenario.Crypto.Scheme)} signatures",
+            "no queries",
+        ];
+        string clients = scenario.Costs is not { Node.IsStated: true, Software: null } ? ""
+            : load.Protocol == ClientProtocol.Driver ? " Clients use the load driver’s private protocol; HTTP and gRPC cost more."
+            : $" {Text.ClientWords.Of(load)}";
+        return $"The figures assume {LoadWords.List(choices)}.{clients}";
+    }
+}

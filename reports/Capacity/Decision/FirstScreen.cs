@@ -1,0 +1,41 @@
+using Aurigraph.Reports.Capacity.Judgement;
+using Aurigraph.Reports.Capacity.Wording;
+
+namespace Aurigraph.Reports.Capacity.Decision;
+
+/// <summary>The sentences that follow the headline, on the page and in a terminal. Each is empty if there is nothing to say.</summary>
+/// <param name="Cause">What limits the scenario that the headline is about.</param>
+/// <param name="Remedy">What to change on the same hardware.</param>
+/// <param name="Conditions">What must be true before a scenario that sustains its load is rolled out.</param>
+/// <param name="Hardware">What the planned load takes if that hardware is not enough.</param>
+/// <param name="Caveat">How sure all this is.</param>
+internal sealed record FirstScreen(string Cause, string Remedy, string Conditions, string Hardware, string Caveat)
+{
+    /// <summary>The file with the scenario of the remedy; null if there is none.</summary>
+    public string? RemedyFile { get; init; }
+
+    /// <summary>The sentences of a study; all empty if it finished no scenario.</summary>
+    public static FirstScreen Of(StudyView view)
+    {
+        if (view.Featured is not { } scenario)
+            return new FirstScreen("", "", "", "", "");
+        string conditions = scenario is { Decision.Verdict: GoVerdict.GoIf, Need: > 0 } ? $"Roll it out only {scenario.Reason}." : "";
+        return new FirstScreen(
+            LimitCause.Of(scenario), RemedyOf(view, scenario), conditions, OtherHardware.Of(view), Certainty.Of(view, scenario))
+        {
+            RemedyFile = scenario.Capacity.Tuned is { ScenarioText: not null } ? SettingsWords.FileOf(scenario.Capacity.Name) : null,
+        };
+    }
+
+    private static string RemedyOf(StudyView view, ScenarioView scenario)
+    {
+        if (scenario.Capacity.Tuned is { } best)
+            return $"{SettingsWords.Remedy(scenario, best)} {SettingsWords.Validators(scenario, best)}".TrimEnd();
+        if (!scenario.Capacity.NeedsBetterSettings || view.Study.Partial)
+            return "";
+        string[] keys = [.. scenario.Capacity.Ceilings.Where(c => c.Resource == scenario.Capacity.Limit?.Resources.ElementAtOrDefault(0)?.Resource)
+            .SelectMany(c => c.Keys)];
+        return "Other numbers of nodes, caches, batches and places for the balances were tried, and none helps."
+            + (keys.Length == 0 ? "" : $" The limit depends on {LoadWords.List(keys)}.");
+    }
+}

@@ -1,0 +1,50 @@
+using Aurigraph.Capacity.Orders;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Reports.Planning;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Decision;
+
+/// <summary>Says what the planned load takes if no scenario sustains it.</summary>
+internal static class OtherHardware
+{
+    /// <summary>The page of the design, beside the report.</summary>
+    public const string PageName = "plan.html";
+
+    private const double SecondsPerDay = 86_400;
+
+    /// <summary>The sentences; empty if no search ran, or the hardware of the subject is enough.</summary>
+    public static string Of(StudyView view)
+    {
+        if (view.Study.Search is not { } search || view.Subject is not { } subject || subject.Capacity.Tuned?.SustainedTps >= subject.Need)
+            return "";
+        string need = $"{NumberFormat.Count(subject.Need)} TPS";
+        return search switch
+        {
+            { Order: { Qualifies: true } order } => $"{need} need other hardware: {Purchase(order.Design)}.",
+            { Order: { } order } => $"No hardware was found that sustains {need} with a safe margin. The nearest design takes "
+                + $"{Purchase(order.Design)}, but {order.Shortfall}.",
+            { Nearest: { } nearest } => $"No hardware was found for {need}. The nearest design sustains "
+                + $"{NumberFormat.Count(nearest.Target.Tps)} TPS and takes {Purchase(nearest)}.",
+            { First.Obstacle: { } obstacle } => $"No hardware was found for {need}: {obstacle.Formula}.",
+            _ => $"No hardware was found for {need}.",
+        };
+    }
+
+    /// <summary>What the disks of the archives cost in a month for each day that they keep; 0 if they have no price.</summary>
+    public static double ArchivePricePerDay(Plan design)
+    {
+        Duration kept = Duration.Min(design.Experiment.Storage.Retention ?? design.Bill.Horizon, design.Bill.Horizon);
+        return Math.Round(design.Bill.ArchivePrice * SecondsPerDay / kept.Seconds, 2);
+    }
+
+    private static string Purchase(Plan design)
+    {
+        Bill bill = design.Bill;
+        int machines = bill.Lines.Count(line => line is { Kind: BillKind.Machine, Price: not null });
+        string archive = bill.ArchivePrice <= 0 ? ""
+            : $", plus {NumberFormat.Count(ArchivePricePerDay(design))} {bill.Currency} a month for each day of archive that you keep";
+        return $"{Counted.Of(machines, "machine")} for {NumberFormat.Count(bill.Total - bill.ArchivePrice)} {bill.Currency} a month"
+            + $"{archive} ({bill.Source})";
+    }
+}

@@ -1,0 +1,76 @@
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
+using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Decision;
+
+/// <summary>Puts the best settings of a scenario into words.</summary>
+internal static class SettingsWords
+{
+    /// <summary>The name of the file that has the scenario with these settings.</summary>
+    public static string FileOf(string scenario) => $"{scenario}-best.yaml";
+
+    /// <summary>The remedy, in one sentence.</summary>
+    public static string Remedy(ScenarioView scenario, BestSettings best)
+    {
+        string enough = best.SustainedTps >= scenario.Need ? "" : $", {NumberFormat.Percent(best.SustainedTps / scenario.Need)} of the plan,";
+        return $"The same hardware sustains {LoadWords.About(best.SustainedTps)} TPS{enough} with {Changes(scenario, best)}.";
+    }
+
+    /// <summary>"balances in memory and one node in each container".</summary>
+    public static string Changes(ScenarioView scenario, BestSettings best) =>
+        LoadWords.List([.. Phrases(scenario.Capacity.Experiment, best.Experiment).DefaultIfEmpty("other settings")]);
+
+    /// <summary>What it costs in validators, in one sentence; empty if their number stays.</summary>
+    public static string Validators(ScenarioView scenario, BestSettings best)
+    {
+        (int before, int after) = (Count(scenario.Capacity.Experiment, NodeRole.Validator), Count(best.Experiment, NodeRole.Validator));
+        int containers = Tolerance.OfQuorum(best.Experiment, LossUnit.Container);
+        string survives = containers == 0 ? "" : ", and the network still survives the loss of "
+            + $"{NumberFormat.WordInside(containers)} {(containers == 1 ? "container" : "containers")}";
+        return after >= before ? "" : $"That leaves {after} validators instead of {before}{survives}.";
+    }
+
+    /// <summary>Everything that the settings give up, as sentences.</summary>
+    public static string GivesUp(BestSettings best) =>
+        best.GivesUp.Count == 0 ? "Nothing." : string.Join(' ', best.GivesUp.Select(clause => $"{CapacityWords.Capital(clause)}."));
+
+    private static int Count(ExperimentDefinition experiment, NodeRole role) => experiment.Deployment.Nodes(role).Count();
+
+    private static IEnumerable<string> Phrases(ExperimentDefinition now, ExperimentDefinition best)
+    {
+        bool Differs<T>(Func<Container, T> figure) =>
+            !now.Deployment.Containers.Select(figure).SequenceEqual(best.Deployment.Containers.Select(figure));
+        if (now.Storage.IsOnDisk != best.Storage.IsOnDisk)
+            yield return best.Storage.IsOnDisk ? "balances on disk" : "balances in memory";
+        else if (now.Storage.CheckpointInterval != best.Storage.CheckpointInterval)
+            yield return best.Storage.WritesWholeCheckpoints ? "checkpoints of all balances" : "checkpoints of changed balances";
+        else if (best.Storage.IsOnDisk && Differs(c => c.StateCache))
+            yield return "caches that fit the memory";
+        foreach (string nodes in Nodes(now, best))
+            yield return nodes;
+        if (now.Consensus.Dissemination != best.Consensus.Dissemination)
+            yield return $"batches sent {(best.Consensus.Dissemination == DisseminationMode.Leader ? "through the leader" : "directly")}";
+        if (now.Batching.MaxDelay != best.Batching.MaxDelay)
+            yield return $"batches of up to {NumberFormat.Milliseconds(best.Batching.MaxDelay.Milliseconds)}";
+        else if (now.Batching.MaxTransactions != best.Batching.MaxTransactions)
+            yield return "larger batches";
+        if (now.Consensus.AppendDelay != best.Consensus.AppendDelay)
+            yield return best.Consensus.AppendDelay == Duration.Zero ? "no delay before an append" : "fewer appends";
+        if (Differs(c => c.WriteBuffer))
+            yield return best.Deployment.Containers[0].WriteBuffer < now.Deployment.Containers[0].WriteBuffer ? "smaller write buffers"
+                : "larger write buffers";
+    }
+
+    private static IEnumerable<string> Nodes(ExperimentDefinition now, ExperimentDefinition best)
+    {
+        NodeRole[] changed = [.. Enum.GetValues<NodeRole>().Where(role => Count(now, role) != Count(best, role))];
+        if (changed.Length > 1 && best.Deployment.Containers.All(c => c.Nodes.Count == 1))
+            return ["one node in each container"];
+        return from role in changed
+               group CapacityWords.Role(role) by best.Deployment.Containers.First(c => c.Role == role).Nodes.Count into roles
+               select $"{NumberFormat.WordInside(roles.Key)} {(roles.Key == 1 ? "node" : "nodes")} in each {LoadWords.List([.. roles])} "
+                   + "container";
+    }
+}

@@ -1,0 +1,92 @@
+using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Charts;
+using Aurigraph.Reports.Page;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Page;
+
+/// <summary>Draws what each scenario sustains as written and with the best settings, against its planned load. The scale is logarithmic,
+/// because these can be a hundred times apart.</summary>
+internal static class ThroughputBars
+{
+    private const int Width = 368;
+    private const int Left = 78;
+    private const int Right = Width - 52;
+    private const int BarHeight = 14;
+    private const int RowsApart = 12;
+
+    /// <summary>Returns the chart.</summary>
+    public static Chart Of(StudyView view) => new("Throughput", "Highest sustained load in TPS, on a logarithmic scale", _ => Draw(view));
+
+    /// <summary>The drawing, which fits every page.</summary>
+    public static SvgCanvas Draw(StudyView view)
+    {
+        IReadOnlyList<ScenarioView> rows = view.Charted;
+        bool hasBest = rows.Any(s => s.Capacity.Tuned is not null);
+        Legend legend = LegendOf(hasBest, rows.Any(s => s.Need > 0));
+        int top = legend.Height + 8, rowHeight = (2 * BarHeight) + RowsApart, bottom = top + (rows.Count * rowHeight);
+        var canvas = new SvgCanvas("figures", Width, bottom + 22, "Throughput: " + string.Join("; ", rows.Select(Described)));
+        ChartFrame frame = new(canvas, AxisOf(rows)) { Left = Left, Top = top, Right = Right, Bottom = bottom };
+        legend.Draw(canvas, 0, 0);
+        frame.DrawAxes();
+        foreach ((int index, ScenarioView scenario) in rows.Index())
+            Row(frame, scenario, top + ((index + 0.5) * rowHeight));
+        return canvas;
+    }
+
+    private static string Described(ScenarioView scenario) =>
+        $"{scenario.Label} {LoadWords.About(StudyView.Sustained(scenario.Capacity))} TPS as written"
+        + (scenario.Capacity.Tuned is { } best ? $", {LoadWords.About(best.SustainedTps)} at best" : "");
+
+    private static Legend LegendOf(bool hasBest, bool hasNeed)
+    {
+        List<Legend.Entry> entries = [Legend.Swatch("f2", "as written")];
+        if (hasBest)
+            entries.Add(Legend.Swatch("best", "best settings"));
+        if (hasNeed)
+            entries.Add(new Legend.Entry("planned", 4, (canvas, x, y) => canvas.Line("limit over", x + 2, y - 5.5, x + 2, y + 5.5)));
+        return new Legend(entries, Width);
+    }
+
+    /// <summary>Begins a power of ten below the smallest load, so that every bar can be seen.</summary>
+    private static Axis AxisOf(IReadOnlyList<ScenarioView> rows)
+    {
+        double[] loads = [.. rows.SelectMany(s => new[] { StudyView.Sustained(s.Capacity), s.Capacity.Tuned?.SustainedTps ?? 0, s.Need })
+            .Where(tps => tps > 0 && double.IsFinite(tps)).DefaultIfEmpty(1_000)];
+        return Axis.InPowersOfTen(loads.Min() / 2, loads.Max()) with { Label = NumberFormat.Short };
+    }
+
+    private static void Row(ChartFrame frame, ScenarioView scenario, double middle)
+    {
+        frame.Canvas.Text("", 0, middle + 4, scenario.RowName);
+        double written = StudyView.Sustained(scenario.Capacity);
+        if (scenario.Capacity.Tuned is { } best)
+        {
+            Bar(frame, "f2", written, middle - BarHeight, scenario.Need);
+            Bar(frame, "best", best.SustainedTps, middle + 1, scenario.Need);
+        }
+        else
+        {
+            Bar(frame, "f2", written, middle - (BarHeight / 2.0), scenario.Need);
+        }
+        if (scenario.Need <= 0)
+            return;
+        double x = frame.X(scenario.Need);
+        frame.Canvas.Line("limit over", x, middle - BarHeight - 2, x, middle + BarHeight + 3);
+        frame.Canvas.Text("bad end", Width, middle + 4, NumberFormat.Short(scenario.Need));
+    }
+
+    /// <summary>The label follows the bar, unless the bar has room for it or the line of the planned load is in the way.</summary>
+    private static void Bar(ChartFrame frame, string css, double tps, double top, double need)
+    {
+        string label = tps > 0 ? LoadWords.About(tps) : "none";
+        double end = tps > 0 ? frame.X(tps) : frame.Left, width = SvgCanvas.TextWidth(label);
+        frame.Canvas.Rectangle(css, frame.Left, top, end - frame.Left, BarHeight);
+        double mark = need > 0 ? frame.X(need) : double.PositiveInfinity;
+        double inside = mark < end && mark > end - width - 8 ? mark : end;
+        if (inside - frame.Left > width + 8)
+            frame.Canvas.Text(css == "best" ? "end on-dark" : "end on-pale", inside - 4, top + BarHeight - 3, label);
+        else
+            frame.Canvas.Text("strong halo", (mark < end + width + 8 ? Math.Max(end, mark) : end) + 4, top + BarHeight - 3, label);
+    }
+}

@@ -1,0 +1,142 @@
+using Aurigraph.Capacity.Horizons;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Capacity.Decision;
+using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Tables;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Tables;
+
+/// <summary>The tables of the first two screens of a capacity report.</summary>
+internal static class DecisionTables
+{
+    private const string Containers = "deployment.containers";
+
+    /// <summary>One row for each scenario.</summary>
+    public static ReportTable Overview(StudyView view) => new("overview", "", "",
+        [new("Scenario", ColumnKind.Head), new("Nodes", ColumnKind.Number), new("Cores", ColumnKind.Number),
+         new("Roll out?", ColumnKind.Verdict), new("Planned TPS", ColumnKind.Number), new("TPS as written", ColumnKind.Strong),
+         new("Likely range", ColumnKind.Number), new("TPS at best", ColumnKind.Strong), new("Finality p95", ColumnKind.Number),
+         new("Archive per day", ColumnKind.Number)],
+        [.. view.Scenarios.Select(s => new[]
+        {
+            s.Label, NumberFormat.Count(s.Nodes), NumberFormat.Number(s.Cores), CapacityTables.Go(s.Decision.Verdict), Planned(s), Written(s),
+            Likely(s), Best(s), NumberFormat.Milliseconds(s.Capacity.AtSeventyPercent?.Result.Finality.P95),
+            Size(DailyWrites.Of(s)?.Archive),
+        })])
+    {
+        Note = "TPS are transactions per second. The likely range (90 %) covers the error of the model and what is unknown about the "
+            + "hardware. Finality is the time until a transaction is final; 95 % are faster than p95, at 70 % of the load as written.",
+    };
+
+    /// <summary>The columns of <see cref="Overview"/> that fit a terminal of 80 characters.</summary>
+    public static ReportTable Brief(StudyView view) => ReportTable.Of(
+        [new("scenario"), new("roll out?"), new("planned", ColumnKind.Number), new("as written", ColumnKind.Number),
+         new("likely range", ColumnKind.Number), new("at best", ColumnKind.Number)],
+        view.Scenarios.Select(s => new[] { s.Label, CapacityTables.Go(s.Decision.Verdict), Planned(s), Written(s), Likely(s), Best(s) }));
+
+    /// <summary>The differences between two scenarios that have the largest effects.</summary>
+    public static ReportTable Contrast(ScenarioContrast contrast)
+    {
+        (string reference, string other) = (ScenarioLabel.Long(contrast.Reference), ScenarioLabel.Long(contrast.Scenario));
+        return new("contrast", $"Why {other} differs from {reference}", $"{reference} was simulated with one change of {other} at a time",
+            [new("Change", ColumnKind.Head), new(reference), new(other), new("Throughput", ColumnKind.Strong)],
+            [.. contrast.Changes.Select(c => new[] { Key(c.Keys), c.From, c.To, NumberFormat.Change(c.Gain) })])
+        {
+            Note = (contrast.Changes.Any(c => c.Keys.Contains(Containers))
+                    ? "A layout is given as containers × nodes in each, for validators / business nodes / slim nodes. " : "")
+                + $"For all differences, run: aurigraph-sim compare {contrast.Reference} {contrast.Scenario}",
+        };
+    }
+
+    /// <summary>What the subject would sustain with other choices.</summary>
+    public static ReportTable Cases(StudyView view, ScenarioView subject) => new("cases", $"{subject.Label} if your workload is different",
+        "Sustained TPS. The first row is simulated, and the others are calculated from it",
+        [new("Case", ColumnKind.Head), new("As written", ColumnKind.Strong), new("With the best settings", ColumnKind.Strong)],
+        [
+            ["As stated", Written(subject), Best(subject)],
+            .. view.Study.Cases.Select(c => new[] { CapacityWords.Capital(c.Change), Load(c.Tps), Load(c.BestTps) }),
+        ])
+    {
+        Note = subject.Capacity.Tuned is null ? "" : "The best settings are those for the stated workload; other cases may have better ones.",
+    };
+
+    /// <summary>The best settings of each scenario that has some.</summary>
+    public static ReportTable Settings(StudyView view) => new("settings", "The best that the same hardware can do",
+        "Each load was confirmed with a second seed. The files are beside this report",
+        [new("Scenario", ColumnKind.Head), new("TPS", ColumnKind.Strong), new("Likely range", ColumnKind.Number),
+         new("Finality p95", ColumnKind.Number), new("Settings"), new("What you give up"), new("File", ColumnKind.Code)],
+        [.. view.Scenarios.Where(s => s.Capacity.Tuned is not null).Select(s => SettingsRow(s, s.Capacity.Tuned!))]);
+
+    /// <summary>What each scenario writes, and how it copes with faults.</summary>
+    public static ReportTable Endurance(StudyView view) => new("endurance", "Disks and failures",
+        "As written, at the planned load or else at the highest sustained one. Writes are calculated for one node and one day",
+        [new("Scenario", ColumnKind.Head), new("A validator writes", ColumnKind.Number), new("A business node writes", ColumnKind.Number),
+         new("An archive grows by", ColumnKind.Number), new("Room on disk"), new("Pause if a container dies", ColumnKind.Number),
+         .. HasRetries(view) ? [new TableColumn("Lasting overload by retries")] : Array.Empty<TableColumn>()],
+        [.. view.WithKnee.Select(s => EnduranceRow(s, HasRetries(view)))])
+    { Note = "Only archives keep growing. A validator trims its log, and every node overwrites old balances." };
+
+    private static bool HasRetries(StudyView view) => view.Scenarios.Any(s => s.Capacity.RetryOverload is not null);
+
+    private static string[] SettingsRow(ScenarioView scenario, BestSettings best) =>
+    [
+        scenario.Label, Best(scenario), best.Likely is { } likely ? LoadWords.Range(likely.Low, likely.High) : NumberFormat.Nothing,
+        NumberFormat.Milliseconds(best.Finality.P95), $"{CapacityWords.Capital(SettingsWords.Changes(scenario, best))}.",
+        SettingsWords.GivesUp(best), best.ScenarioText is null ? "" : SettingsWords.FileOf(scenario.Capacity.Name),
+    ];
+
+    private static string[] EnduranceRow(ScenarioView scenario, bool withRetries)
+    {
+        var writes = DailyWrites.Of(scenario);
+        string retries = scenario.Capacity.RetryOverload is { } overload ? CapacityWords.Overload(overload) : NumberFormat.Nothing;
+        return
+        [
+            scenario.Label, Size(writes?.Validator), Size(writes?.Business), Size(writes?.Archive), Room(scenario.Capacity),
+            CapacityWords.Gap(scenario.Capacity), .. withRetries ? [retries] : Array.Empty<string>(),
+        ];
+    }
+
+    private static string Room(ScenarioCapacity scenario)
+    {
+        if (scenario.Horizon is not { Disks: [var fullest, ..] } horizon)
+            return NumberFormat.Nothing;
+        if (horizon.Ends is [var end, ..])
+            return $"After {NumberFormat.Span(end.Seconds)}, {end.Cause}.";
+        string span = NumberFormat.Span(horizon.Horizon.Seconds);
+        DiskOutlook? filling = scenario.Experiment.Storage.Retention is not null ? null
+            : horizon.Disks.Where(disk => disk is { Size: not null, ArchiveBytes: > 0 }).MinBy(HorizonsUntilFull);
+        return filling is not null
+            ? $"The disk of {filling.Owner} is full after {NumberFormat.Span(HorizonsUntilFull(filling) * horizon.Horizon.Seconds)}."
+            : fullest.Size is null ? $"No size is stated. For {span}, {fullest.Owner} needs {NumberFormat.DiskSize(fullest.Bytes)}."
+            : $"No disk fills within {span}.";
+    }
+
+    private static double HorizonsUntilFull(DiskOutlook disk) => (disk.Size!.Value - disk.LogBytes - disk.StateBytes) / disk.ArchiveBytes;
+
+    private static string Key(IReadOnlyList<string> keys) => string.Join(" + ", keys.Select(key => key == Containers ? "Layout" : key));
+
+    private static string Planned(ScenarioView scenario) => scenario.Need > 0 ? NumberFormat.Count(scenario.Need) : NumberFormat.Nothing;
+
+    private static string Written(ScenarioView scenario) => scenario.Capacity switch
+    {
+        { Knee: { } knee } => LoadWords.About(knee.Mid),
+        { Outcome: CapacityOutcome.Unbounded } => $"≥ {LoadWords.About(StudyView.Sustained(scenario.Capacity))}",
+        _ => CapacityWords.Outcome(scenario.Capacity.Outcome),
+    };
+
+    private static string Likely(ScenarioView scenario) =>
+        scenario.Likely is { } likely ? LoadWords.Range(likely.Low, likely.High) : NumberFormat.Nothing;
+
+    private static string Best(ScenarioView scenario) => Load(scenario.Capacity.Tuned?.SustainedTps);
+
+    private static string Load(double? tps) => tps switch
+    {
+        null => NumberFormat.Nothing,
+        > 0 => LoadWords.About(tps.Value),
+        _ => "does not fit",
+    };
+
+    private static string Size(double? bytes) => bytes > 0 ? NumberFormat.DiskSize(bytes.Value) : NumberFormat.Nothing;
+}

@@ -1,0 +1,106 @@
+using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Measurement;
+using Aurigraph.Reports.Capacity.Decision;
+using Aurigraph.Runs;
+using Aurigraph.Runs.Jobs;
+using Aurigraph.Scenarios;
+using Aurigraph.Studies.Capacity;
+using Aurigraph.Studies.Planning;
+using Aurigraph.Units;
+
+namespace Aurigraph.Studies.Tests.Capacity;
+
+/// <summary>What a capacity study finds beside the knee.</summary>
+public sealed class BestSettingsTests
+{
+    /// <summary>Three validators share each slow disk, and read balances from it.</summary>
+    private const string Crowded = """
+        schema: aurigraph.sim/1
+        name: crowded
+        duration: 4s
+        deployment:
+          containers:
+            - { role: validator, count: 3, nodes: 3, cores: 2, memory: 512MB }
+            - { role: business, count: 2, cores: 1, memory: 512MB }
+        storage: { state: disk, cache: 2MB, writeBuffer: 4MB }
+        batching: { maxDelay: 20ms }
+        costs: { base: reference, diskBandwidth: 20MB/s }
+        workload:
+          accounts: { count: { value: 100K, range: [10K, 100M], source: guess } }
+          stages: [ { rate: 500K/s, for: rest } ]
+        """;
+
+    private static readonly CapacitySettings Settings = new(DefaultServiceLevel.Standard.Conditions, 1) { PlansHardware = false };
+
+    [Fact]
+    public void Formulas_propose_balances_in_memory_and_fewer_validators_on_a_disk()
+    {
+        SettingsCandidate best = Peaks(Load()).MaxBy(peak => peak.Score)!;
+
+        Assert.Contains("storage.state=memory", best.Id, StringComparison.Ordinal);
+        Assert.Contains("deployment.containers[0].nodes=1", best.Id, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void No_setting_changes_hardware_signatures_or_archives() => Assert.DoesNotContain(
+        Peaks(Load()).SelectMany(peak => peak.Changes).Select(change => change.Path.Split('.')[^1]),
+        key => key is "count" or "cores" or "memory" or "verify" or "follow");
+
+    [Fact]
+    public void Validators_that_share_one_container_stay_at_least_three()
+    {
+        LoadedScenario scenario = Load("deployment.containers[0].count=1");
+
+        Assert.All(Peaks(scenario), peak =>
+            Assert.Equal(3, DesignFile.Changed(scenario, peak.Changes)!.Experiment.Deployment.Nodes(NodeRole.Validator).Count()));
+    }
+
+    [Fact]
+    public void Ordered_nonces_keep_their_checkpoints() => Assert.DoesNotContain(
+        Peaks(Load("storage.state=memory", "storage.checkpointInterval=5s", "storage.nonces=ordered")).SelectMany(peak => peak.Changes),
+        change => change.Path.StartsWith("storage.", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_likely_range_is_the_same_however_uncertain_the_number_of_accounts_is()
+    {
+        static LikelyRange RangeOf(LoadedScenario scenario) => LikelyRange.Of(scenario.Experiment, scenario.Reading.Draws!, 1_000);
+
+        LikelyRange range = RangeOf(Load());
+
+        Assert.Equal(RangeOf(Load("workload.accounts.count=100K")), range);
+        Assert.InRange(1_000, range.Low + 1, range.High - 1);
+    }
+
+    [Fact]
+    [Trait("Category", "slow")]
+    public void The_written_scenario_sustains_its_load_with_another_seed()
+    {
+        LoadedScenario[] scenarios = [Load(), Load("name=faster", "costs.diskBandwidth=40MB/s")];
+        CapacityStudy study = StudyRun.Execute(new StudyRequest(["a", "b"], [], Settings, null), scenarios, new LocalRunner(2), null, null,
+            CancellationToken.None);
+        BestSettings best = study.Scenarios[0].Tuned!;
+        ScenarioReading written = ScenarioReader.ReadText(best.ScenarioText!, SettingsWords.FileOf("crowded"), ["seed=77", "duration=20s"]);
+
+        RunResult run = Simulator.Run(new LoadedScenario("best", [], written.Experiment!, written), null, null, CancellationToken.None).Result;
+
+        Assert.True(best.SustainedTps > 5 * study.Scenarios[0].Knee!.Mid, $"{best.SustainedTps}");
+        Assert.InRange(run.Throughput.CommittedTps / best.SustainedTps, 0.99, 1.01);
+        Assert.InRange(run.Finality.P95!.Value, 1, 200);
+        Assert.Equal(["costs.diskBandwidth"], study.Contrast!.Changes[0].Keys);
+        Assert.InRange(study.Contrast.Changes[0].Gain, 0.6, 1.3);
+        Assert.Equal(0, study.Cases.Single(c => c.Change == "100M accounts").BestTps);
+        Assert.Null(study.Search);
+    }
+
+    private static IReadOnlyList<SettingsCandidate> Peaks(LoadedScenario scenario) => new SettingsSpace(
+        new Design(scenario.Experiment, scenario.Reading.ContainerGroups), Settings.Conditions, CancellationToken.None).Peaks();
+
+    private static LoadedScenario Load(params string[] overrides)
+    {
+        ScenarioReading reading = ScenarioReader.ReadText(Crowded, "crowded.yaml", overrides);
+        return new LoadedScenario("crowded.yaml", overrides, reading.Experiment!, reading);
+    }
+}
