@@ -18,6 +18,6 @@ public static class LedgerWords
     /// <summary>A sentence on what the interval of a knee includes, after a space; empty if it lacks the model's error.</summary>
     internal static string InKnee(ErrorLedger? ledger) => ledger?.FactorsOf(LedgerMetric.Throughput) is not { } error ? ""
         : FormattableString.Invariant(
-            $" Intervals and draws include the error of the model: live runs commit {error.Low:0.00} to {error.High:0.00} times ")
+            $" Intervals and samples include the error of the model: live runs commit {error.Low:0.00} to {error.High:0.00} times ")
             + "the projected highest throughput (90 %).";
 }

@@ -92,7 +92,7 @@ public static class DesignWords
 
     /// <summary>In how many draws it reaches the target; empty if none were made.</summary>
     internal static string Chances(PlanChances? chances) => chances is null ? ""
-        : $"{chances.Reached} of {chances.Draws} draws of the uncertain inputs reach the target"
+        : $"{chances.Reached} of {chances.Draws} random samples of the uncertain inputs reach the target"
             + (chances.Decides is { } input ? $"; measure {input.Path} first, which matters most" : "");
 
     /// <summary>What the run without faults showed.</summary>

@@ -67,7 +67,7 @@ internal static class OrderReport
         return $"{answer.Scenario.Name} {changed}, for {OrderWords.Total(first.Bill)}; --details has that and other designs";
     }
 
-    private static ReportTable Guesses(Plan design) => new("guesses", "What the list does not say", "the draws cover these ranges",
+    private static ReportTable Guesses(Plan design) => new("guesses", "What the list does not say", "The random samples cover these ranges",
         [new("Figure", ColumnKind.Head), new("Guess", ColumnKind.Number), new("Range", ColumnKind.Number)],
         [.. design.Ranges.Where(range => range.IsGuess).DistinctBy(range => (range.Subject, range.Value))
             .Select(range => new[] { range.Subject, range.Value, NumberFormat.Range(range.Low, range.High) })]);

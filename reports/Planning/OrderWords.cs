@@ -39,9 +39,9 @@ public static class OrderWords
     internal static string Margin(Order order)
     {
         Assurance sure = order.Assurance;
-        string safe = double.IsFinite(sure.SafeTps) ? $"; {sure.Needed} of them reach {DesignWords.Rate(sure.SafeTps)}" : "";
+        string safe = double.IsFinite(sure.SafeTps) ? $", and in {sure.Needed} it sustains at least {DesignWords.Rate(sure.SafeTps)}" : "";
         string drawn = order.Design.HighestTps is null ? "the uncertain inputs" : "uncertain costs and the model's error";
-        return $"the target holds in {sure.Held} of {sure.Rates.Count} draws of {drawn}{safe}";
+        return $"the design meets the target in {sure.Held} of {sure.Rates.Count} random samples of {drawn}{safe}";
     }
 
     internal static string Limit(Order order) => order.Obstacle is { } limit ? $"{limit.Resource}: {limit.Formula}" : "";
@@ -73,8 +73,8 @@ public static class OrderWords
     /// <summary>What nobody has measured.</summary>
     internal static string Guessed(Plan design)
     {
-        IEnumerable<string> figures = design.Ranges.Where(range => range.IsGuess).Select(range => range.Subject.Split(" of ", 2))
-            .GroupBy(words => words[1], words => words[0]).Select(item => $"{string.Join(", ", item.Distinct())} of {item.Key}");
+        IEnumerable<string> figures = design.Ranges.Where(range => range.IsGuess)
+            .GroupBy(range => range.Item, range => range.Figure).Select(item => $"{string.Join(", ", item.Distinct())} of {item.Key}");
         bool lacksDisk = design.Bill.Lines
             .Any(line => line is { Kind: BillKind.Machine, Price: null, Machine.Host: { Disk: not { StatesSpeed: true } } });
         string unknown = lacksDisk ? "cores and your disks" : "cores";
@@ -94,8 +94,7 @@ public static class OrderWords
 
     internal static string Losses(Plan design) => Stoppers(design.Experiment)
         + (design.Bill.Lines.Any(line => line.Machine.Services.Contains(ClientTraffic.GatewayName)) ? "; the gateway has no spare" : "")
-        + (design.Bill.Lines.Any(line => line.Item.StartsWith("local ", StringComparison.Ordinal))
-            ? "; local disks go with their machine" : "");
+        + (design.Bill.Lines.Any(line => line.IsLocal) ? "; local disks go with their machine" : "");
 
     internal static string Price(Alternative other, Bill bill) => other.Total is { } total
         ? FormattableString.Invariant($"{total - bill.Total:+#,0;-#,0;+0}") : "no design";

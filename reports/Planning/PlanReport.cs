@@ -174,7 +174,7 @@ public static class PlanReport
             new("gives up", DesignWords.GivesUp(design)),
             new("highest", DesignWords.Limit(design)),
             new("90 % range", DesignWords.Interval(design)),
-            new("draws", DesignWords.Chances(design.Chances)),
+            new("samples", DesignWords.Chances(design.Chances)),
             new("simulation", DesignWords.Simulation(design.Trial)),
             new("after a loss", DesignWords.Losses(design.Trial)),
             new("horizon", DesignWords.Horizon(design.Trial?.Horizon)),

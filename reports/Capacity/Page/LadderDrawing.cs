@@ -18,7 +18,7 @@ internal static class LadderDrawing
     /// <summary>Returns the chart for the subject of the study.</summary>
     public static Chart Of(StudyView view)
     {
-        const string drawn = "Ceilings by closed forms, TPS, logarithmic";
+        const string drawn = "Calculated ceilings in TPS, on a logarithmic scale";
         if (view.Subject is not { } subject)
             return new Chart("No scenario was studied", drawn, narrow => Chart.Empty(narrow, "No resource has a ceiling."));
         List<string> notes = [];

@@ -33,7 +33,7 @@ internal static class DrawnWords
             || capacity.Inputs.FirstOrDefault(i => i.Input == first.Input.Path) is not { } simulated
             || Math.Abs(simulated.KneeWhenCheap - simulated.KneeWhenDear) >= first.Narrowing * (drawn.High - drawn.Low) / 2)
             return "";
-        return " This follows from closed forms; in simulations its range moves the knee only between "
+        return " This follows from formulas; in simulations its range moves the knee only between "
             + $"{NumberFormat.Short(Math.Min(simulated.KneeWhenDear, simulated.KneeWhenCheap))} and "
             + $"{NumberFormat.Short(Math.Max(simulated.KneeWhenDear, simulated.KneeWhenCheap))}.";
     }
@@ -44,11 +44,11 @@ internal static class DrawnWords
         if (drawn is not { Count: > 0 })
             return "";
         string binds = drawn.Binding is [var most, ..]
-            ? $"The lowest closed-form ceiling is that of {CapacityWords.Resource(most.Resource)} in "
-                + $"{(most.Share == 1 ? "every draw" : $"{NumberFormat.Percent(most.Share)} of all draws")}."
+            ? $"By calculation, the first limit is {CapacityWords.Resource(most.Resource)} in "
+                + $"{(most.Share == 1 ? "every sample" : $"{NumberFormat.Percent(most.Share)} of the samples")}."
             : "";
         string invalid = drawn.Invalid == 0 ? ""
-            : $" {NumberFormat.Plural(drawn.Invalid, "draw")} of {NumberFormat.Count(drawn.Values.Count)} gave no valid scenario and "
+            : $" {NumberFormat.Plural(drawn.Invalid, "sample")} of {NumberFormat.Count(drawn.Values.Count)} gave no valid scenario and "
                 + "are ignored.";
         return (binds + invalid).Trim();
     }
@@ -56,17 +56,14 @@ internal static class DrawnWords
     /// <summary>How the interval was determined.</summary>
     public static string Method(DrawnCapacity drawn)
     {
-        string settled = drawn.IsSettled ? "ended when low, median and high moved by less than 2 %"
-            : "low, median and high had not settled to 2 %";
-        string draws =
-            $"{NumberFormat.Plural(drawn.Values.Count, "draw")} of all {NumberFormat.Plural(drawn.Inputs.Count, "uncertain input")} "
-                + $"together (Sobol points, scrambled by the seed; {settled}), by closed forms; ";
-        return draws + (drawn.Ratios.Count == 0
-            ? "none was simulated."
-            : $"{NumberFormat.Plural(drawn.Ratios.Count, "simulation")} put the knee at "
-                + $"{Percents(drawn.Ratios.Min(), drawn.Ratios.Max())} of its closed form, "
-                + "and every draw is combined with the ratios that further simulations may show (Student’s t). Low and high are the 5th "
-                + "and 95th percentile.");
+        string settled = drawn.IsSettled ? "until the interval changed by less than 2 %" : "and the interval had not yet settled to 2 %";
+        string samples = $"The lowest ceiling was calculated for {NumberFormat.Plural(drawn.Values.Count, "random sample")} of "
+            + $"{NumberFormat.Plural(drawn.Inputs.Count, "uncertain input")}, {settled}. ";
+        return samples + (drawn.Ratios.Count == 0
+            ? "No sample was simulated."
+            : $"In {NumberFormat.Plural(drawn.Ratios.Count, "simulation")}, the knee was "
+                + $"{Percents(drawn.Ratios.Min(), drawn.Ratios.Max())} of that ceiling, and all samples are corrected accordingly. "
+                + "The interval runs from the 5th to the 95th percentile.");
     }
 
     private static string Percents(double low, double high) =>

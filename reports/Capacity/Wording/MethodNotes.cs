@@ -28,7 +28,7 @@ internal static class MethodNotes
             ("Best settings", "Formulas rank the combinations of nodes per container, place of the balances, caches, buffers, batches and "
                 + "dissemination. Up to ten of them are simulated, and a second seed confirms the best."),
             ("Interval over all inputs", (view.Subject is { Capacity.Drawn: { } drawn } ? DrawnWords.Method(drawn)
-                : "each seed draws a new cost table within its uncertainty (Latin hypercube); low and high are the 5th and 95th "
+                : "Each seed is simulated with a random sample of the uncertain costs. The interval runs from the 5th to the 95th "
                     + "percentile of the knees.")
                 + LedgerWords.InKnee(view.Subject?.Capacity.Ledger) + SeedSpread(view)),
         ];
@@ -46,15 +46,16 @@ internal static class MethodNotes
     private static string Search(CapacityStudy study)
     {
         if (study.Seeds.Count == 0)
-            return "no seed was recorded";
+            return "No seed was recorded";
         if (study.Scenarios.All(scenario => scenario.Knee is null))
-            return $"no knee was found with seed {study.Seeds[0]}";
-        string first = study.IsThorough ? $"bracketed by closed forms, bisected to 0.75 % with seed {study.Seeds[0]}"
-            : $"measured under a mild overload and confirmed below it, or bisected in doubt, to 3 % with seed {study.Seeds[0]}";
+            return $"No knee was found with seed {study.Seeds[0]}";
+        string first = study.IsThorough ? $"The knee was found by bisection, to within 0.75 %, with seed {study.Seeds[0]}"
+            : "The knee was measured under a mild overload and confirmed just below it. If that result was unclear, bisection was used. "
+                + $"It is accurate to 3 % with seed {study.Seeds[0]}";
         string others = NumberFormat.WordInside(study.Seeds.Count - 1);
         return study switch
         {
-            { Seeds.Count: 1 } => $"{first}, the only one",
+            { Seeds.Count: 1 } => $"{first}, which was the only seed",
             { IsThorough: true } => $"{first}, confirmed to 2 % with {others} more",
             { SearchesEachSeed: true } => $"{first}, and searched again with {others} more",
             _ => $"{first}, and compared with a short overload with {others} more",

@@ -34,7 +34,7 @@ public class VerdictTests
     }
 
     [Theory]
-    [InlineData(59_000, 60_000, " This follows from closed forms; in simulations its range moves the knee only between 59K and 60K.")]
+    [InlineData(59_000, 60_000, " This follows from formulas; in simulations its range moves the knee only between 59K and 60K.")]
     [InlineData(45_000, 75_000, "")]
     public void The_verdict_says_when_simulations_do_not_confirm_the_most_useful_measurement(double dear, double cheap, string doubt)
     {

@@ -64,10 +64,10 @@ public sealed record DiskSpeed(Rated Bandwidth, Rated Reads, Rated ReadSeconds, 
             host is null ? $"costs.disk{char.ToUpperInvariant(key[0])}{key[1..]}" : $"deployment.hosts[{host}].disk.{key}";
         return
         [
-            .. RangedKey.Of(Path("bandwidth"), $"bandwidth of {item}", Bandwidth, value => KeyText.Disk(Bytes(value))),
-            .. RangedKey.Of(Path("syncLatency"), $"sync of {item}", SyncSeconds, value => KeyText.Plain(Time(value))),
-            .. RangedKey.Of(Path("readIops"), $"IOPS of {item}", Reads, value => KeyText.PerSecond(Whole(value))),
-            .. RangedKey.Of(Path("readLatency"), $"read latency of {item}", ReadSeconds, value => KeyText.Plain(Time(value))),
+            .. RangedKey.Of(Path("bandwidth"), "bandwidth", item, Bandwidth, value => KeyText.Disk(Bytes(value))),
+            .. RangedKey.Of(Path("syncLatency"), "sync", item, SyncSeconds, value => KeyText.Plain(Time(value))),
+            .. RangedKey.Of(Path("readIops"), "IOPS", item, Reads, value => KeyText.PerSecond(Whole(value))),
+            .. RangedKey.Of(Path("readLatency"), "read latency", item, ReadSeconds, value => KeyText.Plain(Time(value))),
         ];
     }
 

@@ -9,11 +9,24 @@ namespace Aurigraph.Capacity.Hardware;
 /// <param name="IsGuess">Whether the list lacks it; otherwise the list has this range.</param>
 public sealed record RangedKey(string Path, string Subject, string Value, string Low, string High, bool IsGuess)
 {
+    /// <summary>The figure alone, in words.</summary>
+    public string Figure { get; init; } = Subject;
+
+    /// <summary>The item that has the figure.</summary>
+    public string Item { get; init; } = "";
+
     /// <summary>The argument of <c>--set</c>.</summary>
     public string Setting => $"{Path}={{value: {Value}, range: [{Low}, {High}], source: {(IsGuess ? "guess" : "the list")}}}";
 
     /// <summary>The key of a figure; none if the figure is exact.</summary>
-    internal static IEnumerable<RangedKey> Of(string path, string subject, Rated figure, Func<double, string> text) =>
+    internal static IEnumerable<RangedKey> Of(string path, string name, string item, Rated figure, Func<double, string> text) =>
         text(figure.Low) == text(figure.High) ? []
-        : [new RangedKey(path, subject, text(figure.Value), text(figure.Low), text(figure.High), figure.IsGuess)];
+        :
+        [
+            new RangedKey(path, $"{name} of {item}", text(figure.Value), text(figure.Low), text(figure.High), figure.IsGuess)
+            {
+                Figure = name,
+                Item = item,
+            },
+        ];
 }

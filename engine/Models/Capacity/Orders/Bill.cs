@@ -43,6 +43,9 @@ public sealed record BillLine(BillKind Kind, BilledMachine Machine, string Item,
 
     /// <summary>What the disks hold at the horizon; 0 for other kinds.</summary>
     public double StoredBytes { get; init; }
+
+    /// <summary>Whether the disks are part of the machine, so that their data is lost with it.</summary>
+    public bool IsLocal { get; init; }
 }
 
 /// <summary>The kinds of lines of a bill.</summary>

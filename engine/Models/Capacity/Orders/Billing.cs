@@ -53,6 +53,7 @@ public sealed class Billing
         {
             Count = disk.Count,
             Bytes = disk.Bytes,
+            IsLocal = disk.Provisioned is null,
             StoredBytes = _disks.Stored(machine.Containers),
         };
     }

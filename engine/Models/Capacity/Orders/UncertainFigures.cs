@@ -23,9 +23,9 @@ internal static class UncertainFigures
 
     private static IEnumerable<RangedKey> OfMachine(MachineOffer offer, int host) =>
     [
-        .. RangedKey.Of($"deployment.hosts[{host}].nic", $"NIC of {offer.Type.Name}", offer.Type.Nic,
+        .. RangedKey.Of($"deployment.hosts[{host}].nic", "NIC", offer.Type.Name, offer.Type.Nic,
             bytes => KeyText.Network(new Bandwidth(Math.Floor(bytes)))),
-        .. RangedKey.Of($"deployment.hosts[{host}].smtYield", "speed of a shared core's thread", offer.Type.Yield, KeyText.Plain),
+        .. RangedKey.Of($"deployment.hosts[{host}].smtYield", "speed", "a shared core's thread", offer.Type.Yield, KeyText.Plain),
         .. offer.Disk.Speed.Ranges(offer.Disk.Name, host),
     ];
 }

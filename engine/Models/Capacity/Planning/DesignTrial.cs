@@ -94,8 +94,8 @@ public sealed record DesignTrial(
     {
         if (!IsConfirmed || rules.Survive is not { } unit)
             return this;
-        LossTrial[] losses = await new LossRuns(runner, new SteadyRun(Experiment, Result, Quiet), target, unit, rules.Deadline)
-            .LoseEachAsync().ConfigureAwait(false);
+        var runs = new LossRuns(runner, new SteadyRun(Experiment, Result, Quiet), target, unit, rules.Deadline);
+        LossTrial[] losses = await (rules.RejectsInDoubt ? runs.LoseUntilFailureAsync() : runs.LoseEachAsync()).ConfigureAwait(false);
         return this with
         {
             Losses = losses,

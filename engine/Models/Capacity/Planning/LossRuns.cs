@@ -38,6 +38,15 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
         return [.. longer];
     }
 
+    /// <summary>Loses one unit of each kind, one after another and with no second chance. Ends with the first run that fails.</summary>
+    public async Task<LossTrial[]> LoseUntilFailureAsync()
+    {
+        List<LossTrial> trials = [];
+        foreach (string victim in Victims().TakeWhile(_ => trials.TrueForAll(trial => trial.Failure is null)))
+            trials.Add(await LoseAsync(victim, _recovery, DesignTrial.Window, seedOffset: 0).ConfigureAwait(false));
+        return [.. trials];
+    }
+
     /// <summary>The unit of the leader, and one of each kind among the others that vote or admit.</summary>
     private IEnumerable<string> Victims()
     {

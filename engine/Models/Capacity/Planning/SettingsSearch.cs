@@ -21,8 +21,11 @@ public sealed class SettingsSearch(
     /// <summary>A challenger must beat the best candidate by this factor.</summary>
     private const double Lead = 1.07;
 
-    /// <summary>A knee is seldom further above its ceiling.</summary>
-    private const double CeilingError = 1.05;
+    /// <summary>A knee is seldom above this share of its ceiling.</summary>
+    private const double CeilingShare = 0.97;
+
+    /// <summary>The result is rounded down to two digits, so a finer search would gain little.</summary>
+    private const double Resolution = 1.05;
 
     private const double FirstShare = 0.9;
     private const int CandidatesMax = 10;
@@ -46,7 +49,7 @@ public sealed class SettingsSearch(
         HashSet<string> tried = new(StringComparer.Ordinal) { "" };
         (SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee)? best = null;
         double toBeat = GainMin * knee;
-        while (tried.Count <= CandidatesMax && waiting.Find(c => !tried.Contains(c.Id) && CeilingError * c.CeilingTps > toBeat) is { } next)
+        while (tried.Count <= CandidatesMax && waiting.Find(c => !tried.Contains(c.Id) && CeilingShare * c.CeilingTps > toBeat) is { } next)
         {
             tried.Add(next.Id);
             if (read(next.Changes) is not { } experiment)
@@ -73,7 +76,7 @@ public sealed class SettingsSearch(
         ExperimentDefinition candidate, double first, double lowest, double ceiling, CancellationToken cancellation)
     {
         var search = new KneeSearch(ProbeFor(candidate, ceiling, windows: 1), new ProbeLog());
-        KneeBracket bracket = await search.FindAsync(candidate, candidate.Seed, first, Lead, FirstKneeSearch.Resolution,
+        KneeBracket bracket = await search.FindAsync(candidate, candidate.Seed, first, Lead, Resolution,
             Math.Max(lowest, ceiling / 100), 2 * ceiling, cancellation).ConfigureAwait(false);
         return bracket.Sustained;
     }

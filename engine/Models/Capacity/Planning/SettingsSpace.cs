@@ -40,8 +40,8 @@ internal sealed class SettingsSpace
     public IReadOnlyList<SettingsCandidate> Peaks() =>
         [.. Enumerable.Range(0, _axes[SettingsOptions.StateAxis].Length).Select(PeakWith).OfType<SettingsCandidate>()];
 
-    /// <summary>The combinations that differ from one in a single axis, at most two for each: the nearest option on either side that
-    /// changes anything. The last axes come first, because formulas judge batches and dissemination least well.</summary>
+    /// <summary>The combinations that differ from one in a single axis, at most two for each: the best option on either side. The last
+    /// axes come first, because formulas judge batches and dissemination least well.</summary>
     public IEnumerable<SettingsCandidate> Neighbours(SettingsCandidate of) =>
         from axis in Enumerable.Range(0, _axes.Length).Reverse()
         from side in Others(of.Choice, axis).Where(other => other.Id != of.Id).GroupBy(other => other.Choice[axis] > of.Choice[axis])

@@ -11,6 +11,8 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     /// <summary>Largest number of seeds.</summary>
     public const int SeedsMax = 100;
 
+    private const double BeyondDoubtFactor = 10;
+
     /// <summary>Whether to compute further curves besides finality against load.</summary>
     public bool WithCurves { get; init; }
 
@@ -32,4 +34,15 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     /// <summary>All seeds: the scenario's own and the ones that follow it.</summary>
     public IEnumerable<ulong> Seeds(ExperimentDefinition scenario) =>
         Enumerable.Range(0, SeedCount).Select(i => unchecked(scenario.Seed + (ulong)i));
+
+    /// <summary>The seeds with which a knee is simulated: only the first if <see cref="IsBeyondDoubt"/>.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="knee">Its knee with the first seed, transactions per second.</param>
+    public IEnumerable<ulong> SeedsFor(ExperimentDefinition scenario, double knee) =>
+        IsBeyondDoubt(scenario, knee) ? [FirstSeed(scenario)] : Seeds(scenario);
+
+    /// <summary>If the planned load is ten times the knee, no other seed and no correction of a formula changes the verdict. Unless the
+    /// user asked for them, the knee is then not simulated again, and the effects of uncertain inputs are only calculated.</summary>
+    internal bool IsBeyondDoubt(ExperimentDefinition scenario, double knee) =>
+        !IsThorough && !SearchesEachSeed && knee > 0 && scenario.Workload.PeakRate >= BeyondDoubtFactor * knee;
 }

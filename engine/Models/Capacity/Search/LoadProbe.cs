@@ -40,6 +40,9 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
 
     private Duration WindowMin { get; init; } = UsualWindowMin;
 
+    /// <summary>The longest window; null if it follows from the rate.</summary>
+    private Duration? WindowMax { get; init; }
+
     /// <summary>The first window holds this many transactions, if that takes at most a minute.</summary>
     internal double TransactionsMin { get; init; } = 2_000;
 
@@ -61,6 +64,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
             Slack = Planning.DesignTrial.Slack,
             Warmup = WarmupMin,
             WindowMin = window,
+            WindowMax = window * 2L,
         };
 
     /// <summary>Returns a probe for loads well below the knee, which runs only long enough to show their finality.</summary>
@@ -82,7 +86,8 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     {
         var window = Duration.Max(WindowMin, Duration.Min(ShortWindowMax, Duration.FromSeconds(TransactionsMin / rate)));
         var settles = Duration.Max(LongWindowMin, Duration.Min(LongWindowMax, Duration.FromSeconds(TransactionsMax / rate)));
-        var longest = Duration.Max(Duration.Max(settles, window * 4L), scenario.Duration);
+        Duration longest = WindowMax is { } stated ? Duration.Max(stated, window)
+            : Duration.Max(Duration.Max(settles, window * 4L), scenario.Duration);
         Duration warmup = Warmup ?? Duration.Max(scenario.Warmup, WarmupMin);
         var steady = new SteadyRunner(Runner, StopsEarly ? EarlyEnd.Hopeless : EarlyEnd.Never);
         for (int atLongest = 0; ;)

@@ -30,9 +30,10 @@ internal sealed class ScenarioVariants(
     private const double LowEnd = 0.05;
 
     private readonly ulong _seed = settings.FirstSeed(scenario);
+    private readonly bool _calculatesInputs = settings.IsBeyondDoubt(scenario, knee);
 
     /// <summary>The knees with all seeds but the first.</summary>
-    public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.Seeds(scenario).Skip(1)
+    public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.SeedsFor(scenario, knee).Skip(1)
         .Select(seed => kneesFor(ProbePurpose.Seeds).NearAsync(scenario, seed, knee, SeedResolution, cancellation)));
 
     /// <summary>Finds the bottleneck.</summary>
@@ -51,6 +52,8 @@ internal sealed class ScenarioVariants(
     {
         if (draws is null)
             return await CostDrawsAsync().ConfigureAwait(false);
+        if (_calculatesInputs)
+            return [];
         IEnumerable<(ulong Seed, ExperimentDefinition? Experiment, double Form)> simulated = settings.Seeds(scenario)
             .Select((seed, draw) => (Seed: seed, Experiment: draws.Experiment(draw), Form: draws.ClosedForm(draw)));
         return await Task.WhenAll(simulated.Where(d => d.Experiment is not null && d.Form > 0).Select(async d =>
@@ -137,16 +140,16 @@ internal sealed class ScenarioVariants(
         return new InputEffect(cost, scenario.Costs.Text(cost), uncertainty, ends[0].Middle, ends[1].Middle);
     }
 
-    /// <summary>Simulates both ends of the range of an input, with all other inputs as stated. Null if one carries nothing.</summary>
+    /// <summary>Finds the knee at both ends of the range of an input, with all other inputs as stated. Null if one carries nothing.</summary>
     private async Task<InputEffect?> EffectAsync(UncertainInput input)
     {
         ExperimentDefinition?[] ends = [.. new[] { LowEnd, 1 - LowEnd }.Select(share =>
             draws!.Draws.At([.. draws.Draws.Inputs.Select(i => i.Path == input.Path ? share : (double?)null)]).Experiment)];
         if (ends.Any(e => e is null || LowestCeiling.Of(e).Tps == 0))
             return null;
-        KneeBracket[] found =
-            await Task.WhenAll(ends.Select(e => KneeAsync(ProbePurpose.Inputs, e!, _seed, DrawResolution))).ConfigureAwait(false);
-        double[] knees = [.. found.Select(f => f.Middle).Order()];
+        double[] knees = await Task.WhenAll(ends.Select(async end => _calculatesInputs ? SteadyLoad.Rounded(knee * Ratio(end!))
+            : (await KneeAsync(ProbePurpose.Inputs, end!, _seed, DrawResolution).ConfigureAwait(false)).Middle)).ConfigureAwait(false);
+        Array.Sort(knees);
         double uncertainty = scenario.Costs.Uncertainties.GetValueOrDefault(CostName(input.Path));
         return new InputEffect(input.Path, input.Nominal, uncertainty, knees[0], knees[1]) { Span = input.Span, Owner = input.Owner };
     }

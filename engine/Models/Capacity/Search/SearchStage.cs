@@ -11,4 +11,7 @@ public enum SearchStage
 
     /// <summary>Everything is known.</summary>
     Done,
+
+    /// <summary>Looks for better settings for the same hardware; comes before <see cref="Done"/>.</summary>
+    Settings,
 }

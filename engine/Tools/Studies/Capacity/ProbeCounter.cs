@@ -18,6 +18,7 @@ internal sealed class ProbeCounter : IDisposable
     private const int PerSeed = 5;
     private const int ForCurves = 60;
     private const int ForRecommendation = 4;
+    private const int ForSettings = 8;
 
     private readonly Lock _lock = new();
     private readonly Stopwatch _watch = Stopwatch.StartNew();
@@ -48,7 +49,7 @@ internal sealed class ProbeCounter : IDisposable
     private int Probes => _spent.Values.Sum(s => s.Probes);
 
     private int Expected =>
-        _searches.Values.Sum(s => s.Stage == SearchStage.Done ? s.Probes : Math.Max(_usual, s.Probes + 1))
+        _searches.Values.Sum(s => s.Stage == SearchStage.Done ? s.Probes : Math.Max(s.Usual ?? _usual, s.Probes + 1))
         + Math.Max(Trials, _isRecommending ? Math.Max(ForRecommendation, Trials + 1) : 0);
 
     private int Trials => _spent.GetValueOrDefault(ProbePurpose.Recommendation).Probes;
@@ -83,6 +84,8 @@ internal sealed class ProbeCounter : IDisposable
         {
             Search search = _searches[scenario];
             search.Stage = stage;
+            if (stage == SearchStage.Settings)
+                search.Usual = search.Probes + ForSettings;
             if (stage == SearchStage.Knee)
                 return;
             search.Simulated.TrySetResult();
@@ -177,6 +180,7 @@ internal sealed class ProbeCounter : IDisposable
         {
             SearchStage.Knee => "finding the knee",
             SearchStage.Around => "other seeds, inputs and limits",
+            SearchStage.Settings => "better settings",
             _ => "other designs and settings",
         };
         string rate = NumberFormat.Short(experiment.Workload.Stages[^1].To.PerSecond);
@@ -197,6 +201,9 @@ internal sealed class ProbeCounter : IDisposable
         public SearchStage Stage { get; set; }
 
         public int Probes { get; set; }
+
+        /// <summary>The probes that it probably takes in all; null until that is known better than for any scenario.</summary>
+        public int? Usual { get; set; }
 
         public EarlyKnee? Knee { get; set; }
 

@@ -111,6 +111,7 @@ internal sealed class RecommendedDesign : IAsyncDisposable
             Fixed = ["deployment.containers[*].follow"],
             Kept = Enum.GetValues<Safeguard>(),
             Horizon = _settings.Horizon,
+            RejectsInDoubt = !_settings.IsThorough,
             Deadline = cancellation,
         };
         var probes = new SimulatedProbes(new YieldingRunner(_jobs), _tally) { Purpose = ProbePurpose.Recommendation };

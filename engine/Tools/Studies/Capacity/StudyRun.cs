@@ -98,11 +98,17 @@ public sealed class StudyRun
     /// <summary>Whether the planned loads are sustained is known long before the ranges, causes and remedies are.</summary>
     private async Task AnnounceVerdictAsync(SearchSet searches, Task answers)
     {
-        Task knees = Task.WhenAll(_scenarios.Select(s => _tally.Settled(s.Experiment.Name)));
+        await Task.WhenAny(_tally.FirstKnees, answers).ConfigureAwait(false);
+        Task knees = _scenarios.All(ClearlyMisses) ? _tally.FirstKnees
+            : Task.WhenAll(_scenarios.Select(s => _tally.Settled(s.Experiment.Name)));
         await Task.WhenAny(knees, answers).ConfigureAwait(false);
         if (knees.IsCompleted)
             _tally.Announce(CapacityReport.EarlyVerdict(Study(searches, [])));
     }
+
+    /// <summary>A first figure is the throughput under an overload. The confirmed knee is lower, or at most a few percent higher.</summary>
+    private bool ClearlyMisses(LoadedScenario scenario) =>
+        _tally.KneeOf(scenario.Experiment.Name)?.Tps < scenario.Experiment.Workload.PeakRate / 2;
 
     private async Task<ScenarioCapacity> AnswerAsync(
         SearchSet searches, LoadedScenario scenario, ScenarioSearch search, CancellationToken cancellation)
@@ -113,13 +119,14 @@ public sealed class StudyRun
         await using (change.ConfigureAwait(false))
         {
             ScenarioCapacity found = await search.FindAsync(cancellation).ConfigureAwait(false);
-            _probes.Entered(found.Name, SearchStage.Done);
+            _probes.Entered(found.Name, found.NeedsBetterSettings ? SearchStage.Settings : SearchStage.Done);
             found = Keep(found with { Likely = LikelyRangeOf(scenario, found) });
             IProbeRunner tuning = ProbesFor(ProbePurpose.Settings);
             found = Keep(found with
             {
                 Tuned = await TunedScenario.FindAsync(scenario, found, settings.Conditions, tuning, cancellation).ConfigureAwait(false),
             });
+            _probes.Entered(found.Name, SearchStage.Done);
             if (found.Outcome is not (CapacityOutcome.Sustained or CapacityOutcome.DoesNotFit))
                 return found;
             if (found.Knee is not null && _claims.RateOf(found) is { } claimed)
@@ -173,6 +180,9 @@ public sealed class StudyRun
         return _tally.KneeOf(scenario.Name) is { Tps: > 0 } knee ? ProposedChange.TargetOf(scenario, knee.Tps, settings.Conditions) : null;
     }
 
+    private static IEnumerable<ulong> SeedsOf(CapacitySettings settings, List<ScenarioCapacity> done, ExperimentDefinition first) =>
+        done.Select(s => settings.SeedsFor(s.Experiment, s.Knee?.Mid ?? 0)).MaxBy(seeds => seeds.Count()) ?? settings.Seeds(first);
+
     private CapacityStudy Study(SearchSet searches, IReadOnlyList<ScenarioCapacity> found)
     {
         StudyRequest order = searches.Order;
@@ -188,7 +198,7 @@ public sealed class StudyRun
             ServiceLevel = order.ServiceLevel ?? unstated.Text,
             ServiceLevelReason = searches.ServiceLevelReason,
             Conditions = order.ServiceLevel is null ? unstated.Conditions : order.Settings.Conditions,
-            Seeds = [.. order.Settings.Seeds(done.Count > 0 ? done[0].Experiment : all[0])],
+            Seeds = [.. SeedsOf(order.Settings, done, all[0])],
             IsThorough = order.Settings.IsThorough,
             SearchesEachSeed = order.Settings.SearchesEachSeed,
             Claims = [],
