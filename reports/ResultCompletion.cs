@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Causes;
 using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Thresholds;
 
@@ -54,9 +55,12 @@ public static class ResultCompletion
             .Where(f => deployment.NodesOf(f.Target).Any(n => killed.Contains(deployment.ContainerOf(n).Id)))
             .SelectMany(f => f.Warnings(experiment))];
         // They come first, because they change how all figures are to be read.
-        Warning? stranded = result.Warnings.FirstOrDefault(w => w.Code == Warning.NotCaughtUp);
+        Warning? stranded = result.Stranded is { Nodes: [var first, ..], Finding: var finding }
+            ? new Warning(Warning.NotCaughtUp, $"{finding} {RunDiagnosis.OfLag(result, experiment, first)}".TrimEnd())
+            : result.Warnings.FirstOrDefault(w => w.Code == Warning.NotCaughtUp);
+        Warning? behind = NodesBehind.Of(result) is { } lag ? lag.Warning(RunDiagnosis.OfLag(result, experiment, lag.Nodes[0].Id)) : null;
         Warning? early = ShortWarmup.Of(result, experiment)?.Warning ?? ColdStart.Of(result, experiment);
-        Warning[] found = [.. new[] { stranded, early, NodesBehind.Of(result)?.Warning }.OfType<Warning>()];
-        return [.. found, .. result.Warnings.Where(w => !found.Contains(w) && !disproved.Contains((w.Code, w.Text)))];
+        Warning[] found = [.. new[] { stranded, early, behind }.OfType<Warning>()];
+        return [.. found, .. result.Warnings.Where(w => found.All(f => f.Code != w.Code) && !disproved.Contains((w.Code, w.Text)))];
     }
 }

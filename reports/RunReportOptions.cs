@@ -20,6 +20,9 @@ public sealed record RunReportOptions
     /// <summary>Path of the page, as the terminal tells it to the reader.</summary>
     public string PagePath { get; init; } = "report.html";
 
+    /// <summary>Whether the terminal shows more than the first screen.</summary>
+    public bool HasDetails { get; init; }
+
     /// <summary>Peak memory of the process that ran it, in bytes; null omits it.</summary>
     public long? PeakMemory { get; init; }
 

@@ -42,14 +42,9 @@ public static class RunIntervals
         };
     }
 
-    /// <summary>For the terminal: at most one fact with the intervals, and one about the range.</summary>
-    internal static IEnumerable<Fact> Summary(RunResult result)
-    {
-        if (result.ModelIntervals.Count > 0)
-            yield return new Fact("90 % range", string.Join(", ", result.ModelIntervals.Select(i => $"{Short(i)} {Range(i)}")));
-        if (result.OutsideValidated is { } outside)
-            yield return new Fact("untested", LedgerWords.Outside(outside));
-    }
+    /// <summary>For the terminal: at most one fact with the intervals.</summary>
+    internal static IEnumerable<Fact> Summary(RunResult result) => result.ModelIntervals.Count == 0 ? []
+        : [new Fact("90 % range", string.Join(", ", result.ModelIntervals.Select(i => $"{Short(i)} {Range(i)}")))];
 
     internal static ReportTable Table(RunResult result) => new("model-intervals", "Where a measurement is expected",
         "90 % intervals from the errors of projections without a pilot, on small designs without faults and a calibrated machine",

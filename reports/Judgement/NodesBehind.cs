@@ -35,8 +35,9 @@ internal sealed record NodesBehind(IReadOnlyList<NodeFigures> Nodes, int Among)
     }
 
     /// <summary>The warning for the result.</summary>
-    public Warning Warning => new(WarningCode, $"{char.ToUpperInvariant(Clause[0])}{Clause[1..]}. They answer from an old state. "
-        + $"See the cores, NIC and disk of {Nodes[0].Container}, or lower the load.");
+    /// <param name="advice">The cause and its remedy, in sentences.</param>
+    public Warning Warning(string advice) =>
+        new(WarningCode, $"{char.ToUpperInvariant(Clause[0])}{Clause[1..]}. They answer from an old state. {advice}".TrimEnd());
 
     /// <summary>Finds them; null if all keep up.</summary>
     public static NodesBehind? Of(RunResult result)

@@ -26,16 +26,13 @@ internal sealed record ShortWarmup(double? ElectedMs, ExperimentDefinition Exper
         ? $"it lasts {Experiment.Warmup}, and the first leader was elected after {NumberFormat.Elapsed(at)}."
         : $"it lasts {Experiment.Warmup}, and the run ended before election timeouts of up to {Experiment.Consensus.ElectionTimeoutMax}.");
 
+    /// <summary>A warm-up that covers the first election.</summary>
+    public Duration Enough =>
+        Duration.FromSeconds(Math.Ceiling(Math.Max((ElectedMs ?? 0) / 1e3, Experiment.Consensus.ElectionTimeoutMax.Seconds) * 1.2));
+
     /// <summary>The warning for the result.</summary>
-    public Warning Warning
-    {
-        get
-        {
-            double seconds = Math.Ceiling(Math.Max((ElectedMs ?? 0) / 1e3, Experiment.Consensus.ElectionTimeoutMax.Seconds) * 1.2);
-            return new Warning(WarningCode, "The warm-up ended before the first election, so throughput and finality include the wait "
-                + $"for a leader. Set `warmup` to {Duration.FromSeconds(seconds)} or more.");
-        }
-    }
+    public Warning Warning => new(WarningCode, "The warm-up ended before the first election, so throughput and finality include the wait "
+        + $"for a leader. Set `warmup` to {Enough} or more.");
 
     /// <summary>Finds it; null if the warm-up was long enough, or something else delayed the election.</summary>
     public static ShortWarmup? Of(RunResult result, ExperimentDefinition experiment)

@@ -36,6 +36,8 @@ public sealed record Shortfall(string Word, string Cause)
             return new("does not fit", $"{misfit["container"]} needs more memory than its limit");
         if (Items(summary["containers"]).FirstOrDefault(c => Number(c["memoryKills"]) > 0) is { } killed)
             return new("out of memory", $"{killed["id"]} was killed for exceeding its memory limit");
+        if (Items(summary["warnings"]).Any(w => (string?)w["code"] == "disk.full") && Uncarried(summary, null) is not null)
+            return new("disk full", "a node stopped because its disk was full");
         Shortfall? Warned(string code, string word) =>
             Items(summary["warnings"]).FirstOrDefault(w => (string?)w["code"] == code) is { } found
                 ? new(word, FirstClause((string?)found["text"] ?? "")) : null;

@@ -16,11 +16,11 @@ internal static class KeyFigures
     /// <summary>A tile with the paths of the metrics whose thresholds it shows.</summary>
     private sealed record KeyFigure(string Name, string Value, string Unit, string Beneath, params string[] Paths);
 
-    /// <summary>Throughput, finality and memory, with which the page starts.</summary>
+    /// <summary>Throughput, finality and memory, which follow the verdict.</summary>
     public static Tiles First(RunResult result, ExperimentDefinition experiment) =>
         new(WithThresholds(result, experiment, MainTiles(result)), IsFirst: true);
 
-    /// <summary>The figures below the verdict.</summary>
+    /// <summary>The figures below the first charts.</summary>
     public static Tiles Others(RunResult result, ExperimentDefinition experiment) =>
         new(WithThresholds(result, experiment, OtherTiles(result, experiment)), IsFirst: false);
 

@@ -7,7 +7,8 @@ using Aurigraph.Reports.TimeCharts;
 
 namespace Aurigraph.Reports.Page;
 
-/// <summary>The page of a run. Order: throughput, finality and memory, verdict, other figures, charts, tables, environment.</summary>
+/// <summary>The page of a run. Order: verdict with cause and remedy; throughput, finality and memory, as figures and over time; other
+/// figures, charts, tables, environment.</summary>
 internal sealed class RunPage(RunResult result, ExperimentDefinition experiment, RunReportOptions options)
 {
     private const string Transactions = "transactions";
@@ -28,27 +29,21 @@ internal sealed class RunPage(RunResult result, ExperimentDefinition experiment,
         Data = ("time-data", () => TimeChartJson.Text(ChartsOverTime)),
     };
 
-    private Dictionary<string, TimeChart> ChartsOverTime => field ??= new Dictionary<string, TimeChart>(StringComparer.Ordinal)
-    {
-        [Transactions] = TransactionPanels.Of(result, experiment),
-        [Resources] = ResourcePanels.Of(result, experiment),
-    };
+    private Dictionary<string, TimeChart> ChartsOverTime => field ??= Charts();
 
-    public IEnumerable<Block> Opening()
+    public IEnumerable<Block> Lead()
+    {
+        if (result.Diagnosis is not { } diagnosis)
+            yield break;
+        yield return Prose.Beneath(diagnosis.Cause) with { Name = "Cause:" };
+        yield return Prose.Beneath(diagnosis.Remedy.Text) with { Name = "Remedy:" };
+        if (RemedyCommand.Of(result, options) is { } command)
+            yield return new Bullets([$"`{command}`"]) { MarksCode = true, Css = "lines command" };
+    }
+
+    public IEnumerable<Block> Body(Verdict verdict, string resolvedYaml)
     {
         yield return KeyFigures.First(result, experiment);
-    }
-
-    public IEnumerable<Block> Lead(Verdict verdict)
-    {
-        yield return Prose.Beneath($"{verdict.Beneath} {FirstFull.Sentence(result, experiment)}".Trim());
-        if (result.OutsideValidated is { } outside)
-            yield return Prose.Beneath($"This design is {LedgerWords.Outside(outside)}.");
-    }
-
-    public IEnumerable<Block> Body(string resolvedYaml)
-    {
-        yield return KeyFigures.Others(result, experiment);
         if (ProjectionTable.Brief(result) is { } brief)
             yield return brief;
         if (result.Safety.Violations.Count > 0)
@@ -56,6 +51,10 @@ internal sealed class RunPage(RunResult result, ExperimentDefinition experiment,
         if (result.LastEvents.Count > 0)
             yield return Prose.Note(EventPage.Introduction(result)) with { Target = EventPage.FileName };
         yield return TransactionsOverTime();
+        if (result.OutsideValidated is { } outside)
+            yield return Prose.Beneath($"This design is {LedgerWords.Outside(outside)}.");
+        yield return KeyFigures.Others(result, experiment);
+        yield return Prose.Beneath(verdict.Beneath);
         if (ChartsOverTime[Resources].Panels.Count > 0)
             yield return ResourcesOverTime();
         var phases = Figure.Of(new Heading(Findings.Phases(result), "Mean time of a transaction by phase, ms"),
@@ -77,6 +76,18 @@ internal sealed class RunPage(RunResult result, ExperimentDefinition experiment,
     private static Section Columns(params Block[] blocks) => new(blocks) { Css = "columns" };
 
     private static Box Stack(params Block[] blocks) => new(blocks) { Css = "stack" };
+
+    /// <summary>The first chart has throughput, finality and memory in one row. The backlog goes with the resources.</summary>
+    private Dictionary<string, TimeChart> Charts()
+    {
+        (TimeChart transactions, TimeChart resources) = (TransactionPanels.Of(result, experiment), ResourcePanels.Of(result, experiment));
+        ILookup<bool, TimePanel> byIsDetail = transactions.Panels.ToLookup(panel => panel.Title == TransactionPanels.Backlog);
+        return new Dictionary<string, TimeChart>(StringComparer.Ordinal)
+        {
+            [Transactions] = transactions with { Panels = [.. byIsDetail[false], .. ResourcePanels.MemoryShares(result)] },
+            [Resources] = resources with { Panels = [.. resources.Panels.Where(p => p.Title != ResourcePanels.Memory), .. byIsDetail[true]] },
+        };
+    }
 
     private Section TransactionsOverTime()
     {

@@ -107,6 +107,8 @@ public static class SummaryDocument
             ["thresholds"] = List(result.Thresholds, Of),
         };
         Caveats.Of(result).AddTo(document);
+        if (result.Diagnosis is { } diagnosis)
+            document.Insert(document.IndexOf("standstills"), "diagnosis", Of(diagnosis));
         if (result.Slowdown != 1)
             document.Insert(document.IndexOf("version"), "slowdown", result.Slowdown);
         if (result.FinalityCorrected is { } corrected)
@@ -155,6 +157,14 @@ public static class SummaryDocument
             Add("projectedBottleneck", Of(bottleneck));
         Add("projectionGuesses", List(result.ProjectionGuesses, text => JsonValue.Create(text)));
     }
+
+    private static JsonObject Of(Diagnosis diagnosis) => new()
+    {
+        ["kind"] = diagnosis.Kind,
+        ["cause"] = diagnosis.Cause,
+        ["remedy"] = diagnosis.Remedy.Text,
+        ["overrides"] = List(diagnosis.Remedy.Overrides, text => JsonValue.Create(text)),
+    };
 
     private static JsonObject Of(Bottleneck bottleneck) => new()
     {

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Judgement;
@@ -10,41 +11,76 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Text;
 
-/// <summary>What a terminal shows of a run. With verdict, caveats and next command, it has at most <see cref="LinesMax"/> lines.</summary>
+/// <summary>What a terminal shows of a run: a first screen, and details on request.</summary>
 internal static class ConsoleSummary
 {
-    /// <summary>Leaves the command visible on a terminal of 24 lines.</summary>
-    public const int LinesMax = 15;
+    /// <summary>The lines of the first screen, with verdict, caveats and next command. Only thresholds and warnings are cut to fit.</summary>
+    public const int LinesMax = 12;
 
     private const int ThresholdsMax = 4;
     private const int WarningsMax = 3;
     private const string NoLimits = "live.budgets-not-enforced";
     private const double NearLimit = 0.5;
 
-    /// <summary>The summary. Thresholds and warnings share the lines that the other facts leave, and get one each at least.</summary>
+    /// <summary>Warnings that a bad verdict with its cause makes needless: they foresee it, or list its symptoms.</summary>
+    private static readonly string[] Symptoms =
+    [
+        NodesBehind.WarningCode, ShortWarmup.WarningCode, QuorumWipe.WarningCode, Warning.NotCaughtUp, "run.not-drained", "disk.full",
+        "consensus.no-leader", "faults.no-quorum", "memory.killed", "memory.does-not-fit", "storage.stalled", "storage.disk-below-load",
+        "node.apply-below-load", "crypto.more-than-cores", "crypto.more-than-validator-cores",
+    ];
+
+    /// <summary>The summary. On the first screen, thresholds and warnings share the lines that the other facts leave. The first failed
+    /// threshold is always shown.</summary>
     public static IEnumerable<Block> Of(RunResult result, ExperimentDefinition experiment, RunReportOptions options, int linesMax)
     {
-        List<Fact> figures = [.. Figures(result), .. Sites(result, experiment)], closing = [.. Closing(result, options)];
-        int room = linesMax - figures.Count - closing.Count;
-        int forThresholds = Math.Clamp(room - Math.Min(1, result.Warnings.Count), 1, ThresholdsMax);
-        if (Thresholds(result, PlannedLoad.MissingThreshold(result, experiment), forThresholds) is { } thresholds)
+        List<Fact> facts = [.. Figures(result), .. Advice(result, options), .. Checks(result, options.HasDetails)];
+        List<Fact> closing = [.. options.HasDetails ? Details(result, experiment, options) : [], .. Closing(result, options)];
+        Warning[] warnings = [.. result.Warnings.Where(w => options.HasDetails || result.Diagnosis is null || !Symptoms.Contains(w.Code))];
+        int room = linesMax - facts.Count - closing.Count;
+        int forThresholds = options.HasDetails ? int.MaxValue : Math.Clamp(room - Math.Min(1, warnings.Length), 2, ThresholdsMax);
+        string? missing = options.HasDetails || result.Thresholds.Count > 0 ? PlannedLoad.MissingThreshold(result, experiment) : null;
+        if (Thresholds(result, missing, forThresholds) is { } thresholds)
         {
-            figures.Add(thresholds);
+            facts.Add(thresholds);
             room -= 1 + thresholds.Details.Count;
         }
-        yield return Facts.OfSummary([.. figures, .. Warnings(result, Math.Clamp(room, 1, WarningsMax)), .. closing]);
+        yield return Facts.OfSummary(
+            [.. facts, .. Warnings(warnings, options.HasDetails ? int.MaxValue : Math.Clamp(room, 1, WarningsMax)), .. closing]);
     }
 
     private static IEnumerable<Fact> Figures(RunResult result)
     {
-        yield return new Fact("committed", $"{Committed(result.Throughput)}; protocol {result.ClientProtocol}");
+        yield return new Fact("throughput", Committed(result.Throughput));
         yield return new Fact("finality", Finality(result));
-        yield return new Fact("bottleneck", Busiest(result));
-        yield return Safety(result.Safety);
+        if (Findings.Worst(result) is { } fullest)
+        {
+            yield return new Fact("memory", $"the fullest container, {fullest.Id}, used "
+                + $"{NumberFormat.BytesOf(fullest.MemoryPeak, fullest.MemoryLimit)} ({NumberFormat.Percent(Findings.Share(fullest))})");
+        }
+        // The busiest resource of a run that has another cause would only mislead.
+        if (result.Diagnosis is null)
+            yield return new Fact("bottleneck", Busiest(result.Bottleneck));
+    }
+
+    private static IEnumerable<Fact> Advice(RunResult result, RunReportOptions options)
+    {
+        if (result.Diagnosis is not { } diagnosis)
+            yield break;
+        yield return new Fact("cause", diagnosis.Cause);
+        yield return new Fact("remedy", diagnosis.Remedy.Text);
+        if (RemedyCommand.Of(result, options) is { } command)
+            yield return new Fact("try", command);
+    }
+
+    private static IEnumerable<Fact> Checks(RunResult result, bool hasDetails)
+    {
+        if (hasDetails || result.Safety is { Violations.Count: > 0 } or { Checked.Count: 0 })
+            yield return Safety(result.Safety);
         if (result.Cluster.Count > 0)
             yield return new Fact("cluster", ClusterText.Line(result));
-        foreach (Fact interval in RunIntervals.Summary(result))
-            yield return interval;
+        if (result.OutsideValidated is { } outside)
+            yield return new Fact("untested", LedgerWords.Outside(outside));
         if (result.Operations is not null)
             yield return new Fact("operations", Findings.Operations(result));
         IReadOnlyList<string[]> compared = ProjectionBrief.Rows(result);
@@ -55,6 +91,13 @@ internal static class ConsoleSummary
         if (ProjectionBrief.LargestDifference(result) is { } difference)
             yield return new Fact("stages", difference + ProjectionBrief.Pilot(result));
     }
+
+    private static IEnumerable<Fact> Details(RunResult result, ExperimentDefinition experiment, RunReportOptions options) =>
+    [
+        .. result.Diagnosis is null ? Array.Empty<Fact>() : [new Fact("bottleneck", Busiest(result.Bottleneck))],
+        .. RunIntervals.Summary(result), new Fact("protocol", result.ClientProtocol), .. Sites(result, experiment),
+        new Fact("run", Speed(result, options.PeakMemory)),
+    ];
 
     private static IEnumerable<Fact> Sites(RunResult result, ExperimentDefinition experiment)
     {
@@ -67,7 +110,6 @@ internal static class ConsoleSummary
 
     private static IEnumerable<Fact> Closing(RunResult result, RunReportOptions options)
     {
-        yield return new Fact("run", Speed(result, options.PeakMemory));
         string projected = result.ProjectionBasis is null ? "" : "; projected.yaml beside it is the scenario that was simulated";
         yield return new Fact("report", options.PagePath + projected);
         if (result.LastEvents.Count > 0)
@@ -77,8 +119,9 @@ internal static class ConsoleSummary
     private static string Committed(Throughput t)
     {
         string share = t.Rejected > 0 ? $" ({NumberFormat.Percent((double)t.Rejected / Math.Max(1, t.Submitted))})" : "";
-        return $"{NumberFormat.Short(t.CommittedTps)} TPS of {NumberFormat.Short(t.OfferedTps)} offered; rejected "
-            + $"{NumberFormat.Count(t.Rejected)}{share}, abandoned {NumberFormat.Count(t.Abandoned)}, lost {NumberFormat.Count(t.Lost)}";
+        return $"{NumberFormat.Short(t.CommittedTps)} TPS committed of {NumberFormat.Short(t.OfferedTps)} offered; "
+            + $"{NumberFormat.Plural(t.Rejected, "transaction")} rejected{share}, {NumberFormat.Count(t.Abandoned)} abandoned, "
+            + $"{NumberFormat.Count(t.Lost)} lost";
     }
 
     private static string Finality(RunResult result)
@@ -97,14 +140,8 @@ internal static class ConsoleSummary
             : $"no transaction due in the window became final{before}";
     }
 
-    private static string Busiest(RunResult result)
-    {
-        (string resource, string where) = (result.Bottleneck.Name, result.Bottleneck.Where);
-        if (resource is "none" or "")
-            return "none";
-        string busiest = $"{resource}{(where.Length > 0 ? " of " + where : "")}, {NumberFormat.Percent(result.Bottleneck.Utilisation)}";
-        return result.Bottleneck.Utilisation < NearLimit ? $"none; busiest is {busiest}" : busiest;
-    }
+    private static string Busiest(Bottleneck busiest) => busiest.Resource is "none" or "" ? "none"
+        : busiest.Utilisation < NearLimit ? $"none: {LossCause.Use(busiest)}, and nothing is busier" : LossCause.Use(busiest);
 
     private static Fact Safety(SafetyFigures safety) => safety switch
     {
@@ -138,7 +175,7 @@ internal static class ConsoleSummary
     {
         string remedy = missing is null ? "" : $"; to fail such a run, add `{missing}`";
         if (!RunJudgement.IsCarried(result))
-            return $", but the load was not carried{remedy}";
+            return $", but the load was not sustained{remedy}";
         return missing is null ? "" : $", but nodes lag{remedy}";
     }
 
@@ -151,21 +188,21 @@ internal static class ConsoleSummary
 
     private static string InsideSentence(string sentence) => char.ToLowerInvariant(sentence[0]) + sentence[1..];
 
-    private static IEnumerable<Fact> Warnings(RunResult result, int linesMax)
+    private static IEnumerable<Fact> Warnings(Warning[] warnings, int linesMax)
     {
-        int shown = result.Warnings.Count > linesMax ? linesMax - 1 : result.Warnings.Count;
-        foreach (Warning warning in result.Warnings.Take(shown))
+        int shown = warnings.Length > linesMax ? linesMax - 1 : warnings.Length;
+        foreach (Warning warning in warnings.Take(shown))
             yield return new Fact("warning", $"{warning.Code}: {warning.Text}");
         // Without limits, no figure is that of the design. So this warning is never among those that are only counted.
-        int place = result.Warnings.TakeWhile(w => w.Code != NoLimits).Count();
-        if (place >= shown && place < result.Warnings.Count)
+        int place = warnings.TakeWhile(w => w.Code != NoLimits).Count();
+        if (place >= shown && place < warnings.Length)
         {
             yield return new Fact("warning",
-                $"{NoLimits}: {result.Warnings[place].Text} ({result.Warnings.Count - shown - 1} more in the report)");
+                $"{NoLimits}: {warnings[place].Text} ({warnings.Length - shown - 1} more in the report)");
         }
-        else if (shown < result.Warnings.Count)
+        else if (shown < warnings.Length)
         {
-            yield return new Fact("warning", $"{result.Warnings.Count - shown}{(shown > 0 ? " more" : "")} in the report");
+            yield return new Fact("warning", $"{warnings.Length - shown}{(shown > 0 ? " more" : "")} in the report, or with --details");
         }
     }
 

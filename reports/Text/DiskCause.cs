@@ -15,7 +15,7 @@ internal static class DiskCause
         if (users.Length == 0)
             return "";
         int nodes = users.Sum(c => c.Nodes.Count);
-        StoreModel? reader = users.Select(c => StoreModel.Of(experiment, c)).Where(MostlyReads).MinBy(store => store.HitRatio);
+        StoreModel? reader = Reader(experiment, place);
         string noun = users.All(c => c.Role == NodeRole.Validator) ? "validator" : "node";
         string sharing = $"{NumberFormat.Word(nodes)} {noun}s share that disk";
         return (nodes, reader) switch
@@ -27,7 +27,17 @@ internal static class DiskCause
         };
     }
 
-    private static bool MostlyReads(StoreModel store) => store.DiskBytesReadPerTransaction > store.DiskBytesPerTransaction / 2;
+    /// <summary>The store with the worst cache among those whose reads take most of their time on the disk; null if none does.</summary>
+    public static StoreModel? Reader(ExperimentDefinition experiment, string place) =>
+        (from container in UsersOf(experiment, place)
+         let store = StoreModel.Of(experiment, container)
+         where MostlyReads(store, DiskModel.Of(experiment.Costs, experiment.Deployment.HostOf(container)?.Disk))
+         select store).MinBy(store => store.HitRatio);
+
+    // By time, because a disk may run out of random reads long before it runs out of bandwidth.
+    private static bool MostlyReads(StoreModel store, DiskModel disk) =>
+        store.DiskReadsPerTransaction * disk.SecondsPerRead(store.BlockBytesOnDisk)
+        > (store.DiskBytesPerTransaction - store.DiskBytesReadPerTransaction) / disk.Writes.BytesPerSecond;
 
     private static string Hits(StoreModel store) => NumberFormat.Percent(store.HitRatio);
 

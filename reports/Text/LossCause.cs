@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 
@@ -9,28 +10,53 @@ internal static class LossCause
 {
     private const double Saturated = LoadShares.Saturated;
 
-    /// <summary>Returns the cause as a clause without a full stop.</summary>
+    /// <summary>What explains most of the missing transactions.</summary>
+    public static LossReason Reason(RunResult result, ExperimentDefinition experiment)
+    {
+        (Throughput t, Bottleneck b) = (result.Throughput, result.Bottleneck);
+        if (result.FullDisks.Count > 0)
+            return LossReason.FullDisks;
+        if (Unreached(t) * 2 > t.Submitted - t.Final)
+            return LossReason.NodesDown;
+        if (IsStandstill(result, experiment))
+            return LossReason.Standstill;
+        // A resource that a fault slows down is busy because of that fault.
+        FaultSpan? fault = LongFault(result, experiment);
+        if (b.Utilisation >= Saturated && b.Resource is not ("none" or "" or "window") && !Slows(fault, result))
+            return LossReason.Resource;
+        if (fault is not null)
+            return LossReason.Fault;
+        if (b is { Resource: "window", Utilisation: >= 0.5 })
+            return LossReason.Resource;
+        return IsMempoolFull(t) ? LossReason.Mempool : LossReason.Unknown;
+    }
+
+    /// <summary>Returns the cause as a clause that can follow "because".</summary>
     public static string Of(RunResult result, ExperimentDefinition experiment)
     {
         Throughput t = result.Throughput;
-        // Most of the missing transactions never reached a node, so no resource was short.
-        long unreached = t.Rejections.GetValueOrDefault("unreachable");
-        if (unreached * 2 > t.Submitted - t.Final)
-            return $"{NumberFormat.Plural(unreached, "transaction")} found {(unreached == 1 ? "its" : "their")} node down";
-        if (IsStandstill(result, experiment))
+        return Reason(result, experiment) switch
         {
-            string observed = NumberFormat.Span(ResultCompletion.ObservedSeconds(result, experiment));
-            return $"nothing was committed for {NumberFormat.Elapsed(result.Consensus.StandstillMs)} of {observed} "
-                + $"({StandstillCause.OfLongest(result, experiment)})";
-        }
-        Bottleneck b = result.Bottleneck;
-        if (b.Utilisation >= Saturated && b.Resource is not ("none" or "" or "window"))
-            return Use(b);
-        if (LongFault(result, experiment) is { } fault)
-            return $"{fault.Text}, and {Remainder(t)}";
-        if (b is { Resource: "window", Utilisation: >= 0.5 })
-            return Use(b);
-        return IsMempoolFull(t) ? Remainder(t) : $"no resource is near its limit, and {Remainder(t)}";
+            LossReason.FullDisks => FullDisks(result),
+            LossReason.NodesDown =>
+                $"{NumberFormat.Plural(Unreached(t), "transaction")} found {(Unreached(t) == 1 ? "its" : "their")} node down",
+            LossReason.Standstill => $"nothing was committed for {NumberFormat.Elapsed(result.Consensus.StandstillMs)} of "
+                + $"{NumberFormat.Span(ResultCompletion.ObservedSeconds(result, experiment))} "
+                + $"({StandstillCause.OfLongest(result, experiment)})",
+            LossReason.Resource => Use(result.Bottleneck),
+            LossReason.Fault => $"a fault was in force ({LongFault(result, experiment)!.Text}) and {Remainder(t)}",
+            LossReason.Mempool => Remainder(t),
+            _ => $"{Remainder(t)}, although no resource is near its limit",
+        };
+    }
+
+    /// <summary>Names the full disks of a run that has some: "the disk of host a was full after 4 s".</summary>
+    public static string FullDisks(RunResult result)
+    {
+        FullDisk first = result.FullDisks[0];
+        int count = result.FullDisks.DistinctBy(disk => disk.Owner).Count();
+        return count == 1 ? $"the disk of {first.Owner} was full after {NumberFormat.Span(first.Seconds)}"
+            : $"{NumberFormat.WordInside(count)} disks were full, the first one after {NumberFormat.Span(first.Seconds)}";
     }
 
     /// <summary>Whether standstills explain at least half of the missing transactions.</summary>
@@ -59,11 +85,21 @@ internal static class LossCause
         };
     }
 
+    private static long Unreached(Throughput t) => t.Rejections.GetValueOrDefault("unreachable");
+
+    private static bool Slows(FaultSpan? fault, RunResult result)
+    {
+        string place = result.Bottleneck.Where.Split(' ')[^1];
+        return fault is not null && (fault.Kind == Fault.NameOf(typeof(SlowFault)) || fault.Kind == Fault.NameOf(typeof(StallFault)))
+            && result.Nodes.Any(node => fault.Nodes.Contains(node.Id) && (node.Id.ToString() == place || node.Container == place
+                || result.Containers.Any(c => c.Id == node.Container && c.Host == place)));
+    }
+
     private static double Missing(RunResult result) => Math.Max(0, 1 - (result.Throughput.CommittedTps / result.Throughput.OfferedTps));
 
     /// <summary>The fault that was active for the longest part of the window, if that is long enough to explain half of the missing
     /// transactions.</summary>
-    private static FaultSpan? LongFault(RunResult result, ExperimentDefinition experiment)
+    public static FaultSpan? LongFault(RunResult result, ExperimentDefinition experiment)
     {
         double start = experiment.Warmup.Milliseconds;
         double end = start + (ResultCompletion.ObservedSeconds(result, experiment) * 1e3);
@@ -76,11 +112,11 @@ internal static class LossCause
     private static string Remainder(Throughput t)
     {
         if (t.Rejected == 0)
-            return $"{NumberFormat.Count(t.InFlight)} {(t.InFlight == 1 ? "was" : "were")} still in flight";
+            return $"{Counted.With(t.InFlight, "transaction", "was", "were")} still in flight";
         long overloaded = t.Rejections.GetValueOrDefault("overloaded");
         if (IsMempoolFull(t))
-            return $"{NumberFormat.Count(overloaded)} {(overloaded == 1 ? "was" : "were")} rejected because a mempool was full";
-        return $"{NumberFormat.Count(t.Rejected)} {(t.Rejected == 1 ? "was" : "were")} rejected ("
+            return $"full mempools rejected {NumberFormat.Plural(overloaded, "transaction")}";
+        return $"{Counted.With(t.Rejected, "transaction", "was", "were")} rejected ("
             + string.Join(", ", t.Rejections.Where(r => r.Value > 0).OrderBy(r => r.Key, StringComparer.Ordinal)
                 .Select(r => $"{NumberFormat.Count(r.Value)} {r.Key}")) + ")";
     }

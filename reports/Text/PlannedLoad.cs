@@ -11,15 +11,14 @@ namespace Aurigraph.Reports.Text;
 /// planned finality is the first upper limit among the thresholds, or else the default service level of <c>capacity</c>.</summary>
 internal static class PlannedLoad
 {
-    /// <summary>Follows an offered rate that is only the mean of a changing load: " on average (planned: 1.0M at p95 below 200 ms)". Empty
-    /// for a constant load.</summary>
+    /// <summary>Follows an offered rate that is only the mean of a changing load: " on average (the target is 1.0M TPS)". Empty for a
+    /// constant load.</summary>
     public static string BesideMean(RunResult result, ExperimentDefinition experiment)
     {
         double peak = experiment.Workload.PeakRate, mean = experiment.Workload.MeanRate(experiment.Warmup, experiment.LoadTime);
-        (string metric, double limitMs) = FinalityLimit(experiment);
         bool isMean = Math.Abs(result.Throughput.OfferedTps - mean) < 0.05 * mean;
         return !isMean || mean >= LoadShares.Carried * peak ? ""
-            : $" on average (planned: {NumberFormat.Short(peak)} at {metric} below {NumberFormat.Milliseconds(limitMs)})";
+            : $" on average (the target is {NumberFormat.Short(peak)} TPS)";
     }
 
     /// <summary>A threshold that fails this run because of what it did not carry; null if it carried its load, or if no threshold would

@@ -14,8 +14,9 @@ internal static class StandstillCause
     /// quorum".</summary>
     public static string Of(RunResult result, StandstillSpan span)
     {
-        double length = span.EndMs - span.StartMs;
-        bool leaderless = result.Elections.Any(e => Math.Min(e.EndMs, span.EndMs) - Math.Max(e.StartMs, span.StartMs) > length / 2);
+        bool leaderless = IsLeaderless(result, span);
+        if (result.FullDisks is [var full, ..] && full.Seconds * 1e3 < span.EndMs)
+            return leaderless ? $"{LossCause.FullDisks(result)}, and {NoQuorum}" : LossCause.FullDisks(result);
         if (Findings.FaultNear(result, span.StartMs, span.EndMs) is { } fault)
         {
             int more = result.Faults.Count(f => f.StartMs == fault.StartMs && f.EndMs > f.StartMs) - 1;
@@ -27,11 +28,23 @@ internal static class StandstillCause
             return NoQuorum;
         if (result.Containers.FirstOrDefault(c => c.MemoryKills > 0) is { } killed)
             return $"{killed.Id} was killed for exceeding its memory limit";
-        if (result.Storage.StallMs > length / 2)
+        if (span.Checkpointing is { } container)
+            return $"checkpoints kept the disk of {container} busy";
+        if (IsStall(result, span))
             return StoreStalled;
-        return result.Containers.FirstOrDefault(c => c.ThrottledMs > length / 2) is { } throttled
-            ? $"{throttled.Id} had used up its CPU quota" : Unknown;
+        return Throttled(result, span) is { } throttled ? $"{throttled.Id} had used up its CPU quota" : Unknown;
     }
+
+    /// <summary>Whether no leader had a quorum for most of a standstill.</summary>
+    public static bool IsLeaderless(RunResult result, StandstillSpan span) =>
+        result.Elections.Any(e => Math.Min(e.EndMs, span.EndMs) - Math.Max(e.StartMs, span.StartMs) > Half(span));
+
+    /// <summary>Whether a state store stalled for long enough to explain a standstill.</summary>
+    public static bool IsStall(RunResult result, StandstillSpan span) => result.Storage.StallMs > Half(span);
+
+    /// <summary>A container that was without CPU quota for long enough to explain a standstill; null if there is none.</summary>
+    public static ContainerFigures? Throttled(RunResult result, StandstillSpan span) =>
+        result.Containers.FirstOrDefault(c => c.ThrottledMs > Half(span));
 
     /// <summary>The standstills that overlap the measurement window. Those that ended during the warm-up do not count.</summary>
     public static IReadOnlyList<StandstillSpan> InWindow(RunResult result, ExperimentDefinition experiment) =>
@@ -40,4 +53,6 @@ internal static class StandstillCause
     /// <summary>The cause of the longest standstill in the window; null when there was none.</summary>
     public static string? OfLongest(RunResult result, ExperimentDefinition experiment) =>
         InWindow(result, experiment).MaxBy(s => s.EndMs - s.StartMs) is { } longest ? Of(result, longest) : null;
+
+    private static double Half(StandstillSpan span) => (span.EndMs - span.StartMs) / 2;
 }

@@ -10,7 +10,7 @@ namespace Aurigraph.Reports.Text;
 /// <summary>The verdict on a run, in sentences. The most serious finding comes first.</summary>
 /// <param name="Sentence">The main finding.</param>
 /// <param name="Beneath">Details: thresholds with the exit code, and the resource that saturates next.</param>
-/// <param name="Holds">Whether the system carried the load: no violation, no killed container, all thresholds met, and the run
+/// <param name="Holds">Whether the system sustained the load: no violation, no killed container, all thresholds met, and the run
 /// complete.</param>
 public sealed record Verdict(string Sentence, string Beneath, bool Holds)
 {
@@ -35,38 +35,44 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         : result.Partial ? $"The run was cut short after {NumberFormat.Seconds(ResultCompletion.RunSeconds(result))}. " : "";
 
     private static string Plan(RunResult result, ExperimentDefinition experiment) =>
-        RunJudgement.WaitedForLeader(result, experiment) ? ShortWarmup.Of(result, experiment)!.Sentence + " "
-        : RunJudgement.FailsPlan(result) ? "The plan fails. " : "";
+        RunJudgement.WaitedForLeader(result, experiment) ? ShortWarmup.Of(result, experiment)!.Sentence + " " : "";
 
     private static string Main(RunResult result, string system, ExperimentDefinition experiment)
     {
         Throughput t = result.Throughput;
+        (string committed, string offered) = (NumberFormat.Short(t.CommittedTps), NumberFormat.Short(t.OfferedTps));
+        bool fails = RunJudgement.FailsPlan(result) && !RunJudgement.WaitedForLeader(result, experiment);
+        string subject = fails ? $"{system} did not sustain its load. It" : system;
+        string ofOffered = $"of the {offered} TPS offered{PlannedLoad.BesideMean(result, experiment)}";
         return RunJudgement.Finding(result) switch
         {
-            RunFinding.Violation => $"{system} violated safety: {Closed(result.Safety.Violations[0])}{MoreViolations(result)}",
+            RunFinding.Violation => Violation(result, system, experiment),
             RunFinding.DoesNotFit => $"{system} does not fit its memory: {Shortages(result)}.",
-            RunFinding.Killed => $"{system} does not fit {Killed(result, experiment)}, and "
-                + $"{NumberFormat.Short(t.CommittedTps)} of {NumberFormat.Short(t.OfferedTps)} TPS offered were committed.",
+            RunFinding.Killed => $"{system} does not fit {Killed(result, experiment)}. It committed {committed} {ofOffered}.",
             RunFinding.NoLoad => $"{system} was offered no load, so nothing was measured.",
-            RunFinding.NothingCommitted => $"{system} committed none of the {NumberFormat.Short(t.OfferedTps)} TPS offered"
-                + PlannedLoad.BesideMean(result, experiment)
-                + (StandstillCause.InWindow(result, experiment).Count > 0 ? ": " + LossCause.Of(result, experiment) : NoLeader(result))
-                + ".",
-            RunFinding.Saturated =>
-                $"{system} was offered {NumberFormat.Short(t.OfferedTps)} TPS{PlannedLoad.BesideMean(result, experiment)} and "
-                + $"committed {NumberFormat.Short(t.CommittedTps)}, "
-                + $"{NumberFormat.Percent(t.CommittedTps / t.OfferedTps)} of it: {LossCause.Of(result, experiment)}.{NotFinal(result)}",
-            RunFinding.NothingFinal => $"{system} committed {NumberFormat.Short(t.CommittedTps)} TPS, all of them submitted before the "
-                + "window; no transaction due in the window became final.",
-            RunFinding.NodesBehind => $"{system} committed {NumberFormat.Short(t.CommittedTps)} TPS, 95 % of it final within "
-                + $"{Bound.Of(result.Finality, "p95")}, but {NodesBehind.Of(result)!.Clause}.{NotFinal(result)}",
-            _ => Carried(result, system) + (result.FullDisks is [var full, ..]
-                ? $" But the disk of {full.Owner} was full after {NumberFormat.Span(full.Seconds)}." : ""),
+            RunFinding.NothingCommitted => $"{subject} committed none {ofOffered}{WhyNothing(result, experiment)}.",
+            RunFinding.Saturated => $"{subject} committed {committed} ({NumberFormat.Percent(t.CommittedTps / t.OfferedTps)}) {ofOffered}, "
+                + $"because {LossCause.Of(result, experiment)}.{NotFinal(result)}",
+            RunFinding.NothingFinal => $"{subject} committed {committed} TPS, all of them submitted before the measurement began. "
+                + "No later transaction became final.",
+            RunFinding.NodesBehind =>
+                $"{subject} committed {committed} TPS, but {NodesBehind.Of(result)!.Clause}.{NotFinal(result)}{FullDisks(result)}",
+            _ when fails => $"{subject} committed {committed} {ofOffered}.{NotFinal(result)}{FullDisks(result)}",
+            _ => Sustained(result, system) + FullDisks(result)
+                + (result.Stranded is { } stranded && result.FullDisks.Count == 0 ? $" But {stranded.Finding}" : ""),
         };
     }
 
-    private static string MoreViolations(RunResult result) => result.Safety.Violations.Count - 1 is > 0 and var more
-        ? $" {NumberFormat.Word(more)} more {(more == 1 ? "violation is" : "violations are")} listed below." : "";
+    private static string Violation(RunResult result, string system, ExperimentDefinition experiment)
+    {
+        string first = Closed(result.Safety.Violations[0]);
+        string rest = result.Safety.Violations.Count - 1 is > 0 and var more
+            ? $" The report lists {NumberFormat.WordInside(more)} more {(more == 1 ? "violation" : "violations")}." : "";
+        return QuorumWipe.Of(experiment) is { } wipe ? $"{system} violated safety, because {wipe.Clause}."
+            : $"{system} violated safety: {first}{rest}";
+    }
+
+    private static string FullDisks(RunResult result) => result.FullDisks.Count > 0 ? $" But {LossCause.FullDisks(result)}." : "";
 
     private static string Shortages(RunResult result)
     {
@@ -84,7 +90,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             + $"{(killed == 1 ? "was" : "were")} killed ({NumberFormat.Plural(RunJudgement.Kills(result), "kill")})";
     }
 
-    private static string Carried(RunResult result, string system)
+    private static string Sustained(RunResult result, string system)
     {
         Throughput t = result.Throughput;
         string edge = RatesLookEqual(t)
@@ -94,37 +100,33 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             : RunJudgement.CommittedLess(t)
             ? $" (less than the {NumberFormat.Short(t.OfferedTps)} offered, because some became final after the window)"
             : "";
-        return $"{system} carried {NumberFormat.Short(t.CommittedTps)} TPS{edge}, 95 % of it final within "
-            + $"{Bound.Of(result.Finality, "p95")}, and {Losses(t)}.{NotFinal(result)}";
+        return $"{system} sustained {NumberFormat.Short(t.CommittedTps)} TPS{edge} and {Losses(t)}. 95 % of the transactions were final "
+            + $"within {Bound.Of(result.Finality, "p95")}.{Failures(t)}{NotFinal(result)}";
     }
 
     /// <summary>Whether rounding hides the difference between the offered and the committed rate.</summary>
     internal static bool RatesLookEqual(Throughput t) => NumberFormat.Short(t.CommittedTps) == NumberFormat.Short(t.OfferedTps);
 
     private static string NotFinal(RunResult result) => result.Finality is { Unfinished: > 0, Count: > 0 }
-        ? $" Of those due in the window, {Bound.NotFinal(result.Finality)}." : "";
+        ? $" Of the measured transactions, {Bound.NotFinal(result.Finality)}." : "";
 
-    private static string NoLeader(RunResult result) => result.Consensus.LeaderlessMs > 0
-        ? $": no quorum followed a leader for {NumberFormat.Seconds(result.Consensus.LeaderlessMs / 1e3)} of the window"
-        : "";
+    private static string WhyNothing(RunResult result, ExperimentDefinition experiment) =>
+        result is { Consensus.LeaderlessMs: > 0, FullDisks: [] } && StandstillCause.InWindow(result, experiment).Count == 0
+            ? $", because no quorum followed a leader for {NumberFormat.Seconds(result.Consensus.LeaderlessMs / 1e3)}"
+            : $", because {LossCause.Of(result, experiment)}";
 
-    private static string Losses(Throughput t)
-    {
-        if (t.Lost == 0 && t.Abandoned == 0)
-            return t.Rejected == 0 ? "lost nothing"
-                : $"lost nothing; {NumberFormat.Count(t.Rejected)} of {NumberFormat.Short(t.Submitted)} "
-                    + $"{(t.Rejected == 1 ? "was" : "were")} rejected";
-        return t.Lost > 0
-            ? $"lost {NumberFormat.Count(t.Lost)}"
-            : $"lost nothing that was acknowledged; {NumberFormat.Count(t.Abandoned)} were abandoned when the node that had admitted "
-                + "them failed";
-    }
+    private static string Losses(Throughput t) => t.Lost > 0 ? $"lost {NumberFormat.Plural(t.Lost, "transaction")}"
+        : t.Abandoned > 0 ? "lost nothing that was acknowledged" : "lost nothing";
+
+    private static string Failures(Throughput t) =>
+        (t.Rejected > 0 ? $" It rejected {NumberFormat.Count(t.Rejected)} of {NumberFormat.Short(t.Submitted)} transactions." : "")
+        + (t.Abandoned > 0 ? $" {Counted.With(t.Abandoned, "transaction", "was", "were")} abandoned when an admitting node failed." : "");
 
     private static string Standstill(RunResult result, ExperimentDefinition experiment)
     {
         if (result.MemoryShortages.Count > 0 || result.Consensus.StandstillMs <= 0 || result.Finality.Count == 0)
             return "";
-        if (RunJudgement.Saturated(result) && LossCause.IsStandstill(result, experiment))
+        if (result.Safety.Violations.Count > 0 || (RunJudgement.Saturated(result) && LossCause.IsStandstill(result, experiment)))
             return "";
         if (StandstillCause.InWindow(result, experiment) is [var only] && ShortWarmup.Of(result, experiment) is { } early
             && only.StartMs < early.ElectedMs)
@@ -133,8 +135,8 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         string cause = StandstillCause.OfLongest(result, experiment) is { } why ? $" ({why})" : "";
         int intervals = StandstillCause.InWindow(result, experiment).Count;
         return intervals <= 1
-            ? $" Finality stopped for {stood}{cause}."
-            : $" Finality stopped for {stood} of the window, over {NumberFormat.Plural(intervals, "interval")}, the longest "
+            ? $" No transaction became final for {stood}{cause}."
+            : $" No transaction became final during {NumberFormat.Plural(intervals, "pause")} of {stood} in total. The longest took "
                 + $"{NumberFormat.Elapsed(result.Consensus.LongestStandstillMs)}{cause}.";
     }
 
@@ -155,7 +157,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         var failed = result.Thresholds.Where(t => !t.Passed).ToList();
         if (failed.Count == 0)
             return AllPassed(all, "Its one threshold") + (RunJudgement.IsCarried(result) ? "."
-                : $", but {(all == 1 ? "it does" : "they do")} not check whether the load is carried.");
+                : $", but {(all == 1 ? "it does" : "they do")} not check whether the load is sustained.");
         string exit = result.Safety.Violations.Count > 0 ? "" : " (exit code 3)";
         ThresholdOutcome first = failed[0];
         string why = first.Undecided
@@ -181,7 +183,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     private static string Omitted(RunResult result) => result.Safety.Checked.Count == 0 ? "Safety was not checked." : "";
 
     private static string Next(RunResult result) =>
-        RunJudgement.HasNextBottleneck(result) ? $"Next to saturate: {LossCause.Use(result.Bottleneck)}." : "";
+        RunJudgement.HasNextBottleneck(result) ? $"The busiest resource is the next limit: {LossCause.Use(result.Bottleneck)}." : "";
 
     /// <summary>States that all thresholds hold, without a full stop.</summary>
     /// <param name="all">Number of thresholds, at least 1.</param>

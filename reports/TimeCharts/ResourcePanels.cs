@@ -8,6 +8,9 @@ namespace Aurigraph.Reports.TimeCharts;
 /// a chart stays readable with any number of containers; resources.csv has all of them.</summary>
 internal static class ResourcePanels
 {
+    /// <summary>The title of the panel of the memory limits.</summary>
+    public const string Memory = "Memory";
+
     // A panel in which nothing rises above this would look empty.
     private const double ShareMin = 0.05;
     private const double QueueMin = 1;
@@ -26,6 +29,17 @@ internal static class ResourcePanels
             TimelineSeries.EndSeconds(result, experiment, timeline.Rows), panels, RunMarks.Of(result, experiment, timeline.Rows));
     }
 
+    /// <summary>The panel of the memory that each role uses, as a share of its limit, however small; empty if none was recorded.</summary>
+    public static IEnumerable<TimePanel> MemoryShares(RunResult result)
+    {
+        ResourceSeries[] all = [.. result.Resources.Select(s => s with { Rows = Thin(s.Rows) })];
+        if (all is not [{ Rows.Count: > 1 }, ..])
+            return [];
+        Func<ResourceSeries, ResourceRow, double> share = Shares.Single(s => s.Title == Memory).Of;
+        double[] times = [.. all[0].Rows.Select(r => r.Second + (r.Seconds / 2))];
+        return [ByRole("Memory, as a share of the limit", TimeUnit.Share, times, all, (series, row) => share(series, row), 0)];
+    }
+
     /// <summary>Names of the shares that never reached 5 % and therefore have no panel.</summary>
     public static IReadOnlyList<string> Idle(RunResult result) => result.Resources.Count == 0 ? []
         : [.. Shares.Where(s => !result.Resources.Any(r => r.Rows.Any(row => s.Of(r, row) >= ShareMin))).Select(s => s.Title)];
@@ -36,7 +50,7 @@ internal static class ResourcePanels
         ("Disk", (_, row) => row.Disk),
         ("NIC out", (_, row) => row.Egress),
         ("NIC in", (_, row) => row.Ingress),
-        ("Memory", (series, row) => series.MemoryLimit > 0 ? (double)row.Memory.Total / series.MemoryLimit : 0),
+        (Memory, (series, row) => series.MemoryLimit > 0 ? (double)row.Memory.Total / series.MemoryLimit : 0),
     ];
 
     private static IEnumerable<TimePanel> Panels(IReadOnlyList<ResourceSeries> all)

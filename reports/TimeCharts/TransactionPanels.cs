@@ -8,20 +8,30 @@ namespace Aurigraph.Reports.TimeCharts;
 /// <summary>Describes what happened to transactions over the time of a run.</summary>
 internal static class TransactionPanels
 {
+    /// <summary>The title of the panel of the backlog.</summary>
+    public const string Backlog = "Backlog: transactions admitted and not yet final";
+
     /// <summary>Returns the chart: throughput, finality, and the backlog if there was one.</summary>
     public static TimeChart Of(RunResult result, ExperimentDefinition experiment)
     {
         var series = TimelineSeries.Of(result.Timeline);
         IReadOnlyList<TimelineRow> rows = series.Rows;
         double[] times = [.. rows.Select(r => r.Second + (r.Seconds / 2))];
+        // On a linear axis, less than a tenth of the load would look like nothing.
+        bool isTiny = result.Throughput is { CommittedTps: > 0 } t && t.CommittedTps < t.OfferedTps / 10;
+        double?[] Rates(Func<TimelineRow, double> of) => isTiny ? Positive(rows, r => of(r)) : Values(rows, of);
         List<TimePanel> panels =
         [
             new("Transactions per second", TimeUnit.Number, times,
             [
-                new("committed", LineLook.Main, Values(rows, r => r.CommittedTps)),
-                new("admitted", LineLook.Second, Values(rows, r => r.AdmittedTps)),
-                new("offered", LineLook.Base, Values(rows, r => r.OfferedTps)),
-            ]),
+                new("committed", LineLook.Main, Rates(r => r.CommittedTps)),
+                new("admitted", LineLook.Second, Rates(r => r.AdmittedTps)),
+                new("offered", LineLook.Base, Rates(r => r.OfferedTps)),
+            ])
+            {
+                IsLogarithmic = isTiny,
+                Note = NothingAdmitted(rows),
+            },
             new("Finality by time of submission", TimeUnit.Milliseconds, times,
             [
                 new("p50", LineLook.Main, Positive(rows, r => r.FinalityP50)),
@@ -33,7 +43,7 @@ internal static class TransactionPanels
                 Limits = Limits(rows, experiment),
                 Note = NeverFinal(rows),
             },
-            new("Backlog: transactions admitted and not yet final", TimeUnit.Number, times,
+            new(Backlog, TimeUnit.Number, times,
                 [new("all nodes", LineLook.Main, Values(rows, r => r.InFlight))]),
         ];
         return new TimeChart(
@@ -49,6 +59,13 @@ internal static class TransactionPanels
         return values.Length == 0 ? []
             : [.. FinalityLimits.Of(experiment)
                 .Where(l => l.Milliseconds <= values.Max() * 4 && l.Milliseconds >= values.Min() / 4).Take(2)];
+    }
+
+    private static string NothingAdmitted(IReadOnlyList<TimelineRow> rows)
+    {
+        TimelineRow[] without = [.. rows.Where(r => r is { OfferedTps: > 0, AdmittedTps: 0 })];
+        return without.Length == 0 ? ""
+            : $"Nothing was admitted for {NumberFormat.Span(without.Sum(r => r.Seconds))}, first at {NumberFormat.Seconds(without[0].Second)}.";
     }
 
     private static string NeverFinal(IReadOnlyList<TimelineRow> rows)

@@ -19,7 +19,7 @@ public static class Program
     private const string Description = """
         Projects how an Aurigraph network performs on given hardware, before you buy it.
 
-        `aurigraph-sim list` shows the included scenarios, and `aurigraph-sim run NAME` runs one.
+        `aurigraph-sim list` shows the included scenarios.
         Exit codes: 0 success and thresholds hold, 1 internal error, 2 wrong file or command line,
         3 a threshold or a check failed, 4 safety violation, 130 cancelled with partial results.
         """;
@@ -81,10 +81,14 @@ public static class Program
     {
         Command command = parsed.CommandResult.Command;
         return parsed.UnmatchedTokens.Select(t => (Written: t, Meant: t.StartsWith("--", StringComparison.Ordinal)
-            ? NearestName.Of(t[2..], command.Options.Select(o => o.Name.TrimStart('-'))) is { } option ? $"--{option}" : null
+            ? OptionMeant(t, command)
             : NearestName.Of(t, command.Subcommands.Select(c => c.Name))))
             .Where(c => c.Meant is not null).Select(c => $"Did you mean `{c.Meant}` instead of `{c.Written}`?");
     }
+
+    private static string? OptionMeant(string written, Command command) =>
+        NearestName.Of(RateOption.IsMeantBy(written) ? "rate" : written[2..], command.Options.Select(o => o.Name.TrimStart('-')))
+            is { } option ? $"--{option}" : null;
 
     /// <summary>All commands with their options.</summary>
     internal static RootCommand Root() => RootOf(CommandGroup.All());

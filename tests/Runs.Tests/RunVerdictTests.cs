@@ -46,7 +46,7 @@ public sealed class RunVerdictTests
         (RunResult result, IReadOnlyList<string> lines) = Run(SlowSlimNode);
 
         Assert.Contains("but slim nodes do not keep up", lines[0], StringComparison.Ordinal);
-        Assert.DoesNotContain("carried", lines[0], StringComparison.Ordinal);
+        Assert.DoesNotContain("sustained", lines[0], StringComparison.Ordinal);
         Assert.Equal(("run.nodes-behind", Shortfall.NodesLag), (result.Warnings[0].Code, Shortfall.Of(result)!.Word));
         Assert.Equal(result.Warnings, ResultCompletion.Complete(result, Read(SlowSlimNode).Experiment).Warnings);
         Assert.False(Run(SlowSlimNode, Advised(lines)).Result.Thresholds[0].Passed);
@@ -62,7 +62,7 @@ public sealed class RunVerdictTests
         const string Ramp = "workload.stages=[{ rate: 1K/s, for: 1s }, { rate: 5K/s, for: rest }]";
         (RunResult result, IReadOnlyList<string> lines) = Run(Overload, Ramp);
 
-        Assert.Matches(@"^The plan fails\..* on average \(planned: 5.0K at p95 below 200 ms\)", lines[0]);
+        Assert.Matches(@"^small did not sustain its load\..* on average \(the target is 5.0K TPS\)", lines[0]);
         Assert.Equal("  next        aurigraph-sim plan small.yaml --target \"5K/s, finality.p95 < 200ms\"", lines[^1]);
         Assert.Equal(Shortfall.Overloaded, Shortfall.Of(result)!.Word);
         Assert.False(Run(Overload, Ramp, Advised(lines)).Result.Thresholds[0].Passed);
@@ -76,13 +76,13 @@ public sealed class RunVerdictTests
         (RunResult result, IReadOnlyList<string> lines) = Run($"consensus.electionTimeout={timeout}");
 
         Assert.Contains("The warm-up is too short for the first election", lines[0], StringComparison.Ordinal);
-        Assert.DoesNotContain("The plan fails", lines[0], StringComparison.Ordinal);
+        Assert.DoesNotContain("did not sustain", lines[0], StringComparison.Ordinal);
         Assert.Contains("`warmup`", Assert.Single(result.Warnings, w => w.Code == "run.short-warmup").Text, StringComparison.Ordinal);
         Assert.Equal(Shortfall.WarmupTooShort, Shortfall.Of(result)!.Word);
     }
 
     [Fact]
-    public void A_short_warm_up_does_not_excuse_an_overload() => Assert.StartsWith("The plan fails.",
+    public void A_short_warm_up_does_not_excuse_an_overload() => Assert.StartsWith("small did not sustain its load.",
         Run(Overload, "warmup=0s", "workload.stages[0].rate=10K/s").Lines[0], StringComparison.Ordinal);
 
     [Fact]

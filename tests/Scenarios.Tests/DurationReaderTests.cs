@@ -15,7 +15,7 @@ public sealed class DurationReaderTests
     }
 
     [Theory]
-    [InlineData("5", "`5` has no unit; a duration such as `40ms` was expected (units: `ns`, `us`, `ms`, `s`, `m`, `h`, `d`, `w`)")]
+    [InlineData("5", "`5` has no unit; a duration such as `40ms` was expected (units: `ns`, `us`, `ms`, `s`, `m`, `h`, `d`, `w`, `y`)")]
     [InlineData("", "`` is not a duration; a duration such as `40ms` was expected")]
     [InlineData("0.1ns", "`0.1ns` is finer than a nanosecond")]
     public void An_invalid_duration_is_reported_and_reads_as_zero(string text, string error)

@@ -151,6 +151,15 @@ public sealed record RunResult
     /// <summary>The disks that were full, the earliest first; empty if none was.</summary>
     public IReadOnlyList<FullDisk> FullDisks { get; init; } = [];
 
+    /// <summary>The slowest snapshot of each node that needed one, by node.</summary>
+    public IReadOnlyList<SnapshotTransfer> Snapshots { get; init; } = [];
+
+    /// <summary>The nodes that did not catch up; null if all did.</summary>
+    public StrandedNodes? Stranded { get; init; }
+
+    /// <summary>Why the run went wrong, and what to change; null if nothing went wrong, and for the runs within a study.</summary>
+    public Diagnosis? Diagnosis { get; init; }
+
     /// <summary>Null in a live run, and if all containers are in one zone.</summary>
     public BorderTraffic? Traffic { get; init; }
 
@@ -465,7 +474,12 @@ public sealed record PercentilePoint(double Percentile, double Milliseconds)
 /// <summary>A time in which work waited and nothing was committed.</summary>
 /// <param name="StartMs">The last commit, or the time after it when work began to wait.</param>
 /// <param name="EndMs">The next commit, or the end of the run.</param>
-public sealed record StandstillSpan(double StartMs, double EndMs);
+public sealed record StandstillSpan(double StartMs, double EndMs)
+{
+    /// <summary>The container of a validator whose disk wrote a whole checkpoint in this time; null if none did, and in a live
+    /// run.</summary>
+    public string? Checkpointing { get; init; }
+}
 
 /// <summary>An interval without a leader that a quorum follows.</summary>
 public sealed record ElectionRow(double StartMs, double EndMs, double DurationMs, long Term, NodeId NewLeader);
@@ -477,7 +491,20 @@ public sealed record LeaderSpan(NodeId Leader, long Term, double StartMs, double
 /// <param name="Text">A description, for example "leader validator-3 crashed".</param>
 /// <param name="StartMs">Its start, from the start of the run.</param>
 /// <param name="EndMs">Its end; the end of the run if it lasted until then.</param>
-public sealed record FaultSpan(string Text, double StartMs, double EndMs);
+public sealed record FaultSpan(string Text, double StartMs, double EndMs)
+{
+    /// <summary>Its key in a scenario, such as "crash"; empty if the scenario did not inject it.</summary>
+    public string Kind { get; init; } = "";
+
+    /// <summary>The nodes that it hit; empty if it has no particular target.</summary>
+    public IReadOnlyList<NodeId> Nodes { get; init; } = [];
+
+    /// <summary>Compares text and times. The text names the kind and the target.</summary>
+    public bool Equals(FaultSpan? other) => other is not null && (Text, StartMs, EndMs).Equals((other.Text, other.StartMs, other.EndMs));
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Text, StartMs, EndMs);
+}
 
 /// <summary>A container whose fixed memory exceeds its limit.</summary>
 public sealed record MemoryShortage(string Container, long Needed, long Limit);

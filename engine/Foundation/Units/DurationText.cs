@@ -4,7 +4,7 @@ namespace Aurigraph.Units;
 
 /// <summary>The grammar of durations in scenario files, tables and options: a number and its unit, or a sum of those, as in
 /// <c>40ms</c>, <c>90min</c>, <c>1.5 hours</c>, <c>1e3s</c> and <c>2d12h</c>. Case does not matter, except that <c>m</c> is a minute and
-/// <c>M</c> is not a unit: it means a million in counts, and a month to some readers.</summary>
+/// <c>M</c> is not a unit: it means a million in counts, and a month to some readers. A year has 365 days.</summary>
 public static class DurationText
 {
     /// <summary>Longer durations read as this many nanoseconds, 317 years, which is beyond the range of <see cref="Duration"/>.</summary>
@@ -23,6 +23,7 @@ public static class DurationText
         (3_600 * Second, ["h", "hr", "hrs", "hour", "hours"]),
         (86_400 * Second, ["d", "day", "days"]),
         (7 * 86_400 * Second, ["w", "week", "weeks"]),
+        (365 * 86_400 * Second, ["y", "yr", "yrs", "year", "years"]),
     ];
 
     /// <summary>The short name of each unit with its length, shortest unit first.</summary>

@@ -114,6 +114,11 @@ public sealed record ExperimentDefinition
     /// <summary>Time under load: warm-up and measurement window.</summary>
     public Duration LoadTime => Warmup + Duration;
 
+    /// <summary>Whether batches wait longer than usual, and no threshold on finality shows that the wait is intended. Fewer and larger
+    /// batches save work, so a design may spend the finality that its thresholds allow on them.</summary>
+    public bool WaitsLongForBatches() => Batching.WaitsLong(Live.Slowdown)
+        && !(Thresholds.Where(t => t.LimitedFinality is not null).Min(t => (double?)t.Limit) > Batching.MaxDelay.Milliseconds);
+
     /// <summary>Roughly how many transactions clients submit. In a closed loop, the stages are only an upper limit.</summary>
     public double ExpectedTransactions()
     {

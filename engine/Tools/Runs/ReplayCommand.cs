@@ -6,6 +6,9 @@ namespace Aurigraph.Runs;
 /// <summary>Builds the command line that repeats a run. For a live run, it repeats the load on the same nodes.</summary>
 public static class ReplayCommand
 {
+    /// <summary>Later violations mostly follow from the first ones.</summary>
+    private const int ViolationsMax = 3;
+
     private const string Bare = "-_./=:,+%@";
 
     /// <summary>Returns the command with shell quoting.</summary>
@@ -33,7 +36,9 @@ public static class ReplayCommand
         ? []
         :
         [
-            .. result.Safety.Violations.Select(v => PrintableText.Of($"SAFETY VIOLATION: {v}")),
+            .. result.Safety.Violations.Take(ViolationsMax).Select(v => PrintableText.Of($"SAFETY VIOLATION: {v}")),
+            .. result.Safety.Violations.Count - ViolationsMax is > 0 and var more
+                ? [$"{Counted.Of(more, "more violation")} followed."] : Array.Empty<string>(),
             live is null
                 ? $"Seed {result.Seed}; see what happened: " +
                     $"aurigraph-sim replay {Scenario(scenario.File, result.Seed, scenario.Overrides)}"

@@ -36,7 +36,7 @@ public static class Simulator
         }
         catch (Exception)
         {
-            display?.Say("The simulation failed; replay: " +
+            display?.Alert("The simulation failed; replay: " +
                 ReplayCommand.For(scenario.File, scenario.Experiment.Seed, scenario.Overrides));
             throw;
         }
@@ -47,7 +47,7 @@ public static class Simulator
             Wall = measured.Wall with { Seconds = seconds, EventsPerSecond = measured.Wall.Events / seconds },
             Warnings = Together(scenario.Reading.Warnings, measured.Warnings),
         };
-        result = ResultCompletion.Complete(result, scenario.Experiment);
+        result = scenario.Diagnosed(ResultCompletion.Complete(result, scenario.Experiment));
         return new CompletedRun(RunIntervals.AddTo(result, scenario.Experiment, ErrorLedger.For(scenario.Experiment)), outcome.Blocks);
     }
 

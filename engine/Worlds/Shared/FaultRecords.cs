@@ -32,7 +32,7 @@ public sealed class FaultRecords
         NodeId first = targets.Count > 0 ? targets[0] : NodeId.None;
         string text = fault.Describe(first);
         VirtualTime end = fault.Length is { } known ? now + known : VirtualTime.Never;
-        _records.Add(new Record(text, now, end, targets) { HasEffect = targets.Count == 0 || targets.Any(isUp) });
+        _records.Add(new Record(fault.Kind, text, now, end, targets) { HasEffect = targets.Count == 0 || targets.Any(isUp) });
         _fired.Add(new FaultSpan(text, now.Milliseconds, end.Milliseconds));
         return new FaultBegan(first, fault.Kind, text, end);
     }
@@ -56,9 +56,13 @@ public sealed class FaultRecords
 
     /// <summary>The faults that had an effect. Those still in force end at the given time.</summary>
     public IEnumerable<FaultSpan> Spans(VirtualTime end) => _records.Where(r => r.HasEffect)
-        .Select(r => new FaultSpan(r.Text, r.Start.Milliseconds, VirtualTime.Min(r.End, end).Milliseconds));
+        .Select(r => new FaultSpan(r.Text, r.Start.Milliseconds, VirtualTime.Min(r.End, end).Milliseconds)
+        {
+            Kind = r.Kind,
+            Nodes = r.Targets,
+        });
 
-    private sealed record Record(string Text, VirtualTime Start, VirtualTime End, IReadOnlyList<NodeId> Targets)
+    private sealed record Record(string Kind, string Text, VirtualTime Start, VirtualTime End, IReadOnlyList<NodeId> Targets)
     {
         public bool HasEffect { get; set; }
     }

@@ -49,7 +49,7 @@ internal sealed class ClusterOptions(string awaited, Duration wait)
 
     /// <summary>Reads valid options.</summary>
     public ClusterSettings Read(ArgumentReading reading, ProgressDisplay display) =>
-        new(Kinds, TimeSpan.FromSeconds(reading.Time(_wait, wait).Seconds), display.Say)
+        new(Kinds, TimeSpan.FromSeconds(reading.Time(_wait, wait).Seconds), display.Alert)
         {
             Secret = reading.Text(_secret),
             Certificates = _certificates.Select(reading.Text).ToArray() is [{ } own, { } key, { } authority]

@@ -12,8 +12,14 @@ internal sealed class RunArguments
     private readonly Option<string> _output = CommonArguments.Output("Results are written to DIR/<name>/.");
     private readonly Option<ulong?> _seed = CommonArguments.Seed();
     private readonly Option<string[]> _set = CommonArguments.Set();
+    private readonly RateOption _rate = new();
     private readonly Option<bool> _json = CommonArguments.Json("Prints only summary.json to standard output.");
     private readonly Option<string?> _junit = CommonArguments.JUnit();
+
+    private readonly Option<bool> _details = new("--details")
+    {
+        Description = "Also prints all warnings, the ranges of the figures, the speed of the run and its trace.",
+    };
 
     private readonly Option<bool> _stream = new("--stream")
     {
@@ -68,8 +74,8 @@ internal sealed class RunArguments
     public void AddTo(Command command)
     {
         command.Add(_file);
-        foreach (Option option in (Option[])[_output, _seed, _set, _json, _stream, _junit, _force, _live, _inProcess, _keep, _compare,
-            _costs, _noPilot, _emulateNetwork])
+        foreach (Option option in (Option[])[_output, _seed, _rate.Option, _set, _details, _json, _stream, _junit, _force, _live,
+            _inProcess, _keep, _compare, _costs, _noPilot, _emulateNetwork])
             command.Add(option);
         _slowdown.AddTo(command);
         _hosts = new HostOptions(command, "With --live: runs the containers on the hosts that the scenario names", _live);
@@ -81,10 +87,11 @@ internal sealed class RunArguments
     {
         string? compared = parsed.GetValue(_compare) ? parsed.GetValue(_costs) ?? "" : null;
         string[] emulated = parsed.GetValue(_emulateNetwork) ? ["live.emulateNetwork=true"] : [];
-        string[] set = [.. parsed.GetValue(_set) ?? [], .. emulated, .. _slowdown.Overrides(parsed)];
+        string[] set = [.. parsed.GetValue(_set) ?? [], .. _rate.Overrides(parsed), .. emulated, .. _slowdown.Overrides(parsed)];
         return new RunRequest(parsed.GetValue(_file)!, parsed.GetValue(_output)!, CommonArguments.Overrides(set, parsed.GetValue(_seed)))
         {
             ChoosesSlowdown = _slowdown.IsAuto(parsed.CommandResult),
+            Details = parsed.GetValue(_details),
             Json = parsed.GetValue(_json),
             Stream = parsed.GetValue(_stream),
             JUnit = parsed.GetValue(_junit),
@@ -122,6 +129,9 @@ internal sealed class RunArguments
 /// <param name="Overrides">Overrides <c>path=value</c>.</param>
 internal sealed record RunRequest(string File, string Output, IReadOnlyList<string> Overrides)
 {
+    /// <summary>Whether to print more than the first screen.</summary>
+    public bool Details { get; init; }
+
     /// <summary>Whether to print only summary.json.</summary>
     public bool Json { get; init; }
 

@@ -72,7 +72,8 @@ internal static class AccuracyCommand
         folder.Begin(CostTableFile.Text(costs));
         var display = new ProgressDisplay();
         if (request.Costs is null)
-            display.Say("The reference costs are those of another machine. For the error on this one, calibrate it and add --costs FILE.");
+            display.Alert(
+                "The reference costs are those of another machine. For the error on this one, calibrate it and add --costs FILE.");
         using var interrupt = new Interrupt();
         var ledger = new LiveLedger(folder, LedgerMachine.Here, new LedgerWorlds(output, display, interrupt.Token), display.Say);
         bool isCancelled = false;

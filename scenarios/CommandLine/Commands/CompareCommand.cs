@@ -48,10 +48,11 @@ internal static class CompareCommand
         };
         Option<string[]> set = CommonArguments.Set();
         set.Description = "Overrides a key in both scenarios, for example --set duration=3s. Can be repeated.";
+        var rate = new RateOption();
         var force = new Option<bool>("--force") { Description = "For scenarios: ignores the estimate of the memory of their runs." };
         var command = new Command("compare", "Compares two results, or simulates two scenarios and shows what each change gave.")
         {
-            a, b, failOn, seeds, set, output, json, junit, force,
+            a, b, failOn, seeds, rate.Option, set, output, json, junit, force,
         };
         var history = new HistoryOptions();
         history.AddTo(command);
@@ -60,8 +61,12 @@ internal static class CompareCommand
         {
             if (parsed.GetValue(seeds) is < 1 or > NamedResults.SeedsMax)
                 return Terminal.Refuse($"aurigraph-sim: --seeds: a whole number from 1 to {NamedResults.SeedsMax} was expected.");
-            var request = new Request(parsed.GetValue(a)!, parsed.GetValue(b)!, parsed.GetValue(failOn) ?? [], parsed.GetValue(set) ?? [],
-                parsed.GetValue(seeds), parsed.GetValue(output), parsed.GetValue(json), parsed.GetValue(junit), parsed.GetValue(force));
+            string[] overrides = [.. parsed.GetValue(set) ?? [], .. rate.Overrides(parsed)];
+            var request = new Request(parsed.GetValue(a)!, parsed.GetValue(b)!, parsed.GetValue(failOn) ?? [], overrides,
+                parsed.GetValue(seeds), parsed.GetValue(output), parsed.GetValue(json), parsed.GetValue(junit), parsed.GetValue(force))
+            {
+                OverridingOption = parsed.GetValue(set) is [_, ..] ? set.Name : rate.Option.Name,
+            };
             return Run(request, new NamedResults(history.Location(parsed), request.Seeds, new ProgressDisplay()),
                 jobs.Read(parsed, "results"));
         });
@@ -69,7 +74,10 @@ internal static class CompareCommand
     }
 
     private sealed record Request(
-        string A, string B, string[] FailOn, string[] Overrides, int? Seeds, string? Output, bool Json, string? JUnit, bool Force);
+        string A, string B, string[] FailOn, string[] Overrides, int? Seeds, string? Output, bool Json, string? JUnit, bool Force)
+    {
+        public required string OverridingOption { get; init; }
+    }
 
     private static int Run(Request request, NamedResults results, JobPlace place)
     {
@@ -81,8 +89,8 @@ internal static class CompareCommand
             if (names.FirstOrDefault(n => IsScenarioFile(n) || (IsInCatalog(n) && !results.Has(n))) is not { } scenario)
             {
                 return request.Overrides.Length == 0 ? CompareResults(request, results, rules) : Terminal.Refuse(
-                    $"aurigraph-sim: --set: it changes scenarios, but {request.A} and {request.B} are taken for results. Remove it, or " +
-                    "name two scenario files.");
+                    $"aurigraph-sim: {request.OverridingOption}: it changes scenarios, but {request.A} and {request.B} are taken for " +
+                    "results. Remove it, or name two scenario files.");
             }
             return names.FirstOrDefault(n => !IsScenarioFile(n) && !IsInCatalog(n) && results.Has(n)) is { } result
                 ? Terminal.Refuse($"aurigraph-sim: {scenario} is a scenario and {result} is a result. Name two scenarios or two results; " +

@@ -121,6 +121,8 @@ internal static class RunCommand
         Report report = RunReport.Of(result, scenario.Experiment, scenario.Reading.ResolvedYaml, new RunReportOptions
         {
             PagePath = Path.Combine(folder, "report.html"),
+            HasDetails = request.Details,
+            ReplayCommand = ReplayCommand.For(request.File, result.Seed, scenario.Overrides, request.Live?.Words()),
             PeakMemory = ThisProcess.PeakMemory,
             Arguments = ReplayCommand.Arguments(request.File, request.Overrides),
         });

@@ -4,17 +4,25 @@ using Aurigraph.Reports.Text;
 
 namespace Aurigraph.CommandLine.Output;
 
-/// <summary><c>--help</c> without a command: the commands in groups, each with the first sentence of its description.</summary>
+/// <summary><c>--help</c> without a command: examples, then the commands in groups, each with its first sentence.</summary>
 internal static class HelpOverview
 {
     private const int LabelWidth = 26;
     private const int TextWidthMin = 30;
+
+    private static readonly string[] Examples =
+    [
+        "Run a scenario:       aurigraph-sim run quickstart",
+        "Compare the options:  aurigraph-sim capacity baseline option-a option-b option-c",
+        "Plan an order:        aurigraph-sim plan quickstart --target 5K/s --machines aws",
+    ];
 
     /// <summary>The lines, for a terminal of this many columns.</summary>
     public static IEnumerable<string> Lines(RootCommand root, IReadOnlyList<CommandGroup> groups, int width)
     {
         return
         [
+            .. Examples, "",
             .. root.Description!.Split('\n', StringSplitOptions.TrimEntries), "",
             "Usage: aurigraph-sim COMMAND [options]. `--help` after a command lists its options.",
             .. groups.SelectMany(g => Section(g.Title, g.Commands.SelectMany(Rows))),

@@ -12,6 +12,9 @@ internal sealed class ProgressDisplay : IProgressDisplay
 
     private readonly IAnsiConsole? _terminal;
 
+    // Lines also come from threads that do not inherit the value of the call.
+    private readonly bool _isQuiet = IsQuiet.Value;
+
     /// <summary>Uses standard error.</summary>
     public ProgressDisplay()
         : this(Console.IsErrorRedirected
@@ -23,7 +26,7 @@ internal sealed class ProgressDisplay : IProgressDisplay
     /// <param name="terminal">The terminal; null to write lines to standard error.</param>
     internal ProgressDisplay(IAnsiConsole? terminal) => _terminal = terminal;
 
-    /// <summary>Sets whether this call of the program shows progress. Lines that stay are shown in any case.</summary>
+    /// <summary>Sets whether this call of the program shows progress. Alerts are shown in any case.</summary>
     public static void BeQuiet(bool quiet) => IsQuiet.Value = quiet;
 
     /// <inheritdoc/>
@@ -32,6 +35,13 @@ internal sealed class ProgressDisplay : IProgressDisplay
 
     /// <inheritdoc/>
     public void Say(string line)
+    {
+        if (!_isQuiet)
+            Alert(line);
+    }
+
+    /// <inheritdoc/>
+    public void Alert(string line)
     {
         if (_terminal is null)
             Terminal.Warn(line);

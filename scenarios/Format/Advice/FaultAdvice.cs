@@ -19,6 +19,11 @@ internal static class FaultAdvice
         }
         OnStopped(experiment, warnings);
         Quorum(experiment, warnings);
+        if (QuorumWipe.Of(experiment) is { } wipe)
+        {
+            warnings.When(true, QuorumWipe.WarningCode, $"Acknowledged transactions can be lost, because {wipe.Clause}. "
+                + "Wipe fewer validators at a time, or use `disk: kept`.");
+        }
     }
 
     /// <summary>Warns of faults on nodes that another fault has stopped.</summary>

@@ -49,7 +49,7 @@ internal static class LoadAdvice
         if (experiment.Mempool.MaxInFlight > 0)
             full = Math.Min(full, experiment.Mempool.MaxInFlight);
         // With a short delay, batches that do not fill are normal under a light load.
-        warnings.When(batching.WaitsLong(experiment.Live.Slowdown) && reached * 2 < full, "batching.never-fills",
+        warnings.When(experiment.WaitsLongForBatches() && reached * 2 < full, "batching.never-fills",
             $"A node admits at most {Transactions(perNode)} per second, so a batch holds about {Number(reached)} of at most " +
             $"{Number(full)} after {batching.MaxDelay}: a shorter `batching.maxDelay` saves waiting time.");
         double inMempool = Math.Min(experiment.Mempool.MaxTransactions, Math.Floor(experiment.Mempool.MaxBytes.Bytes / signed));

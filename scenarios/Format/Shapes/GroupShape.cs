@@ -152,6 +152,8 @@ internal sealed class GroupShape : Shape<KeyValues>
     {
         if (name == "<<")
             return "merge keys are not supported; write the keys out";
+        if (name is "rate" or "tps" && Find(WorkloadKeys.Stages.Name) == WorkloadKeys.Stages)
+            return "unknown key; give `run` or `compare` the option `--rate 50K`, or write `stages: [ { rate: 50K/s, for: rest } ]`";
         string near = NearestName.Hint(name, Keys.Select(k => k.Name));
         if (near.Length > 0)
             return "unknown key" + near;

@@ -152,7 +152,7 @@ internal sealed class Unit
     /// <summary>The floating-point number nearest to a decimal.</summary>
     public static double Nearest(decimal value) => double.Parse(Text(value), CultureInfo.InvariantCulture);
 
-    /// <summary>Days and weeks are read but not written, because nodes of 0.2.0 must read resolved scenarios.</summary>
+    /// <summary>Days, weeks and years are read but not written, because nodes of 0.2.0 must read resolved scenarios.</summary>
     private static Unit OfDurations(string example, bool whole, string largestWritten) =>
         new("a duration", example, whole, "a nanosecond", [.. DurationText.Symbols.Select(u => (u.Name, (decimal)u.Nanoseconds))])
         {

@@ -14,7 +14,7 @@ measure() {
   local program
   for program in "${programs[@]}"; do
     echo "$program run $*"
-    time "$program" run "$@" --quiet --no-history --out "$(mktemp -d -p "$folder")" | grep 'events per committed batch'
+    time "$program" run "$@" --details --quiet --no-history --out "$(mktemp -d -p "$folder")" | grep 'events per committed batch'
   done
 }
 

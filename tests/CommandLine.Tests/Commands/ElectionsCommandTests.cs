@@ -116,10 +116,10 @@ public sealed class ElectionsCommandTests : IDisposable
     [InlineData("--one-way 1ms..2ms: a duration such as 1.6ms or a range such as uniform:30ms..40ms was expected.",
         "--one-way", "1ms..2ms")]
     [InlineData(
-        "--one-way 3: `3` has no unit; a duration such as `40ms` was expected (units: `ns`, `us`, `ms`, `s`, `m`, `h`, `d`, `w`).",
+        "--one-way 3: `3` has no unit; a duration such as `40ms` was expected (units: `ns`, `us`, `ms`, `s`, `m`, `h`, `d`, `w`, `y`).",
         "--one-way", "3")]
     [InlineData(
-        "--vote-disk 5M: `M` in `5M` is not a unit of a duration; the units are `ns`, `us`, `ms`, `s`, `m`, `h`, `d`, `w`; "
+        "--vote-disk 5M: `M` in `5M` is not a unit of a duration; the units are `ns`, `us`, `ms`, `s`, `m`, `h`, `d`, `w`, `y`; "
             + "did you mean `5m`?",
         "--vote-disk", "5M")]
     [InlineData("--vote-disk -1ms: `-1ms` is negative; a duration such as `40ms` was expected.", "--vote-disk", "-1ms")]

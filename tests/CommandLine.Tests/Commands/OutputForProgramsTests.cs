@@ -29,7 +29,7 @@ public sealed class OutputForProgramsTests : IDisposable
         JsonNode[] seconds = [.. outcome.OutputLines.Select(l => JsonNode.Parse(l)!)];
         Assert.Equal([0, 1, 2], seconds.Take(3).Select(s => (int)s["second"]!));
         Assert.All(seconds.Take(3), s => Assert.InRange((double)s["committedTps"]!, 800, 1_200));
-        Assert.Contains("  committed   ", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("  throughput  ", outcome.Error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -43,16 +43,33 @@ public sealed class RunCommandTests(RunCommandTests.OneRun one) : IClassFixture<
     }
 
     [Fact]
-    public void A_run_prints_at_most_fifteen_lines_that_name_throughput_speed_memory_and_the_report()
+    public void A_run_prints_a_first_screen_with_throughput_finality_memory_and_the_report()
     {
-        Assert.InRange(one.Outcome.OutputLines.Count, 5, 15);
-        Assert.Contains("committed ", one.Outcome.Output, StringComparison.Ordinal);
+        Assert.Equal(["throughput", "finality", "memory", "bottleneck", "thresholds", "report"],
+            one.Outcome.OutputLines.Skip(1).Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[0]));
         Assert.Contains("both thresholds hold", one.Outcome.Output, StringComparison.Ordinal);
-        Assert.Matches(@"virtual seconds per second; [0-9.]+[KM]? events/s, [1-9][0-9,]* events per committed batch; "
-            + "peak memory [1-9][0-9,]* MB; trace [0-9a-f]{16}",
-            one.Outcome.Output);
         Assert.Contains(Path.Combine("results", "small", "report.html"), one.Outcome.Output, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task Details_add_the_speed_and_the_trace_and_rate_replaces_the_load()
+    {
+        using var folder = ScenarioFolder.WithSmall();
+
+        CommandOutcome outcome = await folder.RunAsync("run", "small.yaml", "--details", "--rate", "0.3K", "--set", "workload.arrival=constant");
+
+        Assert.Matches(@"virtual seconds per second; [0-9.]+[KM]? events/s, [1-9][0-9,]* events per committed batch; "
+            + "peak memory [1-9][0-9,]* MB; trace [0-9a-f]{16}", outcome.Exits(0).Output);
+        Assert.Contains("of 300 offered", outcome.Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Did you mean `--rate` instead of `--tps`?", "--tps", "5000")]
+    [InlineData("the option `--rate 50K`", "--set", "workload.rate=50K")]
+    [InlineData("--rate fast: a number of transactions per second", "--rate", "fast")]
+    [InlineData("--rate 0: a number of transactions per second", "--rate", "0")]
+    public async Task A_load_that_is_given_wrongly_is_refused_with_a_pointer_to_rate(string error, string option, string value) =>
+        Assert.Contains(error, (await one.Folder.RunAsync("run", "small.yaml", option, value)).Exits(2).Error, StringComparison.Ordinal);
 
     [Fact]
     public async Task The_resolved_scenario_of_a_run_is_a_valid_scenario()
@@ -116,7 +133,7 @@ public sealed class RunCommandTests(RunCommandTests.OneRun one) : IClassFixture<
         CommandOutcome outcome = await process.EndAsync();
 
         Assert.NotEqual(0, outcome.ExitCode);
-        Assert.Contains("  committed   ", outcome.Output, StringComparison.Ordinal);
+        Assert.Contains("  throughput  ", outcome.Output, StringComparison.Ordinal);
         Assert.Equal(["results", "small.yaml"], folder.Entries);
     }
 

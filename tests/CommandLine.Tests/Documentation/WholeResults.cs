@@ -30,6 +30,7 @@ internal static class WholeResults
             ProjectedBottleneck = SampleResult.Result.Bottleneck,
             ModelIntervals = [new("p50", 10, 8, 13)],
             OutsideValidated = "Text",
+            Diagnosis = new("cores", "Text.", new("Text.", ["seed=1"])),
             Standstills = [new(6_000, 7_000)],
             MemoryShortages = [new("validator-container-1", 2, 1)],
             Warnings = [new("run.not-drained", "Text.")],

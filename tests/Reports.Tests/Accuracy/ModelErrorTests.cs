@@ -25,7 +25,8 @@ public sealed class ModelErrorTests
     public void A_run_shows_its_intervals_and_that_it_is_far_outside_in_terminal_summary_and_page()
     {
         RunResult result = RunIntervals.AddTo(SampleResult.Result, SampleResult.Experiment, Ledger);
-        IReadOnlyList<string> lines = TerminalWriter.Lines(RunReport.Of(result, SampleResult.Experiment, ""));
+        IReadOnlyList<string> lines =
+            TerminalWriter.Lines(RunReport.Of(result, SampleResult.Experiment, "", new RunReportOptions { HasDetails = true }));
         string page = HtmlWriter.Page(RunReport.Of(result, SampleResult.Experiment, SampleResult.Yaml, RunReportOptions.Default));
         double p50 = result.Finality.P50!.Value;
 

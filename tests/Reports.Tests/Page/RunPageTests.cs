@@ -104,10 +104,10 @@ public partial class RunPageTests
     }
 
     [Fact]
-    public void Sections_are_in_the_order_main_figures_verdict_figures_charts_tables_method()
+    public void Sections_are_in_the_order_verdict_main_figures_charts_tables_method()
     {
-        string[] order = ["<dt>Committed", "<dt>Finality p95", "<dt>Memory per node",
-            "class=\"verdict\"", "class=\"key\"", "id=\"transactions\"", "id=\"resources\"", "Finality by percentile",
+        string[] order = ["class=\"verdict\"", "<dt>Committed", "<dt>Finality p95", "<dt>Memory per node",
+            "id=\"transactions\"", "class=\"key\"", "id=\"resources\"", "Finality by percentile",
             "Mean time of a transaction by phase", "One interval without a leader",
             "class=\"containers\"", "Fullest container of each role", "id=\"thresholds\"", "Scenario, as resolved", "Three warnings",
                 ">Environment<", "What this model leaves out"];

@@ -22,15 +22,16 @@ public class ConsoleSummaryTests
     public void The_summary_has_the_peak_memory_of_the_process_if_known()
     {
         string known = string.Join('\n', TerminalWriter.Lines(RunReport.Of(SampleResult.Result, SampleResult.Experiment, "",
-            new RunReportOptions { PeakMemory = 2_345_678_901 })));
-        string unknown = string.Join('\n', TerminalWriter.Lines(RunReport.Of(SampleResult.Result, SampleResult.Experiment, "")));
+            new RunReportOptions { PeakMemory = 2_345_678_901, HasDetails = true })));
+        string unknown = string.Join('\n', TerminalWriter.Lines(RunReport.Of(SampleResult.Result, SampleResult.Experiment, "",
+            new RunReportOptions { HasDetails = true })));
 
         Assert.Contains("; peak memory 2,345 MB; trace", known, StringComparison.Ordinal);
         Assert.DoesNotContain("peak memory", unknown, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void The_summary_never_exceeds_fifteen_lines()
+    public void The_summary_never_exceeds_twelve_lines()
     {
         RunResult result = SampleResult.Result with
         {
@@ -42,7 +43,7 @@ public class ConsoleSummaryTests
         IReadOnlyList<string> lines = TerminalWriter.Lines(RunReport.Of(result, SampleResult.Experiment, ""));
 
         Assert.InRange(lines.Count, 10, ConsoleSummary.LinesMax);
-        Assert.Contains(lines, l => l.Contains("198 more in the report", StringComparison.Ordinal));
+        Assert.Contains(lines, l => l.Contains("200 in the report", StringComparison.Ordinal));
         Assert.Contains(lines, l => l.Contains("50 do not, the first are", StringComparison.Ordinal));
     }
 

@@ -68,7 +68,7 @@ public sealed class FirstScreenTests
     }
 
     [Fact]
-    public void A_compared_scale_model_fits_fifteen_lines() => Assert.Equal(ConsoleSummary.LinesMax, Lines(Compared with
+    public void A_compared_scale_model_fits_fifteen_lines() => Assert.Equal(15, Lines(Compared with
     {
         Slowdown = 12,
         Warnings = [.. Enumerable.Range(1, 9).Select(i => new Warning($"w{i}", "text"))],

@@ -31,8 +31,8 @@ public class VerdictTests
     {
         var verdict = Verdict.Of(Quiet, Plain);
 
-        Assert.Equal("Option B carried 183K TPS, 95 % of it final within 96 ms, and lost nothing.", verdict.Sentence);
-        Assert.Equal("The scenario sets no threshold. Next to saturate: the apply lane of leader validator-11 is 80 % busy.",
+        Assert.Equal("Option B sustained 183K TPS and lost nothing. 95 % of the transactions were final within 96 ms.", verdict.Sentence);
+        Assert.Equal("The scenario sets no threshold. The busiest resource is the next limit: the apply lane of leader validator-11 is 80 % busy.",
             verdict.Beneath);
         Assert.True(verdict.Holds);
     }
@@ -42,7 +42,7 @@ public class VerdictTests
     {
         var verdict = Verdict.Of(SampleResult.Result with { Thresholds = [] }, Plain);
 
-        Assert.EndsWith("and lost nothing. Finality stopped for 312 ms (leader validator-3 crashed for 3 s, and no leader had a quorum).",
+        Assert.EndsWith("96 ms. No transaction became final for 312 ms (leader validator-3 crashed for 3 s, and no leader had a quorum).",
             verdict.Sentence, StringComparison.Ordinal);
     }
 
@@ -54,7 +54,7 @@ public class VerdictTests
             Quiet with { Standstills = spans, Consensus = Quiet.Consensus with { StandstillMs = 312.4, LongestStandstillMs = 112.4 } };
         var verdict = Verdict.Of(result, Plain);
 
-        Assert.EndsWith("Finality stopped for 312 ms of the window, over 3 intervals, the longest 112 ms (unknown cause).",
+        Assert.EndsWith("No transaction became final during 3 pauses of 312 ms in total. The longest took 112 ms (unknown cause).",
             verdict.Sentence, StringComparison.Ordinal);
     }
 
@@ -71,7 +71,7 @@ public class VerdictTests
             Bottleneck = new Bottleneck("cpu", "this machine", 0.71),
         };
 
-        Assert.Equal("The plan fails. Option B was offered 300 TPS and committed 160, 53 % of it: 500 transactions found their node down.",
+        Assert.Equal("Option B did not sustain its load. It committed 160 (53 %) of the 300 TPS offered, because 500 transactions found their node down.",
             Verdict.Of(result, Plain).Sentence);
     }
 
@@ -86,9 +86,9 @@ public class VerdictTests
         var verdict = Verdict.Of(result, Plain);
 
         Assert.Equal(
-            "The plan fails. Option B was offered 1.0M TPS and committed 412K, 41 % of it: the apply lane of leader validator-3 is 99 % busy.",
+            "Option B did not sustain its load. It committed 412K (41 %) of the 1.0M TPS offered, because the apply lane of leader validator-3 is 99 % busy.",
             verdict.Sentence);
-        Assert.DoesNotContain("Next to saturate", verdict.Beneath, StringComparison.Ordinal);
+        Assert.DoesNotContain("next limit", verdict.Beneath, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public class VerdictTests
         };
 
         Assert.Equal(
-            "The plan fails. Option B was offered 200K TPS and committed 100K, 50 % of it: 3,000,000 were rejected because a mempool was full.",
+            "Option B did not sustain its load. It committed 100K (50 %) of the 200K TPS offered, because full mempools rejected 3,000,000 transactions.",
             Verdict.Of(result, Plain).Sentence);
     }
 
@@ -175,7 +175,7 @@ public class VerdictTests
         var verdict = Verdict.Of(result, Plain);
 
         Assert.Equal(
-            "Option B does not fit under load: 1 of 14 containers exceeded the memory limit and was killed (2 kills), and 120K of 200K TPS offered were committed.",
+            "Option B does not fit under load: 1 of 14 containers exceeded the memory limit and was killed (2 kills). It committed 120K of the 200K TPS offered.",
             verdict.Sentence);
         Assert.False(verdict.Holds);
         var taken = new MemoryFault(Duration.Zero, "validator-1", new ByteCount(1), Duration.FromSeconds(1), null, null);
@@ -195,7 +195,7 @@ public class VerdictTests
         var verdict = Verdict.Of(result, Plain);
 
         Assert.Equal(
-            "Option B violated safety: Batch business-1/1/7 was acknowledged and is not in the log. One more violation is listed below.",
+            "Option B violated safety: Batch business-1/1/7 was acknowledged and is not in the log. The report lists one more violation.",
             verdict.Sentence);
         Assert.StartsWith("Exit code 4; seed 42 replays it.", verdict.Beneath, StringComparison.Ordinal);
         Assert.False(verdict.Holds);
@@ -206,7 +206,7 @@ public class VerdictTests
     {
         var verdict = Verdict.Of(Quiet with { Partial = true, Wall = Quiet.Wall with { VirtualSeconds = 12.3 } }, Plain);
 
-        Assert.StartsWith("The run was cut short after 12.3 s. Option B carried", verdict.Sentence, StringComparison.Ordinal);
+        Assert.StartsWith("The run was cut short after 12.3 s. Option B sustained", verdict.Sentence, StringComparison.Ordinal);
         Assert.False(verdict.Holds);
     }
 
@@ -237,7 +237,7 @@ public class VerdictTests
             Throughput = Quiet.Throughput with { OfferedTps = 200_000, CommittedTps = 100_000 },
         };
 
-        Assert.StartsWith("The run was cut short after 12 s. Option B was offered 200K TPS and committed 100K",
+        Assert.StartsWith("The run was cut short after 12 s. Option B committed 100K (50 %) of the 200K TPS offered",
             Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
     }
 
@@ -273,8 +273,8 @@ public class VerdictTests
             Consensus = Quiet.Consensus with { LeaderlessMs = 30_000 },
         };
 
-        Assert.Equal("The plan fails. Option B committed none of the 183K TPS offered on average (planned: 200K at p95 below 200 ms): "
-            + "no quorum followed a leader for 30 s of the window.",
+        Assert.Equal("Option B did not sustain its load. It committed none of the 183K TPS offered on average (the target is 200K TPS), "
+            + "because no quorum followed a leader for 30 s.",
             Verdict.Of(result, Plain).Sentence);
     }
 
@@ -283,7 +283,7 @@ public class VerdictTests
     {
         ExperimentDefinition experiment = Plain with { Name = "first", Deployment = Plain.Deployment with { Name = "inline" } };
 
-        Assert.StartsWith("first carried", Verdict.Of(Quiet, experiment).Sentence, StringComparison.Ordinal);
+        Assert.StartsWith("first sustained", Verdict.Of(Quiet, experiment).Sentence, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -293,7 +293,7 @@ public class VerdictTests
 
     [Fact]
     public void Rejected_transactions_are_reported_and_do_not_count_as_lost() =>
-        Assert.EndsWith("and lost nothing; 1,200 of 6.25M were rejected.",
+        Assert.EndsWith("It rejected 1,200 of 6.25M transactions.",
             Verdict.Of(Quiet with { Throughput = Quiet.Throughput with { Rejected = 1_200 } }, Plain).Sentence, StringComparison.Ordinal);
 
     [Fact]
@@ -303,10 +303,10 @@ public class VerdictTests
         var verdict = Verdict.Of(SampleResult.Evaluated(result, Lenient), Lenient);
 
         Assert.StartsWith(
-            "The plan fails. Option B was offered 400 TPS and committed 100, 25 % of it: nothing was committed for 22 s of 30 s (validator-2 crashed, and no leader had a quorum).",
+            "Option B did not sustain its load. It committed 100 (25 %) of the 400 TPS offered, because nothing was committed for 22 s of 30 s (validator-2 crashed, and no leader had a quorum).",
             verdict.Sentence, StringComparison.Ordinal);
         Assert.Contains("8,800 of 11,800 were not final when the run ended", verdict.Sentence, StringComparison.Ordinal);
-        Assert.StartsWith("Its one threshold holds, but it does not check whether the load is carried.", verdict.Beneath,
+        Assert.StartsWith("Its one threshold holds, but it does not check whether the load is sustained.", verdict.Beneath,
             StringComparison.Ordinal);
         Assert.DoesNotContain("disk", verdict.Sentence + verdict.Beneath, StringComparison.Ordinal);
         Assert.False(verdict.Holds);
@@ -330,7 +330,7 @@ public class VerdictTests
         RunResult result =
             LostQuorum() with { Standstills = [], Elections = [], Faults = [new FaultSpan("business-2 cut off", 9_000, 36_000)] };
 
-        Assert.Contains("25 % of it: business-2 cut off, and 8,800 were still in flight.", Verdict.Of(result, Plain).Sentence,
+        Assert.Contains("because a fault was in force (business-2 cut off) and 8,800 transactions were still in flight.", Verdict.Of(result, Plain).Sentence,
             StringComparison.Ordinal);
     }
 
@@ -339,7 +339,7 @@ public class VerdictTests
     {
         RunResult result = Quiet with { Throughput = Quiet.Throughput with { OfferedTps = 1_000, CommittedTps = 1_300 } };
 
-        Assert.Contains("carried 1.3K TPS (more than the 1.0K offered, because some were due before the window and committed in it)",
+        Assert.Contains("sustained 1.3K TPS (more than the 1.0K offered, because some were due before the window and committed in it)",
             Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
     }
 
@@ -356,8 +356,8 @@ public class VerdictTests
     }
 
     [Theory]
-    [InlineData(270, "Option B carried 150K TPS (less than the 200K offered, because some became final after the window)")]
-    [InlineData(9_000, "The plan fails. Option B was offered 200K TPS and committed 150K, 75 % of it")]
+    [InlineData(270, "Option B sustained 150K TPS (less than the 200K offered, because some became final after the window)")]
+    [InlineData(9_000, "Option B did not sustain its load. It committed 150K (75 %) of the 200K TPS offered")]
     public void A_load_that_rises_until_the_window_ends_is_carried_unless_a_queue_grew(double longestMs, string sentence)
     {
         RunResult result = Quiet with
@@ -373,7 +373,7 @@ public class VerdictTests
     {
         RunResult result = Quiet with { Throughput = Quiet.Throughput with { OfferedTps = 19_900, CommittedTps = 20_400 } };
 
-        Assert.Contains("carried 20K TPS, 95 %", Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
+        Assert.Contains("sustained 20K TPS and lost", Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
         Assert.Equal("20K TPS committed, as many as were offered", Findings.Throughput(result));
     }
 
@@ -393,7 +393,7 @@ public class VerdictTests
             Elections = [new ElectionRow(0, 160, 160, 1, NodeId.Validator(1))],
             Faults = [],
         };
-        Assert.StartsWith(isCarried ? "Option B carried" : "The plan fails.", Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
+        Assert.StartsWith(isCarried ? "Option B sustained" : "Option B did not sustain its load.", Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
     }
 
     private static ExperimentDefinition Lenient => SampleResult.With(new Threshold("lost == 0", "lost", "==", 0));

@@ -19,7 +19,7 @@ public sealed record FinalityWork(double Share, bool IsNearLimit)
     private const double UtilisationMax = 0.98;
     private const double Nothing = 1e-9;
 
-    /// <summary>The share of the finality that distance alone takes, 0 to 1. No run is faster.</summary>
+    /// <summary>The share of the finality that timers and distance alone take, 0 to 1. No run is faster.</summary>
     public double Distance { get; init; }
 
     /// <summary>The work of a row of a ledger.</summary>
@@ -34,7 +34,7 @@ public sealed record FinalityWork(double Share, bool IsNearLimit)
     {
         if (ShareOf(metric, projected, experiment) is not { } share || Milliseconds(metric, projected) is not { } milliseconds)
             return null;
-        double distance = LatencyFloor.Of(WithoutCosts(experiment), projected.Throughput.CommittedTps).WithoutBatching;
+        double distance = LatencyFloor.Of(WithoutCosts(experiment), projected.Throughput.CommittedTps).Finality(QuantileOf(metric));
         return Of(share, milliseconds, projected.Bottleneck.Utilisation) with { Distance = Math.Min(1, distance * 1e3 / milliseconds) };
     }
 
@@ -45,7 +45,6 @@ public sealed record FinalityWork(double Share, bool IsNearLimit)
     /// <param name="experiment">What was simulated.</param>
     public static double? ShareOf(LedgerMetric metric, RunResult projected, ExperimentDefinition experiment)
     {
-        double quantile = metric == LedgerMetric.P50 ? 0.5 : 0.95;
         double tps = projected.Throughput.CommittedTps;
         if (Milliseconds(metric, projected) / 1e3 is not (> 0 and double finality) || tps <= 0)
             return null;
@@ -55,7 +54,7 @@ public sealed record FinalityWork(double Share, bool IsNearLimit)
         double queued = service / (1 - Math.Min(projected.Bottleneck.Utilisation, UtilisationMax));
 
         // The floor is that of one origin and one leader. Others may be a round trip further away at each of the two steps.
-        double unexplained = finality - waits.Finality(quantile) - (2 * waits.InFlight);
+        double unexplained = finality - waits.Finality(QuantileOf(metric)) - (2 * waits.InFlight);
         return Math.Round(Math.Clamp(Math.Max(queued, unexplained) / finality, ShareMin, 1), 4);
     }
 
@@ -65,6 +64,8 @@ public sealed record FinalityWork(double Share, bool IsNearLimit)
         double low = Math.Max(Distance, 1 + (Share * (ofWork.Low - 1)));
         return new ErrorFactors(low, Math.Max(low, 1 + (Share * (ofWork.High - 1))));
     }
+
+    private static double QuantileOf(LedgerMetric metric) => metric == LedgerMetric.P50 ? 0.5 : 0.95;
 
     private static double? Milliseconds(LedgerMetric metric, RunResult projected) =>
         metric == LedgerMetric.P50 ? projected.Finality.P50 : metric == LedgerMetric.P95 ? projected.Finality.P95 : null;

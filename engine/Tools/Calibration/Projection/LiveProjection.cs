@@ -113,7 +113,7 @@ public sealed class LiveProjection
         MachineCalibration calibration =
             cluster?.Calibrated?.Calibration ?? MachineCalibration.For(experiment, output, display, cancellation);
         foreach (string warning in calibration.Warnings)
-            display.Say(warning);
+            display.Alert(warning);
         File.WriteAllText(path,
             CalibratedTable.Text(calibration.Table(name, cluster?.Calibrated?.Host.Environment ?? ThisMachine.Environment)));
         return path;

@@ -7,6 +7,9 @@ public interface IProgressDisplay
     /// <param name="name">What is running, such as the name of a scenario.</param>
     IProgressTask Begin(string name);
 
-    /// <summary>Shows a line that stays. Callable from any thread.</summary>
+    /// <summary>Shows a line of progress that stays, unless the user asked for none. Callable from any thread.</summary>
     void Say(string line);
+
+    /// <summary>Shows a line that the user needs even without progress, such as an error. Callable from any thread.</summary>
+    void Alert(string line) => Say(line);
 }

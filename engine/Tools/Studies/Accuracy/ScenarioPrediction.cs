@@ -24,7 +24,7 @@ public sealed class ScenarioPrediction(LoadedScenario scenario, IProgressDisplay
         }
         catch (Exception problem) when (problem is not (OperationCanceledException or ClusterException or IOException))
         {
-            display?.Say($"The simulation failed; replay: {replay}");
+            display?.Alert($"The simulation failed; replay: {replay}");
             throw;
         }
         if (result.Safety.Violations.Count > 0)

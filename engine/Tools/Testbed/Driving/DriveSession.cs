@@ -32,7 +32,7 @@ public static class DriveSession
     {
         ExperimentDefinition experiment = order.Experiment;
         var driver = new LoadDriver(experiment, ScenarioDigest.Of(order.Scenario.Reading.ResolvedYaml), order.Targets, null, order.Driver,
-            display.Say);
+            display.Alert);
         await using (driver)
         {
             bool partial = false;

@@ -139,7 +139,7 @@ public static class LiveSession
             .Union(measured.Warnings)
             .OrderByDescending(w => w.Code is "live.host-lost" or "live.audit-incomplete")
             .ThenByDescending(w => w.Code == ForeignLoad.WarningCode);
-        return ResultCompletion.Complete(measured with { Warnings = [.. warnings] }, request.Experiment);
+        return request.Scenario.Diagnosed(ResultCompletion.Complete(measured with { Warnings = [.. warnings] }, request.Experiment));
     }
 
     /// <summary>Sets free ports, unless the scenario has its own live settings. Draws a secret for the run, unless the scenario has one or

@@ -22,6 +22,25 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
     /// <summary>A snapshot sets out for a node.</summary>
     public void OnSnapshotSent(NodeId to) => Of(to);
 
+    /// <summary>A snapshot of so many bytes sets out for a node now.</summary>
+    public void OnSnapshotSent(NodeId to, long bytes, VirtualTime now)
+    {
+        Receiver receiver = Of(to);
+        (receiver.WaitsSince, receiver.Bytes) = (receiver.WaitsSince ?? now, bytes);
+    }
+
+    /// <summary>A node has restored a snapshot now.</summary>
+    public void OnRestored(NodeId node, VirtualTime now)
+    {
+        OnRestored(node);
+        Receiver receiver = Of(node);
+        (receiver.LongestWait, receiver.WaitsSince) = (receiver.LongestWaitUntil(now), null);
+    }
+
+    /// <summary>The slowest snapshot of each node that needed one, in a run that ends at the given time.</summary>
+    public IReadOnlyList<SnapshotTransfer> Snapshots(VirtualTime end) =>
+        [.. _receivers.Select(r => new SnapshotTransfer(r.Key, r.Value.Bytes, r.Value.LongestWaitUntil(end).Milliseconds))];
+
     /// <summary>A node has restored a snapshot.</summary>
     public void OnRestored(NodeId node)
     {
@@ -51,15 +70,20 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
     /// <summary>Names those of the nodes that did not catch up; null if all did.</summary>
     /// <param name="experiment">The scenario that was run.</param>
     /// <param name="nodes">The nodes that should have: they are up at the end, and validators among them vote.</param>
-    public Warning? Warn(ExperimentDefinition experiment, IEnumerable<NodeId> nodes)
+    public Warning? Warn(ExperimentDefinition experiment, IEnumerable<NodeId> nodes) =>
+        Stranded(experiment, nodes) is { } stranded ? new Warning(Warning.NotCaughtUp, stranded.Finding) : null;
+
+    /// <inheritdoc cref="Warn"/>
+    public StrandedNodes? Stranded(ExperimentDefinition experiment, IEnumerable<NodeId> nodes)
     {
         Duration limit = (BehindMax * experiment.Live.Slowdown) + experiment.Observers.MaxDelay;
-        string[] found = [.. nodes.Order().Select(node => Describe(node, limit)).OfType<string>()];
+        (NodeId Node, string? Text)[] found =
+            [.. nodes.Order().Select(node => (Node: node, Text: Describe(node, limit))).Where(f => f.Text is not null)];
         if (found.Length == 0)
             return null;
         string others = found.Length > NamedMax ? $"; nor did {found.Length - NamedMax} more" : "";
-        return new Warning(Warning.NotCaughtUp, $"{string.Join("; ", found.Take(NamedMax))}{others}. If no fault slows such a node, "
-            + "give it a faster disk, more bandwidth or more cores, raise `consensus.snapshotRate`, or give the validators larger disks.");
+        return new StrandedNodes(
+            [.. found.Select(f => f.Node)], $"{string.Join("; ", found.Take(NamedMax).Select(f => f.Text))}{others}.");
     }
 
     private string? Describe(NodeId node, Duration limit)
@@ -88,5 +112,13 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
         public int MostInARow { get; set; }
 
         public Duration BehindAfterLoad { get; set; }
+
+        public long Bytes { get; set; }
+
+        public VirtualTime? WaitsSince { get; set; }
+
+        public Duration LongestWait { get; set; }
+
+        public Duration LongestWaitUntil(VirtualTime now) => WaitsSince is { } since ? Duration.Max(LongestWait, now - since) : LongestWait;
     }
 }

@@ -12,7 +12,8 @@ public sealed class RecordedFigures(Recorder recorder)
     public RunResult Result(ExperimentDefinition experiment, RunIdentity identity, RunWindow window, VirtualTime end, WorldFigures world)
     {
         CensoredLatencies finality = recorder.Transactions.Finality(end);
-        Warning? behind = recorder.CatchUps.Warn(experiment, world.Nodes.Where(n => n.Up).Select(n => n.Id).Where(recorder.Members.Counts));
+        NodeId[] running = [.. world.Nodes.Where(n => n.Up).Select(n => n.Id).Where(recorder.Members.Counts)];
+        Warning? behind = recorder.CatchUps.Warn(experiment, running);
         return new RunResult
         {
             Scenario = experiment.Name,
@@ -47,6 +48,8 @@ public sealed class RecordedFigures(Recorder recorder)
             Standstills = recorder.Standstills.Spans(end),
             Leaders = recorder.Leadership.Spans(end),
             Faults = world.Faults,
+            Snapshots = recorder.CatchUps.Snapshots(end),
+            Stranded = recorder.CatchUps.Stranded(experiment, running),
             Steadiness = recorder.Transactions.Steadiness.Series(end),
             MemoryShortages = [],
         };

@@ -189,7 +189,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 break;
             case SnapshotRestored { State: var state }:
                 Commits.OnRestored(nodeEvent.Node, state.Applied, state.Hash, now);
-                CatchUps.OnRestored(nodeEvent.Node);
+                CatchUps.OnRestored(nodeEvent.Node, now);
                 Members.OnReached(nodeEvent.Node, state.Applied);
                 break;
             case ConfigurationAdopted adopted:
@@ -229,7 +229,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         }
         else if (nodeEvent is SnapshotSent sent)
         {
-            CatchUps.OnSnapshotSent(sent.To);
+            CatchUps.OnSnapshotSent(sent.To, sent.Bytes, now);
         }
         else if (nodeEvent is BalancesChanged balances && balances.Index > (LatestBalances?.Index ?? LogIndex.Zero))
         {

@@ -41,10 +41,22 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             Safety = result.Safety with { Checked = Checked() },
             Operations = operations,
             Steadiness = result.Steadiness! with { Fills = world.Fills.Series(), Lags = world.Lags.Series() },
+            Standstills = [.. result.Standstills.Select(span => span with { Checkpointing = Checkpointing(span) })],
             FullDisks = world.Disks.Full,
             Traffic = world.Usage.End.TrafficSince(world.Usage.Start),
             MemoryShortages = [.. world.Containers.Select(c => c.MemoryShortage).OfType<MemoryShortage>()],
         };
+    }
+
+    /// <summary>The container of a validator whose disk was writing a whole checkpoint for much of a standstill; null if there is
+    /// none.</summary>
+    private string? Checkpointing(StandstillSpan span)
+    {
+        double Overlap((VirtualTime Start, VirtualTime End) write) =>
+            Math.Max(0, Math.Min(write.End.Milliseconds, span.EndMs) - Math.Max(write.Start.Milliseconds, span.StartMs));
+        return world.Nodes.Where(node => node.WholeWrites.Sum(Overlap) > (span.EndMs - span.StartMs) / 4)
+            .SelectMany(writer => world.Containers.Where(other => other.Disk == writer.Container.Disk))
+            .FirstOrDefault(container => container.Definition.Role == NodeRole.Validator)?.Definition.Id;
     }
 
     /// <summary>How busy applying is on each validator; nothing waits for other nodes to apply. On saturated cores, applying is busy only

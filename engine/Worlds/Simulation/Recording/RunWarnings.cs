@@ -22,7 +22,7 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
             $"it has {NumberFormat.Bytes(disk.Size)}. Raise its `disk.size`; `capacity --horizon` says how much a load needs.")));
         BatchFigures batches = world.Recorder.Batches.Figures();
         BatchingSettings batching = world.Experiment.Batching;
-        if (batching.WaitsLong(world.Experiment.Live.Slowdown) && batches.Count > 0 && batches.ClosedBy.Delay == batches.Count
+        if (world.Experiment.WaitsLongForBatches() && batches.Count > 0 && batches.ClosedBy.Delay == batches.Count
             && batches.MeanTransactions < batching.MaxTransactions / 2.0)
         {
             string count = Counted.Of(batches.Count, "batch", "batches");

@@ -14,7 +14,11 @@ namespace Aurigraph.Simulation.Storage;
 /// Flushed state is merged later. When merging falls behind, flushes wait, and when the write buffers are full, so does applying.</summary>
 internal sealed class VirtualStateStore : IStateStore
 {
+    /// <summary>The number of whole checkpoints whose times are kept, to explain standstills.</summary>
+    private const int WholeWritesMax = 256;
+
     private readonly VirtualDisk _disk;
+    private readonly Kernel _kernel;
     private readonly int _onDisk;
     private readonly StoreShape _shape;
     private readonly double _bytesPerTransaction;
@@ -23,6 +27,7 @@ internal sealed class VirtualStateStore : IStateStore
     private readonly ICorePool _cores;
     private readonly NodeThreads? _threads;
     private readonly Pool<TellEvent> _tells;
+    private readonly Queue<WholeWrite> _wholeWrites = new();
     private LedgerState? _durable;
     private double _accountsRead;
     private double _flushed;
@@ -51,7 +56,7 @@ internal sealed class VirtualStateStore : IStateStore
         double bytesPerTransaction,
         NodeThreads? threads = null)
     {
-        (_cores, _threads) = (cores, threads);
+        (_kernel, _cores, _threads) = (kernel, cores, threads);
         (_disk, _onDisk, _shape, IsDurable, _bytesPerTransaction) = (disk, onDisk, shape, isDurable, bytesPerTransaction);
         _compaction = new Compaction(disk, cores, node, onDisk, shape) { Shared = threads?.Pools.Merge };
         _flushing = threads is null ? null : new Flushing(threads, shape);
@@ -82,6 +87,9 @@ internal sealed class VirtualStateStore : IStateStore
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long Debt => _compaction.Debt;
 
+    /// <summary>When the latest whole checkpoints were being written.</summary>
+    public IEnumerable<(VirtualTime Start, VirtualTime End)> WholeWrites => _wholeWrites.Select(write => (write.Start, write.End));
+
     /// <inheritdoc cref="Compaction.TakeLeastDebt"/>
     public long TakeLeastDebt() => _compaction.TakeLeastDebt();
 
@@ -106,7 +114,11 @@ internal sealed class VirtualStateStore : IStateStore
         StoreModel model = _shape.Model;
         if (model.Whole is { } whole)
         {
-            new WholeWrite(this, whole.Bytes, new CheckpointCompletion(this, state, 0, replyTo, completion)).Fire(WholeWrite.Written);
+            var write = new WholeWrite(this, whole.Bytes, new CheckpointCompletion(this, state, 0, replyTo, completion));
+            if (_wholeWrites.Count == WholeWritesMax)
+                _wholeWrites.Dequeue();
+            _wholeWrites.Enqueue(write);
+            write.Fire(WholeWrite.Written);
             return;
         }
         long changed = model.HasStore ? (long)Math.Ceiling(model.ChangedBytes(bytes / _bytesPerTransaction)) : 0;
@@ -199,8 +211,14 @@ internal sealed class VirtualStateStore : IStateStore
 
         private long _left = bytes;
 
+        public VirtualTime Start { get; } = store._kernel.Now;
+
+        /// <summary>When its latest piece was written.</summary>
+        public VirtualTime End { get; private set; }
+
         public void Fire(long argument)
         {
+            End = store._kernel.Now;
             long piece = Math.Min(_left, WholeCheckpoint.PieceBytes);
             if (argument == Written && store._threads is { Meter: var meter, Index: var node })
             {

@@ -122,6 +122,9 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>The size of the existing accounts in bytes.</summary>
     public long StateBytes => _state.StateBytes;
 
+    /// <inheritdoc cref="VirtualStateStore.WholeWrites"/>
+    public IEnumerable<(VirtualTime Start, VirtualTime End)> WholeWrites => _state.WholeWrites;
+
     /// <summary>Bytes of the committed stream that the node has archived.</summary>
     public long ArchivedBytes => _archive.Bytes;
 

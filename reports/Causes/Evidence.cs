@@ -1,0 +1,52 @@
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Causes;
+
+/// <summary>A run with its scenario, and what several kinds of causes need to know about them.</summary>
+internal sealed class Evidence(RunResult result, ExperimentDefinition experiment, ScenarioOutline outline)
+{
+    private const double Headroom = 1.25;
+    private const int FactorMin = 2;
+    private const int FactorMax = 32;
+
+    public RunResult Result => result;
+
+    public ExperimentDefinition Experiment => experiment;
+
+    public Deployment Deployment => experiment.Deployment;
+
+    public bool ListsFaults => outline.ListsFaults;
+
+    public Changes Changes { get; } = new(experiment.Deployment, outline);
+
+    /// <summary>By how much a saturated resource must grow for the offered load, from 2 to 32.</summary>
+    public int Factor => (int)Math.Clamp(
+        Math.Ceiling(Headroom * result.Throughput.OfferedTps / Math.Max(1, result.Throughput.CommittedTps)), FactorMin, FactorMax);
+
+    /// <summary>The size of a transaction with its signature, bytes.</summary>
+    public long TransactionBytes => (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+
+    public static Diagnosis Found(string kind, string cause, string remedy, params IEnumerable<string> overrides) =>
+        new(kind, cause, new Remedy(remedy, [.. overrides]));
+
+    /// <summary>"the validators", "the business nodes" or "the slim nodes", or several of these.</summary>
+    public static string Roles(IEnumerable<Container> containers) => "the " + string.Join(" and ", containers.Select(c => c.Role)
+        .Distinct().Order().Select(role => role == NodeRole.Validator ? "validators" : $"{Summary.SummaryDocument.RoleName(role)} nodes"));
+
+    public static string Times(int factor) => factor == 2 ? "twice" : $"{NumberFormat.WordInside(factor)} times";
+
+    /// <summary>The containers at a place that a bottleneck names: a container, a host, or a node. Empty for other places.</summary>
+    public Container[] At(string place)
+    {
+        string name = place.Split(' ')[^1];
+        bool isNode = NodeId.TryParse(name, out NodeId node);
+        return [.. Deployment.Containers.Where(c => isNode ? c.Nodes.Contains(node) : c.Id == name || c.Host == name)];
+    }
+
+    /// <summary>All containers with the role of one of these. They do the same work, and any validator can become the leader, so a
+    /// remedy must change all of them.</summary>
+    public Container[] Peers(IReadOnlyCollection<Container> containers) =>
+        [.. Deployment.Containers.Where(c => containers.Any(other => other.Role == c.Role))];
+}

@@ -1,0 +1,96 @@
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Causes;
+
+/// <summary>Causes that the scenario injects. Their remedies change the network's response where a setting can, because the fault is
+/// usually what the user wants to study.</summary>
+internal sealed class FaultCauses(Evidence run)
+{
+    private const string Failover = "workload.client.failover=true";
+
+    private static readonly string[] Cuts = [Fault.NameOf(typeof(IsolateFault)), Fault.NameOf(typeof(PartitionFault))];
+
+    /// <summary>A fault as the start of a sentence.</summary>
+    public static string Named(FaultSpan fault) => $"A fault at {NumberFormat.Seconds(fault.StartMs / 1e3)} ({fault.Text})";
+
+    /// <summary>Why safety was violated, if the scenario asks for more than a protocol can give; otherwise null.</summary>
+    public Diagnosis? OfViolation()
+    {
+        if (QuorumWipe.Of(run.Experiment) is { } wipe)
+        {
+            return Evidence.Found(CauseKinds.QuorumWiped,
+                "A committed transaction is stored on a quorum of disks. With those disks gone, the validators start a new history.",
+                "Place the validators so that one failure cannot destroy the disks of a quorum. To test a power cut, keep the disks.",
+                run.ListsFaults ? wipe.Faults.Select(position => $"faults[{position}].disk=kept") : []);
+        }
+        bool losesWrites = run.Experiment.Faults.Any(fault => fault is CrashFault { Disk: DiskAfterCrash.Unsynced });
+        return losesWrites && run.Experiment.Storage.Sync == SyncMode.None
+            ? Evidence.Found(CauseKinds.Unsynced, "The validators acknowledged writes that they had not synced, and a crash lost those.",
+                "Sync each write before it is acknowledged.", "storage.sync=batch")
+            : null;
+    }
+
+    /// <summary>For clients that found their node down.</summary>
+    public Diagnosis NodeDown()
+    {
+        const string Cause = "The clients of a node that is down cannot submit their transactions.";
+        NodeRole role = run.Experiment.Workload.SubmitTo;
+        if (run.Deployment.Nodes(role).Skip(1).Any())
+        {
+            return run.Experiment.Workload.FailsOver
+                ? Evidence.Found(CauseKinds.NodeDown, $"{Cause} They turn to another node only after a delay, and only if one is up.",
+                    "Place the admitting nodes so that one fault cannot stop all of them, and let clients retry with `workload.retry`.")
+                : Evidence.Found(CauseKinds.NodeDown, Cause, "Let clients turn to another node, as behind a load balancer.", Failover);
+        }
+        Container[] only = [.. run.Deployment.Containers.Where(c => c.Role == role)];
+        return Evidence.Found(CauseKinds.NodeDown, $"{Cause} No other node admits transactions.",
+            "Add a second admitting node, and let clients turn to it.", [.. run.Changes.OfContainers(only, "count", _ => "2"), Failover]);
+    }
+
+    /// <summary>For a fault that left no leader with a quorum.</summary>
+    public Diagnosis NoQuorum(FaultSpan fault)
+    {
+        int voters = run.Experiment.FirstVoters.Count();
+        IEnumerable<string> restarts = run.Experiment.Faults.Index().Where(f => run.ListsFaults && f.Item is CrashFault { RestartAfter: null })
+            .Select(f => $"faults[{f.Index}].restartAfter=500ms");
+        return Evidence.Found(CauseKinds.NoQuorum,
+            $"{Named(fault)} left no quorum: a commit needs {run.Experiment.Consensus.Quorum.Size(voters)} of "
+                + $"{NumberFormat.Plural(voters, "validator")}.",
+            "Bring the validators back sooner, or add validators in places that the fault does not hit.", restarts);
+    }
+
+    /// <summary>For a fault that cost throughput while a quorum was left.</summary>
+    public Diagnosis Of(FaultSpan fault)
+    {
+        NodeId[] admitting = [.. run.Deployment.Nodes(run.Experiment.Workload.SubmitTo)];
+        NodeId[] cutOff = [.. admitting.Where(fault.Nodes.Contains)];
+        if (!Cuts.Contains(fault.Kind) || cutOff.Length == 0)
+            return Plain(fault, "held up the transactions");
+        // In a partition, the named nodes may be those that still have their quorum.
+        bool canStop = run.ListsFaults && fault.Kind == Cuts[0] && cutOff.Length < admitting.Length && cutOff[0].Role == NodeRole.Business;
+        var noticed = Duration.FromMilliseconds(Math.Ceiling(fault.StartMs) + 500);
+        string down = fault.EndMs < run.Experiment.LoadTime.Milliseconds
+            ? $", restartAfter: {Duration.FromMilliseconds(Math.Ceiling(fault.EndMs - fault.StartMs))}" : "";
+        IEnumerable<string> stops =
+            cutOff.Select((node, i) => $"faults[{run.Experiment.Faults.Count + i}]={{at: {noticed}, crash: {node}{down}}}");
+        return Evidence.Found(CauseKinds.Cut,
+            $"{Named(fault)} separated an admitting node from the leader. Its clients stayed with it, because it was still running.",
+            "Restore the connection, or stop the nodes that are cut off so that their clients turn to others. Better hardware does not help.",
+            canStop ? [.. stops, .. run.Experiment.Workload.FailsOver ? Array.Empty<string>() : [Failover]] : []);
+    }
+
+    /// <summary>For a fault that no setting makes up for.</summary>
+    /// <param name="fault">The fault.</param>
+    /// <param name="effect">What it did, as the rest of a sentence.</param>
+    public Diagnosis Plain(FaultSpan fault, string effect)
+    {
+        bool isCut = Cuts.Contains(fault.Kind), canRemove = run.ListsFaults && fault.Kind.Length > 0;
+        return Evidence.Found(isCut ? CauseKinds.Cut : CauseKinds.Fault, $"{Named(fault)} {effect}.",
+            (isCut ? "Restore the connection. Better hardware does not help." : "Repair or replace what the fault hit.")
+                + (canRemove ? " A run without faults shows what that gives." : ""),
+            canRemove ? ["faults=[]"] : []);
+    }
+}

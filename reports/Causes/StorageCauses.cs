@@ -1,0 +1,138 @@
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Reports.Text;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Causes;
+
+/// <summary>Causes that lie in a disk: its reads, its writes, its size, and checkpoints that get in the way of the log.</summary>
+internal sealed class StorageCauses(Evidence run)
+{
+    private const int SecondsPerDay = 86_400;
+    private const int SlowerCheckpoints = 12;
+    private const int FasterDisk = 4;
+
+    /// <summary>A container keeps at least this share of its memory for the load.</summary>
+    private const double LoadShare = 0.2;
+
+    private static readonly Duration CheckpointInterval = Duration.FromSeconds(5);
+
+    /// <summary>Why the disk at a place is busy.</summary>
+    public Diagnosis Busy(string place, string finding)
+    {
+        string cause = $"{finding} {DiskCause.Of(run.Experiment, place)}".TrimEnd();
+        if (DiskCause.Reader(run.Experiment, place) is not null)
+            return BalancesInMemory(cause);
+        return Evidence.Found(CauseKinds.DiskWrites, cause,
+            $"Use disks with {Evidence.Times(run.Factor)} the bandwidth and faster syncs, or put fewer nodes on each disk.",
+            FasterDisks(run.Peers(run.At(place)), run.Factor));
+    }
+
+    /// <summary>For nodes that wait for their state store.</summary>
+    public Diagnosis BalancesInMemory(string cause)
+    {
+        ByteCount perNode = WholeCheckpoint.MemoryOf(run.Experiment.Workload.Accounts.Count, run.Experiment.Storage.Nonces);
+        long FixedOf(Container c) => (c.FixedMemory - (c.StateCache * c.Processes) + (perNode * c.Nodes.Count)).Bytes;
+        Container[] tight = [.. run.Deployment.Containers
+            .Where(c => c.Role != NodeRole.Slim && FixedOf(c) > Math.Max(c.FixedMemory.Bytes, (1 - LoadShare) * c.Memory.Bytes))];
+        string room = tight.Length == 0 ? "which the containers have" : $"so {Evidence.Roles(tight)} also need more memory";
+        return Evidence.Found(CauseKinds.DiskReads, cause,
+            $"Keep the balances in memory. That takes {NumberFormat.Bytes(perNode.Bytes)} per node, {room}.",
+            [
+                "storage.state=memory", $"storage.checkpointInterval={CheckpointInterval}",
+                .. run.Changes.Memory(tight, c => Changes.Size(FixedOf(c) + Math.Max(FixedOf(c) / 2, (c.Memory - c.FixedMemory).Bytes))),
+            ]);
+    }
+
+    /// <summary>For a standstill in which the disk of a container wrote a whole checkpoint.</summary>
+    public Diagnosis Checkpoints(string containerId)
+    {
+        Container container = run.At(containerId)[0];
+        Container[] users = container.Host is { } host ? run.At(host) : [container];
+        Duration interval = run.Experiment.Storage.CheckpointInterval ?? CheckpointInterval;
+        int writers = users.Where(c => c.Role != NodeRole.Slim).Sum(c => c.Nodes.Count);
+        string who = writers == 1 ? "a validator writes a checkpoint" : $"{NumberFormat.WordInside(writers)} nodes each write a checkpoint";
+        string size = NumberFormat.Bytes(WholeCheckpoint.Of(run.Experiment, container)?.Bytes ?? 0);
+        return Evidence.Found(CauseKinds.Checkpoints,
+            $"Every {NumberFormat.Span(interval.Seconds)}, {who} of {size} to the disk of "
+                + $"{(container.Host is null ? container.Id : $"host {container.Host}")}. The log shares that disk and waits meanwhile.",
+            "Write checkpoints less often. That makes the pauses rarer, and a restart slower. Only a faster disk makes them shorter.",
+            $"storage.checkpointInterval={interval * SlowerCheckpoints}");
+    }
+
+    /// <summary>For nodes that could not apply entries, because their state store had no room in its write buffers.</summary>
+    public Diagnosis Stalled()
+    {
+        const string Cause = "The state store wrote and merged changed balances more slowly than they arrived, so the nodes had to wait.";
+        return run.Experiment.Storage.IsOnDisk ? BalancesInMemory(Cause) with { Kind = CauseKinds.DiskWrites }
+            : Evidence.Found(CauseKinds.DiskWrites, Cause, "Use faster disks.", FasterDisks([.. run.Deployment.Containers], FasterDisk));
+    }
+
+    /// <summary>Why the first full disk filled, and how large the disks must be.</summary>
+    public Diagnosis Full()
+    {
+        FullDisk first = run.Result.FullDisks[0];
+        Container container = run.Deployment.ContainerOf(first.Node);
+        DiskRoom[] disks = [.. DiskFootprint.Disks(run.Deployment).Where(disk => disk.Size is not null)];
+        Container[] peers = run.Peers([.. disks.Where(d => run.Result.FullDisks.Any(f => f.Owner == d.Owner)).SelectMany(d => d.Containers)]);
+        string SizeFor(ByteCount now, IEnumerable<Container> users) => Changes.Size(Math.Max(2 * now.Bytes, users.Sum(Needed))).ToString();
+        string[] overrides =
+        [
+            .. run.Changes.OfContainers([.. peers.Where(c => c.DiskSize is not null)], "disk.size", c => SizeFor(c.DiskSize!.Value, [c])),
+            .. run.Changes.OfHosts(peers, "disk.size", host => host.Disk?.Size is { } size ? SizeFor(size, run.At(host.Id)) : null),
+        ];
+        IEnumerable<Container> sharing = disks.FirstOrDefault(d => d.Owner == first.Owner)?.Containers ?? [container];
+        string larger = $"Use disks of {NumberFormat.DiskSize(Changes.Size(Math.Max(2 * first.Size, sharing.Sum(Needed))).Bytes)}";
+        (string growth, string remedy) = sharing.MaxBy(Needed)! switch
+        {
+            var archive when DiskFootprint.Archives(archive) => (
+                $"An archive grows by {NumberFormat.DiskSize(BytesPerSecond * SecondsPerDay)} a day at this load.",
+                $"{larger} for this run. For a longer time, set `storage.retention`; `capacity --horizon` says how much room that needs."),
+            { Role: NodeRole.Validator } validator when LogBytes > StateBytes(validator) => (
+                $"A validator's log keeps {NumberFormat.Count(run.Experiment.Consensus.RetainedEntries)} entries, which take about "
+                    + $"{NumberFormat.DiskSize(LogBytes)} at this load.",
+                $"{larger}, or lower `consensus.retainedEntries`."),
+            var other => ($"A node needs about {NumberFormat.DiskSize(StateBytes(other))} for its state and its log files.", $"{larger}."),
+        };
+        return Evidence.Found(CauseKinds.DiskFull, $"The disk of {first.Owner} has only {NumberFormat.DiskSize(first.Size)}, so "
+            + $"{first.Node} stopped after {NumberFormat.Span(first.Seconds)}. {growth}", remedy, overrides);
+    }
+
+    private double BytesPerSecond => run.Experiment.Workload.PeakRate * run.TransactionBytes;
+
+    /// <summary>The log keeps the retained entries behind the last checkpoint, and all entries after it.</summary>
+    private double LogBytes
+    {
+        get
+        {
+            double entry = (FullBatch * run.TransactionBytes) + DiskFootprint.LogBytesPerEntry;
+            Duration interval = run.Experiment.Storage.CheckpointInterval ?? StoreModel.CheckpointInterval;
+            return (run.Experiment.Consensus.RetainedEntries * entry) + (2 * interval.Seconds * BytesPerSecond);
+        }
+    }
+
+    /// <summary>Transactions in a batch at the highest rate. The measured mean would include the time after the disks had filled.</summary>
+    private double FullBatch => Math.Min(run.Experiment.Batching.MaxTransactions, 1 + (run.Experiment.Batching.MaxDelay.Seconds
+        * run.Experiment.Workload.PeakRate / Math.Max(1, run.Deployment.Nodes(run.Experiment.Workload.SubmitTo).Count())));
+
+    private double StateBytes(Container container) =>
+        DiskFootprint.State(run.Experiment, container, 1) + ((DiskFootprint.SpareSegments + 2) * DiskFootprint.SegmentBytes);
+
+    /// <summary>The room that a container needs: for good, except for an archive, which only lasts twice this run.</summary>
+    private double Needed(Container container) => container.Nodes.Count * (StateBytes(container)
+        + (DiskFootprint.Archives(container) ? 2 * BytesPerSecond * run.Experiment.LoadTime.Seconds
+            : container.Role == NodeRole.Validator ? LogBytes : 0));
+
+    private IEnumerable<string> FasterDisks(Container[] containers, int factor)
+    {
+        CostTable costs = run.Experiment.Costs;
+        string? Bandwidth(HostDisk? disk) =>
+            DiskModel.Of(costs, disk).Writes is { IsUnlimited: false } now ? $"{Changes.Size(now.BytesPerSecond * factor)}/s" : null;
+        string Sync(HostDisk? disk) => (DiskModel.Of(costs, disk).SyncLatency / factor).ToString();
+        IEnumerable<string> ofHosts = [.. run.Changes.OfHosts(containers, "disk.bandwidth", host => Bandwidth(host.Disk)),
+            .. run.Changes.OfHosts(containers, "disk.syncLatency", host => Sync(host.Disk))];
+        return containers.All(c => c.Host is not null) ? ofHosts
+            : [.. ofHosts, .. Bandwidth(null) is { } faster ? [$"costs.diskBandwidth={faster}"] : Array.Empty<string>(),
+                $"costs.diskSyncLatency={Sync(null)}"];
+    }
+}
