@@ -47,7 +47,8 @@ internal sealed class Changes(Deployment deployment, ScenarioOutline outline)
     {
         string? Grown(Host host)
         {
-            long needed = deployment.Containers.Where(c => c.Host == host.Id).Sum(c => (containers.Contains(c) ? limitOf(c) : c.Memory).Bytes)
+            long needed = deployment.Containers.Where(c => c.Host == host.Id)
+                .Sum(c => (containers.Contains(c) ? limitOf(c) : c.Memory).Bytes)
                 + deployment.Infrastructure.Where(r => r.Host == host.Id).Sum(r => r.Memory.Bytes);
             return needed > host.Memory.Bytes ? Size(needed).ToString() : null;
         }

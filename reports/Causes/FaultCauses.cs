@@ -13,6 +13,10 @@ internal sealed class FaultCauses(Evidence run)
 
     private static readonly string[] Cuts = [Fault.NameOf(typeof(IsolateFault)), Fault.NameOf(typeof(PartitionFault))];
 
+    private static readonly Duration QuickRestart = Duration.FromMilliseconds(500);
+
+    private Duration FailoverDelay => GatewayChecks.FailoverDelay * run.Experiment.Live.Slowdown;
+
     /// <summary>A fault as the start of a sentence.</summary>
     public static string Named(FaultSpan fault) => $"A fault at {NumberFormat.Seconds(fault.StartMs / 1e3)} ({fault.Text})";
 
@@ -36,15 +40,19 @@ internal sealed class FaultCauses(Evidence run)
     /// <summary>For clients that found their node down.</summary>
     public Diagnosis NodeDown()
     {
-        const string Cause = "The clients of a node that is down cannot submit their transactions.";
         NodeRole role = run.Experiment.Workload.SubmitTo;
-        if (run.Deployment.Nodes(role).Skip(1).Any())
+        NodeId[] admitting = [.. run.Deployment.Nodes(role)];
+        const string Cause = "The clients of a node that is down cannot submit their transactions.";
+        bool isLong = run.Result.Faults.Any(f => f.Nodes.Intersect(admitting).Any() && OutlastsFailover(f)
+            && (admitting.Length == 1 || admitting.Except(f.Nodes).Any()));
+        if (!isLong || (admitting.Length > 1 && run.Experiment.Workload.FailsOver))
         {
-            return run.Experiment.Workload.FailsOver
-                ? Evidence.Found(CauseKinds.NodeDown, $"{Cause} They turn to another node only after a delay, and only if one is up.",
-                    "Place the admitting nodes so that one fault cannot stop all of them, and let clients retry with `workload.retry`.")
-                : Evidence.Found(CauseKinds.NodeDown, Cause, "Let clients turn to another node, as behind a load balancer.", Failover);
+            return Evidence.Found(CauseKinds.NodeDown,
+                $"{Cause} A load balancer needs {NumberFormat.Span(FailoverDelay.Seconds)} to send them to another node, if one is up.",
+                "Restart the node sooner, or let clients try again with `workload.retry`.", Restarts());
         }
+        if (admitting.Length > 1)
+            return Evidence.Found(CauseKinds.NodeDown, Cause, "Let clients turn to another node, as behind a load balancer.", Failover);
         Container[] only = [.. run.Deployment.Containers.Where(c => c.Role == role)];
         return Evidence.Found(CauseKinds.NodeDown, $"{Cause} No other node admits transactions.",
             "Add a second admitting node, and let clients turn to it.", [.. run.Changes.OfContainers(only, "count", _ => "2"), Failover]);
@@ -54,12 +62,10 @@ internal sealed class FaultCauses(Evidence run)
     public Diagnosis NoQuorum(FaultSpan fault)
     {
         int voters = run.Experiment.FirstVoters.Count();
-        IEnumerable<string> restarts = run.Experiment.Faults.Index().Where(f => run.ListsFaults && f.Item is CrashFault { RestartAfter: null })
-            .Select(f => $"faults[{f.Index}].restartAfter=500ms");
         return Evidence.Found(CauseKinds.NoQuorum,
             $"{Named(fault)} left no quorum: a commit needs {run.Experiment.Consensus.Quorum.Size(voters)} of "
                 + $"{NumberFormat.Plural(voters, "validator")}.",
-            "Bring the validators back sooner, or add validators in places that the fault does not hit.", restarts);
+            "Bring the validators back sooner, or add validators in places that the fault does not hit.", Restarts());
     }
 
     /// <summary>For a fault that cost throughput while a quorum was left.</summary>
@@ -70,16 +76,19 @@ internal sealed class FaultCauses(Evidence run)
         if (!Cuts.Contains(fault.Kind) || cutOff.Length == 0)
             return Plain(fault, "held up the transactions");
         // In a partition, the named nodes may be those that still have their quorum.
-        bool canStop = run.ListsFaults && fault.Kind == Cuts[0] && cutOff.Length < admitting.Length && cutOff[0].Role == NodeRole.Business;
+        bool canStop = fault.Kind == Cuts[0] && cutOff.Length < admitting.Length && cutOff[0].Role == NodeRole.Business;
+        const string Effect = "separated an admitting node from the leader. Its clients stayed with it, because it was still running";
+        if (!canStop || !OutlastsFailover(fault))
+            return Plain(fault, Effect);
         var noticed = Duration.FromMilliseconds(Math.Ceiling(fault.StartMs) + 500);
         string down = fault.EndMs < run.Experiment.LoadTime.Milliseconds
             ? $", restartAfter: {Duration.FromMilliseconds(Math.Ceiling(fault.EndMs - fault.StartMs))}" : "";
         IEnumerable<string> stops =
             cutOff.Select((node, i) => $"faults[{run.Experiment.Faults.Count + i}]={{at: {noticed}, crash: {node}{down}}}");
-        return Evidence.Found(CauseKinds.Cut,
-            $"{Named(fault)} separated an admitting node from the leader. Its clients stayed with it, because it was still running.",
-            "Restore the connection, or stop the nodes that are cut off so that their clients turn to others. Better hardware does not help.",
-            canStop ? [.. stops, .. run.Experiment.Workload.FailsOver ? Array.Empty<string>() : [Failover]] : []);
+        return Evidence.Found(CauseKinds.Cut, $"{Named(fault)} {Effect}.",
+            "Restore the connection, or stop the nodes that are cut off so that their clients turn to others. "
+                + "Better hardware does not help.",
+            run.ListsFaults ? [.. stops, .. run.Experiment.Workload.FailsOver ? Array.Empty<string>() : [Failover]] : []);
     }
 
     /// <summary>For a fault that no setting makes up for.</summary>
@@ -93,4 +102,12 @@ internal sealed class FaultCauses(Evidence run)
                 + (canRemove ? " A run without faults shows what that gives." : ""),
             canRemove ? ["faults=[]"] : []);
     }
+
+    /// <summary>Whether a fault lasts so long under load that clients gain from turning to another node.</summary>
+    private bool OutlastsFailover(FaultSpan fault) =>
+        Math.Min(fault.EndMs, run.Experiment.LoadTime.Milliseconds) - fault.StartMs > 1.5 * FailoverDelay.Milliseconds;
+
+    private IEnumerable<string> Restarts() => run.Experiment.Faults.Index()
+        .Where(f => run.ListsFaults && f.Item is CrashFault crash && !(crash.RestartAfter <= QuickRestart))
+        .Select(f => $"faults[{f.Index}].restartAfter={QuickRestart}");
 }

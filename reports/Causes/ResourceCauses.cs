@@ -74,7 +74,8 @@ internal sealed class ResourceCauses(Evidence run)
     public Diagnosis DoesNotFit()
     {
         Container[] small = [.. run.Result.MemoryShortages.SelectMany(shortage => run.At(shortage.Container))];
-        long Needed(Container c) => Math.Max(c.FixedMemory.Bytes, run.Result.MemoryShortages.FirstOrDefault(m => m.Container == c.Id)?.Needed ?? 0);
+        long Needed(Container c) =>
+            Math.Max(c.FixedMemory.Bytes, run.Result.MemoryShortages.FirstOrDefault(m => m.Container == c.Id)?.Needed ?? 0);
         string processes = small.Any(c => c.Processes > 1) ? " Each node has a process of its own, and so its own copy of these." : "";
         return Evidence.Found(CauseKinds.Memory, $"Runtime, cache and write buffers alone exceed the memory limit.{processes}",
             $"Give {Evidence.Roles(small)} more memory, or lower `storage.cache` and `storage.writeBuffer`.",
@@ -112,7 +113,8 @@ internal sealed class ResourceCauses(Evidence run)
         return Evidence.Found(CauseKinds.Apply,
             $"{finding} A node applies {NumberFormat.Plural(Scenario.ApplyParallelism, "transaction")} at a time, and each takes "
                 + $"{NumberFormat.Short(store.ApplyNs / 1e3)} µs.",
-            $"Apply {lanes} transactions at a time{(few.Length > 0 ? ", on more cores" : "")}. This assumes that they use different accounts.",
+            $"Apply {lanes} transactions at a time{(few.Length > 0 ? ", on more cores" : "")}. "
+                + "This assumes that they use different accounts.",
             [$"node.applyParallelism={lanes}", .. run.Changes.Cores(few, run.Factor)]);
     }
 
@@ -127,14 +129,27 @@ internal sealed class ResourceCauses(Evidence run)
             ? $" Checking the signatures of the offered load takes {Changes.Number(Changes.Rounded(checks))} cores, and "
                 + $"{Evidence.Roles(admitting)} have {Changes.Number(cores)}."
             : nodes > 1 ? $" {NumberFormat.Word(nodes)} nodes share those cores." : "";
+        // A larger host helps by itself only if its containers may use the new cores.
+        bool isHostEnough = isHost && here.Sum(c => c.Cores) >= run.Factor * run.Deployment.HostOf(here[0])!.Cores;
         return Evidence.Found(CauseKinds.Cores, finding + why,
-            $"Give {(isHost ? "the hosts" : Evidence.Roles(peers))} {Times} as many cores.",
-            isHost ? run.Changes.HostCores(peers, run.Factor) : run.Changes.Cores(peers, run.Factor));
+            $"Give {(isHostEnough ? "the hosts" : Evidence.Roles(peers))} {Times} as many cores.",
+            isHostEnough ? run.Changes.HostCores(peers, run.Factor) : run.Changes.Cores(peers, run.Factor));
+    }
+
+    /// <summary>For admitting nodes whose serial section is busy, which no bottleneck shows; null if it is not.</summary>
+    public Diagnosis? SerialSection()
+    {
+        NodeId[] origins = [.. run.Deployment.Nodes(Scenario.Workload.SubmitTo)];
+        double nanoseconds = Scenario.Costs.SerialNs(run.Deployment.Nodes(NodeRole.Validator).Count());
+        double share = nanoseconds / 1e9 * run.Result.Throughput.CommittedTps / (Scenario.Workload.ToLeader ? 1 : origins.Length);
+        return share < LossCause.Queueing ? null : Thread(
+            $"An admitting node spends {NumberFormat.Short(nanoseconds / 1e3)} µs on each transaction in its serial section.",
+            run.Deployment.ContainerOf(origins[0]));
     }
 
     private Diagnosis Thread(string finding, Container container)
     {
-        string cause = $"{finding} It is a single thread, so more cores do not help.";
+        string cause = $"{finding} That work runs on a single thread, so more cores do not help.";
         if (container.Role != NodeRole.Business || Scenario.Workload.SubmitTo != NodeRole.Business)
         {
             return Evidence.Found(CauseKinds.Thread, cause, $"Use cores that are {Times} as fast, or lower the load.",
@@ -148,10 +163,16 @@ internal sealed class ResourceCauses(Evidence run)
         ]);
     }
 
-    private Diagnosis Gateway(string finding) => Scenario.Workload.Protocol == ClientProtocol.GrpcBatch
-        ? Evidence.Found(CauseKinds.Gateway, $"{finding} All clients pass through it.", "Use a larger gateway, or lower the load.")
-        : Evidence.Found(CauseKinds.Gateway, $"{finding} Each transaction is a request of its own.", "Let clients send batches over gRPC.",
-            $"workload.client.protocol={ClientProtocol.GrpcBatch.Name()}");
+    private Diagnosis Gateway(string finding)
+    {
+        (int index, Reservation gateway) = run.Deployment.Infrastructure.Index().First(r => r.Item.Name == ClientTraffic.GatewayName);
+        (int place, Host host) = run.Deployment.Hosts.Index().First(h => h.Item.Id == gateway.Host);
+        double cores = gateway.Cores * run.Factor;
+        string batches = Scenario.Workload.Protocol == ClientProtocol.GrpcBatch ? "" : ", or let clients send batches over gRPC";
+        return Evidence.Found(CauseKinds.Gateway, $"{finding} All requests of clients pass through it.",
+            $"Give the gateway {Times} as many cores{batches}.", $"deployment.infrastructure[{index}].cores={Changes.Number(cores)}",
+            $"deployment.hosts[{place}].cores={Changes.Number(host.Cores + (2 * Math.Ceiling((cores - gateway.Cores) / 2)))}");
+    }
 
     private Diagnosis Link(string finding)
     {

@@ -10,9 +10,7 @@ namespace Aurigraph.Reports.Causes;
 /// the same thing.</summary>
 public static class RunDiagnosis
 {
-    /// <summary>From this utilisation, the queue before a resource adds much to finality.</summary>
-    private const double Queueing = 0.7;
-
+    private const double Queueing = LossCause.Queueing;
     private const int LongerTimeouts = 4;
 
     /// <summary>Returns the diagnosis; null if nothing went wrong, or if the figures show no cause.</summary>
@@ -68,8 +66,8 @@ public static class RunDiagnosis
             LossReason.Standstill => Standstill(run),
             LossReason.Resource => resources.Of(busiest),
             LossReason.Fault => new FaultCauses(run).Of(LossCause.LongFault(run.Result, run.Experiment)!),
-            LossReason.Mempool when busiest.Utilisation < Queueing => resources.Mempool(),
-            _ => null,
+            LossReason.Mempool => resources.SerialSection() ?? resources.Mempool(),
+            _ => resources.SerialSection(),
         };
         return found ?? (busiest.Utilisation >= Queueing || busiest.Resource == "memory" ? resources.Of(busiest) : SlowFinality(run));
     }
@@ -88,7 +86,8 @@ public static class RunDiagnosis
             if (RunJudgement.Holds(result))
                 return null;
             bool isElection = span.EndMs - span.StartMs < LongerTimeouts * experiment.Consensus.ElectionTimeoutMax.Milliseconds;
-            return !isLeaderless ? new FaultCauses(run).Of(fault) : isElection ? Failover(run, fault) : new FaultCauses(run).NoQuorum(fault);
+            var faults = new FaultCauses(run);
+            return !isLeaderless ? faults.Of(fault) : isElection ? Failover(run, fault) : faults.NoQuorum(fault);
         }
         if (result.Bottleneck.Utilisation >= LoadShares.Saturated && !RunJudgement.IsCarried(result))
             return new ResourceCauses(run).Of(result.Bottleneck);
@@ -122,8 +121,9 @@ public static class RunDiagnosis
     private static Diagnosis? SlowFinality(Evidence run)
     {
         (RunResult result, BatchingSettings batching) = (run.Result, run.Experiment.Batching);
-        if (run.Experiment.Thresholds.Zip(result.Thresholds)
-            .FirstOrDefault(t => t.First.LimitedFinality is not null && t.Second is { Passed: false, Undecided: false }).First is not { } missed)
+        Threshold? missed = run.Experiment.Thresholds.Zip(result.Thresholds).Where(t => t.Second is { Passed: false, Undecided: false })
+            .Select(t => t.First).FirstOrDefault(threshold => threshold.LimitedFinality is not null);
+        if (missed is null)
             return null;
         if (batching.Policy == BatchingPolicy.Age && result.Phases.Batching.Mean > result.Finality.Mean / 3)
         {
@@ -133,6 +133,11 @@ public static class RunDiagnosis
         }
         if (result.Faults.MaxBy(f => f.EndMs - f.StartMs) is { } fault)
             return new FaultCauses(run).Of(fault);
+        var storage = new StorageCauses(run);
+        // Checkpoints reach a percentile only if they take about as much of the time as lies above it.
+        double tail = 1 - ((Distribution.PercentileOf(missed.LimitedFinality!) ?? 50) / 100);
+        if (run.Deployment.Containers.FirstOrDefault(c => c.Role == NodeRole.Validator && storage.CheckpointShare(c) > tail) is { } writer)
+            return storage.Checkpoints(writer.Id);
         return result.Bottleneck.Utilisation >= Queueing ? new ResourceCauses(run).Of(result.Bottleneck) : null;
     }
 }

@@ -23,6 +23,8 @@ internal sealed class StorageCauses(Evidence run)
         string cause = $"{finding} {DiskCause.Of(run.Experiment, place)}".TrimEnd();
         if (DiskCause.Reader(run.Experiment, place) is not null)
             return BalancesInMemory(cause);
+        if (run.At(place).FirstOrDefault(c => CheckpointShare(c) > 0.5) is { } writer)
+            return Checkpoints(writer.Id);
         return Evidence.Found(CauseKinds.DiskWrites, cause,
             $"Use disks with {Evidence.Times(run.Factor)} the bandwidth and faster syncs, or put fewer nodes on each disk.",
             FasterDisks(run.Peers(run.At(place)), run.Factor));
@@ -44,14 +46,22 @@ internal sealed class StorageCauses(Evidence run)
             ]);
     }
 
-    /// <summary>For a standstill in which the disk of a container wrote a whole checkpoint.</summary>
+    /// <summary>The share of the time in which the disk of a container writes whole checkpoints; 0 if the container writes none.</summary>
+    public double CheckpointShare(Container container)
+    {
+        if (WholeCheckpoint.Of(run.Experiment, container) is not { } whole)
+            return 0;
+        var disk = DiskModel.Of(run.Experiment.Costs, run.Deployment.HostOf(container)?.Disk);
+        return Writers(container) * whole.Bytes / disk.Writes.BytesPerSecond / whole.Interval.Seconds;
+    }
+
+    /// <summary>For a log that waits while the disk of its container writes whole checkpoints.</summary>
     public Diagnosis Checkpoints(string containerId)
     {
         Container container = run.At(containerId)[0];
-        Container[] users = container.Host is { } host ? run.At(host) : [container];
         Duration interval = run.Experiment.Storage.CheckpointInterval ?? CheckpointInterval;
-        int writers = users.Where(c => c.Role != NodeRole.Slim).Sum(c => c.Nodes.Count);
-        string who = writers == 1 ? "a validator writes a checkpoint" : $"{NumberFormat.WordInside(writers)} nodes each write a checkpoint";
+        int writers = Writers(container);
+        string who = writers == 1 ? "a node writes a checkpoint" : $"{NumberFormat.WordInside(writers)} nodes each write a checkpoint";
         string size = NumberFormat.Bytes(WholeCheckpoint.Of(run.Experiment, container)?.Bytes ?? 0);
         return Evidence.Found(CauseKinds.Checkpoints,
             $"Every {NumberFormat.Span(interval.Seconds)}, {who} of {size} to the disk of "
@@ -74,7 +84,8 @@ internal sealed class StorageCauses(Evidence run)
         FullDisk first = run.Result.FullDisks[0];
         Container container = run.Deployment.ContainerOf(first.Node);
         DiskRoom[] disks = [.. DiskFootprint.Disks(run.Deployment).Where(disk => disk.Size is not null)];
-        Container[] peers = run.Peers([.. disks.Where(d => run.Result.FullDisks.Any(f => f.Owner == d.Owner)).SelectMany(d => d.Containers)]);
+        Container[] peers =
+            run.Peers([.. disks.Where(d => run.Result.FullDisks.Any(f => f.Owner == d.Owner)).SelectMany(d => d.Containers)]);
         string SizeFor(ByteCount now, IEnumerable<Container> users) => Changes.Size(Math.Max(2 * now.Bytes, users.Sum(Needed))).ToString();
         string[] overrides =
         [
@@ -114,6 +125,9 @@ internal sealed class StorageCauses(Evidence run)
     /// <summary>Transactions in a batch at the highest rate. The measured mean would include the time after the disks had filled.</summary>
     private double FullBatch => Math.Min(run.Experiment.Batching.MaxTransactions, 1 + (run.Experiment.Batching.MaxDelay.Seconds
         * run.Experiment.Workload.PeakRate / Math.Max(1, run.Deployment.Nodes(run.Experiment.Workload.SubmitTo).Count())));
+
+    private int Writers(Container container) =>
+        run.At(container.Host ?? container.Id).Where(c => c.Role != NodeRole.Slim).Sum(c => c.Nodes.Count);
 
     private double StateBytes(Container container) =>
         DiskFootprint.State(run.Experiment, container, 1) + ((DiskFootprint.SpareSegments + 2) * DiskFootprint.SegmentBytes);

@@ -85,7 +85,8 @@ internal sealed class RunPage(RunResult result, ExperimentDefinition experiment,
         return new Dictionary<string, TimeChart>(StringComparer.Ordinal)
         {
             [Transactions] = transactions with { Panels = [.. byIsDetail[false], .. ResourcePanels.MemoryShares(result)] },
-            [Resources] = resources with { Panels = [.. resources.Panels.Where(p => p.Title != ResourcePanels.Memory), .. byIsDetail[true]] },
+            [Resources] =
+                resources with { Panels = [.. resources.Panels.Where(p => p.Title != ResourcePanels.Memory), .. byIsDetail[true]] },
         };
     }
 

@@ -14,7 +14,7 @@ namespace Aurigraph.Reports.Text;
 /// <summary>What a terminal shows of a run: a first screen, and details on request.</summary>
 internal static class ConsoleSummary
 {
-    /// <summary>The lines of the first screen, with verdict, caveats and next command. Only thresholds and warnings are cut to fit.</summary>
+    /// <summary>The lines of the first screen, including verdict and caveats. Only thresholds and warnings are cut to fit.</summary>
     public const int LinesMax = 12;
 
     private const int ThresholdsMax = 4;

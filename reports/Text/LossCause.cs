@@ -8,6 +8,9 @@ namespace Aurigraph.Reports.Text;
 /// <summary>Explains why less was committed than offered. A resource counts as the cause only if it was almost saturated.</summary>
 internal static class LossCause
 {
+    /// <summary>From this utilisation, the queue before a resource adds much to finality.</summary>
+    public const double Queueing = 0.7;
+
     private const double Saturated = LoadShares.Saturated;
 
     /// <summary>What explains most of the missing transactions.</summary>
@@ -26,7 +29,8 @@ internal static class LossCause
             return LossReason.Resource;
         if (fault is not null)
             return LossReason.Fault;
-        if (b is { Resource: "window", Utilisation: >= 0.5 })
+        // Mempools fill behind a resource that is busy for most of the window.
+        if (b is { Resource: "window", Utilisation: >= 0.5 } || (b.Utilisation >= Queueing && IsMempoolFull(t)))
             return LossReason.Resource;
         return IsMempoolFull(t) ? LossReason.Mempool : LossReason.Unknown;
     }
@@ -46,7 +50,7 @@ internal static class LossCause
             LossReason.Resource => Use(result.Bottleneck),
             LossReason.Fault => $"a fault was in force ({LongFault(result, experiment)!.Text}) and {Remainder(t)}",
             LossReason.Mempool => Remainder(t),
-            _ => $"{Remainder(t)}, although no resource is near its limit",
+            _ => $"{Remainder(t)}, although no measured resource is near its limit",
         };
     }
 

@@ -65,7 +65,8 @@ internal static class TransactionPanels
     {
         TimelineRow[] without = [.. rows.Where(r => r is { OfferedTps: > 0, AdmittedTps: 0 })];
         return without.Length == 0 ? ""
-            : $"Nothing was admitted for {NumberFormat.Span(without.Sum(r => r.Seconds))}, first at {NumberFormat.Seconds(without[0].Second)}.";
+            : $"Nothing was admitted for {NumberFormat.Span(without.Sum(r => r.Seconds))}, "
+                + $"first at {NumberFormat.Seconds(without[0].Second)}.";
     }
 
     private static string NeverFinal(IReadOnlyList<TimelineRow> rows)

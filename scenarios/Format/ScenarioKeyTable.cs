@@ -16,7 +16,7 @@ public static class ScenarioKeyTable
 
         | kind of value | examples |
         | --- | --- |
-        | duration | `80us`, `40ms`, `2s`, `5m` or `5min`, `3h`, `7d`, `2w`, `1h30m`, `90 minutes` |
+        | duration | `80us`, `40ms`, `2s`, `5m` or `5min`, `3h`, `7d`, `2w`, `1y`, `1h30m`, `90 minutes` |
         | size | `64KB`, `384MB` (powers of ten), `64KiB`, `1GiB` (powers of two) |
         | network bandwidth, in bits | `10Gbps` |
         | disk bandwidth, in bytes | `500MB/s` |

@@ -40,6 +40,7 @@ public sealed class RemedyTests
         "workload.stages[0].rate=600/s", "consensus.retainedEntries=100K")]
     [InlineData("cores", "signatures", "deployment.containers[1].cores=0.1")]
     [InlineData("cores", "host a", Hosts, "costs.verifySignature=2ms")]
+    [InlineData("thread", "single thread", "costs.serialPerTransaction=1ms")]
     [InlineData("apply", "1 transaction at a time", "costs.applyPerTransaction=1ms")]
     [InlineData("nic", "NIC", "network.nic=5Mbps")]
     [InlineData("nic", "host a", Hosts, "deployment.hosts[0].nic=5Mbps")]
@@ -49,11 +50,15 @@ public sealed class RemedyTests
     [InlineData("mempool", "only 10 of them", "mempool.maxTransactions=10")]
     [InlineData("memory", "alone exceed", "deployment.containers[0].memory=200MB")]
     [InlineData("memory", "faults take", "faults=[{ at: 1s, memory: business-1, take: 2GB, for: 100ms }]")]
-    [InlineData("node-down", "No other node", "faults=[{ at: 600ms, crash: business-1 }]", "duration=8s", Light)]
+    [InlineData("node-down", "No other node", "faults=[{ at: 600ms, crash: business-1 }]", "duration=15s", Light)]
     [InlineData("node-down", "cannot submit", "deployment.containers[1].count=2", "faults=[{ at: 600ms, crash: business-1 }]",
-        "duration=8s", Light)]
+        "duration=15s", Light)]
     [InlineData("cut", "clients stayed", "deployment.containers[1].count=2", "faults=[{ at: 600ms, isolate: business-1, for: 1h }]",
-        "duration=8s", Light)]
+        "duration=15s", Light)]
+    [InlineData("cut", "clients stayed", "faults=[{ at: 600ms, isolate: business-1, for: 1h }]", "deployment.containers[1].count=2")]
+    [InlineData("node-down", "load balancer needs", "faults=[{ at: 600ms, crash: business-1 }]")]
+    [InlineData("gateway", "pass through it", Hosts, "workload.client.protocol=http", "workload.stages[0].rate=1K/s",
+        "deployment.infrastructure=[{ name: haproxy, host: a, cores: 0.02 }]")]
     [InlineData("no-quorum", "2 of 3", "faults=[{ at: 600ms, crash: validator-1 }, { at: 600ms, crash: validator-2 }]", "duration=4s")]
     [InlineData("fault", "CPU at 1 %", "faults=[{ at: 600ms, slow: business-1, cpu: 0.01, for: 1h }]")]
     [InlineData("elections", "timeouts", "network.default.latency=100ms", "consensus.electionTimeout=100ms", "consensus.heartbeat=20ms",
@@ -87,8 +92,8 @@ public sealed class RemedyTests
     }
 
     [Theory]
-    [InlineData("checkpoints", "checkpoint of 40", "workload.accounts.count=5M", "storage={ state: memory, checkpointInterval: 2s }",
-        "costs.diskBandwidth=20MB/s", "consensus.heartbeat=20ms", "duration=6s", Light)]
+    [InlineData("checkpoints", "checkpoint of 8.0", "workload.accounts.count=1M", "storage={ state: memory, checkpointInterval: 3s }",
+        "costs.diskBandwidth=10MB/s", "consensus.heartbeat=20ms", "duration=6s", Light)]
     [InlineData("pauses", "runtime.pauses", "runtime.pauses={ every: 1s, length: 130ms }", "consensus.heartbeat=20ms",
         "consensus.electionTimeout=400ms", "warmup=2s", "duration=4s", Light)]
     public void The_remedy_for_a_standstill_shortens_it(string kind, string cause, params string[] changes)
@@ -97,6 +102,11 @@ public sealed class RemedyTests
 
         Assert.InRange(after.Consensus.StandstillMs, 0, before.Consensus.StandstillMs / 2);
     }
+
+    [Fact]
+    public void A_finality_that_checkpoints_spoil_passes_with_the_remedy() => Assert.True(BeforeAndAfter("checkpoints", "Every 2 s",
+        "workload.accounts.count=5M", "storage={ state: memory, checkpointInterval: 2s }", "costs.diskBandwidth=20MB/s", "duration=6s", Light,
+        "thresholds=[finality.p95 < 50ms]").After.Thresholds[0].Passed);
 
     [Fact]
     public void A_finality_that_a_batch_delay_spoils_passes_with_the_remedy() => Assert.True(BeforeAndAfter(
@@ -132,7 +142,7 @@ public sealed class RemedyTests
     [Theory]
     [InlineData(false, "faults=[{ at: 1s, crash: leader, restartAfter: 1s, disk: wiped }]")]
     [InlineData(false, "faults=[{ at: 1s, crash: validator-1, restartAfter: 1s, disk: wiped }, "
-        + "{ at: 5s, crash: validator-2, restartAfter: 1s, disk: wiped }]")]
+        + "{ at: 2400ms, crash: validator-2, restartAfter: 1s, disk: wiped }]")]
     [InlineData(true, "faults=[{ at: 1s, crash: leader, restartAfter: 1s, disk: wiped }, "
         + "{ at: 1500ms, crash: follower, restartAfter: 1s, disk: wiped }]")]
     public void Only_wipes_of_a_quorum_at_one_time_are_warned_of(bool isWarned, string faults) =>

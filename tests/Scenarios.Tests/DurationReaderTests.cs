@@ -8,6 +8,8 @@ public sealed class DurationReaderTests
     [InlineData("1.6ms", 1_600_000)]
     [InlineData("0ms", 0)]
     [InlineData("2h", 7_200_000_000_000)]
+    [InlineData("1y", 31_536_000_000_000_000)]
+    [InlineData("2 years", 63_072_000_000_000_000)]
     public void Durations_have_the_format_of_scenarios(string text, long nanoseconds)
     {
         Assert.Null(DurationReader.Read(text, out Duration duration));

@@ -16,7 +16,8 @@ public sealed class MetricTableTests
     // Series are written to separate files.
     private static readonly Type[] Series = [typeof(TimelineRow), typeof(PercentilePoint), typeof(ElectionRow), typeof(LeaderSpan),
         typeof(FaultSpan), typeof(MemoryShortage), typeof(FullDisk), typeof(Warning), typeof(ThresholdOutcome), typeof(ProjectedFigure),
-        typeof(StandstillSpan), typeof(RunEvent), typeof(ResourceSeries), typeof(string)];
+        typeof(StandstillSpan), typeof(RunEvent), typeof(ResourceSeries), typeof(string), typeof(SnapshotTransfer),
+        typeof(Aurigraph.Units.NodeId)];
 
     [Fact]
     public void Metrics_are_exactly_the_numbers_of_a_result()

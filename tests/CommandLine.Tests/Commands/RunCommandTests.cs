@@ -56,7 +56,8 @@ public sealed class RunCommandTests(RunCommandTests.OneRun one) : IClassFixture<
     {
         using var folder = ScenarioFolder.WithSmall();
 
-        CommandOutcome outcome = await folder.RunAsync("run", "small.yaml", "--details", "--rate", "0.3K", "--set", "workload.arrival=constant");
+        CommandOutcome outcome =
+            await folder.RunAsync("run", "small.yaml", "--details", "--rate", "0.3K", "--set", "workload.arrival=constant");
 
         Assert.Matches(@"virtual seconds per second; [0-9.]+[KM]? events/s, [1-9][0-9,]* events per committed batch; "
             + "peak memory [1-9][0-9,]* MB; trace [0-9a-f]{16}", outcome.Exits(0).Output);

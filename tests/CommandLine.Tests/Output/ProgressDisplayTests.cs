@@ -37,6 +37,18 @@ public sealed partial class ProgressDisplayTests : IDisposable
     }
 
     [Fact]
+    public Task A_quiet_display_shows_alerts_but_no_lines_of_progress() => Task.Run(() =>
+    {
+        ProgressDisplay.BeQuiet(quiet: true);
+        var quiet = new ProgressDisplay(_terminal);
+
+        quiet.Say("Fitting the costs.");
+        quiet.Alert("It failed.");
+
+        Assert.Equal("It failed.", Escape().Replace(_screen.ToString(), "").Trim());
+    });
+
+    [Fact]
     public void Nothing_is_wider_than_the_terminal()
     {
         _terminal.Profile.Width = 60;

@@ -1,3 +1,4 @@
+using System.Net.Http;
 using System.Threading.Channels;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints;
