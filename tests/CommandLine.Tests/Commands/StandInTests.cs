@@ -97,8 +97,8 @@ public sealed class StandInTests : IDisposable
     [Fact]
     public async Task The_errors_and_releases_of_our_node_apply_only_to_our_node()
     {
-        string own = (await _folder.RunAsync("run", "own.yaml", "--set", "costs.version=0.0.1")).Exits(0).Output;
-        string other = (await _folder.RunAsync("run", "small.yaml")).Exits(0).Output;
+        string own = (await _folder.RunAsync("run", "own.yaml", "--details", "--set", "costs.version=0.0.1")).Exits(0).Output;
+        string other = (await _folder.RunAsync("run", "small.yaml", "--details")).Exits(0).Output;
 
         Assert.All(["90 % range", "costs.other-release"], text =>
             Assert.Equal((true, false), (own.Contains(text, StringComparison.Ordinal), other.Contains(text, StringComparison.Ordinal))));

@@ -91,7 +91,7 @@ public sealed class ComparisonTests : IDisposable
 
     [Theory]
     [InlineData("finality.p59 rises 5%", "did you mean `finality.p50`?")]
-    [InlineData("finality.p95 rises 5", "the value has no unit; expected % or ns, us, ms, s, m, h, d, w.")]
+    [InlineData("finality.p95 rises 5", "the value has no unit; expected % or ns, us, ms, s, m, h, d, w, y.")]
     [InlineData("finality.p95 rises 5MB", "MB is not a unit of finality.p95")]
     [InlineData("container.memoryPeak rises 5MB", "is measured for each container")]
     [InlineData("p95 rises 5%", "`p95` matches several metrics")]
