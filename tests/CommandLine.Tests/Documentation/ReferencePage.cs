@@ -41,6 +41,14 @@ internal sealed class ReferencePage(string path)
         Is([.. Lines[..table.Start], .. TableOf(columns, rows), .. Lines[table.End..]]);
     }
 
+    /// <summary>Asserts the lines between the comments <c>begin NAME</c> and <c>end</c>.</summary>
+    public void HasPart(string name, IEnumerable<string> lines)
+    {
+        int start = Array.IndexOf(Lines, $"<!-- begin {name} -->");
+        Assert.True(start >= 0, $"{path} needs a line `<!-- begin {name} -->`.");
+        Is([.. Lines[..(start + 1)], .. lines, .. Lines[Array.IndexOf(Lines, "<!-- end -->", start)..]]);
+    }
+
     /// <summary>Asserts that a table has each of these names once, and no other. The program gives the names; people write the other
     /// cells, and may join rows into a <see cref="NameFamily"/>.</summary>
     public void Explains(string heading, IEnumerable<string> names)

@@ -97,20 +97,6 @@ public sealed class ReferenceTests
         static bool IsLearned(string table) => table.StartsWith("learned-", StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void The_readme_has_the_figures_of_the_golden_files_of_the_four_plans()
-    {
-        IReadOnlyList<string[]> plans = new ReferencePage("README.md").Rows("What it found");
-        Assert.Equal(["baseline", "option-a", "option-b", "option-c"], plans.Select(p => p[0]));
-        Assert.All(plans, plan =>
-        {
-            string golden = File.ReadAllText(RepositoryFolder.PathOf($"scenarios/catalog/{plan[0]}.golden.json"));
-            JsonNode figures = JsonNode.Parse(golden)!["figures"]!;
-            Assert.Equal(((double)figures["throughput.committedTps"]! / 1000).ToString("0.0'K'", CultureInfo.InvariantCulture), plan[5]);
-            Assert.Equal(figures["throughput.lost"]!.ToJsonString(), plan[6]);
-        });
-    }
-
     private static string Example(Metric metric) => metric.Unit switch
     {
         MetricUnit.Milliseconds => "200ms",

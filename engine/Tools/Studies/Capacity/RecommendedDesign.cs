@@ -55,7 +55,7 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         outcome ??= await SearchAsync(scenario, cancellation).ConfigureAwait(false);
         if (outcome.Answer is not { } answer)
         {
-            display?.Say($"No design is recommended. {outcome.Problem}.");
+            display?.Alert($"No design is recommended. {outcome.Problem}.");
             return study;
         }
         Plan? design = answer.Order?.Design ?? answer.Nearest;

@@ -1,0 +1,62 @@
+using Aurigraph.CommandLine.Tests.Running;
+using Aurigraph.Runs.Tests;
+
+namespace Aurigraph.CommandLine.Tests.Documentation;
+
+/// <summary>What the manual says about Options A, B and C is taken from their report. <c>.ci/findings</c> writes it again.</summary>
+[Collection(nameof(ReferencePage))]
+public sealed class FindingsTests
+{
+    private const string Hardware = "**For the planned load:** ";
+
+    private static readonly string[] ReadmeColumns = ["Scenario", "Nodes", "Cores", "Planned TPS", "TPS as written", "TPS at best"];
+
+    [Fact]
+    [Trait("Category", "slow")]
+    public async Task The_manual_and_the_catalog_have_the_findings_of_the_study_of_the_options()
+    {
+        using var folder = new ScenarioFolder();
+        string study = Environment.GetEnvironmentVariable("AURIGRAPH_FINDINGS") ?? folder["study"];
+        (await folder.RunAsync("capacity", "baseline", "option-a", "option-b", "option-c", "--no-history", "--out", study)).Exits(3);
+        string[] report = await File.ReadAllLinesAsync(Path.Combine(study, "report.md"));
+        string price = Sentence(report, Hardware).Replace(" [See the plan.](plan.html)", "", StringComparison.Ordinal);
+
+        var readme = new ReferencePage("README.md");
+        readme.HasPart("options", Columns(Table(report, "# "), ReadmeColumns));
+        readme.HasPart("price", [price]);
+
+        var page = new ReferencePage("docs/options.md");
+        page.HasPart("verdict", [$"**{Sentence(report, "# ")}**"]);
+        page.HasPart("options", Table(report, "# "));
+        page.HasPart("cause", [Sentence(report, "**Cause:** ")]);
+        page.HasPart("contrast", Table(report, "## Why "));
+        page.HasPart("settings", Columns(Table(report, "## The best "), ["Scenario", "TPS", "Likely range", "Settings", "What you give up"]));
+        page.HasPart("cases", Table(report, "## Option B if "));
+        page.HasPart("price", [price]);
+
+        string[] design = await File.ReadAllLinesAsync(Path.Combine(study, "recommended.yaml"));
+        new ReferencePage("scenarios/catalog/million-aws.yaml").Is(design.Select(InCatalog));
+    }
+
+    private static string InCatalog(string line) => line.Split(' ')[0] switch
+    {
+        "name:" => "name: million-aws",
+        "description:" => "description: The design for 1.0M transactions a second that the capacity report of the four options recommends",
+        _ => line,
+    };
+
+    private static string Sentence(string[] report, string start) =>
+        report.First(line => line.StartsWith(start, StringComparison.Ordinal))[start.Length..];
+
+    private static string[] Table(string[] report, string heading) =>
+    [
+        .. report.SkipWhile(line => !line.StartsWith(heading, StringComparison.Ordinal))
+            .SkipWhile(line => !line.StartsWith('|')).TakeWhile(line => line.StartsWith('|')),
+    ];
+
+    private static IEnumerable<string> Columns(string[] table, string[] names)
+    {
+        string[] head = ReferencePage.Cells(table[0]);
+        return table.Select(ReferencePage.Cells).Select(row => $"| {string.Join(" | ", names.Select(n => row[Array.IndexOf(head, n)]))} |");
+    }
+}
