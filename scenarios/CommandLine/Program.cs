@@ -17,7 +17,7 @@ namespace Aurigraph.CommandLine;
 public static class Program
 {
     private const string Description = """
-        Projects how an Aurigraph network performs on given hardware, before you buy it.
+        Predicts how an Aurigraph network performs on given hardware, before you buy it.
 
         `aurigraph-sim list` shows the included scenarios.
         Exit codes: 0 success and thresholds hold, 1 internal error, 2 wrong file or command line,

@@ -13,30 +13,31 @@ internal sealed class CapacityArguments
 
     private readonly Option<string> _slo = new("--slo")
     {
-        Description = "Conditions that a load must meet, separated by commas, with the metrics of thresholds. Default: " +
-            $"the finality thresholds of the scenarios, or else {DefaultServiceLevel.Standard.Text}, or "
-            + "twice the finality of the idle network if that is too slow.",
+        Description = "Conditions that a load must meet to count as sustained. Separate them with commas, and use the same metrics as in " +
+            $"a scenario's thresholds. Default: the finality thresholds of the scenarios, or else {DefaultServiceLevel.Standard.Text}. " +
+            "If even the idle network is too slow for that, the limit is twice its finality.",
         HelpName = "CONDITIONS",
     };
 
     private readonly Option<string[]> _require = new("--require")
     {
-        Description = "Fails with exit code 3 unless every scenario meets this, for example \"knee >= 20K/s\" or " +
-            "\"finality.at70.p95 < 100ms\". Can be repeated.",
+        Description = "Fails with exit code 3 unless every scenario meets this condition, for example \"knee >= 20K/s\" or " +
+            "\"finality.at70.p95 < 100ms\". The knee is the highest sustained load. Can be repeated.",
         HelpName = "CONDITION",
         AllowMultipleArgumentsPerToken = false,
     };
 
     private readonly Option<string> _seeds = new("--seeds")
     {
-        Description = $"Searches the highest load with this many seeds, from 1 to {CapacitySettings.SeedsMax}, and simulates as many " +
-            $"random samples of the uncertain inputs. By default there are {DefaultSeeds} seeds, and only the first gets a whole search.",
+        Description = $"Searches for the highest load with this many seeds, from 1 to {CapacitySettings.SeedsMax}, and simulates the " +
+            $"same number of random samples of the uncertain inputs. By default there are {DefaultSeeds} seeds, and only the first gets " +
+            "a full search.",
         HelpName = "N",
     };
 
     private readonly Option<bool> _thorough = new("--thorough")
     {
-        Description = "Finds each highest load by bisection, to 0.75 % instead of 3 %. Takes several times as long.",
+        Description = "Finds each highest load by bisection, with a resolution of 0.75 % instead of 3 %. Takes several times as long.",
     };
 
     private readonly Option<bool> _curves = new("--curves")
@@ -66,8 +67,8 @@ internal sealed class CapacityArguments
 
     private readonly Option<string> _measured = new("--measured")
     {
-        Description = "Result of `run --live --compare` (folder or summary.json) whose projection error the report shows. Default: " +
-            "the newest one beside the folder of the report or in results.",
+        Description = "A result of `run --live --compare` (its folder or summary.json). The report shows the prediction error of that " +
+            "run. Default: the newest such result next to the report's folder or in `results`.",
         HelpName = "RESULT",
     };
 

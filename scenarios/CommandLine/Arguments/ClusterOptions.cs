@@ -25,11 +25,11 @@ internal sealed class ClusterOptions(string awaited, Duration wait)
     [
         File("--certificate", "This member's certificate for TLS, in place of --secret."),
         File("--private-key", "The key of --certificate."),
-        File("--authority", "Certificate of the authority that signs those of all members."),
+        File("--authority", "Certificate of the authority that signed the certificates of all cluster members."),
     ];
 
     private readonly Option<string> _wait =
-        new("--wait") { Description = $"Ends after this time without {awaited}. Default: {wait}.", HelpName = "DURATION" };
+        new("--wait") { Description = $"Exits after waiting this long without {awaited}. Default: {wait}.", HelpName = "DURATION" };
 
     /// <summary>All options, in the order of the help.</summary>
     public IEnumerable<Option> All => [_wait, _secret, .. _certificates];

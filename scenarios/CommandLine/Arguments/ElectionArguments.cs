@@ -17,13 +17,13 @@ internal sealed class ElectionArguments
         Description = "Number of members that are up, at least a majority. Default: all but one.",
     };
     private readonly Option<string> _range = Text("--range", "MIN..MAX", "150ms..300ms",
-        "Range of election timeouts, drawn uniformly for each wait. The crash happens at a random time in [0, " +
+        "Range of election timeouts. Each timeout is a uniform random sample from this range. The crash happens at a random time in [0, " +
         "MIN / 2] after the last heartbeat, which reaches all survivors at the same time.");
     private readonly Option<string> _oneWay = Text("--one-way", "TIME|uniform:MIN..MAX", "1.6ms",
-        "One-way latency of messages, or a range from which it is drawn for each message.");
+        "One-way latency of messages, or a range from which each message gets a random latency.");
     private readonly Option<string> _voteDisk = Text("--vote-disk", "TIME", "10ms",
-        "Time to write a vote to disk. A vote, including the candidate's own, counts and restarts the timer of the voter after this " +
-        "time. Requests for votes are sent at once.");
+        "Time to write a vote to disk. Only after this time does a vote count and restart the voter's timer. This also applies to the " +
+        "candidate's own vote. Requests for votes are sent at once.");
     private readonly Option<bool> _unequalLogs = new("--unequal-logs")
     {
         Description = "Survivor i, counted from 0, has i additional log entries, " +
@@ -32,9 +32,9 @@ internal sealed class ElectionArguments
 
     private readonly Option<bool> _freshTimers = new("--fresh-timers")
     {
-        Description = "Starts without a leader: all timers start at time 0, and the time counts from there until a server " +
-            "becomes leader. " +
-            "Otherwise it counts from the crash until the last survivor receives the first heartbeat of the new leader.",
+        Description = "Starts without a leader: all timers start at time 0, and the time is measured from then until a server becomes " +
+            "leader. Without this option, the time is measured from the crash until the last survivor receives the first heartbeat of " +
+            "the new leader.",
     };
 
     private readonly Option<string> _preVote = Text("--pre-vote", "on|off", "off",
@@ -44,7 +44,7 @@ internal sealed class ElectionArguments
     private readonly Option<string> _trials = Text("--trials", "N", "1000",
         $"Number of trials, up to {ElectionSettings.TrialsMax}. The rate of split votes is the share of trials that needed more " +
         "than one term.");
-    private readonly Option<string> _seed = Text("--seed", "N", "1", "Seed of all random draws. The same seed gives the same output.");
+    private readonly Option<string> _seed = Text("--seed", "N", "1", "Seed for all random choices. The same seed gives the same output.");
 
     /// <summary>Whether to print JSON.</summary>
     public Option<bool> Json { get; } = new("--json") { Description = "Prints only the figures, as JSON, with times in milliseconds." };

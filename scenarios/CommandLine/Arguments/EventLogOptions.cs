@@ -14,13 +14,14 @@ internal sealed class EventLogOptions
 
     private readonly Option<string?> _file = new("--log")
     {
-        Description = "Writes the events of all nodes to this file, one per line. The options below need it.",
+        Description = "Writes the events of all nodes to this file, one per line. Required for --log-level, --nodes, --from and --to.",
         HelpName = "FILE",
     };
 
     private readonly Option<string> _level = new Option<string>("--log-level")
     {
-        Description = "short: elections, members, snapshots, stalls. full: also each batch, entry and message of the protocol.",
+        Description = "`short` logs elections, membership changes, snapshots and stalls. `full` also logs each batch, log entry " +
+            "and protocol message.",
         DefaultValueFactory = _ => "short",
     }.AcceptOnlyFromAmong("short", Full);
 

@@ -11,25 +11,27 @@ internal sealed class FuzzArguments
 
     private readonly Option<string> _seeds = new("--seeds")
     {
-        Description = "The seeds to run, such as 1..1000, or a single one. Default: 1..100, or with --minutes all from 1 on.",
+        Description = "The seeds to run, such as 1..1000, or a single seed. Default: 1..100, or with --minutes all seeds from 1 upwards.",
         HelpName = "FIRST..LAST",
     };
 
     private readonly Option<string> _minutes = new("--minutes")
     {
-        Description = "Runs seeds for this time.",
+        Description = "Keeps running seeds for this many minutes.",
         HelpName = "N",
     };
 
     private readonly Option<bool> _core = new("--core")
     {
-        Description = "Runs only consensus cores, on random schedules of messages, writes and crashes. Much faster; checks safety only.",
+        Description = "Runs only the consensus state machines, with random sequences of messages, writes and crashes. This is much " +
+            "faster, but checks only safety.",
     };
 
     /// <summary>The scenario; null for random ones.</summary>
     public Argument<string?> File { get; } = new("FILE")
     {
-        Description = "Scenario to run with each seed, with random faults if it has none. Default: each seed draws its own.",
+        Description = "Scenario to run with each seed. Random faults are added if it has none. Default: each seed generates " +
+            "its own scenario.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 

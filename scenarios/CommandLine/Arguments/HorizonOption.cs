@@ -11,8 +11,9 @@ internal sealed class HorizonOption
 
     private readonly Option<string> _option = new("--horizon")
     {
-        Description = "How long the load must hold, such as 48h, 7d or 90min: fails with exit code 3 if a disk or memory is full, or a " +
-            "node falls out of the log before. Default: looks 48h ahead, or as far as a longer retention, and only warns.",
+        Description = "How long the load must be sustained, such as 48h, 7d or 90min. Fails with exit code 3 if, before then, a disk or " +
+            "memory fills up or a node falls too far behind to catch up from the log. Default: looks ahead 48h, or for the retention " +
+            "time if that is longer, and only warns.",
         HelpName = "TIME",
     };
 

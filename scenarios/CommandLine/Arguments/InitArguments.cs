@@ -16,7 +16,8 @@ internal sealed class InitArguments
     private readonly NeedOption _rate = Number("--rate", "Load in transactions per second, such as 50K. Default: 1000.", 1e9,
         (needs, rate) => needs with { Choices = needs.Choices with { Rate = rate } });
     private readonly NeedOption _finality = Time("--finality",
-        "Time within which 95 % must be final. Default: 200ms, or 1s across regions.", (needs, time) => needs with { Finality = time });
+        "Time within which 95 % of transactions must be final. Default: 200ms, or 1s across regions.",
+        (needs, time) => needs with { Finality = time });
     private readonly NeedOption _organisations = Whole("--organisations",
         "Number of organisations. Each gets a validator, a business node and a zone.", 100, (needs, n) => needs with { Organisations = n });
     private readonly NeedOption _regions =
@@ -25,23 +26,26 @@ internal sealed class InitArguments
         Whole("--zones", "Number of availability zones in each region.", 20, (needs, count) => needs with { Zones = count });
     private readonly NeedOption _accounts =
         Whole("--accounts", "Number of accounts, such as 50M.", 2_000_000_000, (needs, count) => needs with { Accounts = count });
-    private readonly NeedOption _retention = Time("--retention", "Adds archives, which keep transactions so long, such as 30d.",
+    private readonly NeedOption _retention = Time("--retention", "Adds archives that keep transactions for this long, such as 30d.",
         (needs, time) => needs with { Retention = time });
     private readonly NeedOption _clients = Among("--clients", "How clients submit", ["grpc-batch", "grpc", "http"],
         (needs, name) => needs with { Clients = name });
     private readonly NeedOption _signatures = Among("--signatures", "The signature scheme",
         ["ed25519", "ecdsa-p256", "ml-dsa-44", "ml-dsa-65", "ml-dsa-87", "none"], (needs, name) => needs with { Signatures = name });
-    private readonly NeedOption _servers = Whole("--servers", "Number of servers at hand, which the containers share.", 100,
+    private readonly NeedOption _servers = Whole("--servers", "Number of servers that you have. The containers share these servers.", 100,
         (needs, count) => needs with { Servers = count });
     private readonly NeedOption _cores = Number("--cores", "Cores of each server or container, as `lscpu` shows them. Default: 2.",
         CoresMax, (needs, cores) => needs with { Choices = needs.Choices with { Cores = cores } });
     private readonly NeedOption _memory = new(
-        Declared("--memory", "N", "Its memory in GB, as `free --giga` shows it, or a size such as 32GiB. Default: 2."),
+        Declared("--memory", "N",
+            "Memory of each server or container: a number of GB, as `free --giga` shows it, or a size such as 32GiB. Default: 2."),
         $"a number above 0, up to {CoresMax}, or a size such as 32GB,",
         (needs, text) => SizeIn(text) is { } size ? needs with { Choices = needs.Choices with { Memory = size } } : null);
-    private readonly NeedOption _validators = Whole("--validators", "Number of validator containers. Default: 4, or one for each site.",
+    private readonly NeedOption _validators = Whole("--validators",
+        "Number of validator containers. Default: 4, or one for each site (server, organisation or zone).",
         CountMax, (needs, count) => needs with { Choices = needs.Choices with { Validators = count } });
-    private readonly NeedOption _business = Whole("--business", "Number of containers that admit. Default: 2, or one for each site.",
+    private readonly NeedOption _business = Whole("--business",
+        "Number of business containers, which accept transactions from clients. Default: 2, or one for each site.",
         CountMax, (needs, count) => needs with { Choices = needs.Choices with { Business = count } });
     private readonly NeedOption _network = Among("--network", "A network of the catalog",
         [.. Catalog.BuiltIn.Parts("networks").OrderBy(name => name != "lan-10g")],

@@ -16,8 +16,8 @@ internal sealed class JobOptions
 
     private readonly Option<string> _cache = new("--cache")
     {
-        Description = "Keeps the result of each simulation here, and reuses those that are there. Default for sweeps and with --cluster: " +
-            "the folder .jobs among the results.",
+        Description = "Saves the result of each simulation in this folder, and reuses results that are already there. Default for sweeps " +
+            "and with --cluster: the folder .jobs among the results.",
         HelpName = "DIR",
     };
 

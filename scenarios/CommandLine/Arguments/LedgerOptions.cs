@@ -10,15 +10,16 @@ internal sealed class LedgerOptions
 
     private readonly Option<bool> _live = new("--live")
     {
-        Description = "Draws designs, projects each without a pilot, runs it live on this machine, and writes the rows to the " +
-            "validation set DIR/ledger-SEED. Takes about half a minute for each design.",
+        Description = "Generates random designs, predicts the results of each, and then runs it live on this machine. The predictions " +
+            "use no pilot (a short live run to fit CPU costs). Writes the measurements to the validation set DIR/ledger-SEED. Takes " +
+            "about half a minute for each design.",
     };
 
     private readonly Option<string> _designs =
         new("--designs") { Description = $"With --live: number of designs, 1 to {DesignsMax}. Default: {DesignsUsual}.", HelpName = "N" };
 
     private readonly Option<string> _seed =
-        new("--seed") { Description = "With --live: seed from which the designs are drawn. Default: 1.", HelpName = "S" };
+        new("--seed") { Description = "With --live: seed from which the designs are generated. Default: 1.", HelpName = "S" };
 
     private readonly Option<string> _costs = new("--costs")
     {

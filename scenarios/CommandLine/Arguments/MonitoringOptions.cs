@@ -8,13 +8,18 @@ namespace Aurigraph.CommandLine.Arguments;
 internal sealed class MonitoringOptions
 {
     private readonly Option<string> _source = Text("--prometheus", "URL|FILE",
-        "Fits the costs to the metrics of a running network instead: the address of its Prometheus, or a file from --export.");
-    private readonly Option<string> _scenario = Text("--scenario", "FILE", "With --prometheus: the scenario that describes that network.");
+        "Fits the costs to the metrics of a running network instead of measuring this machine. Give the address of the network's " +
+        "Prometheus server, or a file written by --export.");
+    private readonly Option<string> _scenario = Text("--scenario", "FILE",
+        "With --prometheus: the scenario that describes the running network.");
     private readonly Option<string> _from = Text("--from", "TIME",
-        "With --prometheus: the start, as 2031-03-02T14:30:00Z, as Unix time, or before now, as 2h. Default: 48 hours before the end.");
-    private readonly Option<string> _to = Text("--to", "TIME", "With --prometheus: the end, written like --from. Default: now.");
+        "With --prometheus: the start of the period to read. Give a date such as 2031-03-02T14:30:00Z, a Unix time, or a time ago such " +
+        "as 2h. Default: 48 hours before the end.");
+    private readonly Option<string> _to = Text("--to", "TIME",
+        "With --prometheus: the end of the period, written like --from. Default: now.");
     private readonly Option<string> _mapping = Text("--mapping", "NAME|FILE",
-        "With --prometheus: the queries for the software, `aurigraph`, `etcd` or a file. Default: aurigraph.");
+        "With --prometheus: the queries that suit the monitored software. Give `aurigraph`, `etcd` or a file of " +
+        "queries. Default: aurigraph.");
     private readonly Option<string> _credentials = Text("--credentials", "FILE",
         "With --prometheus: a file with a bearer token, or with user:password.");
     private readonly Option<string[]> _headers = new("--header")
@@ -23,9 +28,9 @@ internal sealed class MonitoringOptions
         HelpName = "NAME:VALUE",
     };
     private readonly Option<string> _export = Text("--export", "FILE",
-        "With --prometheus: saves the answers, so that --prometheus FILE needs no connection.");
+        "With --prometheus: saves the query results to this file, so that --prometheus FILE can use them offline.");
     private readonly Option<string> _trace = Text("--trace", "FILE",
-        "With --prometheus: writes the observed load as a CSV file, a trace for `workload.arrival`.");
+        "With --prometheus: writes the observed load to a CSV file that `workload.arrival` can replay as a trace.");
     private readonly Option<string[]> _set = CommonArguments.Set();
     private readonly SlowdownOption _slowdown = new(takesAuto: false);
     private readonly Option<string> _output;

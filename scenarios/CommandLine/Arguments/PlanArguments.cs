@@ -17,15 +17,15 @@ internal sealed class PlanArguments
 
     private readonly Option<string> _target = new("--target")
     {
-        Description = "A rate and conditions that must hold at it, for example \"1M/s, finality.p95 < 200ms\". " +
-            "Default: the highest load of the scenario, with its limits on finality.",
+        Description = "The load to sustain and the conditions to meet at that load, for example \"1M/s, finality.p95 < 200ms\". Default: " +
+            "the highest load of the scenario, with its limits on finality.",
         HelpName = "TARGET",
     };
 
     private readonly Option<string> _survive = new("--survive")
     {
-        Description = "A design must carry the target after the loss of any one node, container, host, zone, region or " +
-            "organisation. Default: it tolerates as much as the scenario.",
+        Description = "A design must sustain the target after the loss of any one node, container, host, zone, region or organisation. " +
+            "Default: a design tolerates as many failures as the scenario does.",
         HelpName = "UNIT",
     };
 
@@ -38,7 +38,7 @@ internal sealed class PlanArguments
 
     private readonly Option<string> _prices = new("--prices")
     {
-        Description = "A CSV file of prices that replaces the guessed ones, with the columns item, size, price and currency.",
+        Description = "A CSV file with the columns item, size, price and currency. Its prices replace the guessed prices.",
         HelpName = "FILE",
     };
 
@@ -51,14 +51,16 @@ internal sealed class PlanArguments
 
     private readonly Option<string[]> _release = new("--release")
     {
-        Description = "Lets designs give up `validators` of an organisation, checks of `signatures`, or `archives`. May be repeated.",
+        Description = "Lets designs change what is normally kept: the `validators` or `archives` of each organisation, or which nodes " +
+            "check `signatures`. May be repeated.",
         HelpName = "WHAT",
         Arity = ArgumentArity.OneOrMore,
     };
 
     private readonly Option<string> _confidence = new("--confidence")
     {
-        Description = "The share of the draws in which the recommendation must meet the target. Default: 90%.",
+        Description = "The uncertain inputs are sampled at random. The recommended design must meet the target in this share of the " +
+            "samples. Default: 90%.",
         HelpName = "SHARE",
     };
 
@@ -71,11 +73,15 @@ internal sealed class PlanArguments
     private readonly Option<bool> _details = new("--details") { Description = "Also prints all designs, their changes and the formulas." };
 
     private readonly Option<string> _out =
-        new("--out") { Description = "Writes each design as a scenario into this folder, with a page and the bill.", HelpName = "DIR" };
+        new("--out")
+        {
+            Description = "Writes each design to this folder as a scenario, along with a report page and the bill.",
+            HelpName = "DIR",
+        };
 
     private readonly Option<string> _timeLimit = new("--time-limit")
     {
-        Description = "Ends the search with the best designs so far. At most 24h. Default: 15m.",
+        Description = "Stops the search after this time, at most 24h, and reports the best designs so far. Default: 15m.",
         HelpName = "DURATION",
     };
 
@@ -103,7 +109,8 @@ internal sealed class PlanArguments
         command.Add(_machines);
         command.Add(_release);
         _horizon = new HorizonOption(command,
-            "How long the load must hold, such as 48h or 90d. Disks are bought for it. Default for the bill: 30d, or a longer retention.");
+            "How long the load must be sustained, such as 48h or 90d. Disks are sized to last this long. Default for the bill: 30d, or " +
+            "the retention time if that is longer.");
         command.Validators.Add(parsed =>
         {
             var reading = new ArgumentReading(parsed);

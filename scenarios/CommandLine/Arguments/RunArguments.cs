@@ -18,18 +18,19 @@ internal sealed class RunArguments
 
     private readonly Option<bool> _details = new("--details")
     {
-        Description = "Also prints all warnings, the ranges of the figures, the speed of the run and its trace.",
+        Description = "Also prints all warnings, the ranges of the figures, the speed of the run and its trace (a hash that " +
+            "identifies a simulation).",
     };
 
     private readonly Option<bool> _stream = new("--stream")
     {
-        Description = "Prints the figures of each second as a line of JSON while the run goes on, and the summary to standard error.",
+        Description = "During the run, prints the figures of each second as a line of JSON. The summary goes to standard error.",
     };
 
     private readonly Option<bool> _force = new("--force")
     {
-        Description = "Runs without a question, even if the run will take more than 10 minutes or more memory than there is. "
-            + "With --cluster, also takes hosts that are smaller than their containers.",
+        Description = "Does not ask for confirmation, even if the run will take more than 10 minutes or need more memory than is " +
+            "available. With --cluster, also accepts hosts that are smaller than their containers.",
     };
 
     private readonly Option<bool> _live = new("--live")
@@ -47,8 +48,8 @@ internal sealed class RunArguments
 
     private readonly Option<bool> _compare = new("--compare")
     {
-        Description = "With --live: first projects the run with a model of this machine, " +
-            "then compares the projection with the measurement.",
+        Description = "With --live: first predicts the results by simulating this machine, then compares the prediction " +
+            "with the measurement.",
     };
 
     private readonly Option<string?> _costs = new("--costs")
@@ -59,7 +60,8 @@ internal sealed class RunArguments
 
     private readonly Option<bool> _noPilot = new("--no-pilot")
     {
-        Description = "With --compare: projects from the cost table alone, as `run` and `capacity` do, without a pilot run of the design.",
+        Description = "With --compare: skips the pilot, a short live run to which the CPU costs are fitted. The prediction then uses " +
+            "only the cost table, as `run` and `capacity` do.",
     };
 
     private readonly Option<bool> _emulateNetwork = new("--emulate-network")

@@ -12,8 +12,8 @@ internal sealed class SlowdownOption(bool takesAuto)
 
     private readonly Option<string?> _option = new("--slowdown")
     {
-        Description = "Runs a scale model: times are multiplied by N, and the load is divided by N. " + (takesAuto
-            ? "With --live, `auto` takes the smallest factor at which this machine carries the run."
+        Description = "Runs a slowed-down scale model: times are multiplied by N, and the load is divided by N. " + (takesAuto
+            ? "With --live, `auto` chooses the smallest factor at which this machine sustains the load."
             : "All nodes and drivers of a network need the same factor."),
         HelpName = takesAuto ? "N|auto" : "N",
     };

@@ -34,13 +34,13 @@ internal static class AccuracyCommand
         };
         var record = new Option<bool>("--record")
         {
-            Description = $"Records the errors in {ErrorRecordFile.Name} of that folder and replaces earlier ones.",
+            Description = $"Records the prediction errors in {ErrorRecordFile.Name} in FOLDER, replacing the errors recorded earlier.",
         };
         var json = new Option<bool>("--json") { Description = "Prints only accuracy.json." };
         Option<string> output = CommonArguments.Output("Results are written to DIR/accuracy/.");
         var command = new Command("accuracy",
-            "Reports the errors of predictions: of recorded measurements, or of new live runs. " +
-            "Fails if a table got worse than recorded.") { folder, record, json, output };
+            "Reports how far predictions are from recorded measurements or from new live runs. Fails if the error for a table of " +
+            "measurements is worse than its recorded error.") { folder, record, json, output };
         var jobs = new JobOptions(command);
         Option[] ofFolders = [.. command.Options.Except([json, output])];
         var live = new LedgerOptions(command);

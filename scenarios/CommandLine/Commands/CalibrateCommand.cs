@@ -20,8 +20,9 @@ internal static class CalibrateCommand
 {
     private const string Description = """
         Measures the cost of a node's operations on this machine, in up to 10 minutes. It runs small reference networks on loopback.
-        --out writes a cost table that scenarios use as `costs: FILE`. --quick prints the `machine` factors, in 20 seconds.
-        --prometheus fits the costs to the metrics of a running network instead, and writes a page beside the table that checks them.
+        --out writes a cost table that scenarios use as `costs: FILE`.
+        --quick takes 20 seconds and prints the `machine` factors, which scale the reference cost table to this machine.
+        --prometheus fits the costs to the metrics of a running network instead, and writes a page next to the table to check the fit.
         """;
 
     /// <summary>Creates the command.</summary>
@@ -39,12 +40,12 @@ internal static class CalibrateCommand
         };
         var quick = new Option<bool>("--quick")
         {
-            Description = "Prints only the `machine` factors, for scenarios that use the reference table.",
+            Description = "Prints only the `machine` factors, which scale the reference cost table to this machine.",
         };
         var json = new Option<bool>("--json") { Description = "Prints the measurements as JSON." };
         var ids = new Option<string>("--hosts")
         {
-            Description = "With --cluster: the hosts to wait for, such as h1,h2,h3. Default: those that join within 5 s of each other.",
+            Description = "With --cluster: the hosts to wait for, such as h1,h2,h3. Default: the hosts that join within 5 s of each other.",
             HelpName = "IDS",
         };
         var command = new Command("calibrate", Description) { output, folder, quick, json, ids };

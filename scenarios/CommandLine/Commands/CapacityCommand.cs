@@ -32,7 +32,10 @@ internal static class CapacityCommand
         Option<string[]> set = CommonArguments.Set();
         Option<ulong?> seed = CommonArguments.Seed();
         var arguments = new CapacityArguments();
-        var force = new Option<bool>("--force") { Description = "Ignores the estimate of the memory that the simulations need." };
+        var force = new Option<bool>("--force")
+        {
+            Description = "Runs the simulations even if they are estimated to need too much memory.",
+        };
         var command = new Command("capacity", Description) { files, set, seed, force };
         foreach (Option option in arguments.All)
             command.Options.Add(option);

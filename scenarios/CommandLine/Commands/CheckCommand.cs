@@ -34,7 +34,8 @@ internal static class CheckCommand
         };
         Option<bool> json = CommonArguments.Json();
         Option<string?> junit = CommonArguments.JUnit();
-        var command = new Command("check", "Runs scenarios again and reports how they differ from their golden files.")
+        var command = new Command("check",
+            "Runs scenarios again and reports how the results differ from the golden files that `record` wrote.")
         {
             files, set, seed, within, json, junit,
         };

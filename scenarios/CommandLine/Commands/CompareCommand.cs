@@ -42,15 +42,18 @@ internal static class CompareCommand
         Option<string?> junit = CommonArguments.JUnit();
         var seeds = new Option<int?>("--seeds")
         {
-            Description = "Estimates the noise of runs from the history with this many seeds, and simulates those that are missing " +
-                "[default: 3 for short runs, else 1]. Scenarios run with this many seeds [default: 3].",
+            Description = "For runs from the history: estimates their random variation with this many seeds, and simulates any missing " +
+                "seeds [default: 3 for short runs, else 1]. For scenarios: runs each with this many seeds [default: 3].",
             HelpName = "N",
         };
         Option<string[]> set = CommonArguments.Set();
         set.Description = "Overrides a key in both scenarios, for example --set duration=3s. Can be repeated.";
         var rate = new RateOption();
-        var force = new Option<bool>("--force") { Description = "For scenarios: ignores the estimate of the memory of their runs." };
-        var command = new Command("compare", "Compares two results, or simulates two scenarios and shows what each change gave.")
+        var force = new Option<bool>("--force")
+        {
+            Description = "For scenarios: runs them even if they are estimated to need too much memory.",
+        };
+        var command = new Command("compare", "Compares two results, or simulates two scenarios and shows the effect of each change.")
         {
             a, b, failOn, seeds, rate.Option, set, output, json, junit, force,
         };

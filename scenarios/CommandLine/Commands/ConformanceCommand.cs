@@ -32,11 +32,13 @@ internal static class ConformanceCommand
         };
         var first = new Option<int>("--first-next")
         {
-            Description = "Next index of the members that the first configuration change adds: 1, or 0 in older transcripts of etcd raft.",
+            Description = "Raft's next index for the members that the first configuration change adds. Use 1, or 0 for older transcripts " +
+                "of etcd raft.",
             DefaultValueFactory = _ => 1,
             Validators = { RefuseOtherThanZeroAndOne },
         };
-        var command = new Command("conformance", "Runs data-driven transcripts against the consensus core.")
+        var command = new Command("conformance",
+            "Tests the consensus state machine against transcripts of commands and their expected answers.")
         {
             files, json, rewrite, first,
         };

@@ -14,7 +14,8 @@ internal static class DoctorCommand
     public static Command Create()
     {
         Option<bool> json = CommonArguments.Json();
-        var command = new Command("doctor", "Checks whether this machine can run scenarios, also live, and says what to mend.") { json };
+        var command = new Command("doctor",
+            "Checks whether this machine can run simulated and live scenarios, and says what to fix.") { json };
         command.SetAction(parsed => Run(parsed.GetValue(json)));
         return command;
     }

@@ -25,8 +25,8 @@ internal static class DriveCommand
         Argument<string> file = CommonArguments.File();
         var target = new Option<string[]>("--target")
         {
-            Description = "Addresses where the admitting nodes listen for drivers, in the order of the scenario, " +
-                "or with names as in business-1=host:port.",
+            Description = "Addresses at which the nodes that accept transactions listen for load drivers. List them in the same order as " +
+                "in the scenario, or name each node, as in business-1=host:port.",
             HelpName = "host:port[,host:port...]",
             Required = true,
         };

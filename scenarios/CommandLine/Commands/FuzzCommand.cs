@@ -14,7 +14,8 @@ namespace Aurigraph.CommandLine.Commands;
 /// <summary><c>fuzz [FILE]</c>: runs random scenarios with random faults, and keeps those that fail.</summary>
 internal static class FuzzCommand
 {
-    private const string Description = "Runs random scenarios with random faults, checks safety and recovery, and keeps those that fail.";
+    private const string Description = "Runs random scenarios with random faults, checks safety and recovery, and saves the " +
+        "scenarios that fail.";
 
     /// <summary>Creates the command.</summary>
     public static Command Create()

@@ -14,7 +14,7 @@ namespace Aurigraph.CommandLine.Commands;
 internal static class HistoryCommand
 {
     /// <summary>Creates the command.</summary>
-    public static Command Create() => new("history", "Lists earlier results, and names, shows and charts them.")
+    public static Command Create() => new("history", "Lists, shows, tags and charts earlier results.")
     {
         List(), Show(), Trend(), Tag(),
     };
@@ -55,16 +55,19 @@ internal static class HistoryCommand
 
     private static Command Trend()
     {
-        var figure = new Argument<string>("FIGURE") { Description = "A figure as in thresholds, such as finality.p95, or knee." };
+        var figure = new Argument<string>("FIGURE")
+        {
+            Description = "A metric as written in thresholds, such as finality.p95, or `knee` for the highest sustained load.",
+        };
         Option<int> last = Last(200);
         var scenario = new Option<string?>("--scenario")
         {
-            Description = "The scenario. Default: that of the newest result.",
+            Description = "The scenario to show. Default: the scenario of the newest result.",
             HelpName = "NAME",
         };
         var page = new Option<string?>("--html") { Description = "Also writes the chart to this file, as a page.", HelpName = "FILE" };
         Option<bool> json = CommonArguments.Json();
-        return Reading(new Command("trend", "Shows how a figure developed, and where it changed.") { figure, scenario, last, page, json },
+        return Reading(new Command("trend", "Shows a figure over time, and when it changed.") { figure, scenario, last, page, json },
             (history, parsed) =>
         {
             Trend trend = TrendReading.Read(history, parsed.GetValue(figure)!, parsed.GetValue(scenario), parsed.GetValue(last));
@@ -85,7 +88,7 @@ internal static class HistoryCommand
     {
         Argument<string> id = Result();
         var name = new Argument<string>("NAME") { Description = "The name, such as before or release-2." };
-        var move = new Option<bool>("--move") { Description = "Takes the name from another result that has it." };
+        var move = new Option<bool>("--move") { Description = "If another result already has this name, moves the name to this result." };
         Option<bool> json = CommonArguments.Json();
         return Reading(new Command("tag", "Names a result, so that `compare` and `history show` find it.") { id, name, move, json },
             (history, parsed) =>
@@ -101,7 +104,7 @@ internal static class HistoryCommand
 
     private static Option<int> Last(int otherwise) => new("--last")
     {
-        Description = "Takes at most this many results, the newest ones.",
+        Description = "Uses only the newest N results.",
         HelpName = "N",
         DefaultValueFactory = _ => otherwise,
         CustomParser = given =>

@@ -25,8 +25,8 @@ internal static class InitCommand
         };
         var compose = new Option<string[]>("--compose")
         {
-            Description = "Takes containers, limits and settings from this Docker Compose file, or from the project in this folder. " +
-                "Can be repeated; later files override earlier ones, and the other options override them all.",
+            Description = "Reads containers, limits and settings from this Docker Compose file, or from the project in this folder. Can " +
+                "be repeated. Later files override earlier ones, and the other options override all files.",
             HelpName = "FILE",
         };
         var profile = new Option<string[]>("--profile")
@@ -36,7 +36,8 @@ internal static class InitCommand
         };
         Option<bool> json = CommonArguments.Json();
         var arguments = new InitArguments();
-        var command = new Command("init", "Writes a scenario for your needs or your servers. Asks on a terminal if no option is given.")
+        var command = new Command("init",
+            "Writes a scenario for your requirements or your servers. If you give no option, it asks you questions in the terminal.")
         {
             file, compose, profile, json,
         };

@@ -23,16 +23,16 @@ internal static class LinearizabilityCommand
             Arity = ArgumentArity.OneOrMore,
             Validators = { RefuseEmpty },
         };
-        var model = new Option<string?>("--model") { Description = "The model to check against. Default: found from the operations." };
+        var model = new Option<string?>("--model") { Description = "The model to check against. Default: inferred from the operations." };
         model.AcceptOnlyFromAmong([.. ModelChoice.Names]);
         var initial = new Option<string?>("--initial")
         {
-            Description = "What each register or key holds at first, in EDN. Default: nil.",
+            Description = "The initial value of each register or key, in EDN. Default: nil.",
             HelpName = "VALUE",
         };
         var keys = new Option<string?>("--keys")
         {
-            Description = "Whether each value begins with its key (`values`) or not (`none`). Default: found from the operations.",
+            Description = "Whether each value begins with its key (`values`) or not (`none`). Default: inferred from the operations.",
         };
         keys.AcceptOnlyFromAmong("values", "none");
         Option<long> states = Limit("--states", "Stops the search after this many states and reports `undecided` (exit code 3).",

@@ -20,7 +20,8 @@ internal static class ListCommand
     public static Command Create()
     {
         Option<bool> json = CommonArguments.Json();
-        var command = new Command("list", "Lists the scenarios and parts of the catalog.") { json };
+        var command = new Command("list",
+            "Lists the built-in catalog: scenarios, and parts that a scenario can use, such as networks.") { json };
         command.SetAction(parsed => List(parsed.GetValue(json)));
         return command;
     }

@@ -14,7 +14,7 @@ namespace Aurigraph.CommandLine.Commands;
 internal static class MetastabilityCommand
 {
     private const string Description =
-        "Finds outages after which the retries of clients keep a network overloaded, and settings that prevent it.";
+        "Finds outages after which client retries keep a network overloaded, and settings that prevent this overload.";
 
     private static readonly Duration Standard = Duration.FromSeconds(10);
 

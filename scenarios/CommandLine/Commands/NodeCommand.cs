@@ -22,7 +22,7 @@ internal static class NodeCommand
     {
         var config = new Option<string>("--config")
         {
-            Description = "The scenario. The files of all machines must describe one network.",
+            Description = "The scenario file. The files on all machines must describe the same network.",
             HelpName = "FILE",
             Required = true,
         };
@@ -35,7 +35,7 @@ internal static class NodeCommand
         };
         var data = new Option<string>("--data")
         {
-            Description = "Folder for log and state. With several nodes, each has a subfolder with its name.",
+            Description = "Folder for the node's log and state. With several nodes, each node has a subfolder with its name.",
             HelpName = "DIR",
             DefaultValueFactory = _ => "data",
         };
@@ -59,12 +59,13 @@ internal static class NodeCommand
         };
         var runFolder = new Option<string?>("--run-folder")
         {
-            Description = "For `run --live`: starts and stops the nodes as standard input says, with their files in this folder.",
+            Description = "Used by `run --live`: starts and stops the nodes on commands from standard input, and keeps their files " +
+                "in this folder.",
             HelpName = "DIR",
         };
         var verify = new Option<bool>("--verify")
         {
-            Description = "Starts nothing: reads the data of the stopped nodes and names any damage. Exit code 3 if there is some.",
+            Description = "Checks the data of stopped nodes instead of starting them. Reports any damage, and then fails with exit code 3.",
         };
         Option<string[]> set = CommonArguments.Set();
         Option<bool> json = CommonArguments.Json("Reports as JSON that the nodes are up, or what --verify found.");

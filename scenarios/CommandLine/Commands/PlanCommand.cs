@@ -16,11 +16,12 @@ namespace Aurigraph.CommandLine.Commands;
 internal static class PlanCommand
 {
     private const string Description = """
-        Recommends what to order for a target, with a margin and the whole bill, and confirms it by simulation.
-        Without --machines, it also finds the smallest change, the cheapest design, and the one with most headroom.
+        Recommends hardware for a target load, with a safety margin and the full bill, and confirms the design by simulation.
+        Without --machines, it also finds the smallest change, the cheapest design, and the design with the most headroom.
 
-        Exit codes: 0 already met or reachable, 2 wrong file or target, 3 no design reaches it, is confirmed or holds for --horizon.
-        With --machines, 3 means that no design qualifies as a recommendation.
+        Exit code 0 means that the target is already met or can be reached, and 2 that the file or the target is invalid.
+        Exit code 3 means that no design reaches the target, is confirmed by simulation, or lasts for --horizon.
+        With --machines, exit code 3 means that no design qualifies as a recommendation.
         """;
 
     /// <summary>Creates the command.</summary>

@@ -15,8 +15,8 @@ namespace Aurigraph.CommandLine.Commands;
 /// <summary><c>rehearse FILE</c>: rehearses a rollout and its acceptance tests.</summary>
 internal static class RehearseCommand
 {
-    private const string Description = "Rehearses a rollout in ten phases and its acceptance in six categories of tests, " +
-        "with a verdict for each. Can also grow the network afterwards.";
+    private const string Description = "Rehearses the ten phases of a rollout and six categories of acceptance tests, with a verdict for " +
+        "each. Can also grow the network afterwards.";
 
     /// <summary>Creates the command.</summary>
     public static Command Create()
@@ -29,7 +29,8 @@ internal static class RehearseCommand
         };
         var then = new Option<string?>("--then")
         {
-            Description = "Then grows the network to that of another scenario, one voter at a time, in a series of runs.",
+            Description = "After the rehearsal, grows the network to match this second scenario, one voting validator at a time, in a " +
+                "series of runs.",
             HelpName = "FILE2",
         };
         then.Validators.Add(o =>

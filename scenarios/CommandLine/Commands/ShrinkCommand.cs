@@ -40,7 +40,8 @@ internal static class ShrinkCommand
             given.AddError($"--minutes {token.Value}: a whole number from 1 to {MinutesMax} was expected.");
         });
         Option<bool> json = CommonArguments.Json();
-        var command = new Command("shrink", "Makes a scenario that fails smaller: fewer faults, nodes and settings, and the same failure.")
+        var command = new Command("shrink",
+            "Reduces a failing scenario to fewer faults, nodes and settings that still cause the same failure.")
         {
             file, output, minutes, json,
         };

@@ -25,9 +25,10 @@ internal static class SweepCommand
         Option<bool> json = CommonArguments.Json("Prints only sweep.json to standard output.");
         var force = new Option<bool>("--force")
         {
-            Description = $"Allows more than {RunsMax} runs, up to {SweepReader.RunsMax}, and ignores the estimate of their memory.",
+            Description = $"Allows more than {RunsMax} runs, up to {SweepReader.RunsMax}, even if they are estimated to need " +
+                "too much memory.",
         };
-        var command = new Command("sweep", "Runs a scenario with many values and seeds, and shows what they change.")
+        var command = new Command("sweep", "Runs a scenario with many settings and seeds, and shows how they affect the results.")
         {
             file, output, json, force,
         };

@@ -22,7 +22,7 @@ internal static class ValidateCommand
         Option<string[]> set = CommonArguments.Set();
         Option<ulong?> seed = CommonArguments.Seed();
         Option<bool> json = CommonArguments.Json("Prints the errors and warnings as JSON.");
-        var command = new Command("validate", "Checks scenarios without running them, and shows what their tables hold.")
+        var command = new Command("validate", "Checks scenarios without running them, and summarises the data tables that they read.")
         {
             files, set, seed, json,
         };

@@ -17,16 +17,22 @@ internal static class WorkerCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var join = new Option<string>("--join") { Description = "Address of the coordinator.", HelpName = "HOST:PORT", Required = true };
+        var join = new Option<string>("--join")
+        {
+            Description = "Address of the coordinator, which is the command that was started with --cluster.",
+            HelpName = "HOST:PORT",
+            Required = true,
+        };
         var listen = new Option<string>("--listen")
         {
-            Description = "Where the other members reach this worker. Default: a free port of the address that leads to the coordinator. "
-                + "With --as-host, its nodes use this port and the following ones.",
+            Description = "The address at which other cluster members reach this worker. Default: a free port on the local address that " +
+                "leads to the coordinator. With --as-host, the worker's nodes use this port and the following ports.",
             HelpName = "HOST:PORT",
         };
         var host = new Option<string>("--as-host")
         {
-            Description = "Also offers this machine to live runs, as this host of their scenarios. It then starts nodes and writes files.",
+            Description = "Also lets live runs use this machine as the host with this ID in their scenarios. The worker then starts " +
+                "nodes and writes files.",
             HelpName = "ID",
         };
         var folder = new Option<string>("--dir")
@@ -37,8 +43,9 @@ internal static class WorkerCommand
         Option<string> jobs = JobOptions.Jobs();
         Option<bool> json = CommonArguments.Json();
         var member = new ClusterOptions("a coordinator", Duration.FromSeconds(60));
-        var command = new Command("worker", "Simulates for commands that run with --cluster, such as `sweep`, `capacity` and `plan`. "
-            + "With --as-host, also runs nodes for `run --live`.");
+        var command = new Command("worker",
+            "Runs simulations for commands that were started with --cluster, such as `sweep`, `capacity` and `plan`. With --as-host, " +
+            "also runs nodes for `run --live`.");
         ArgumentReading.Declare(command, [join, host, folder, jobs, listen, .. member.All, json], reading =>
         {
             JobOptions.Slots(reading, jobs);
