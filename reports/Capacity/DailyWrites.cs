@@ -20,7 +20,8 @@ internal sealed record DailyWrites(double Validator, double Business, double Arc
         ExperimentDefinition experiment = scenario.Capacity.Experiment;
         double Most(Func<Container, bool> counts) => SecondsPerDay * experiment.Deployment.Containers.Where(counts)
             .Select(container => PerSecond(StoreModel.Of(experiment, container), tps)).DefaultIfEmpty().Max();
-        return new DailyWrites(Most(c => c.Role == NodeRole.Validator), Most(c => c.Role == NodeRole.Business), Most(DiskFootprint.Archives));
+        return new DailyWrites(
+            Most(c => c.Role == NodeRole.Validator), Most(c => c.Role == NodeRole.Business), Most(DiskFootprint.Archives));
     }
 
     private static double PerSecond(StoreModel store, double tps)

@@ -33,7 +33,8 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
             return $"{SettingsWords.Remedy(scenario, best)} {SettingsWords.Validators(scenario, best)}".TrimEnd();
         if (!scenario.Capacity.NeedsBetterSettings || view.Study.Partial)
             return "";
-        string[] keys = [.. scenario.Capacity.Ceilings.Where(c => c.Resource == scenario.Capacity.Limit?.Resources.ElementAtOrDefault(0)?.Resource)
+        string? limiting = scenario.Capacity.Limit?.Resources.ElementAtOrDefault(0)?.Resource;
+        string[] keys = [.. scenario.Capacity.Ceilings.Where(c => c.Resource == limiting)
             .SelectMany(c => c.Keys)];
         return "Other numbers of nodes, caches, batches and places for the balances were tried, and none helps."
             + (keys.Length == 0 ? "" : $" The limit depends on {LoadWords.List(keys)}.");

@@ -34,7 +34,7 @@ internal static class OtherHardware
     /// <summary>What the disks of the archives cost in a month for each day that they keep; 0 if they have no price.</summary>
     public static double ArchivePricePerDay(Plan design)
     {
-        Duration kept = Duration.Min(design.Experiment.Storage.Retention ?? design.Bill.Horizon, design.Bill.Horizon);
+        var kept = Duration.Min(design.Experiment.Storage.Retention ?? design.Bill.Horizon, design.Bill.Horizon);
         return Math.Round(design.Bill.ArchivePrice * SecondsPerDay / kept.Seconds, 2);
     }
 

@@ -14,7 +14,8 @@ internal static class SettingsWords
     /// <summary>The remedy, in one sentence.</summary>
     public static string Remedy(ScenarioView scenario, BestSettings best)
     {
-        string enough = best.SustainedTps >= scenario.Need ? "" : $", {NumberFormat.Percent(best.SustainedTps / scenario.Need)} of the plan,";
+        string enough = best.SustainedTps >= scenario.Need ? ""
+            : $", {NumberFormat.Percent(best.SustainedTps / scenario.Need)} of the plan,";
         return $"The same hardware sustains {LoadWords.About(best.SustainedTps)} TPS{enough} with {Changes(scenario, best)}.";
     }
 

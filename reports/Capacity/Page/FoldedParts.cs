@@ -29,7 +29,7 @@ internal static class FoldedParts
 
     private static IEnumerable<Block> Ceilings(StudyView view, ScenarioView subject)
     {
-        var ladder = Figure.Of(LadderDrawing.Of(view)) with { Picture = "charts/ladder.png" };
+        Figure ladder = Figure.Of(LadderDrawing.Of(view)) with { Picture = "charts/ladder.png" };
         yield return new Section(ladder, new Box(CapacityTables.Order(view))) { Css = "columns" };
         yield return new Section(CapacityTables.Ceilings(subject));
     }

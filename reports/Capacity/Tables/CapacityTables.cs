@@ -52,7 +52,8 @@ internal static class CapacityTables
 
     /// <summary>Claims and their projections.</summary>
     public static ReportTable Claims(StudyView view) => new("claims", CapacityFindings.Claims(view),
-        view.Subject is { Capacity.Drawn: not null } ? "Intervals cover 90 % of the random samples of all uncertain inputs, your choices included"
+        view.Subject is { Capacity.Drawn: not null }
+        ? "Intervals cover 90 % of the random samples of all uncertain inputs, your choices included"
         : $"Intervals contain 90 % of {NumberFormat.Plural(view.Study.Seeds.Count, "seed")} with costs that vary within their uncertainty",
         [new("Claim", ColumnKind.Head), new("Scenario"), new("Claimed", ColumnKind.Number), new("Projected", ColumnKind.Strong),
          new("Interval", ColumnKind.Number), new("Verdict", ColumnKind.Verdict), new("Why"), new("Source")],

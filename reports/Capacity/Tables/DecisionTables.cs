@@ -21,8 +21,8 @@ internal static class DecisionTables
          new("Archive per day", ColumnKind.Number)],
         [.. view.Scenarios.Select(s => new[]
         {
-            s.Label, NumberFormat.Count(s.Nodes), NumberFormat.Number(s.Cores), CapacityTables.Go(s.Decision.Verdict), Planned(s), Written(s),
-            Likely(s), Best(s), NumberFormat.Milliseconds(s.Capacity.AtSeventyPercent?.Result.Finality.P95),
+            s.Label, NumberFormat.Count(s.Nodes), NumberFormat.Number(s.Cores), CapacityTables.Go(s.Decision.Verdict), Planned(s),
+            Written(s), Likely(s), Best(s), NumberFormat.Milliseconds(s.Capacity.AtSeventyPercent?.Result.Finality.P95),
             Size(DailyWrites.Of(s)?.Archive),
         })])
     {
@@ -60,7 +60,8 @@ internal static class DecisionTables
             .. view.Study.Cases.Select(c => new[] { CapacityWords.Capital(c.Change), Load(c.Tps), Load(c.BestTps) }),
         ])
     {
-        Note = subject.Capacity.Tuned is null ? "" : "The best settings are those for the stated workload; other cases may have better ones.",
+        Note = subject.Capacity.Tuned is null ? ""
+            : "The best settings are those for the stated workload; other cases may have better ones.",
     };
 
     /// <summary>The best settings of each scenario that has some.</summary>

@@ -23,8 +23,8 @@ internal static class MethodNotes
                 $"{Search(study)}. {NumberFormat.Plural(study.Effort.Probes, "probe")}, "
                     + $"{NumberFormat.Span(study.Effort.VirtualSeconds)} of virtual time in {NumberFormat.Span(study.Effort.Seconds)}, "
                     + $"{NumberFormat.Plural(study.Effort.Jobs, "simulation")} in parallel."),
-            ("Likely range", "The unknown costs, such as the speed of a disk, are sampled 64 times. Each sample moves the prediction as far "
-                + "as it moves the lowest calculated ceiling. The error that the model had in live runs is added."),
+            ("Likely range", "The unknown costs, such as the speed of a disk, are sampled 64 times. Each sample moves the prediction "
+                + "as far as it moves the lowest calculated ceiling. The error that the model had in live runs is added."),
             ("Best settings", "Formulas rank the combinations of nodes per container, place of the balances, caches, buffers, batches and "
                 + "dissemination. Up to ten of them are simulated, and a second seed confirms the best."),
             ("Interval over all inputs", (view.Subject is { Capacity.Drawn: { } drawn } ? DrawnWords.Method(drawn)

@@ -22,8 +22,8 @@ namespace Aurigraph.CommandLine.Commands;
 /// <summary><c>capacity FILE...</c>: finds the highest load that each scenario sustains, and its bottleneck.</summary>
 internal static class CapacityCommand
 {
-    private const string Description = "Finds the highest load that each scenario sustains, what limits it, and the best settings for the " +
-        "same hardware. Writes a report.";
+    private const string Description = "Finds the highest load that each scenario sustains, what limits it, and the best settings for " +
+        "the same hardware. Writes a report.";
 
     /// <summary>Creates the command.</summary>
     public static Command Create()

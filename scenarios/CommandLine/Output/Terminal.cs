@@ -42,7 +42,8 @@ internal static class Terminal
             Style style = index > 0 ? Style.Plain : new Style(isGood ? Color.Green : Color.Red);
             int room = Math.Max(WidthMin, AnsiConsole.Profile.Width - 1) - indent;
             // A line that fits keeps its spaces, which align the columns of a table.
-            IReadOnlyList<string> wrapped = text.Length - indent <= room ? [text[indent..]] : Reports.Text.Paragraph.Wrap(text[indent..], room);
+            IReadOnlyList<string> wrapped = text.Length - indent <= room ? [text[indent..]]
+                : Reports.Text.Paragraph.Wrap(text[indent..], room);
             foreach ((int row, string part) in wrapped.Index())
                 AnsiConsole.Write(new Text((row == 0 ? text[..indent] : new string(' ', indent)) + part + "\n", style));
         }

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Capacity.Decision;
@@ -97,7 +98,7 @@ public sealed class DecisionTests
     [Fact]
     public void A_stated_disk_that_fills_after_the_horizon_gets_its_date()
     {
-        var slow = SampleDecisions.Horizon with { Ends = [], Disks = [new("slim-container-1", 5_000_000_000_000, 0, 0, 1e12)] };
+        HorizonVerdict slow = SampleDecisions.Horizon with { Ends = [], Disks = [new("slim-container-1", 5_000_000_000_000, 0, 0, 1e12)] };
         CapacityStudy study = Searched with { Scenarios = [Searched.Subject! with { Horizon = slow }] };
 
         Assert.Contains("The disk of slim-container-1 is full after 10 days.", DecisionTables.Endurance(View(study)).Rows[0]);

@@ -19,7 +19,8 @@ public sealed record Bill(string Currency, string Source, Duration Horizon, IRea
 
     /// <summary>The part of <see cref="Total"/> that is for the disks of machines with archives.</summary>
     public double ArchivePrice => Math.Round(Lines
-        .Where(line => line.Kind == BillKind.Storage && line.Machine.Containers.Any(DiskFootprint.Archives)).Sum(line => line.Price ?? 0), 2);
+        .Where(line => line.Kind == BillKind.Storage && line.Machine.Containers.Any(DiskFootprint.Archives))
+        .Sum(line => line.Price ?? 0), 2);
 
     /// <summary>The sum of the lines of a kind.</summary>
     public double PriceOf(BillKind kind) => Math.Round(Lines.Where(line => line.Kind == kind).Sum(line => line.Price ?? 0), 2);

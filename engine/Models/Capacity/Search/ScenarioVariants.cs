@@ -140,7 +140,7 @@ internal sealed class ScenarioVariants(
         return new InputEffect(cost, scenario.Costs.Text(cost), uncertainty, ends[0].Middle, ends[1].Middle);
     }
 
-    /// <summary>Finds the knee at both ends of the range of an input, with all other inputs as stated. Null if one carries nothing.</summary>
+    /// <summary>Finds the knee at both ends of an input's range, with the other inputs as stated. Null if one sustains nothing.</summary>
     private async Task<InputEffect?> EffectAsync(UncertainInput input)
     {
         ExperimentDefinition?[] ends = [.. new[] { LowEnd, 1 - LowEnd }.Select(share =>

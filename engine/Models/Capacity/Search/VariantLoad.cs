@@ -28,8 +28,8 @@ public static class VariantLoad
     /// <param name="cancellation">Cancels the simulations.</param>
     /// <returns>Transactions per second; 0 if even a tenth of the guess is not sustained.</returns>
     /// <exception cref="OperationCanceledException">The simulations were cancelled.</exception>
-    public static async Task<double> SimulatedAsync(
-        IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ExperimentDefinition variant, double guess, CancellationToken cancellation)
+    public static async Task<double> SimulatedAsync(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel,
+        ExperimentDefinition variant, double guess, CancellationToken cancellation)
     {
         var pace = ShortRuns.Of(variant, 1e3 * LatencyFloor.Of(variant, guess).Finality(0.95));
         var search = new OverloadSearch(new BriefProbe(runner, serviceLevel, pace), new ProbeLog(), Mild);

@@ -36,7 +36,8 @@ internal sealed class ContrastStudy(IProbeRunner runner, IReadOnlyList<Threshold
             string needs = string.Join(' ', variant.Change.Needs);
             if (!references.TryGetValue(needs, out Task<double>? reference))
                 references[needs] = reference = MeasureAsync(variant.Before, variant.BeforeTps, cancellation);
-            double[] loads = await Task.WhenAll(reference, MeasureAsync(variant.After, variant.AfterTps, cancellation)).ConfigureAwait(false);
+            Task<double> changed = MeasureAsync(variant.After, variant.AfterTps, cancellation);
+            double[] loads = await Task.WhenAll(reference, changed).ConfigureAwait(false);
             double gain = (loads[1] / loads[0]) - 1;
             return double.IsFinite(gain) && Math.Abs(gain) >= EffectMin
                 ? new ChangeEffect(variant.Change.Keys, variant.Change.From, variant.Change.To, gain) : null;
@@ -64,7 +65,8 @@ internal sealed class ContrastStudy(IProbeRunner runner, IReadOnlyList<Threshold
     private Task<double> MeasureAsync(ExperimentDefinition variant, double guess, CancellationToken cancellation) =>
         guess > 0 ? VariantLoad.SimulatedAsync(runner, serviceLevel, variant, guess, cancellation) : Task.FromResult(0.0);
 
-    private sealed record Variant(KeyChange Change, ExperimentDefinition Before, double BeforeTps, ExperimentDefinition After, double AfterTps)
+    private sealed record Variant(
+        KeyChange Change, ExperimentDefinition Before, double BeforeTps, ExperimentDefinition After, double AfterTps)
     {
         public double Effect => Math.Abs((AfterTps / BeforeTps) - 1);
     }
