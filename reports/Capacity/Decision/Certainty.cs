@@ -24,8 +24,9 @@ internal static class Certainty
         if (scenario.Ledger?.FactorsOf(LedgerMetric.Throughput) is not { } error)
             return "Their error has not been measured for these costs.";
         bool isOutside = scenario.Ledger.Outside(scenario.Experiment, StudyView.Sustained(scenario)) is not null;
-        return FormattableString.Invariant($"In small tests, real throughput was {error.Low:0.##} to {error.High:0.#} times the prediction")
-            + (isOutside ? "; no network like this one has been measured." : ".");
+        return "Tests of small networks suggest that real throughput is "
+            + FormattableString.Invariant($"{error.Low:0.##} to {error.High:0.#} times the prediction")
+            + (isOutside ? ", but no network like this one has been measured." : ".");
     }
 
     /// <summary>Whether the error could change the verdict.</summary>
@@ -48,7 +49,7 @@ internal static class Certainty
             "no queries",
         ];
         string clients = scenario.Costs is not { Node.IsStated: true, Software: null } ? ""
-            : load.Protocol == ClientProtocol.Driver ? " Clients use the load driver’s private protocol; HTTP and gRPC cost more."
+            : load.Protocol == ClientProtocol.Driver ? " Clients use a cheap test protocol; HTTP and gRPC take more CPU time."
             : $" {Text.ClientWords.Of(load)}";
         return $"The figures assume {LoadWords.List(choices)}.{clients}";
     }

@@ -30,7 +30,7 @@ internal static class SettingsWords
         int containers = Tolerance.OfQuorum(best.Experiment, LossUnit.Container);
         string survives = containers == 0 ? "" : ", and the network still survives the loss of "
             + $"{NumberFormat.WordInside(containers)} {(containers == 1 ? "container" : "containers")}";
-        return after >= before ? "" : $"That leaves {after} validators instead of {before}{survives}.";
+        return after >= before ? "" : $"There are then {after} validators instead of {before}{survives}.";
     }
 
     /// <summary>Everything that the settings give up, as sentences.</summary>
@@ -58,7 +58,7 @@ internal static class SettingsWords
         else if (now.Batching.MaxTransactions != best.Batching.MaxTransactions)
             yield return "larger batches";
         if (now.Consensus.AppendDelay != best.Consensus.AppendDelay)
-            yield return best.Consensus.AppendDelay == Duration.Zero ? "no delay before an append" : "fewer appends";
+            yield return best.Consensus.AppendDelay == Duration.Zero ? "immediate replication" : "replication in larger steps";
         if (Differs(c => c.WriteBuffer))
             yield return best.Deployment.Containers[0].WriteBuffer < now.Deployment.Containers[0].WriteBuffer ? "smaller write buffers"
                 : "larger write buffers";

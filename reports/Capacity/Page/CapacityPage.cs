@@ -53,9 +53,9 @@ internal static class CapacityPage
     {
         var screen = FirstScreen.Of(view);
         yield return new Box(
-            Small(ThroughputBars.Of(view), "throughput", () => ThroughputBars.Draw(view)),
+            Small(ThroughputBars.Of(view) with { Finding = "Throughput" }, "throughput", () => ThroughputBars.Draw(view)),
             Small(LoadFinalityDrawing.Of(view) with { Finding = "Finality" }, "load-finality", () => LoadFinalityDrawing.Small(view)),
-            Small(MemoryUse.Of(view), "memory-use", () => MemoryUse.Draw(view)))
+            Small(MemoryUse.Of(view) with { Finding = "Memory" }, "memory-use", () => MemoryUse.Draw(view)))
         { Css = "three" };
         yield return DecisionTables.Overview(view);
         if (screen.Hardware.Length > 0)
@@ -88,7 +88,7 @@ internal static class CapacityPage
         List<IReadOnlyList<Experiment.Host>> hosts =
             [.. view.Experiments.Select(e => e.Deployment.Hosts).Where(h => h.Count > 0)];
         if (hosts.Count == 0)
-            return "no shared host";
+            return "each container has its own hardware";
         int count = hosts[0].Count, cores = hosts[0].Sum(h => h.Cores);
         return hosts.TrueForAll(h => h.Count == count && h.Sum(o => o.Cores) == cores) && hosts.Count == view.Experiments.Count()
             ? $"{(count == 1 ? "one host" : $"{count} hosts")}, {cores} cores, {hosts[0].Sum(h => (double)h.Memory.Bytes) / 1e9:0.#} GB"

@@ -14,7 +14,8 @@ internal static class MemoryUse
     private const int RowHeight = 40;
 
     /// <summary>Returns the chart.</summary>
-    public static Chart Of(StudyView view) => new("Memory", "Fullest container as written, at 70 % of its highest load", _ => Draw(view));
+    public static Chart Of(StudyView view) =>
+        new("Memory in use, against each container’s limit", "Fullest container as written, at 70 % of its highest load", _ => Draw(view));
 
     /// <summary>The drawing, which fits every page.</summary>
     public static SvgCanvas Draw(StudyView view)

@@ -16,7 +16,8 @@ internal static class ThroughputBars
     private const int RowsApart = 12;
 
     /// <summary>Returns the chart.</summary>
-    public static Chart Of(StudyView view) => new("Throughput", "Highest sustained load in TPS, on a logarithmic scale", _ => Draw(view));
+    public static Chart Of(StudyView view) =>
+        new("Throughput as written and with the best settings", "Highest sustained load in TPS, on a logarithmic scale", _ => Draw(view));
 
     /// <summary>The drawing, which fits every page.</summary>
     public static SvgCanvas Draw(StudyView view)

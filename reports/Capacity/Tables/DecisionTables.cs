@@ -26,8 +26,9 @@ internal static class DecisionTables
             Size(DailyWrites.Of(s)?.Archive),
         })])
     {
-        Note = "TPS are transactions per second. The likely range (90 %) covers the error of the model and what is unknown about the "
-            + "hardware. Finality is the time until a transaction is final; 95 % are faster than p95, at 70 % of the load as written.",
+        Note = "TPS are transactions per second. “As written” means with the settings of the scenario file. The likely range (90 %) "
+            + "covers the error of the model and what is unknown about the hardware. Finality p95 is the time within which 95 % of the "
+            + "transactions are final. It is given for 70 % of the TPS as written.",
     };
 
     /// <summary>The columns of <see cref="Overview"/> that fit a terminal of 80 characters.</summary>

@@ -55,7 +55,7 @@ internal sealed record CapacityVerdict(string Sentence, string Measurement, stri
 
     private static string Best(StudyView view) => view.Study.BestDesigns.MaxBy(b => b.Best) is { Draws: > 0 } best
         ? $"{ScenarioLabel.Long(best.Scenario)} sustains the most in {NumberFormat.Count(best.Best)} of "
-            + $"{NumberFormat.Count(best.Draws)} draws."
+            + $"{NumberFormat.Count(best.Draws)} samples."
         : "";
 
     /// <summary>The bottleneck with the inputs as stated, the gain that verifies it, and what fails just above the knee.</summary>

@@ -49,7 +49,7 @@ internal static class MethodNotes
             return "No seed was recorded";
         if (study.Scenarios.All(scenario => scenario.Knee is null))
             return $"No knee was found with seed {study.Seeds[0]}";
-        string first = study.IsThorough ? $"The knee was found by bisection, to within 0.75 %, with seed {study.Seeds[0]}"
+        string first = study.IsThorough ? $"The knee was found by bisection. It is accurate to 0.75 % with seed {study.Seeds[0]}"
             : "The knee was measured under a mild overload and confirmed just below it. If that result was unclear, bisection was used. "
                 + $"It is accurate to 3 % with seed {study.Seeds[0]}";
         string others = NumberFormat.WordInside(study.Seeds.Count - 1);

@@ -68,8 +68,9 @@ public sealed class StandInTests : IDisposable
     {
         (await _folder.RunAsync("capacity", "own.yaml", "--seeds", "1", "--out", "c", "--set", "costs.failedCheck=far off")).Exits(0);
 
-        Assert.Contains("the original software was never measured. The costs failed their check",
-            await File.ReadAllTextAsync(_folder["c/report.html"]), StringComparison.Ordinal);
+        string page = await File.ReadAllTextAsync(_folder["c/report.html"]);
+        Assert.Contains("not measurements of other software", page, StringComparison.Ordinal);
+        Assert.Contains("The costs failed their check", page, StringComparison.Ordinal);
     }
 
     [Fact]
