@@ -285,7 +285,9 @@ public sealed partial class CapacityReportTests : IDisposable
         {
             using var picture = SKBitmap.Decode(ChartFiles.Png(() => ChartPainter.Of(chart)));
             int dark = 0;
-            for (int y = 0; y < 60; y++)
+            // A narrow drawing is enlarged more, so its title reaches further down.
+            int titleEnd = Math.Max(60, 22 * picture.Width / chart.Draw(false).Width);
+            for (int y = 0; y < titleEnd; y++)
             {
                 for (int x = 0; x < picture.Width; x++)
                     dark += picture.GetPixel(x, y).Red < 100 ? 1 : 0;
