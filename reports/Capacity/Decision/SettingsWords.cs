@@ -16,7 +16,7 @@ internal static class SettingsWords
     {
         string enough = best.SustainedTps >= scenario.Need ? ""
             : $", {NumberFormat.Percent(best.SustainedTps / scenario.Need)} of the plan,";
-        return $"The same hardware sustains {LoadWords.About(best.SustainedTps)} TPS{enough} with {Changes(scenario, best)}.";
+        return $"The same hardware sustains {NumberFormat.Count(best.SustainedTps)} TPS{enough} with {Changes(scenario, best)}.";
     }
 
     /// <summary>"balances in memory and one node in each container".</summary>

@@ -37,7 +37,7 @@ internal static class ThroughputBars
 
     private static string Described(ScenarioView scenario) =>
         $"{scenario.Label} {LoadWords.About(StudyView.Sustained(scenario.Capacity))} TPS as written"
-        + (scenario.Capacity.Tuned is { } best ? $", {LoadWords.About(best.SustainedTps)} at best" : "");
+        + (scenario.Capacity.Tuned is { } best ? $", {NumberFormat.Count(best.SustainedTps)} at best" : "");
 
     private static Legend LegendOf(bool hasBest, bool hasNeed)
     {
@@ -80,7 +80,7 @@ internal static class ThroughputBars
     /// <summary>The label follows the bar, unless the bar has room for it or the line of the planned load is in the way.</summary>
     private static void Bar(ChartFrame frame, string css, double tps, double top, double need)
     {
-        string label = tps > 0 ? LoadWords.About(tps) : "none";
+        string label = tps <= 0 ? "none" : css == "best" ? NumberFormat.Count(tps) : LoadWords.About(tps);
         double end = tps > 0 ? frame.X(tps) : frame.Left, width = SvgCanvas.TextWidth(label);
         frame.Canvas.Rectangle(css, frame.Left, top, end - frame.Left, BarHeight);
         double mark = need > 0 ? frame.X(need) : double.PositiveInfinity;

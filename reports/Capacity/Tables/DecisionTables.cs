@@ -132,7 +132,8 @@ internal static class DecisionTables
     private static string Likely(ScenarioView scenario) =>
         scenario.Likely is { } likely ? LoadWords.Range(likely.Low, likely.High) : NumberFormat.Nothing;
 
-    private static string Best(ScenarioView scenario) => Load(scenario.Capacity.Tuned?.SustainedTps);
+    private static string Best(ScenarioView scenario) =>
+        scenario.Capacity.Tuned is { } best ? NumberFormat.Count(best.SustainedTps) : NumberFormat.Nothing;
 
     private static string Load(double? tps) => tps switch
     {

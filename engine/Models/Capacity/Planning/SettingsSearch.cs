@@ -24,12 +24,12 @@ public sealed class SettingsSearch(
     /// <summary>A knee is seldom above this share of its ceiling.</summary>
     private const double CeilingShare = 0.97;
 
-    /// <summary>The result is rounded down to two digits, so a finer search would gain little.</summary>
+    /// <summary>A finer search would gain less than seeds differ.</summary>
     private const double Resolution = 1.05;
 
     private const double FirstShare = 0.9;
     private const int CandidatesMax = 10;
-    private const int ConfirmationsMax = 5;
+    private const int ConfirmationsMax = 6;
     private const double StepDown = 0.97;
     private const long ConfirmationWindows = 2;
 
@@ -45,7 +45,8 @@ public sealed class SettingsSearch(
     {
         var space = new SettingsSpace(new Design(scenario, groups), serviceLevel, cancellation);
         IReadOnlyList<SettingsCandidate> peaks = await Task.Run(space.Peaks, cancellation).ConfigureAwait(false);
-        List<SettingsCandidate> waiting = [.. peaks.OrderByDescending(peak => peak.Score)];
+        peaks = [.. peaks.OrderByDescending(peak => peak.Score)];
+        List<SettingsCandidate> waiting = [.. peaks];
         HashSet<string> tried = new(StringComparer.Ordinal) { "" };
         (SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee)? best = null;
         double toBeat = GainMin * knee;
@@ -58,7 +59,7 @@ public sealed class SettingsSearch(
             if (await KneeAsync(experiment, first, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
                 continue;
             (best, toBeat) = ((next, experiment, higher), Lead * higher);
-            waiting.AddRange(space.Neighbours(next).OrderByDescending(neighbour => neighbour.Score));
+            waiting = [.. space.WithSingleNodes(next), .. peaks, .. space.Neighbours(next).OrderByDescending(other => other.Score)];
         }
         if (best is not var (winner, tuned, measured)
             || await ConfirmAsync(tuned, measured, cancellation).ConfigureAwait(false) is not { } confirmed || confirmed.Rate <= knee)
@@ -69,6 +70,14 @@ public sealed class SettingsSearch(
             Finality = confirmed.Finality,
             GivesUp = [.. GivenUp.Between(scenario, tuned).Select(loss => loss.Text)],
         };
+    }
+
+    /// <summary>A round load that is at most 2.5 % lower.</summary>
+    private static double RoundedDown(double tps)
+    {
+        double power = Math.Pow(10, Math.Floor(Math.Log10(tps)));
+        double step = power * (tps / power) switch { < 2 => 0.02, < 4 => 0.05, _ => 0.1 };
+        return SteadyLoad.Rounded(Math.Floor((tps / step) + 1e-9) * step);
     }
 
     /// <summary>The knee of a candidate; null if it is below the lowest load of interest.</summary>
@@ -85,13 +94,13 @@ public sealed class SettingsSearch(
     private async Task<Probe?> ConfirmAsync(ExperimentDefinition winner, double knee, CancellationToken cancellation)
     {
         LoadProbe probe = ProbeFor(winner, knee, ConfirmationWindows);
-        double rate = Planner.Rounded(knee);
+        double rate = RoundedDown(knee);
         for (int attempt = 0; attempt < ConfirmationsMax; attempt++)
         {
             Probe answer = await probe.AskAsync(winner, rate, unchecked(winner.Seed + 1), cancellation).ConfigureAwait(false);
             if (answer.IsSustained)
                 return answer;
-            rate = Planner.Rounded(rate * Math.Pow(StepDown, attempt + 1));
+            rate = RoundedDown(rate * Math.Pow(StepDown, Math.Max(1, attempt)));
         }
         return null;
     }

@@ -47,6 +47,12 @@ internal sealed class SettingsSpace
         from side in Others(of.Choice, axis).Where(other => other.Id != of.Id).GroupBy(other => other.Choice[axis] > of.Choice[axis])
         select side.MaxBy(other => other.Score)!;
 
+    /// <summary>A combination with one node in each container; empty if that is not allowed. Formulas do not see how much nodes on one
+    /// disk delay each other's syncs, so it often sustains more than its score suggests.</summary>
+    public IEnumerable<SettingsCandidate> WithSingleNodes(SettingsCandidate of) => Judge(Lean(of.Choice)) is { } lean ? [lean] : [];
+
+    private static int[] Lean(int[] choice) => [.. choice.Select((option, axis) => axis < SettingsOptions.RoleAxes ? 1 : option)];
+
     private static int[] With(int[] choice, int axis, int option) => [.. choice[..axis], option, .. choice[(axis + 1)..]];
 
     private static double Share(ExperimentDefinition experiment, string? organisation) =>
@@ -58,7 +64,7 @@ internal sealed class SettingsSpace
     private SettingsCandidate? PeakWith(int state)
     {
         int[] asWritten = With(new int[_axes.Length], SettingsOptions.StateAxis, state);
-        int[] lean = [.. asWritten.Select((option, axis) => axis < SettingsOptions.RoleAxes ? 1 : option)];
+        int[] lean = Lean(asWritten);
         int[][] starts = [asWritten, lean, With(lean, 0, 0), With(lean, SettingsOptions.RoleAxes, 1)];
         SettingsCandidate? start = starts.Select(Judge).MaxBy(candidate => candidate?.Score ?? 0);
         return start is null ? null : WithoutNeedless(Climb(start));
