@@ -503,7 +503,7 @@ public sealed record FaultSpan(string Text, double StartMs, double EndMs)
     public bool Equals(FaultSpan? other) => other is not null && (Text, StartMs, EndMs).Equals((other.Text, other.StartMs, other.EndMs));
 
     /// <inheritdoc/>
-    public override int GetHashCode() => StartMs.GetHashCode();
+    public override int GetHashCode() => (int)StartMs;
 }
 
 /// <summary>A container whose fixed memory exceeds its limit.</summary>
