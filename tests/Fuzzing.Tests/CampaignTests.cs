@@ -23,6 +23,19 @@ public sealed class CampaignTests
         Assert.All(reached, name => Assert.True(result.Coverage.Counts.GetValueOrDefault(name) > 0, $"No run reached: {name}."));
     }
 
+    [Theory]
+    [InlineData(304_191)] // A batch that is larger than the stream's window follows a leader's empty entry.
+    [InlineData(304_518)] // Such batches alternate with small operations.
+    [InlineData(309_430)] // An entry is applied between the arrival of a snapshot and its restoring.
+    [Trait("Category", "slow")]
+    public void Rare_schedules_break_no_property(int seed)
+    {
+        CampaignResult result = new Campaign(RandomScenario.Read, 1).Run((ulong)seed, (ulong)seed, Unlimited);
+
+        Assert.Equal(1, result.Seeds);
+        Assert.Equal([], result.Failures.Select(f => f.First.Finding!.Message));
+    }
+
     [Fact]
     public void The_order_in_which_seeds_run_does_not_change_their_results()
     {

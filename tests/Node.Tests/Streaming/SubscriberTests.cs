@@ -23,6 +23,14 @@ public sealed class SubscriberTests
     }
 
     [Fact]
+    public void An_entry_that_is_larger_than_the_window_does_not_wait_behind_an_empty_one()
+    {
+        Subscriber subscriber = Following(window: 1000);
+        subscriber.Add(Given.Entry(1, 1), default);
+        Assert.True(subscriber.HasCredit(5000));
+    }
+
+    [Fact]
     public void A_refused_send_is_repeated_from_its_first_entry()
     {
         Subscriber subscriber = Following();

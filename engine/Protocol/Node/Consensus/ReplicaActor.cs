@@ -209,7 +209,8 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     private void OnApplied(EntryApplied applied, VirtualTime now)
     {
         LogEntry entry = applied.Entry;
-        if (entry.Index <= _ordering.AppliedIndex)
+        // The core takes a snapshot at once, but its order to restore the state may still wait for the end of the inbox.
+        if (entry.Index <= _ordering.AppliedIndex || entry.Index <= _core.AppliedIndex)
             return;
         MemberConfiguration before = _core.Configuration;
         _core.Applied(entry.Index);

@@ -8,8 +8,9 @@ internal sealed class StreamWindow(ByteCount limit)
     private Queue<(LogIndex Last, long Bytes)> _uncredited = new();
     private long _bytes;
 
-    /// <summary>Whether so many more bytes may be sent. Anything may when all is credited.</summary>
-    public bool Allows(long bytes) => _bytes == 0 || _bytes + bytes <= limit.Bytes;
+    /// <summary>Whether so many more bytes may be sent. Anything may while too little is outstanding to earn a prompt credit:
+    /// otherwise a large entry would wait behind a small one, and for ever behind a leader's empty entry.</summary>
+    public bool Allows(long bytes) => _bytes <= limit.Bytes / CommittedStream.CreditsPerWindow || _bytes + bytes <= limit.Bytes;
 
     /// <summary>Counts the bytes of entries up to an index.</summary>
     public void Enter(LogIndex last, long bytes)

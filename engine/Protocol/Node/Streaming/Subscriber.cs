@@ -50,7 +50,7 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, long
     /// <summary>When the first pending entry was known to be committed.</summary>
     public VirtualTime PendingSince { get; private set; }
 
-    /// <summary>Whether credit allows an entry of this size. It always does when nothing is uncredited.</summary>
+    /// <summary>Whether credit allows an entry of this size. It always does when little is uncredited.</summary>
     public bool HasCredit(long bytes) => _window.Allows(bytes);
 
     /// <summary>Whether the next message has room for an entry of this size. An empty one always has.</summary>
