@@ -82,7 +82,9 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
             ["0:0+1 Applied", "0:0+1 final", "1:0+0 the stream has reached its greatest age, so that streams even out over the nodes",
                 "Unavailable"],
             (await ReadAllAsync(call)).Order(StringComparer.Ordinal));
-        using Call next = _client!.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
+        // The old connection is closing, so a call that is opened on it just now may fail too.
+        using GrpcClient reconnected = new(_node!.GrpcPort!.Value);
+        using Call next = reconnected.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
         await SendAllAsync(next, Of(2));
         await FinishNextAsync(TransferOutcome.Applied);
         Assert.Contains("0:0+1 Applied", await ReadAllAsync(next), StringComparer.Ordinal);
