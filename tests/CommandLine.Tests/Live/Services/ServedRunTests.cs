@@ -98,7 +98,7 @@ public sealed class ServedRunTests : IDisposable
         using var server = new TestPostgres();
         PostgresSettings database = await server.NewDatabaseAsync();
         using var run = CommandProcess.Start(_folder.Path,
-            ["run", "live.yaml", "--live", "--in-process", "--set", "duration=8s", "--set", ServedNetwork.SettingOf(database)]);
+            ["run", "live.yaml", "--live", "--in-process", "--set", "duration=20s", "--set", ServedNetwork.SettingOf(database)]);
         await Eventually.HoldsAsync(async () => await server.ExportedAsync(database.Database) > 0, () => $"it exports: {run.LastSaid}");
 
         server.Kill();
