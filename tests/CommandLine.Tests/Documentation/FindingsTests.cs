@@ -1,12 +1,10 @@
-using Aurigraph.CommandLine.Tests.Live;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
 
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
 /// <summary>What the manual says about Options A, B and C is taken from their report. <c>.ci/findings</c> writes it again.</summary>
-/// <remarks>The study keeps all cores busy for minutes, which would delay the tests with real nodes.</remarks>
-[Collection(SerialCollection.Name)]
+[Collection(nameof(ReferencePage))]
 public sealed class FindingsTests
 {
     private const string Hardware = "**For the planned load:** ";
