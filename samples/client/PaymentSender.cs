@@ -92,9 +92,17 @@ internal sealed class PaymentSender(
 
     private async Task WriteAsync(IClientStreamWriter<Batch> stream, Payment[][] batches)
     {
-        foreach (Payment[] batch in batches)
-            await stream.WriteAsync(new Batch { Transactions = Encode(batch) }).ConfigureAwait(false);
-        await stream.CompleteAsync().ConfigureAwait(false);
+        try
+        {
+            foreach (Payment[] batch in batches)
+                await stream.WriteAsync(new Batch { Transactions = Encode(batch) }).ConfigureAwait(false);
+            await stream.CompleteAsync().ConfigureAwait(false);
+        }
+        catch (Exception lost) when (lost is IOException or System.Net.Http.HttpRequestException)
+        {
+            // If the connection breaks in the middle of a write, the library passes on the error of the socket as it is.
+            throw new RpcException(new Status(StatusCode.Unavailable, lost.Message, lost));
+        }
     }
 
     private ByteString Encode(Payment[] batch)

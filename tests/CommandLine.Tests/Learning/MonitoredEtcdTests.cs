@@ -12,6 +12,9 @@ namespace Aurigraph.CommandLine.Tests.Learning;
 [Collection(LiveCollection.Name)]
 public sealed class MonitoredEtcdTests
 {
+    /// <summary>The fit needs most of a minute of CPU time, and shares two cores with up to eight other long tests.</summary>
+    private static readonly TimeSpan FitDeadline = TimeSpan.FromMinutes(15);
+
     [Requires("etcd", "prometheus")]
     public async Task The_metrics_of_etcd_give_a_table_that_a_run_uses()
     {
@@ -27,8 +30,9 @@ public sealed class MonitoredEtcdTests
             foreach (double rate in (double[])[100, 20, 200, 60])
                 await load.OpenAsync(random => client.PutAsync(random, design.ValueBytes), rate, 0, 5);
 
-            (await folder.RunAsProcessAsync("calibrate", "--prometheus", prometheus.Url, "--scenario", "monitored.yaml",
-                "--mapping", "etcd", "--from", from, "--to", Now(), "--out", "costs.yaml")).Exits(0);
+            using var fit = CommandProcess.Start(folder.Path, ["calibrate", "--prometheus", prometheus.Url, "--scenario", "monitored.yaml",
+                "--mapping", "etcd", "--from", from, "--to", Now(), "--out", "costs.yaml"]);
+            (await fit.EndAsync(FitDeadline)).Exits(0);
         }
 
         Assert.Contains("costs.html", folder.Entries);
