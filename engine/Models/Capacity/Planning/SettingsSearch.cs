@@ -7,7 +7,7 @@ namespace Aurigraph.Capacity.Planning;
 
 /// <summary>Finds the <see cref="BestSettings"/> of a scenario. Formulas propose candidates, and the most promising one has its knee
 /// measured. The others then challenge it: each is offered a little more than that knee, and takes its place if it sustains that load.
-/// A run with another seed confirms the winner.</summary>
+/// A run with another seed confirms the winner. If that lowers its load clearly, the others may challenge it once more.</summary>
 /// <param name="runner">Runs the simulations.</param>
 /// <param name="serviceLevel">The conditions that a load must meet.</param>
 /// <param name="read">Reads the scenario with some changes, so that a written file means what was simulated. Returns null if the changes
@@ -46,30 +46,51 @@ public sealed class SettingsSearch(
         var space = new SettingsSpace(new Design(scenario, groups), serviceLevel, cancellation);
         IReadOnlyList<SettingsCandidate> peaks = await Task.Run(space.Peaks, cancellation).ConfigureAwait(false);
         peaks = [.. peaks.OrderByDescending(peak => peak.Score)];
-        List<SettingsCandidate> waiting = [.. peaks];
-        HashSet<string> tried = new(StringComparer.Ordinal) { "" };
-        (SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee)? best = null;
-        double toBeat = GainMin * knee;
+        if (await ContestAsync(space, peaks, lucky: null, GainMin * knee, cancellation).ConfigureAwait(false) is not { } winner)
+            return null;
+        Probe? confirmed = await ConfirmAsync(winner, cancellation).ConfigureAwait(false);
+        if (confirmed is null || Lead * confirmed.Rate < winner.Knee)
+        {
+            // The winner was lucky, so the others had to beat a load that it does not sustain.
+            double toBeat = Math.Max(GainMin * knee, Lead * (confirmed?.Rate ?? 0));
+            if (await ContestAsync(space, peaks, winner.Candidate, toBeat, cancellation).ConfigureAwait(false) is { } second
+                && await ConfirmAsync(second, cancellation).ConfigureAwait(false) is { } higher && higher.Rate > (confirmed?.Rate ?? 0))
+                (winner, confirmed) = (second, higher);
+        }
+        if (confirmed is null || confirmed.Rate <= knee)
+            return null;
+        return new BestSettings(winner.Candidate.Changes, winner.Candidate.CeilingTps, confirmed.Rate)
+        {
+            Experiment = winner.Experiment,
+            Finality = confirmed.Finality,
+            GivesUp = [.. GivenUp.Between(scenario, winner.Experiment).Select(loss => loss.Text)],
+        };
+    }
+
+    private static List<SettingsCandidate> Challengers(
+        SettingsSpace space, IReadOnlyList<SettingsCandidate> peaks, SettingsCandidate best) =>
+        [.. space.WithSingleNodes(best), .. peaks, .. space.Neighbours(best).OrderByDescending(other => other.Score)];
+
+    /// <summary>Tries candidates in turn. Returns the one with the highest knee; null if none sustains the load to beat.</summary>
+    /// <remarks>A second contest begins with the challengers of the lucky winner of the first, and leaves that one out.</remarks>
+    private async Task<Winner?> ContestAsync(SettingsSpace space, IReadOnlyList<SettingsCandidate> peaks,
+        SettingsCandidate? lucky, double toBeat, CancellationToken cancellation)
+    {
+        List<SettingsCandidate> waiting = lucky is null ? [.. peaks] : Challengers(space, peaks, lucky);
+        HashSet<string> tried = new(StringComparer.Ordinal) { lucky?.Id ?? "" };
+        Winner? best = null;
         while (tried.Count <= CandidatesMax && waiting.Find(c => !tried.Contains(c.Id) && CeilingShare * c.CeilingTps > toBeat) is { } next)
         {
             tried.Add(next.Id);
             if (read(next.Changes) is not { } experiment)
                 continue;
-            double first = best is null ? FirstShare * next.Score : toBeat;
+            double first = best is null && lucky is null ? FirstShare * next.Score : toBeat;
             if (await KneeAsync(experiment, first, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
                 continue;
-            (best, toBeat) = ((next, experiment, higher), Lead * higher);
-            waiting = [.. space.WithSingleNodes(next), .. peaks, .. space.Neighbours(next).OrderByDescending(other => other.Score)];
+            (best, toBeat) = (new Winner(next, experiment, higher), Lead * higher);
+            waiting = Challengers(space, peaks, next);
         }
-        if (best is not var (winner, tuned, measured)
-            || await ConfirmAsync(tuned, measured, cancellation).ConfigureAwait(false) is not { } confirmed || confirmed.Rate <= knee)
-            return null;
-        return new BestSettings(winner.Changes, winner.CeilingTps, confirmed.Rate)
-        {
-            Experiment = tuned,
-            Finality = confirmed.Finality,
-            GivesUp = [.. GivenUp.Between(scenario, tuned).Select(loss => loss.Text)],
-        };
+        return best;
     }
 
     /// <summary>A round load that is at most 2.5 % lower.</summary>
@@ -91,8 +112,9 @@ public sealed class SettingsSearch(
     }
 
     /// <summary>The knee is the best of many runs with one seed, so it may owe something to luck.</summary>
-    private async Task<Probe?> ConfirmAsync(ExperimentDefinition winner, double knee, CancellationToken cancellation)
+    private async Task<Probe?> ConfirmAsync(Winner best, CancellationToken cancellation)
     {
+        (_, ExperimentDefinition winner, double knee) = best;
         LoadProbe probe = ProbeFor(winner, knee, ConfirmationWindows);
         double rate = RoundedDown(knee);
         for (int attempt = 0; attempt < ConfirmationsMax; attempt++)
@@ -110,4 +132,7 @@ public sealed class SettingsSearch(
         Duration window = DesignTrial.FirstWindow(candidate, tps) * windows;
         return LoadProbe.Covering(runner, serviceLevel, window);
     }
+
+    /// <summary>A candidate with its scenario, and the knee that it has with the scenario's seed.</summary>
+    private sealed record Winner(SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee);
 }
