@@ -57,7 +57,10 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         if (storage is not null)
             StorageBuilder.Check(storage, root.GetOr(ScenarioKeys.Workload, null), deployment, context);
         IReadOnlyList<Threshold> thresholds = ScenarioChecks.Run(root, deployment, context);
-        return context.Errors.Count > 0 || deployment is null
-            ? null : new ResolvedScenario(root, ExperimentBuilder.Build(root, deployment, thresholds));
+        if (context.Errors.Count > 0 || deployment is null)
+            return null;
+        ExperimentDefinition experiment = ExperimentBuilder.Build(root, deployment, thresholds);
+        DetailChecks.Run(root, experiment, context);
+        return context.Errors.Count > 0 ? null : new ResolvedScenario(root, experiment);
     }
 }

@@ -15,6 +15,7 @@ internal static class ProjectRules
     private const string Shared = "engine/Worlds/Shared";
     private const string Simulation = "engine/Worlds/Simulation";
     private const string Storage = "engine/Worlds/Storage";
+    private const string NativeStorage = "engine/Worlds/NativeStorage";
     private const string Live = "engine/Worlds/Live";
     private const string Runs = "engine/Tools/Runs";
     private const string Testbed = "engine/Tools/Testbed";
@@ -42,10 +43,11 @@ internal static class ProjectRules
         ["network-models"] = new(true, [Units], []),
         [Experiment] = new(true, [Consensus, Units, "network-models"], []),
         [Capacity] = new(false, [Experiment, Measurement], ["MathNet.Numerics"]),
-        [Shared] = new(true, [Node, Experiment, Checkers], []),
+        [Shared] = new(true, [Node, Experiment, Checkers, Storage], []),
         [Simulation] = new(true, [Shared], []),
-        [Storage] = new(false, [Node, Experiment], ["RocksDB"]),
-        [Live] = new(false, [Shared, Storage],
+        [Storage] = new(true, [Node, Experiment], []),
+        [NativeStorage] = new(false, [Storage], ["RocksDB"]),
+        [Live] = new(false, [Shared, NativeStorage],
             ["Akka.Cluster", "BouncyCastle.Cryptography", "Grpc.AspNetCore", "Npgsql", "NSec.Cryptography",
                 "OpenTelemetry.Exporter.OpenTelemetryProtocol", "StackExchange.Redis"]),
         ["reports"] = new(false, [Measurement, Experiment, Capacity],

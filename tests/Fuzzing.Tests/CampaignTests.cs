@@ -1,6 +1,7 @@
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Writers;
 using Aurigraph.Scenarios;
+using Aurigraph.Simulation.Files;
 
 namespace Aurigraph.Fuzzing.Tests;
 
@@ -21,6 +22,8 @@ public sealed class CampaignTests
         string[] reached = ["leader elected", "log truncated", "log replaced by snapshot", "members adopted", "new disk generation",
             "snapshot restored"];
         Assert.All(reached, name => Assert.True(result.Coverage.Counts.GetValueOrDefault(name) > 0, $"No run reached: {name}."));
+        Assert.Contains(SimulatedRarePaths.NameLost, result.Coverage.Counts.Keys);
+        Assert.Empty(result.Coverage.Missed);
     }
 
     [Theory]
@@ -30,7 +33,7 @@ public sealed class CampaignTests
     [Trait("Category", "slow")]
     public void Rare_schedules_break_no_property(int seed)
     {
-        CampaignResult result = new Campaign(RandomScenario.Read, 1).Run((ulong)seed, (ulong)seed, Unlimited);
+        CampaignResult result = new Campaign(RandomScenario.ReadSizes, 1).Run((ulong)seed, (ulong)seed, Unlimited);
 
         Assert.Equal(1, result.Seeds);
         Assert.Equal([], result.Failures.Select(f => f.First.Finding!.Message));

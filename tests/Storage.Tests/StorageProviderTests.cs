@@ -2,6 +2,7 @@ using Aurigraph.Contracts.Tests.Storage;
 using Aurigraph.Experiment;
 using Aurigraph.Storage.Audits;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
 
@@ -132,7 +133,7 @@ public sealed class StorageProviderTests : IDisposable
         new() { Cluster = "net", Node = NodeId.Validator(1), SegmentSize = new ByteCount(65_536) };
 
     private NodeStorage Open(NodeStorageSettings? settings = null) =>
-        StorageProvider.Open(Path, settings ?? Settings, failure => throw failure, TimeProvider.System);
+        StorageProvider.Open(LocalMachine.At(Path), settings ?? Settings, failure => throw failure, TimeProvider.System);
 
     private void Store(NodeStorage storage, params int[] indices)
     {

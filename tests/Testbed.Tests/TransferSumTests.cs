@@ -6,6 +6,7 @@ using Aurigraph.Node.Transactions;
 using Aurigraph.Scenarios;
 using Aurigraph.Testbed.Audits;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 
 namespace Aurigraph.Testbed.Tests;
 
@@ -27,7 +28,7 @@ public sealed class TransferSumTests
     public TransferSumTests()
     {
         _source = new TransferSource(_experiment, null, 1);
-        _ledger = new AccountBook(LiveNode.AccountsOf(_experiment));
+        _ledger = new AccountBook(LedgerSetup.AccountsOf(_experiment));
         byte[] made = _source.Next(100);
         for (int i = 0; i < Applied; i++)
             _ledger.Apply(Transfer.Read(made.AsSpan(i * _source.Size)));

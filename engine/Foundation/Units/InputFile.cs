@@ -33,7 +33,8 @@ public static class InputFile
     /// <exception cref="UnauthorizedAccessException">Access to the file is denied.</exception>
     public static byte[] ReadBytes(string path, long bytesMax) => IsEmpty(path, bytesMax) ? [] : File.ReadAllBytes(path);
 
-    private static string Decode(byte[] bytes)
+    /// <summary>Decodes the bytes of a file as <see cref="ReadText"/> does.</summary>
+    public static string Decode(byte[] bytes)
     {
         // Without a mark, the zero bytes of the first two characters show UTF-16. A mark overrides the choice.
         Encoding encoding = bytes switch

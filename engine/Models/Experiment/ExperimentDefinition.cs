@@ -96,6 +96,9 @@ public sealed record ExperimentDefinition
     /// <summary>Whether a run fails if the history of its clients' operations is too complex to check.</summary>
     public bool UndecidedFails { get; init; } = true;
 
+    /// <summary>How much of a node a simulation runs.</summary>
+    public SimulationSettings Simulation { get; init; } = SimulationSettings.Default;
+
     /// <summary>Where nodes listen in live runs.</summary>
     public LiveSettings Live { get; init; } = LiveSettings.Default;
 

@@ -44,6 +44,8 @@ public static class CampaignReport
             yield return new("recovery", Recovery(result.Resumptions, result.Seeds));
         foreach ((int line, string[] counts) in result.Coverage.Counts.Select(c => $"{c.Key} {c.Value:#,0}").Chunk(EventsPerLine).Index())
             yield return new(line == 0 ? "covered" : "", string.Join(", ", counts));
+        foreach ((int line, string[] paths) in result.Coverage.Missed.Chunk(EventsPerLine).Index())
+            yield return new(line == 0 ? "missed" : "", string.Join(", ", paths));
     }
 
     private static string Recovery(Resumptions waits, long seeds)

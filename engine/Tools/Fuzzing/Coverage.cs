@@ -1,4 +1,5 @@
 using Aurigraph.Node.Events;
+using Aurigraph.Simulation.Files;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Events;
 
@@ -12,6 +13,10 @@ public sealed class Coverage : IEventLog
 
     /// <summary>The number of times that each kind of event happened, in alphabetical order.</summary>
     public IReadOnlyDictionary<string, long> Counts => _counts;
+
+    /// <summary>The rare paths of the stores that no run has taken. Empty if none was taken at all, as without full detail.</summary>
+    public IReadOnlyList<string> Missed =>
+        SimulatedRarePaths.All.Any(_counts.ContainsKey) ? [.. SimulatedRarePaths.All.Where(path => !_counts.ContainsKey(path))] : [];
 
     /// <inheritdoc/>
     public void Add(VirtualTime at, NodeEvent nodeEvent)
@@ -32,6 +37,7 @@ public sealed class Coverage : IEventLog
 
     private static string? NameOf(NodeEvent nodeEvent) => nodeEvent switch
     {
+        RarePathTaken rare => rare.Path,
         FaultBegan fault => $"fault {fault.Kind}",
         LeaderChanged change when change.Leader == change.Node => "leader elected",
         ConfigurationAdopted => "members adopted",

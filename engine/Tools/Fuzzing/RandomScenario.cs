@@ -14,19 +14,22 @@ public static class RandomScenario
     private const int HugeAccountDrains = 4;
 
     /// <summary>Draws and reads the scenario of a seed, for a simulation.</summary>
-    public static ScenarioReading Read(ulong seed) => Read(seed, isLive: false);
+    public static ScenarioReading Read(ulong seed) => Read(seed, isLive: false, mayBeFull: true);
+
+    /// <summary>Draws and reads the scenario that a seed has without full detail.</summary>
+    internal static ScenarioReading ReadSizes(ulong seed) => Read(seed, isLive: false, mayBeFull: false);
 
     /// <summary>Draws and reads a scenario for real processes on two cores, with 6 s of load. Its windows and backlogs have full
     /// size.</summary>
-    public static ScenarioReading ReadLive(ulong seed) => Read(seed, isLive: true);
+    public static ScenarioReading ReadLive(ulong seed) => Read(seed, isLive: true, mayBeFull: false);
 
     private static bool HasHugeAccounts(ExperimentDefinition experiment) =>
         experiment.Storage.IsOnDisk && experiment.Storage.DataSize.Bytes / experiment.Workload.Accounts.Count >= HugeAccountBytes;
 
-    private static ScenarioReading Read(ulong seed, bool isLive)
+    private static ScenarioReading Read(ulong seed, bool isLive, bool mayBeFull)
     {
         var swarm = new Swarm(seed);
-        var outline = new Outline(swarm, isLive);
+        var outline = new Outline(swarm, isLive, mayBeFull);
         swarm.Always("schema", "aurigraph.sim/1");
         swarm.Always("name", $"seed-{seed}");
         swarm.Always("seed", seed);

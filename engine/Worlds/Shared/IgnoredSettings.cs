@@ -25,6 +25,8 @@ public static class IgnoredSettings
         new("runtime.pauses", e => e.Pauses is not null, "a process pauses only for its own garbage collection"),
         new("runtime.startup", e => e.Startup > Duration.Zero, "a node starts as fast as it can"),
         new("safety.liveness", e => e.MustRecover, "a run that does not recover only warns"),
+        new("simulation.irregular", e => e.Simulation.Irregular > 0, "the load driver sends only plain payments"),
+        new("simulation.segmentSize", e => e.Simulation.SegmentSize != SimulationSettings.Default.SegmentSize, "segments have 64MiB"),
         new("storage.writeAmplification", e => e.Storage.WriteAmplification is not null, "the state store writes what it needs"),
         new("workload.client.failover", e => e.Workload.FailsOver && e.Faults.Count > 0, "the load driver stays with each node"),
         new("workload.client.latency", e => e.Workload is { Protocol: not ClientProtocol.Driver, ClientLatency.Nanoseconds: > 0 },

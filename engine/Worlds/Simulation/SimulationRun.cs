@@ -93,6 +93,8 @@ public static class SimulationRun
         bool complete = Load(world, progress, cancellation) && Drain(world, cancellation);
         world.Conservation.CheckAll();
         OperationFigures? operations = JudgeOperations(world);
+        if (complete)
+            world.Full?.CheckArchives();
         if (complete && world.Experiment.MustRecover)
             world.Recorder.Safety.Note(RecoveryJudge.Violation(world));
         return (complete, operations);

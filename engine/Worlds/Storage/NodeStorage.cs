@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Archives;
@@ -49,6 +50,13 @@ public sealed class NodeStorage : IAsyncDisposable
     /// <summary>The node that the data belongs to.</summary>
     public NodeIdentity Identity => _folder.Identity;
 
+    /// <summary>The highest durable index in the archive; 0 if there is none.</summary>
+    public long ArchiveEnd => _archive.Extent.LastIndex;
+
+    /// <summary>Makes a new folder that of a cluster which was founded before its nodes ever ran. Call it before the node starts.</summary>
+    /// <exception cref="StoreFailedException">The identity cannot be written.</exception>
+    public void PresetFounding() => _folder.SaveDiskGeneration(DiskGeneration.Preset);
+
     /// <summary>Whether the log holds the body of a batch, with or without an entry.</summary>
     public bool HasBody(BatchReference batch) => _log.HasBody(batch);
 
@@ -56,8 +64,7 @@ public sealed class NodeStorage : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _touchTimer.DisposeAsync().ConfigureAwait(false);
-        await Task.Factory.StartNew(Close, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
-            .ConfigureAwait(false);
+        await _folder.Path.Machine.RunAsync(Close).ConfigureAwait(false);
     }
 
     /// <summary>Reads the memory that the state store holds; null with LevelDB, which does not tell. Thread-safe.</summary>
@@ -90,8 +97,8 @@ public sealed class NodeStorage : IAsyncDisposable
     /// <summary>Without syncs, a power loss may take what was written, so the end of the log is not recorded then.</summary>
     private FolderParts Parts() => new(
         _settings.Sync == SyncMode.Batch ? _log.CommittedTo : default, State.IsDurable,
-        _folder.Identity.Parts.HasProtocol || File.Exists(Path.Combine(_folder.Path, StorageProvider.ProtocolFile)),
-        _archive.Extent.LastIndex, File.Exists(Path.Combine(_folder.Path, StorageProvider.SettingsFile)));
+        _folder.Identity.Parts.HasProtocol || _folder.Path.Child(StorageProvider.ProtocolFile).IsFile,
+        _archive.Extent.LastIndex, _folder.Path.Child(StorageProvider.SettingsFile).IsFile);
 
     private void Touch()
     {

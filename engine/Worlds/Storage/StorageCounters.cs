@@ -1,14 +1,12 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using Aurigraph.Storage.States;
-using Aurigraph.Storage.Writing;
 
 namespace Aurigraph.Storage;
 
 /// <summary>What the stores of one node have done since they were opened. Thread-safe.</summary>
 public sealed class StorageCounters
 {
-    private readonly ConcurrentQueue<ThreadClock> _writers = new();
+    private readonly ConcurrentQueue<Func<long>> _writers = new();
     private long _bytesWritten;
     private long _syncs;
     private long _writes;
@@ -45,10 +43,10 @@ public sealed class StorageCounters
 
     /// <summary>CPU time of the running threads that write log, archive and checkpoints, nanoseconds; 0 where the system does not
     /// tell.</summary>
-    public long WriterNanoseconds => _writers.Sum(clock => clock.Nanoseconds);
+    public long WriterNanoseconds => _writers.Sum(clock => clock());
 
-    /// <summary>Counts the calling thread as a writer. A store has a fixed number of them.</summary>
-    internal void AddWriter() => _writers.Enqueue(new ThreadClock());
+    /// <summary>Counts a thread as a writer, by its CPU time in nanoseconds. A store has a fixed number of them.</summary>
+    internal void AddWriter(Func<long> clock) => _writers.Enqueue(clock);
 
     internal void LookedUp(long accounts, LookupCost cost)
     {
@@ -62,9 +60,9 @@ public sealed class StorageCounters
 
     internal void Acknowledged(long writes) => Interlocked.Add(ref _writes, writes);
 
-    internal void Synced(long startedAt)
+    internal void Synced(long nanoseconds)
     {
         Interlocked.Increment(ref _syncs);
-        Interlocked.Add(ref _syncNanoseconds, (long)Stopwatch.GetElapsedTime(startedAt).TotalNanoseconds);
+        Interlocked.Add(ref _syncNanoseconds, nanoseconds);
     }
 }

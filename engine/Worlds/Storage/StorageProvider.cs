@@ -29,11 +29,11 @@ public static class StorageProvider
     /// changed.</exception>
     /// <exception cref="StoreFailedException">The disk is full or fails, too many files are open, or an access is denied.</exception>
     /// <exception cref="StorageException">Durable data is damaged, or a newer version of the program wrote it.</exception>
-    public static NodeStorage Open(string path, NodeStorageSettings settings, Action<Exception> failed, TimeProvider time)
+    public static NodeStorage Open(StorePath path, NodeStorageSettings settings, Action<Exception> failed, TimeProvider time)
     {
         try
         {
-            FolderAccess.Require(path, writes: true);
+            path.Machine.Files.RequireAccess(path, writes: true);
             StoredSettings.Require(path, settings);
             return OpenStores(path, settings, failed, time);
         }
@@ -44,10 +44,10 @@ public static class StorageProvider
     }
 
     /// <summary>The folder of the state store of an engine.</summary>
-    internal static string StateFolderOf(string path, StateEngine engine) =>
-        Path.Combine(path, engine == StateEngine.LevelDb ? LevelStateFolder : StateFolder);
+    internal static StorePath StateFolderOf(StorePath path, StateEngine engine) =>
+        path.Child(engine == StateEngine.LevelDb ? LevelStateFolder : StateFolder);
 
-    private static NodeStorage OpenStores(string path, NodeStorageSettings settings, Action<Exception> failed, TimeProvider time)
+    private static NodeStorage OpenStores(StorePath path, NodeStorageSettings settings, Action<Exception> failed, TimeProvider time)
     {
         var folder = DataFolder.Open(path, settings.Cluster, settings.Node, settings.ScenarioDigest, time, settings.OrdersNonces);
         var opened = new Stack<IDisposable>([folder]);
@@ -63,13 +63,13 @@ public static class StorageProvider
             MissingParts.RequireProtocol(path, folder.Identity.Parts);
             ReplaceLostLog(folder, notes);
             var log = new DurableLogStore(
-                folder, Path.Combine(path, LogFolder), segments with { KnownEnd = folder.Identity.Parts.LogEnd }, counters, notes, failed);
+                folder, path.Child(LogFolder), segments with { KnownEnd = folder.Identity.Parts.LogEnd }, counters, notes, failed);
             opened.Push(log);
             CheckStateFiles(folder, settings.Engine, log.Begin, notes);
             IStateStore state = OpenState(path, settings, counters, failed);
             if (state is IDisposable closing)
                 opened.Push(closing);
-            var archive = new DurableArchive(Path.Combine(path, ArchiveFolder), segments, counters, notes, failed, time);
+            var archive = new DurableArchive(path.Child(ArchiveFolder), segments, counters, notes, failed, time);
             opened.Push(archive);
             return new NodeStorage(folder, settings, log, state, archive, counters, notes, time, failed);
         }
@@ -89,7 +89,7 @@ public static class StorageProvider
         folder.BeginDiskGeneration();
         folder.Touch(folder.Identity.Parts with { LogEnd = default });
         notes.Add(new RecoveryNote(
-            Path.Combine(folder.Path, LogFolder), 0,
+            folder.Path.Child(LogFolder), 0,
             "the log is missing from the data folder. The node has lost what it acknowledged, and starts a new disk generation"));
     }
 
@@ -98,7 +98,7 @@ public static class StorageProvider
     {
         if (engine == StateEngine.Memory)
             return;
-        string state = StateFolderOf(folder.Path, engine);
+        StorePath state = StateFolderOf(folder.Path, engine);
         if (DatabaseFiles.Exist(state))
         {
             DatabaseFiles.Journals(state, folder.Identity.Parts.HasState);
@@ -109,29 +109,23 @@ public static class StorageProvider
             notes.Add(new RecoveryNote(state, 0, "the state store is missing. The node builds it again from its log, or from validators"));
     }
 
-    private static IStateStore OpenState(string path, NodeStorageSettings settings, StorageCounters counters, Action<Exception> failed)
+    private static IStateStore OpenState(StorePath path, NodeStorageSettings settings, StorageCounters counters, Action<Exception> failed)
     {
         if (settings.Engine == StateEngine.Memory)
             return new MemoryStateStore();
-        string folder = StateFolderOf(path, settings.Engine);
+        StorePath folder = StateFolderOf(path, settings.Engine);
         StateStoreSettings kept = settings.State with { IsSynced = settings.Sync == SyncMode.Batch, Disk = settings.Disk };
         return new DatabaseStateStore(folder, OpenDatabase(folder, settings.Engine, kept), kept, counters, failed);
     }
 
-    /// <summary>Both databases copy what their write-ahead logs hold into new files when they open, so no doubtful write stays.</summary>
-    private static IKeyValueDatabase OpenDatabase(string folder, StateEngine engine, StateStoreSettings settings)
+    private static IKeyValueDatabase OpenDatabase(StorePath folder, StateEngine engine, StateStoreSettings settings)
     {
         Durable.CreateFolder(folder);
-        IKeyValueDatabase database = engine switch
-        {
-            StateEngine.RocksDb => RocksDatabase.Open(folder, settings),
-            StateEngine.LevelDb => LevelDatabase.Open(folder, settings),
-            _ => throw new ArgumentOutOfRangeException(nameof(engine), engine, "Unknown state store."),
-        };
+        IKeyValueDatabase database = folder.Machine.OpenDatabase(folder, engine, settings);
         try
         {
             // LevelDB does not sync the name of the file that leads to the new ones.
-            Durable.SyncFolder(folder);
+            folder.SyncFolder();
             return database;
         }
         catch

@@ -11,6 +11,10 @@ public sealed class StoreFailedException(string place, string what, Exception ca
     /// <summary>Whether the disk is full.</summary>
     public bool IsDiskFull { get; } = Hindrances.Of(cause) == Hindrance.FullDisk;
 
+    /// <summary>The exception to report for one that a read has thrown.</summary>
+    public static Exception OfRead(string place, Exception failure) =>
+        IsCause(failure) ? new StoreFailedException(place, $"the store cannot read: {failure.Message}", failure) : failure;
+
     /// <summary>Whether an exception is one with which .NET reports a failed request to the file system.</summary>
     internal static bool IsCause(Exception failure) => failure is IOException or UnauthorizedAccessException;
 }

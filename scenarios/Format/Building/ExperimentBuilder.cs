@@ -54,6 +54,7 @@ internal static class ExperimentBuilder
             Workload = workload,
             Faults = [.. root.Get(ScenarioKeys.Faults).Select(f => FaultBuilder.Build(f.Value, deployment))],
             Thresholds = thresholds,
+            Simulation = SimulationKeys.Settings(root.GetOr(ScenarioKeys.Simulation, null)),
             Live = LiveBuilder.Build(root.GetOr(ScenarioKeys.Live, null)),
             SafetyChecks = root.Get(ScenarioKeys.Safety).Get(ScenarioKeys.Checks),
             MustRecover = root.Get(ScenarioKeys.Safety).Get(ScenarioKeys.Liveness),

@@ -75,7 +75,7 @@ internal static class ChaosPlan
             for (int attempt = 0; attempt < Attempts; attempt++)
             {
                 Func<IFaultFields, Fault> read = kinds[(int)generator.NextInt64(kinds.Count)];
-                if (DrawnFault.Draw(read, generator, experiment.Deployment, at, longest) is not var (fault, text)
+                if (DrawnFault.Draw(read, generator, experiment, at, longest) is not var (fault, text)
                     || budget?.TrySpend(fault) == false)
                     continue;
                 drawn.Add(text);

@@ -11,27 +11,29 @@ internal sealed class DrawnFault : IFaultFields
 {
     private readonly SeededGenerator _generator;
     private readonly Deployment _deployment;
+    private readonly bool _isFull;
     private readonly Duration _at;
     private readonly Duration _longest;
     private readonly List<string> _entries = [];
     private bool _isRefused;
 
-    private DrawnFault(SeededGenerator generator, Deployment deployment, Duration at, Duration longest)
+    private DrawnFault(SeededGenerator generator, ExperimentDefinition experiment, Duration at, Duration longest)
     {
-        (_generator, _deployment, _at, _longest) = (generator, deployment, at, longest);
+        (_generator, _deployment, _at, _longest) = (generator, experiment.Deployment, at, longest);
+        _isFull = experiment.Simulation.Detail == SimulationDetail.Full;
     }
 
     /// <summary>Draws a fault.</summary>
     /// <param name="read">Reads the kind.</param>
     /// <param name="generator">The source of randomness.</param>
-    /// <param name="deployment">The nodes to choose targets from.</param>
+    /// <param name="experiment">Has the nodes to choose targets from, and the level of detail.</param>
     /// <param name="at">When it fires.</param>
     /// <param name="longest">Longest time that it lasts; at least 1 ms.</param>
     /// <returns>The fault and its text; null if the drawn values contradict each other.</returns>
     public static (Fault Fault, string Text)? Draw(
-        Func<IFaultFields, Fault> read, SeededGenerator generator, Deployment deployment, Duration at, Duration longest)
+        Func<IFaultFields, Fault> read, SeededGenerator generator, ExperimentDefinition experiment, Duration at, Duration longest)
     {
-        DrawnFault fields = new(generator, deployment, at, longest);
+        DrawnFault fields = new(generator, experiment, at, longest);
         Fault fault = read(fields);
         return fields._isRefused ? null : (fault, $"{{ {string.Join(", ", fields._entries)} }}");
     }
@@ -86,6 +88,11 @@ internal sealed class DrawnFault : IFaultFields
     public Duration? Time(string key, string meaning, string otherwise) => Chance(0.9) ? Write(key, Length()) : null;
 
     /// <inheritdoc/>
+    /// <remarks>From a second to about a month.</remarks>
+    public Duration? DateError(string key, string meaning) => _isFull && Chance(0.3)
+        ? Write(key, Duration.FromSeconds(Math.Floor(DeterministicMath.Pow(3e6, _generator.NextDouble())))) : null;
+
+    /// <inheritdoc/>
     public Duration? Latency(string key, string meaning, string otherwise) => Chance(0.5) ? Write(key, Length() / 10) : null;
 
     /// <inheritdoc/>
@@ -131,9 +138,10 @@ internal sealed class DrawnFault : IFaultFields
     public T Choice<T>(string key, string meaning, T standard)
         where T : struct, Enum
     {
-        T[] values = Enum.GetValues<T>();
-        T value = values[_generator.NextInt64(values.Length)];
-        return Write(key, value, value.ToString().ToLowerInvariant());
+        // Only the real stores tell a failed sync from a failed write, or a copy from its original.
+        T[] values = [.. Enum.GetValues<T>().Where(value => _isFull || value is not (DiskRequests.Syncs or DiskAfterCrash.Restored))];
+        T drawn = values[_generator.NextInt64(values.Length)];
+        return Write(key, drawn, drawn.ToString().ToLowerInvariant());
     }
 
     /// <inheritdoc/>

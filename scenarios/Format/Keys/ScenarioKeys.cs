@@ -73,10 +73,12 @@ internal static class ScenarioKeys
     public static readonly Key<KeyValues> Safety = new("safety", new GroupShape("the safety group", Checks, Liveness, Undecided),
         "Safety checks.") { Default = "{}" };
 
+    public static readonly Key<KeyValues> Simulation = new("simulation", SimulationKeys.Group,
+        "How much of a node a simulation runs.") { DefaultNote = "`detail: sizes`" };
     public static readonly Key<KeyValues> Live = new("live", LiveKeys.Group,
         "Settings of live runs: addresses, certificates and share of the cores.") { DefaultNote = "a cluster on this machine" };
 
     public static readonly GroupShape Root = new("a scenario", Schema, Name, Description, Seed, Warmup, Duration, Drain, Deployment,
         Network, Consensus, Batching, Observers, Mempool, Node, Runtime, Storage, Crypto, Costs, Machine, Workload, Faults, Chaos,
-        Thresholds, Safety, Live, Capsule);
+        Thresholds, Safety, Simulation, Live, Capsule);
 }

@@ -10,6 +10,7 @@ using Aurigraph.Node;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -42,7 +43,7 @@ internal sealed class RaftMember : IMember
         var self = NodeId.Validator(number);
         NodeId[] validators = [.. ports.Select((_, i) => NodeId.Validator(i + 1))];
         NodeSettings settings = OwnSettings.Of(self, validators, LocalOrigin.Id, load);
-        NodeStorage storage = StorageProvider.Open(folder, new NodeStorageSettings { Cluster = "comparison", Node = self },
+        NodeStorage storage = StorageProvider.Open(LocalMachine.At(folder), new NodeStorageSettings { Cluster = "comparison", Node = self },
             Break, TimeProvider.System);
         ActorSystem system = NodeActorSystem.Create();
         var compute = new ThreadedCompute(Environment.ProcessorCount, Break);

@@ -7,6 +7,7 @@ using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Node;
 using Aurigraph.Storage;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.States;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -28,8 +29,8 @@ internal static class RoleProcess
     /// <see cref="ThreadUse"/> as JSON.</summary>
     public static void RunNode(Role role, ExperimentDefinition experiment, string folder)
     {
-        NodeSettings settings = SettingsOf(experiment, role.Node) with { Accounts = LiveNode.AccountsOf(experiment) };
-        NodeStorage storage = StorageProvider.Open(folder, StorageOf(experiment, settings), Fail, TimeProvider.System);
+        NodeSettings settings = SettingsOf(experiment, role.Node) with { Accounts = LedgerSetup.AccountsOf(experiment) };
+        NodeStorage storage = StorageProvider.Open(LocalMachine.At(folder), StorageOf(experiment, settings), Fail, TimeProvider.System);
         using var threads = new ThreadedCompute(Environment.ProcessorCount, Fail);
         var compute = new TimedCompute(threads);
         var node = new RoleNode(settings, storage.Log, storage.State, storage.Archive, compute);

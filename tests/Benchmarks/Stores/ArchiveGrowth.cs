@@ -10,6 +10,7 @@ using Aurigraph.Scenarios;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Units;
@@ -91,7 +92,7 @@ internal static class ArchiveGrowth
         string folder = Path.Combine(Path.GetDirectoryName(scenario)!, $"{segments}x{shape.SegmentBytes}");
         var archive = new Archive(folder, settings, shape, segments);
         var unsynced = new SegmentLogSettings { SegmentBytes = shape.SegmentBytes, IsSynced = false, ClosesOldFiles = true };
-        using (var log = SegmentLog.Open(Path.Combine(archive.Folder, "archive"), unsynced, new StorageCounters(), SegmentFolder.Empty))
+        using (var log = SegmentLog.Open(LocalMachine.At(Path.Combine(archive.Folder, "archive")), unsynced, new StorageCounters(), SegmentFolder.Empty))
         {
             var record = new RecordWriter();
             var body = RecordContent.Of(archive.Body);
@@ -103,7 +104,7 @@ internal static class ArchiveGrowth
             log.Commit();
         }
         await archive.Open().DisposeAsync().ConfigureAwait(false);
-        StoredSettings.Write(archive.Folder, settings);
+        StoredSettings.Write(LocalMachine.At(archive.Folder), settings);
         return archive;
     }
 
@@ -192,7 +193,7 @@ internal static class ArchiveGrowth
     {
         public byte[] Body { get; } = new byte[Shape.Transactions * TransactionBytes];
 
-        public NodeStorage Open() => StorageProvider.Open(Folder, Settings, failure => throw failure, TimeProvider.System);
+        public NodeStorage Open() => StorageProvider.Open(LocalMachine.At(Folder), Settings, failure => throw failure, TimeProvider.System);
 
         /// <summary>Nothing here checks digests.</summary>
         public LogEntry EntryAt(long index)

@@ -32,7 +32,7 @@ internal sealed class BareFile : ICandidateLog
         if (_at + _bytes > Length)
             _at = 0;
         RandomAccess.Write(_file, _staged, _at);
-        Aurigraph.Storage.Segments.Durable.Sync(_file, "bare");
+        Aurigraph.Storage.Machines.FileCalls.Sync(_file, "bare", isDataOnly: true);
         _at += _bytes;
         _staged.Clear();
         _bytes = 0;

@@ -1,4 +1,5 @@
 using Aurigraph.Storage;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
 
@@ -17,7 +18,7 @@ internal sealed class SegmentCandidate : ICandidateLog, IRecordVisitor
     public SegmentCandidate(string folder, long keep)
     {
         _keep = keep;
-        _log = SegmentLog.Open(folder, new SegmentLogSettings(), new StorageCounters(), this, []);
+        _log = SegmentLog.Open(LocalMachine.At(folder), new SegmentLogSettings(), new StorageCounters(), this, []);
     }
 
     public void Append(ReadOnlyMemory<byte> content)

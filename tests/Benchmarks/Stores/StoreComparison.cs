@@ -3,6 +3,7 @@ using System.Globalization;
 using Akka.Actor;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Writing;
 
 namespace Aurigraph.Benchmarks.Stores;
@@ -53,8 +54,8 @@ internal static class StoreComparison
     {
         using ICandidateLog log = open(folder);
         using var room = new Outstanding(outstanding);
-        using var writer = new GroupWriter("measured", folder, log.Commit,
-            failure => Environment.FailFast(failure.ToString()), new StorageCounters());
+        using var writer = new GroupWriter("measured",
+            new GroupCommit(folder, log.Commit, failure => Environment.FailFast(failure.ToString()), new StorageCounters()));
         byte[] content = Content(size);
         Pour(bytes / 10);
         using var process = Process.GetCurrentProcess();

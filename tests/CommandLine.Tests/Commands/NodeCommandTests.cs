@@ -8,6 +8,7 @@ using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
@@ -59,7 +60,7 @@ public sealed class NodeCommandTests : IDisposable
         "the folder has format 99, but this program reads formats up to 4. Use the version of the program that wrote it, or a newer one.")]
     public async Task An_unsuitable_data_folder_is_reported_with_a_remedy_and_not_modified(string line, string other, string expected)
     {
-        DataFolder.Open(_folder["data"], "aurigraph", NodeId.Validator(1), null, TimeProvider.System).Dispose();
+        DataFolder.Open(LocalMachine.At(_folder["data"]), "aurigraph", NodeId.Validator(1), null, TimeProvider.System).Dispose();
         string identity = Regex.Replace(await File.ReadAllTextAsync(_folder["data/identity"]), line, other, RegexOptions.None,
             TimeSpan.FromSeconds(1));
         await File.WriteAllTextAsync(_folder["data/identity"], identity);

@@ -4,6 +4,7 @@ using Aurigraph.CommandLine.Tests.Releases;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Commands;
@@ -41,11 +42,11 @@ public sealed class NodeVerifyTests : IDisposable
         await using RunningNodes nodes = KeptCluster.Unpack("5d65203d/cluster");
         string data = nodes.FolderOf(First);
 
-        Assert.True(LogDamage.TearWrite(data));
+        Assert.True(LogDamage.TearWrite(LocalMachine.At(data)));
         CommandOutcome torn = (await VerifyKeptAsync(data, "--id", "validator-1")).Exits(ExitCode.Done);
         Assert.Matches(@"note .*\.segment:\d+: ignored the last write", torn.Output);
 
-        Assert.True(LogDamage.FlipBit(data));
+        Assert.True(LogDamage.FlipBit(LocalMachine.At(data)));
         CommandOutcome damaged = (await VerifyKeptAsync(data, "--id", "validator-1")).Exits(ExitCode.Failed);
         Assert.Matches(@"damage .*\.segment:\d+: a record is damaged.*move the files of the data folder aside", damaged.Output);
         JsonNode json = JsonNode.Parse((await VerifyKeptAsync(data, "--id", "validator-1", "--json")).Exits(ExitCode.Failed).Output)!;

@@ -2,6 +2,7 @@ using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
@@ -34,7 +35,7 @@ public sealed class FailedSyncTests
     public async Task A_node_syncs_each_file_that_it_finds_before_it_serves(string path)
     {
         using var folder = ScenarioFolder.With("alone.yaml", ScenarioFolder.Alone);
-        DataFolder.Open(folder["data"], "aurigraph", NodeId.Validator(1), null, TimeProvider.System).Dispose();
+        DataFolder.Open(LocalMachine.At(folder["data"]), "aurigraph", NodeId.Validator(1), null, TimeProvider.System).Dispose();
         Directory.CreateDirectory(Path.GetDirectoryName(folder[path])!);
         await File.WriteAllTextAsync(folder[path], "copied a moment ago");
 

@@ -2,6 +2,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Units;
 
@@ -14,7 +15,7 @@ public sealed class DurableLogStoreTests : LogStoreContract, IDisposable
     private readonly StorageCounters _counters = new();
     private readonly List<RecoveryNote> _notes = [];
     private readonly DataFolder _owner = DataFolder.Open(
-        Directory.CreateTempSubdirectory("log-owner-").FullName, "contract", NodeId.Validator(1), null, TimeProvider.System);
+        LocalMachine.At(Directory.CreateTempSubdirectory("log-owner-").FullName), "contract", NodeId.Validator(1), null, TimeProvider.System);
     private DurableLogStore _store;
 
     public DurableLogStoreTests() => _store = Open();
@@ -37,5 +38,5 @@ public sealed class DurableLogStoreTests : LogStoreContract, IDisposable
     }
 
     private DurableLogStore Open() =>
-        new(_owner, _folder, new SegmentLogSettings { SegmentBytes = 4_096 }, _counters, _notes, failure => throw failure);
+        new(_owner, LocalMachine.At(_folder), new SegmentLogSettings { SegmentBytes = 4_096 }, _counters, _notes, failure => throw failure);
 }

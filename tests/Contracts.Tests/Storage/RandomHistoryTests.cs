@@ -8,6 +8,7 @@ using Aurigraph.Simulation.Time;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Units;
 using CsCheck;
@@ -49,7 +50,7 @@ public sealed class RandomHistoryTests
         private readonly Completions _answers = new();
         private readonly List<RecoveryNote> _notes = [];
         private readonly DataFolder _owner = DataFolder.Open(
-            Directory.CreateTempSubdirectory("log-owner-").FullName, "contract", NodeId.Validator(1), null, TimeProvider.System);
+            LocalMachine.At(Directory.CreateTempSubdirectory("log-owner-").FullName), "contract", NodeId.Validator(1), null, TimeProvider.System);
         private DurableLogStore _store;
         private long _term = 1;
         private long _begin;
@@ -113,7 +114,8 @@ public sealed class RandomHistoryTests
         }
 
         private DurableLogStore Open() =>
-            new(_owner, _folder, new SegmentLogSettings { SegmentBytes = 4_096 }, new StorageCounters(), _notes, failure => throw failure);
+            new(_owner, LocalMachine.At(_folder), new SegmentLogSettings { SegmentBytes = 4_096 }, new StorageCounters(), _notes,
+                failure => throw failure);
 
         private LogEntry[] EntriesFrom(long index, int count)
         {

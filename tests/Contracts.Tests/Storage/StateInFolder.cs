@@ -1,5 +1,6 @@
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.States;
 
 namespace Aurigraph.Contracts.Tests.Storage;
@@ -21,7 +22,7 @@ internal sealed class StateInFolder(Func<string, StateStoreSettings, IKeyValueDa
     /// <summary>The error that stopped the store; null while it works.</summary>
     public Exception? Failure { get; private set; }
 
-    public IStateStore Store => _store ??= new DatabaseStateStore(_folder, open(_folder, Settings), Settings, Counters, failure =>
+    public IStateStore Store => _store ??= new DatabaseStateStore(LocalMachine.At(_folder), open(_folder, Settings), Settings, Counters, failure =>
         Failure ??= failure);
 
     public void Close()

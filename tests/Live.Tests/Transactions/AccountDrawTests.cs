@@ -1,6 +1,6 @@
 using Aurigraph.Experiment;
-using Aurigraph.Live.Transactions;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Tests.Transactions;
 

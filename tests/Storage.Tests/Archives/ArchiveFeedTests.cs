@@ -4,6 +4,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Audits;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
 
@@ -80,7 +81,7 @@ public sealed class ArchiveFeedTests : IDisposable
         Assert.Equal([1, 9], stopped.Archived().Select(c => c.Entry.Index.Value));
     }
 
-    private NodeStorage Open() => StorageProvider.Open(Path,
+    private NodeStorage Open() => StorageProvider.Open(LocalMachine.At(Path),
         new NodeStorageSettings { Cluster = "net", Node = Slim, SegmentSize = new ByteCount(16_384), Sync = Experiment.SyncMode.None },
         failure => throw failure, TimeProvider.System);
 

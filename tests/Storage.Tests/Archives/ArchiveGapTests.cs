@@ -3,6 +3,7 @@ using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Audits;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
 
@@ -168,7 +169,7 @@ public sealed class ArchiveGapTests : IDisposable
     private static LedgerState StateAt(long index) => index == 0 ? LedgerState.Empty : new LedgerState(new LogIndex(index), (ulong)index, []);
 
     private static NodeStorage Open(TemporaryFolder folder) =>
-        StorageProvider.Open(folder.Path, Settings, failure => throw failure, TimeProvider.System);
+        StorageProvider.Open(LocalMachine.At(folder.Path), Settings, failure => throw failure, TimeProvider.System);
 
     private FolderVerdict Verify() => FolderVerification.Run(_own.Path, Settings, new AccountSettings(1, 1));
 

@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
-using Aurigraph.Live.Archives;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
-using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Storage.Tests.Archives;
 
@@ -12,7 +10,7 @@ public sealed class ArchiveRetentionTests : IDisposable
 {
     private readonly GivenArchive _archive = new();
     private readonly Clocks _time = new();
-    private readonly Lines _log = new();
+    private readonly ConcurrentQueue<string> _log = new();
 
     public void Dispose() => _archive.Dispose();
 
@@ -32,7 +30,7 @@ public sealed class ArchiveRetentionTests : IDisposable
         await retention.LookAsync();
 
         Assert.Equal(0, feed.Expired);
-        Assert.Contains($"clock has jumped {direction}", Assert.Single(_log.Written), StringComparison.Ordinal);
+        Assert.Contains($"clock has jumped {direction}", Assert.Single(_log), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -56,7 +54,7 @@ public sealed class ArchiveRetentionTests : IDisposable
         Assert.Equal(0, await RunAsync(days: 15));
         Assert.Equal(0, await RunAsync(days: 14));
         Assert.Equal(27, await RunAsync(days: 2));
-        Assert.Equal(["the retention deletes segments 1 to 9 of the archive, with entries 1 to 27"], _log.Written);
+        Assert.Equal(["the retention deletes segments 1 to 9 of the archive, with entries 1 to 27"], _log);
         Assert.Empty(_archive.Verify().Damage);
     }
 
@@ -107,7 +105,11 @@ public sealed class ArchiveRetentionTests : IDisposable
     }
 
     private ArchiveRetention RetentionOf(ArchiveFeed feed) =>
-        new(feed, Duration.FromSeconds(30 * 86_400), () => long.MaxValue, _log, _time);
+        new(feed, Duration.FromSeconds(30 * 86_400), () => long.MaxValue, _time)
+        {
+            Deleting = deletion => _log.Enqueue($"the retention deletes {deletion}"),
+            Warn = _log.Enqueue,
+        };
 
     /// <summary>Runs the node for some days, and returns the last deleted index.</summary>
     private async Task<long> RunAsync(int days)
@@ -134,19 +136,5 @@ public sealed class ArchiveRetentionTests : IDisposable
         public override DateTimeOffset GetUtcNow() => Now;
 
         public override long GetTimestamp() => _ticks;
-    }
-
-    private sealed class Lines : ILogger
-    {
-        public ConcurrentQueue<string> Written { get; } = new();
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            Written.Enqueue(formatter(state, exception));
     }
 }

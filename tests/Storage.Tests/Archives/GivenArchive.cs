@@ -3,6 +3,7 @@ using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Audits;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
@@ -35,10 +36,10 @@ internal sealed class GivenArchive : IDisposable
         return [.. indexes];
     }
 
-    public string SegmentAt(int number) => Segment.PathOf(Folder, number);
+    public string SegmentAt(int number) => Segment.PathOf(LocalMachine.At(Folder), number);
 
     public NodeStorage Open(TimeProvider? time = null) =>
-        StorageProvider.Open(_folder.Path, Settings, failure => throw failure, time ?? TimeProvider.System);
+        StorageProvider.Open(LocalMachine.At(_folder.Path), Settings, failure => throw failure, time ?? TimeProvider.System);
 
     public FolderVerdict Verify() => FolderVerification.Run(_folder.Path, Settings, new AccountSettings(1, 1));
 

@@ -9,6 +9,7 @@ using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Audits;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.States;
 using Aurigraph.Storage.States.Whole;
 using Aurigraph.Storage.Tests.Given;
@@ -104,7 +105,7 @@ public sealed class FolderVerificationTests : IDisposable
         if (part == "protocol")
         {
             await using NodeStorage running = Open();
-            new StoredVersions(4, 4).Write(_folder.Path);
+            new StoredVersions(4, 4).Write(LocalMachine.At(_folder.Path));
         }
         bool isFolder = Directory.Exists(Path.Combine(_folder.Path, files));
         if (isFolder)
@@ -141,7 +142,7 @@ public sealed class FolderVerificationTests : IDisposable
     public async Task A_file_that_has_lost_its_end_is_damage_and_stops_a_start(string files, string part)
     {
         await FillAsync("rows");
-        new StoredVersions(4, 4).Write(_folder.Path);
+        new StoredVersions(4, 4).Write(LocalMachine.At(_folder.Path));
         byte[] bytes = File.ReadAllBytes(First(files));
         File.WriteAllBytes(First(files), bytes[..Math.Min(bytes.Length - 10, 1_500)]);
 
@@ -167,7 +168,7 @@ public sealed class FolderVerificationTests : IDisposable
     public async Task Writes_that_a_crash_has_torn_are_no_damage()
     {
         await FillAsync("rows");
-        Assert.True(LogDamage.TearWrite(_folder.Path));
+        Assert.True(LogDamage.TearWrite(LocalMachine.At(_folder.Path)));
         string journal = First("state/*.log");
         File.WriteAllBytes(journal, File.ReadAllBytes(journal)[..^10]);
 
@@ -249,7 +250,7 @@ public sealed class FolderVerificationTests : IDisposable
         return file;
     }
 
-    private NodeStorage Open() => StorageProvider.Open(_folder.Path, _settings, failure => throw failure, TimeProvider.System);
+    private NodeStorage Open() => StorageProvider.Open(LocalMachine.At(_folder.Path), _settings, failure => throw failure, TimeProvider.System);
 
     /// <summary>Writes four entries and checkpoints. The restart after the second moves the first checkpoints into a table.</summary>
     private async Task FillAsync(string layout, long lastBalanceError = 0)

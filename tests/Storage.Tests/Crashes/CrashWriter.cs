@@ -8,6 +8,7 @@ using Aurigraph.Consensus.Snapshots;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Tests.Crashes;
@@ -30,7 +31,7 @@ internal sealed class CrashWriter : IDisposable
     private CrashWriter(string folder)
     {
         _storage =
-            StorageProvider.Open(folder, CrashHistory.Settings, failure => Environment.FailFast(failure.ToString()), TimeProvider.System);
+            StorageProvider.Open(LocalMachine.At(folder), CrashHistory.Settings, failure => Environment.FailFast(failure.ToString()), TimeProvider.System);
         _printer = new Printer(Acknowledged);
     }
 

@@ -7,6 +7,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Audits;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
 
@@ -33,7 +34,7 @@ public sealed class KilledProcessTests
             string where = $"seed {seed}, round {round}";
             CheckStopped(folder.Path, acknowledged, where);
             await using NodeStorage storage =
-                StorageProvider.Open(folder.Path, CrashHistory.Settings, failure => throw failure, TimeProvider.System);
+                StorageProvider.Open(LocalMachine.At(folder.Path), CrashHistory.Settings, failure => throw failure, TimeProvider.System);
             CheckLog(storage.Log, acknowledged, where);
             CheckState(storage.State, acknowledged, where);
         }

@@ -2,6 +2,7 @@ using Aurigraph.Contracts.Tests.Storage;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
@@ -13,7 +14,7 @@ public sealed class FullDiskTests : IDisposable
     private readonly TemporaryFolder _aside = new();
     private readonly DataFolder _owner;
 
-    public FullDiskTests() => _owner = DataFolder.Open(_aside.Path, "full", NodeId.Validator(1), null, TimeProvider.System);
+    public FullDiskTests() => _owner = DataFolder.Open(LocalMachine.At(_aside.Path), "full", NodeId.Validator(1), null, TimeProvider.System);
 
     public void Dispose()
     {
@@ -30,7 +31,7 @@ public sealed class FullDiskTests : IDisposable
         File.WriteAllBytes(Path.Combine(disk.Path, "filler"), new byte[new DriveInfo(disk.Path).AvailableFreeSpace]);
         string data = Path.Combine(disk.Path, "data");
         Assert.True(Assert.Throws<StoreFailedException>(
-            () => DataFolder.Open(data, "cluster", NodeId.Validator(1), null, TimeProvider.System)).IsDiskFull);
+            () => DataFolder.Open(LocalMachine.At(data), "cluster", NodeId.Validator(1), null, TimeProvider.System)).IsDiskFull);
         Assert.False(Directory.Exists(data));
     }
 
@@ -61,7 +62,7 @@ public sealed class FullDiskTests : IDisposable
         using var failed = new FailureProbe();
         var settings = new NodeStorageSettings { Cluster = "full", Node = NodeId.Validator(1), SegmentSize = new ByteCount(65_536),
             State = new() { IsCompressed = false } };
-        NodeStorage storage = StorageProvider.Open(Path.Combine(disk.Path, "node"), settings, failed.Take, TimeProvider.System);
+        NodeStorage storage = StorageProvider.Open(LocalMachine.At(Path.Combine(disk.Path, "node")), settings, failed.Take, TimeProvider.System);
         var answers = new Completions();
         var accounts = new Aurigraph.Node.Ledger.AccountBook(new(200_000, 5));
         for (int account = 0; account < 200_000; account += 512)
@@ -73,7 +74,7 @@ public sealed class FullDiskTests : IDisposable
         Assert.InRange(answers.Waiting, 0, 19);
     }
 
-    private DurableLogStore Open(string folder) => new(_owner, folder, new SegmentLogSettings { SegmentBytes = 1 << 20 },
+    private DurableLogStore Open(string folder) => new(_owner, LocalMachine.At(folder), new SegmentLogSettings { SegmentBytes = 1 << 20 },
         new StorageCounters(), new List<RecoveryNote>(), failure => throw failure);
 
     /// <summary>Writes bodies until the store reports a failure.</summary>
@@ -82,7 +83,7 @@ public sealed class FullDiskTests : IDisposable
         using var failed = new FailureProbe();
         var answers = new Completions();
         List<BatchBody> acknowledged = [];
-        using (var log = new DurableLogStore(_owner, folder, new SegmentLogSettings { SegmentBytes = 1 << 20 }, new StorageCounters(),
+        using (var log = new DurableLogStore(_owner, LocalMachine.At(folder), new SegmentLogSettings { SegmentBytes = 1 << 20 }, new StorageCounters(),
             new List<RecoveryNote>(), failed.Take))
         {
             for (int sequence = 1; !failed.IsSet; sequence++)

@@ -1,5 +1,6 @@
 using Aurigraph.Contracts.Tests.Storage;
 using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
 
@@ -39,6 +40,6 @@ public sealed class DiskGateTests : IDisposable
     }
 
     private NodeStorage Open() => StorageProvider.Open(
-        _folder.Path, new() { Cluster = "net", Node = NodeId.Validator(1), Disk = _disk }, f => _failure.TrySetResult(f),
+        LocalMachine.At(_folder.Path), new() { Cluster = "net", Node = NodeId.Validator(1), Disk = _disk }, f => _failure.TrySetResult(f),
         TimeProvider.System);
 }

@@ -1,5 +1,6 @@
 using Aurigraph.Contracts.Tests.Storage;
 using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
 
@@ -19,7 +20,7 @@ public sealed class LogDamageTests : IDisposable
     {
         for (int start = 0; start < starts; start++)
             await WriteAsync();
-        Assert.True(LogDamage.FlipBit(_folder.Path));
+        Assert.True(LogDamage.FlipBit(LocalMachine.At(_folder.Path)));
         Assert.Throws<CorruptStoreException>(Open);
     }
 
@@ -27,7 +28,7 @@ public sealed class LogDamageTests : IDisposable
     public async Task A_torn_write_is_ignored_and_nothing_durable_is_lost()
     {
         await WriteAsync();
-        Assert.True(LogDamage.TearWrite(_folder.Path));
+        Assert.True(LogDamage.TearWrite(LocalMachine.At(_folder.Path)));
         await using NodeStorage again = Open();
         Assert.Equal(3, again.Log.Recover().Incarnation);
         Assert.Contains("incomplete", Assert.Single(again.RecoveryNotes).ToString(), StringComparison.Ordinal);
@@ -36,8 +37,8 @@ public sealed class LogDamageTests : IDisposable
     [Fact]
     public void A_node_without_a_log_is_not_damaged()
     {
-        Assert.False(LogDamage.FlipBit(_folder.Path));
-        Assert.False(LogDamage.TearWrite(_folder.Path));
+        Assert.False(LogDamage.FlipBit(LocalMachine.At(_folder.Path)));
+        Assert.False(LogDamage.TearWrite(LocalMachine.At(_folder.Path)));
     }
 
     /// <summary>Writes three records, each after the one before is durable.</summary>
@@ -52,6 +53,6 @@ public sealed class LogDamageTests : IDisposable
     }
 
     private NodeStorage Open() => StorageProvider.Open(
-        _folder.Path, new() { Cluster = "net", Node = NodeId.Validator(1), SegmentSize = new ByteCount(65_536) },
+        LocalMachine.At(_folder.Path), new() { Cluster = "net", Node = NodeId.Validator(1), SegmentSize = new ByteCount(65_536) },
         failure => throw failure, TimeProvider.System);
 }

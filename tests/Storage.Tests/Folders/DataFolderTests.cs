@@ -1,5 +1,6 @@
 using Aurigraph.Node.Membership;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
 
@@ -62,14 +63,14 @@ public sealed class DataFolderTests : IDisposable
     public void The_folder_of_another_cluster_is_refused_and_not_touched()
     {
         Open().Dispose();
-        AssertRefused(FolderError.OtherCluster, () => DataFolder.Open(Path, "other", NodeId.Validator(3), null, _time));
+        AssertRefused(FolderError.OtherCluster, () => DataFolder.Open(LocalMachine.At(Path), "other", NodeId.Validator(3), null, _time));
     }
 
     [Fact]
     public void The_folder_of_another_node_is_refused_and_not_touched()
     {
         Open().Dispose();
-        AssertRefused(FolderError.OtherNode, () => DataFolder.Open(Path, "net", NodeId.Validator(2), null, _time));
+        AssertRefused(FolderError.OtherNode, () => DataFolder.Open(LocalMachine.At(Path), "net", NodeId.Validator(2), null, _time));
     }
 
     [Fact]
@@ -108,7 +109,7 @@ public sealed class DataFolderTests : IDisposable
             _time.Now = Noon.AddDays(2);
             folder.Touch();
         }
-        using var stopped = DataFolder.OpenStopped(Path, _time);
+        using var stopped = DataFolder.OpenStopped(LocalMachine.At(Path), _time);
         Assert.Equal(Noon.AddDays(2), stopped.Identity.LastSeen);
     }
 
@@ -160,7 +161,7 @@ public sealed class DataFolderTests : IDisposable
     {
         using DataFolder folder = Open();
         AssertRefused(FolderError.InUse, () => Open());
-        AssertRefused(FolderError.InUse, () => DataFolder.OpenStopped(Path, _time));
+        AssertRefused(FolderError.InUse, () => DataFolder.OpenStopped(LocalMachine.At(Path), _time));
     }
 
     [Fact]
@@ -168,21 +169,21 @@ public sealed class DataFolderTests : IDisposable
     {
         Open().Dispose();
         Open().Dispose();
-        using var stopped = DataFolder.OpenStopped(Path, _time);
+        using var stopped = DataFolder.OpenStopped(LocalMachine.At(Path), _time);
         Assert.Equal(NodeId.Validator(3), stopped.Identity.Node);
     }
 
     [Fact]
     public void A_folder_where_no_node_ran_has_nothing_to_read() =>
-        Assert.Equal(FolderError.Missing, Assert.Throws<DataFolderException>(() => DataFolder.OpenStopped(Path, _time)).Error);
+        Assert.Equal(FolderError.Missing, Assert.Throws<DataFolderException>(() => DataFolder.OpenStopped(LocalMachine.At(Path), _time)).Error);
 
     [Fact]
     public void The_name_of_a_cluster_must_be_one_line() =>
-        Assert.Throws<ArgumentException>(() => DataFolder.Open(Path, "a\nnode: validator-9", NodeId.Validator(3), null, _time));
+        Assert.Throws<ArgumentException>(() => DataFolder.Open(LocalMachine.At(Path), "a\nnode: validator-9", NodeId.Validator(3), null, _time));
 
     private string Identity => System.IO.Path.Combine(Path, "identity");
 
-    private DataFolder Open() => DataFolder.Open(Path, "net", NodeId.Validator(3), "d1", _time);
+    private DataFolder Open() => DataFolder.Open(LocalMachine.At(Path), "net", NodeId.Validator(3), "d1", _time);
 
     private DataFolderException AssertRefused(FolderError error, Func<DataFolder> open)
     {

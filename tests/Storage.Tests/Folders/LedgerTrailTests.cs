@@ -1,5 +1,6 @@
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
 
@@ -19,7 +20,7 @@ public sealed class LedgerTrailTests : IDisposable
         Save(trail, 1, LedgerTrail.Capacity - 5);
         Save(trail, LedgerTrail.Capacity - 4, Last);
 
-        var read = LedgerTrail.Read(_folder.Path);
+        var read = LedgerTrail.Read(LocalMachine.At(_folder.Path));
 
         Assert.Equal((-7, Point(Last)), (read.Ledger, read.Head));
         Assert.Equal(Point(11), read.Find(new LogIndex(11)));
@@ -32,11 +33,11 @@ public sealed class LedgerTrailTests : IDisposable
         // The first page of a process is never mapped, so reading it gives an input/output error.
         File.CreateSymbolicLink(Path.Combine(_folder.Path, LedgerTrail.FileName), "/proc/self/mem");
 
-        var trail = LedgerTrail.Read(_folder.Path);
+        var trail = LedgerTrail.Read(LocalMachine.At(_folder.Path));
         Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
         Save(trail, 1, 3);
 
-        Assert.Equal(Point(3), LedgerTrail.Read(_folder.Path).Head);
+        Assert.Equal(Point(3), LedgerTrail.Read(LocalMachine.At(_folder.Path)).Head);
     }
 
     [Fact]
@@ -48,7 +49,7 @@ public sealed class LedgerTrailTests : IDisposable
         bytes[^20] ^= 4;
         File.WriteAllBytes(file, bytes);
 
-        var read = LedgerTrail.Read(_folder.Path);
+        var read = LedgerTrail.Read(LocalMachine.At(_folder.Path));
 
         Assert.Equal(Point(2), read.Head);
         Assert.Null(read.Find(new LogIndex(3)));
@@ -60,6 +61,6 @@ public sealed class LedgerTrailTests : IDisposable
     {
         for (int index = first; index <= last; index++)
             trail.Add(Point(index));
-        LedgerTrail.Write(_folder.Path, trail.TakeChanges()!.Value);
+        LedgerTrail.Write(LocalMachine.At(_folder.Path), trail.TakeChanges()!.Value);
     }
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Storage.Tests.Given;
@@ -58,7 +59,7 @@ public sealed class SegmentLogTests : IDisposable
     public void Small_and_large_contents_keep_their_order_when_a_commit_exceeds_the_buffer()
     {
         byte[][] contents = [.. Enumerable.Range(0, 600).Select(i => Enumerable.Repeat((byte)i, i % 7 == 0 ? 5_000 : 3_001).ToArray())];
-        using (var log = SegmentLog.Open(_folder.Path, new() { SegmentBytes = 4 << 20 }, _counters, new RecordCollector(), _notes))
+        using (var log = SegmentLog.Open(LocalMachine.At(_folder.Path), new() { SegmentBytes = 4 << 20 }, _counters, new RecordCollector(), _notes))
         {
             foreach (byte[] content in contents)
                 log.Append(RecordKind.Body, "x"u8, [RecordContent.Of(content)], new ContentAddress[1]);
@@ -193,7 +194,7 @@ public sealed class SegmentLogTests : IDisposable
     private static void Append(SegmentLog log, string payload) => log.Append(RecordKind.Incarnation, Encoding.UTF8.GetBytes(payload));
 
     private SegmentLog Open(RecordCollector seen, SegmentLogSettings? settings = null) =>
-        SegmentLog.Open(_folder.Path, settings ?? Small, _counters, seen, _notes);
+        SegmentLog.Open(LocalMachine.At(_folder.Path), settings ?? Small, _counters, seen, _notes);
 
     private void Write(params string[] payloads)
     {

@@ -1,4 +1,5 @@
 using System.Text;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Storage.Tests.Given;
@@ -20,7 +21,7 @@ public sealed class TornTailTests : IDisposable
         var counters = new StorageCounters();
         List<long> ends = [];
         using (var log =
-            SegmentLog.Open(_given.Path, new SegmentLogSettings { SegmentBytes = 4_096 }, counters, new RecordCollector(), []))
+            SegmentLog.Open(LocalMachine.At(_given.Path), new SegmentLogSettings { SegmentBytes = 4_096 }, counters, new RecordCollector(), []))
         {
             long before = counters.BytesWritten;
             foreach (string[] group in new[] { ["one"], new[] { "two", "three" } })
@@ -165,7 +166,7 @@ public sealed class TornTailTests : IDisposable
             foreach (string other in Directory.GetFiles(_folder.Path).Where(f => f != Damaged))
                 File.Delete(other);
         }
-        using var log = SegmentLog.Open(_folder.Path, new SegmentLogSettings { SegmentBytes = 4_096, IsSynced = false },
+        using var log = SegmentLog.Open(LocalMachine.At(_folder.Path), new SegmentLogSettings { SegmentBytes = 4_096, IsSynced = false },
             new StorageCounters(), seen, notes);
         return (seen.Payloads, notes);
     }

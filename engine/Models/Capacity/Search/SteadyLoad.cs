@@ -57,6 +57,7 @@ public sealed record SteadyLoad(double Tps, Duration Warmup, Duration Window)
         Duration = Window,
         Drain = Drain,
         Faults = [],
+        Simulation = SimulationSettings.Default, // The load may be far beyond what fits into memory in full detail.
         Workload = WithClients(scenario.Workload) with { Stages = [.. Stages()] },
     };
 

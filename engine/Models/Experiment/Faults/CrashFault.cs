@@ -24,9 +24,11 @@ public sealed record CrashFault(
         Duration? restartAfter = fields.Time("restartAfter", "Time from the crash to the restart.", "no restart");
         DiskAfterCrash disk = fields.Choice("disk",
             "Disk at the restart. `kept`: everything durable is still there. `torn`: so are some of the writes that were in progress. " +
-            "`unsynced`: with `storage.sync: none`, all writes of the last 30 s are lost, as after a power failure. " +
+            "`unsynced`: the power fails. With `simulation.detail: full`, a drawn part of what was not synced is lost; otherwise, with " +
+            "`storage.sync: none`, all writes of the last 30 s are. " +
             "`damaged`: a bit of the log has flipped; the node finds that and refuses to start. `wiped`: the disk is empty, as after a " +
-            "replacement, and a validator rejoins as a new member.", DiskAfterCrash.Kept);
+            "replacement, and a validator rejoins as a new member. `restored`: the data folder is backed up after the crash, and copied " +
+            "to a new disk without a sync. Only with `simulation.detail: full` does that differ from `kept`.", DiskAfterCrash.Kept);
         int crashes = fields.Times("crashes", "How often it crashes in a row. It runs for `restartAfter` in between, and is down twice " +
             "as long each time.");
         if (disk != DiskAfterCrash.Kept && restartAfter is null)
@@ -57,6 +59,7 @@ public sealed record CrashFault(
             DiskAfterCrash.Damaged => " and its log was damaged",
             DiskAfterCrash.Torn => " in the middle of a write",
             DiskAfterCrash.Unsynced => " and lost its unsynced writes",
+            DiskAfterCrash.Restored => " and was restored from a backup",
             _ => "",
         };
 
@@ -89,4 +92,7 @@ public enum DiskAfterCrash
 
     /// <summary>Nothing: the disk is emptied before the restart.</summary>
     Wiped,
+
+    /// <summary>A copy of what it had, which is not synced yet.</summary>
+    Restored,
 }

@@ -20,8 +20,9 @@ public sealed record DiskErrorFault(
         (Duration at, Duration? every, Duration? until) = fields.Times();
         string target = fields.Target("diskError", "Node, container, host or region whose disk reports errors. A node stops at the first " +
             "error, and starts again when the fault ends.");
-        DiskRequests requests = fields.Choice("requests", "`writes`: writes fail, as on a full disk. `reads`: reads fail.",
-            DiskRequests.Writes);
+        DiskRequests requests = fields.Choice("requests", "`writes`: writes fail, as on a full disk. `reads`: reads fail. `syncs`: " +
+            "writes reach the page cache, but syncs fail. With `simulation.detail: full`, such pages can still be read, but never reach " +
+            "the disk; otherwise this acts like `writes`.", DiskRequests.Writes);
         return new DiskErrorFault(at, target, requests, fields.For(), every, until);
     }
 
@@ -36,7 +37,8 @@ public sealed record DiskErrorFault(
 
     /// <inheritdoc/>
     public override string Describe(NodeId chosen) =>
-        $"{(Requests == DiskRequests.Writes ? "disk full" : "disk unreadable")} at {NameOf(Target, chosen)}";
+        Requests switch { DiskRequests.Writes => "disk full", DiskRequests.Reads => "disk unreadable", _ => "syncs fail" }
+        + $" at {NameOf(Target, chosen)}";
 }
 
 /// <summary>Requests to a disk.</summary>
@@ -47,4 +49,7 @@ public enum DiskRequests
 
     /// <summary>Reads.</summary>
     Reads,
+
+    /// <summary>Syncs of files and folders.</summary>
+    Syncs,
 }

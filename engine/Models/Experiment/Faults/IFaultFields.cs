@@ -41,6 +41,9 @@ public interface IFaultFields
     /// <param name="otherwise">What applies without the key, for the documentation.</param>
     Duration? Time(string key, string meaning, string otherwise);
 
+    /// <summary>An optional error of the time of day; positive. It has an effect only in full detail.</summary>
+    Duration? DateError(string key, string meaning) => Time(key, meaning, "none");
+
     /// <summary>An optional latency.</summary>
     Duration? Latency(string key, string meaning, string otherwise);
 

@@ -24,8 +24,8 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
 
     /// <summary>Whether the changes since the last checkpoint began take half of the room that changes have until they are
     /// durable.</summary>
-    public bool IsHalfFull => settings.WholeCheckpointEntries is { } entries
-        ? _hasNewMembers || _changedEntries >= entries : _changedBytes >= settings.StateBuffer.Bytes / 2;
+    public bool IsHalfFull => _hasNewMembers
+        || (settings.WholeCheckpointEntries is { } entries ? _changedEntries >= entries : _changedBytes >= settings.StateBuffer.Bytes / 2);
 
     /// <summary>Whether the next checkpoint should begin.</summary>
     public bool IsDue => ports.Clock.Now - _beganAt >= settings.CheckpointInterval || IsHalfFull
@@ -39,11 +39,11 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
     /// <summary>Counts an entry that has changed the state.</summary>
     public void OnChanged(long bytes) => (_changedBytes, _changedEntries) = (_changedBytes + bytes, _changedEntries + 1);
 
-    /// <summary>Makes a whole checkpoint due. Snapshots are read from the last one, and a node that joins refuses a snapshot in which it is
-    /// no member.</summary>
+    /// <summary>Makes a checkpoint due if snapshots are read from the last one: with whole checkpoints, and with balances on disk. A node
+    /// that joins refuses a snapshot in which it is no member.</summary>
     public void OnMembersChanged()
     {
-        if (settings.WholeCheckpointEntries is null)
+        if (settings.WholeCheckpointEntries is null && ports.State.Balances is null)
             return;
         OnChanged(1);
         _hasNewMembers = true;

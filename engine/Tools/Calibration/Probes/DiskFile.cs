@@ -1,4 +1,4 @@
-using Aurigraph.Storage.Segments;
+using Aurigraph.Storage.Machines;
 using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Calibration.Probes;
@@ -29,10 +29,10 @@ internal sealed class DiskFile : IDisposable
     }
 
     /// <summary>Drops the file from the page cache, as far as it is synced.</summary>
-    public void DropFromCache() => Durable.Uncache(_handle);
+    public void DropFromCache() => FileCalls.Uncache(_handle, 0, 0);
 
     /// <summary>Makes the written bytes durable.</summary>
-    public void Sync() => Durable.SyncWhole(_handle, _path);
+    public void Sync() => FileCalls.Sync(_handle, _path, isDataOnly: false);
 
     /// <inheritdoc/>
     public void Dispose() => _handle.Dispose();

@@ -1,6 +1,7 @@
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Units;
 
@@ -33,7 +34,7 @@ internal sealed class DurableLog : IDisposable
     {
         _folder = new ProbeFolder(folder, "log");
         var contents = new LogContents();
-        _log = SegmentLog.Open(_folder.Path, new SegmentLogSettings { SegmentBytes = SegmentBytes }, new StorageCounters(), contents, []);
+        _log = SegmentLog.Open(LocalMachine.At(_folder.Path), new SegmentLogSettings { SegmentBytes = SegmentBytes }, new StorageCounters(), contents, []);
         _writes = new LogWrites(_log, contents, new Lock());
         while (_log.LastSegment < 4)
             Write(Large);

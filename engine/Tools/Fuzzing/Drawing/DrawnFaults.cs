@@ -17,7 +17,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     /// <summary>Draws the entries of <c>faults</c>.</summary>
     public void DrawPlanned()
     {
-        List<string> faults = [.. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping()];
+        List<string> faults = [.. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(), .. new DrawnDiskFaults(swarm, outline).Draw()];
         swarm.Keys.Set("faults", faults);
     }
 
@@ -36,7 +36,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
             swarm.Always("chaos.every", "50ms", "100ms", "200ms", "400ms");
         swarm.Always("chaos.longest", "100ms", "300ms", "1s", "2s");
         // A drawn crash may be a power failure, which loses what was not synced.
-        if (!kinds.Contains("crash", StringComparer.Ordinal) && swarm.Chance("no syncs", 0.1))
+        if (!kinds.Contains("crash", StringComparer.Ordinal) && !outline.HasDiskFaults && swarm.Chance("no syncs", 0.1))
             swarm.Always("storage.sync", "none");
     }
 

@@ -29,6 +29,26 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             RealProcesses();
         else
             SimulatedClients();
+        Detail();
+    }
+
+    /// <summary>Small segments and a short retention make the rare paths of the stores common.</summary>
+    private void Detail()
+    {
+        if (!outline.IsFull)
+        {
+            if (!outline.IsLive)
+                swarm.Sometimes("simulation.detail", "sizes");
+            return;
+        }
+        swarm.Always("simulation.detail", "full");
+        swarm.Always("simulation.segmentSize", "1KB", "2KB", "8KB", "8KB", "30KB", "200KB");
+        swarm.Always("simulation.irregular", 0, 0.1, 0.3, 0.6);
+        if (swarm.Chance("short retention", 0.5))
+            swarm.Always("storage.retention", "200ms", "1s");
+        // A crash can meet a start only if that takes time.
+        if (outline.HasDiskFaults && swarm.Chance("slow start", 0.5))
+            swarm.Always("runtime.startup", "3ms", "10ms");
     }
 
     private void Links()
@@ -97,7 +117,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("consensus.maxUncommittedBytes", outline.RoomFor(4), outline.RoomFor(40), "5GB");
         swarm.Sometimes("consensus.appendDelay", "1ms", "5ms", "10ms");
         swarm.Sometimes("consensus.promotionLag", 1, 10);
-        if (swarm.Chance("short log", 0.35))
+        if (swarm.Chance("short log", outline.HasDiskFaults ? 0.7 : 0.35))
             swarm.Always("consensus.retainedEntries", 1, 10, 50);
     }
 
@@ -157,10 +177,11 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         // With ordered nonces, each node needs a payer of its own.
         int few = areOrdered ? 100 : 10;
         int accounts = outline.IsFullSize ? swarm.Always("workload.accounts.count", 1_000, 10_000, outline.IsLive ? 100_000 : 1_000_000)
+            : outline.IsFull ? swarm.Always("workload.accounts.count", few, few, 600, areOrdered ? 3_000 : 1_000)
             : swarm.Always("workload.accounts.count", few, 1_000, 1_000, 10_000);
         swarm.Sometimes("workload.accounts.skew.zipf", 0.5, 2);
         swarm.Sometimes("workload.accounts.existing", 0, 0.5);
-        if (accounts <= 10_000 && swarm.Chance("size of the state", 0.5))
+        if (accounts <= 10_000 && !outline.IsFull && swarm.Chance("size of the state", 0.5))
             swarm.Always("storage.dataSize", "1MB");
         else
             swarm.Sometimes("storage.accountSize", "42B", "160B");

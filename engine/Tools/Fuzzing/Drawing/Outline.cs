@@ -12,12 +12,15 @@ internal sealed class Outline
     /// <summary>Draws the choices.</summary>
     /// <param name="swarm">The scenario.</param>
     /// <param name="isLive">Whether real processes on two cores must be able to run it.</param>
-    public Outline(Swarm swarm, bool isLive)
+    /// <param name="mayBeFull">Whether it may be simulated in full detail.</param>
+    public Outline(Swarm swarm, bool isLive, bool mayBeFull)
     {
         IsLive = isLive;
         IsFullSize = isLive || swarm.Chance("full size", 0.3);
         IsStorm = !isLive && swarm.Chance("storm", IsFullSize ? 0.2 : 0.4);
         HasSequencer = !isLive && !IsStorm && swarm.Chance("sequencer", 0.03);
+        IsFull = mayBeFull && !IsFullSize && swarm.Chance("full detail", 0.85);
+        HasDiskFaults = IsFull && !HasSequencer && swarm.Chance("has disk faults", 0.7);
         NeedsSupermajority = !HasSequencer && swarm.Chance("supermajority", 0.15);
         SubmitTo = !swarm.IsOn("submitTo") ? "business"
             : isLive ? swarm.Pick("submitTo", "validator", "slim") : swarm.Pick("submitTo", "validator", "slim", "leader");
@@ -48,6 +51,12 @@ internal sealed class Outline
     /// <summary>Whether windows and backlogs have the sizes of a plan for a million transactions a second. Large transactions fill them
     /// with few events. Otherwise transactions are small, and limits are often tiny.</summary>
     public bool IsFullSize { get; }
+
+    /// <summary>Whether it has <c>simulation.detail: full</c>. The bytes of a full-size load would take too long.</summary>
+    public bool IsFull { get; }
+
+    /// <summary>Whether it has series of power cuts and failing disks. The nodes must sync then.</summary>
+    public bool HasDiskFaults { get; }
 
     /// <summary>Whether faults may hit a quorum. All of them then end, and none destroys durable data.</summary>
     public bool IsStorm { get; }

@@ -6,6 +6,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Storage.Audits;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 
 namespace Aurigraph.Testbed.Audits;
 
@@ -47,7 +48,7 @@ internal sealed class TransferSum(
             CollectionsMarshal.GetValueRefOrAddDefault(flows, transfer.To, out _).Got += transfer.Amount;
             added++;
         }
-        AccountSettings accounts = LiveNode.AccountsOf(experiment);
+        AccountSettings accounts = LedgerSetup.AccountsOf(experiment);
         if (added != committed || flows.Values.Any(f => f.Paid > accounts.InitialBalance))
             return null;
         ulong hash = 0;

@@ -24,7 +24,7 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
     /// <inheritdoc/>
     public LiveFaultApplier? For(CrashFault fault)
     {
-        if (fault.Disk == DiskAfterCrash.Unsynced)
+        if (fault.Disk is DiskAfterCrash.Unsynced or DiskAfterCrash.Restored)
             return null;
         return (run, now) => run.OnTargetAsync(fault, fault.Target, now, (nodes, at) =>
         {
@@ -92,8 +92,9 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
         TroubleDisksAsync(run, fault, fault.Target, now, fault.For, DiskTroubles.Hangs);
 
     /// <inheritdoc/>
-    public LiveFaultApplier? For(DiskErrorFault fault) => (run, now) => TroubleDisksAsync(run, fault, fault.Target, now, fault.For,
-        fault.Requests == DiskRequests.Writes ? DiskTroubles.Full : DiskTroubles.Unreadable);
+    public LiveFaultApplier? For(DiskErrorFault fault) => fault.Requests == DiskRequests.Syncs ? null
+        : (run, now) => TroubleDisksAsync(run, fault, fault.Target, now, fault.For,
+            fault.Requests == DiskRequests.Writes ? DiskTroubles.Full : DiskTroubles.Unreadable);
 
     /// <inheritdoc/>
     public LiveFaultApplier? For(ClockFault fault) => null;

@@ -26,7 +26,9 @@ public static class LiveFaultSupport
             return null;
         string reason = fault switch
         {
+            CrashFault { Disk: DiskAfterCrash.Restored } => "`disk: restored` matters only before a power failure",
             CrashFault => "`disk: unsynced` needs a power failure, and a killed process loses no write that it has made",
+            DiskErrorFault => "`requests: syncs` needs a disk that fails behind the page cache",
             SlowFault => "the cores and disks of this machine cannot be slowed down for one node",
             ClockFault => "all nodes use the clock of this machine",
             MemoryFault => "taking memory would disturb all nodes on this machine",

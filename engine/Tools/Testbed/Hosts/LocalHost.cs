@@ -9,6 +9,7 @@ using Aurigraph.Live.Time;
 using Aurigraph.Live.Transactions;
 using Aurigraph.Measurement;
 using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Testbed.Audits;
 using Aurigraph.Testbed.Budgets;
 using Aurigraph.Testbed.Processes;
@@ -118,8 +119,8 @@ public sealed class LocalHost : IRunHost
         if (disk == DiskAfterCrash.Wiped)
             Directory.Delete(folder, recursive: true);
         else if (disk == DiskAfterCrash.Torn)
-            LogDamage.TearWrite(folder);
-        return Task.FromResult(disk == DiskAfterCrash.Damaged && LogDamage.FlipBit(folder));
+            LogDamage.TearWrite(LocalMachine.At(folder));
+        return Task.FromResult(disk == DiskAfterCrash.Damaged && LogDamage.FlipBit(LocalMachine.At(folder)));
     }
 
     /// <inheritdoc/>

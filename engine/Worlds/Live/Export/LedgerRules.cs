@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Worlds;
 
 namespace Aurigraph.Live.Export;
 
@@ -11,7 +12,7 @@ namespace Aurigraph.Live.Export;
 internal sealed record LedgerRules(string Cluster, AccountSettings Accounts, int TransactionBytes)
 {
     /// <summary>The rules of the live nodes of a scenario.</summary>
-    public static LedgerRules Of(ExperimentDefinition experiment) => new(experiment.Live.Cluster, LiveNode.AccountsOf(experiment),
+    public static LedgerRules Of(ExperimentDefinition experiment) => new(experiment.Live.Cluster, LedgerSetup.AccountsOf(experiment),
         (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes);
 
     /// <inheritdoc/>

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Transactions;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Worlds;
 
 namespace Aurigraph.Live.Nodes;
 
@@ -8,9 +9,7 @@ namespace Aurigraph.Live.Nodes;
 internal static class FolderSettings
 {
     /// <summary>Returns the settings of a scenario.</summary>
-    public static LedgerSettings Of(ExperimentDefinition experiment) => new(
-        experiment.Workload.TransactionSize.Bytes, experiment.Crypto, experiment.Seed, LiveNode.AccountsOf(experiment),
-        experiment.Consensus.Protocol)
+    public static LedgerSettings Of(ExperimentDefinition experiment) => LedgerSetup.FolderOf(experiment) with
     {
         IsSigned = experiment.Crypto.Scheme == SignatureScheme.None ? null : transaction => IsSigned(experiment, transaction.Span),
     };

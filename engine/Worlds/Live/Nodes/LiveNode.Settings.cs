@@ -20,11 +20,6 @@ namespace Aurigraph.Live.Nodes;
 /// <content>Derives the settings of each part from the scenario and the budget of the process.</content>
 internal sealed partial class LiveNode
 {
-    /// <summary>Returns the accounts for a state store on disk; null if the scenario keeps accounts in memory, or the node keeps
-    /// none.</summary>
-    private static AccountSettings? AccountsOnDisk(ExperimentDefinition experiment, NodeSettings settings) =>
-        settings.KeepsAccounts && experiment.Storage.IsOnDisk ? settings.Accounts : null;
-
     /// <summary>The part of its container's memory within which a node counts its accounts.</summary>
     private static ByteCount CountedShare(Container container) =>
         new(Math.Max(1, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count);
@@ -37,21 +32,18 @@ internal sealed partial class LiveNode
     private NodeSettings SettingsOf(ExperimentDefinition experiment, Container container)
     {
         int index = container.Nodes.ToList().IndexOf(Id);
-        NodeSettings settings = new NodeSettingsBuilder(experiment).Build(container, index);
+        NodeSettings settings = LedgerSetup.WithLedger(new NodeSettingsBuilder(experiment).Build(container, index), experiment);
         return settings with
         {
             Replica = settings.Replica with
             {
-                GathersInbox = true,
                 RetainedEntries = _shared.Budget.RetainedEntries,
                 EntriesForLaggards = _shared.Budget.LogEntries,
             },
             Origin = settings.Origin with { BatchBytes = ByteCount.Min(settings.Origin.BatchBytes, ProcessBudget.BatchBytes(experiment)) },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
-            Accounts = AccountsOf(experiment),
             KeptOutcomes = _shared.Budget.KeptOutcomes,
             MayGrow = !experiment.ChangesMembers,
-            IncarnationFloor = Storage.Folders.NodeIdentity.IncarnationFloor,
             StartedAt = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
         };
     }
@@ -65,12 +57,7 @@ internal sealed partial class LiveNode
             StateCache = experiment.Storage.IsOnDisk ? new ByteCount((long)(container.StateCache.Bytes * share)) : ByteCount.Zero,
             WriteBuffer = new ByteCount((long)(ProcessBudget.WriteBufferOf(experiment, container).Bytes * share)),
         };
-        var stored = NodeStorageSettings.Of(
-            experiment.Live.Cluster, Id, fitted, experiment.Storage, AccountsOnDisk(experiment, settings),
-            experiment.Workload.Accounts.AtStart);
-        AccountSettings? whole = settings.WholeCheckpointEntries is null ? null : settings.Accounts;
-        stored = stored with { Disk = _faults?.Disk, State = stored.State with { WholeAccounts = whole } };
-        return stored with { Ledger = FolderSettings.Of(experiment) };
+        return LedgerSetup.StorageOf(experiment, fitted, settings) with { Disk = _faults?.Disk, Ledger = FolderSettings.Of(experiment) };
     }
 
     /// <summary>A peer that lags may ask for any body in the log. Sending one that fits into no frame would stop this node then.</summary>
@@ -129,10 +116,6 @@ internal sealed partial class LiveNode
         OrdersNonces = experiment.Storage.Nonces == NonceRule.Ordered,
         KeptOutcomes = settings.IsOrigin && Executes(settings) ? Math.Max(settings.KeptOutcomes, RecentTransfers.Capacity) : 0,
     };
-
-    /// <summary>The accounts of a live ledger.</summary>
-    internal static AccountSettings AccountsOf(ExperimentDefinition experiment) =>
-        new(experiment.Workload.Accounts.Count, InitialBalance) { HasNonces = experiment.Storage.Nonces == NonceRule.Ordered };
 
     /// <summary>Converts an address for sockets. A host name is looked up at each connection.</summary>
     internal static EndPoint EndPointOf(NodeAddress address) =>

@@ -21,11 +21,12 @@ using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
-using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 using Aurigraph.Worlds.Journal;
 using Aurigraph.Worlds.Load;
 using Microsoft.Extensions.Logging;
@@ -36,9 +37,6 @@ namespace Aurigraph.Live.Nodes;
 /// the parts.</summary>
 internal sealed partial class LiveNode : IAsyncDisposable
 {
-    /// <summary>The balance that each account starts with.</summary>
-    internal const long InitialBalance = 1_000_000;
-
     private readonly NodeHostOptions _options;
     private readonly SharedParts _shared;
     private readonly OpenParts _opened = new();
@@ -168,7 +166,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         meter.StartFrom(state);
         _log.Inform($"starts with release {ProgramRelease.Text} in {_options.DataFolder(Id)}, " + (state.Applied == LogIndex.Zero
             ? "without a checkpoint" : $"from its checkpoint at entry {state.Applied}, state {state.Hash:x16}"));
-        ArchiveFeed? feed = settings is { Executes: false, Follow: StreamContent.Full } ? storage.FeedArchive(state) : null;
+        ArchiveFeed? feed = LedgerSetup.KeepsArchive(settings) ? storage.FeedArchive(state) : null;
         NodeWatch watch = _opened.Add(new NodeWatch(Id, _options, state));
         JournalProbe? journal = file is null ? null : OpenJournal(file, storage, state);
 
@@ -196,7 +194,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         var entry = new NodeEntry(BehindGate(settings), new NodePorts
         {
             Network = _port,
-            Log = journal is null ? storage.Log : new JournalingLogStore(storage.Log, Id, journal, ((ExtendedActorSystem)system).Provider),
+            Log = journal is null ? storage.Log : new BodyReportingLog(storage.Log, Id, journal, ((ExtendedActorSystem)system).Provider),
             State = feed ?? storage.State,
             Archive = watch.Around(feed ?? storage.Archive),
             Compute = _shared.Compute,
@@ -273,7 +271,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         string folder = _options.DataFolder(Id);
         HistoryGuard history = _opened.Add(new HistoryGuard(_options.Experiment, Id, folder, state.Applied, committed, _log)
         {
-            RecordSettings = () => Storage.Folders.StoredSettings.Write(folder, stored),
+            RecordSettings = () => Storage.Folders.StoredSettings.Write(LocalMachine.At(folder), stored),
         });
         history.FoundForeign += _options.Nodes.Count == 1 ? Break : refusal => _log.Fail($"serves nothing: {refusal.Message}");
         meter.Broken += cause =>
@@ -286,7 +284,8 @@ internal sealed partial class LiveNode : IAsyncDisposable
 
     private NodeStorage OpenStorage(NodeStorageSettings stored)
     {
-        NodeStorage storage = _opened.Add(StorageProvider.Open(_options.DataFolder(Id), stored, Break, TimeProvider.System));
+        StorePath folder = LocalMachine.At(_options.DataFolder(Id));
+        NodeStorage storage = _opened.Add(StorageProvider.Open(folder, stored, Break, TimeProvider.System));
         foreach (RecoveryNote note in storage.RecoveryNotes)
             _log.Warn(note.ToString());
         return storage;
@@ -336,13 +335,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         var probe = new JournalProbe(MonotonicClock.Instance, file, _options.JournalsMessages);
         RecoveredLog recovered = storage.Log.Recover();
         if (Id.Role == NodeRole.Validator)
-        {
-            // A kill between a sync and its record leaves bodies that the journal does not know, with or without their entries.
-            IEnumerable<BatchReference> named = (recovered.State?.Entries ?? []).Where(entry => entry.Index > state.Applied)
-                .Select(entry => entry.Payload).OfType<BatchPayload>().Select(batch => batch.Reference);
-            foreach (BatchReference reference in recovered.Bodies.Concat(named.Where(storage.HasBody)))
-                probe.On(new BodyDurable(Id, reference));
-        }
+            BodyReportingLog.ReportFound(storage, state.Applied, Id, probe);
         // An empty disk does not show whether a node ran before. A validator reports that with a new disk generation.
         if (Id.Role != NodeRole.Validator || recovered.Incarnation > 0 || recovered.State is not null || state.Applied > LogIndex.Zero)
             probe.On(new Restarted(Id, state));

@@ -3,6 +3,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Audits;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 
 namespace Aurigraph.Live.Nodes;
 
@@ -13,5 +14,5 @@ public static class NodeVerification
     public static FolderVerdict Run(ExperimentDefinition experiment, NodeId node, string folder) => FolderVerification.Run(
         folder, NodeStorageSettings.Of(experiment.Live.Cluster, node, experiment.Deployment.ContainerOf(node), experiment.Storage)
             with { Ledger = FolderSettings.Of(experiment) },
-        new AccountSettings(experiment.Workload.Accounts.Count, LiveNode.InitialBalance));
+        new AccountSettings(experiment.Workload.Accounts.Count, LedgerSetup.InitialBalance));
 }

@@ -1,5 +1,4 @@
 using Aurigraph.Experiment;
-using Aurigraph.Live.Archives;
 using Aurigraph.Live.Export;
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Logging;
@@ -50,8 +49,7 @@ internal sealed class NodeServices : IAsyncDisposable
         if (_export is { } export && archive is not null)
             _running.Add(new BackgroundWork(stop => export.RunAsync(archive, _rules, stop)));
         if (archive is not null)
-            _running.Add(new BackgroundWork(
-                new ArchiveRetention(archive, _retention, NeededByExport, _log, TimeProvider.System).RunAsync));
+            _running.Add(new BackgroundWork(stop => RetainAsync(archive, stop)));
         if (Statuses is { } statuses && submissions is not null)
             _running.Add(new BackgroundWork(stop => statuses.RunAsync(submissions.Remembered, ledger, stop)));
     }
@@ -71,4 +69,16 @@ internal sealed class NodeServices : IAsyncDisposable
     public ValueTask DisposeAsync() => _running.DisposeAsync();
 
     private long NeededByExport() => _export?.NeededFrom ?? long.MaxValue;
+
+    private async Task RetainAsync(ArchiveFeed archive, CancellationToken stop)
+    {
+        var retention = new ArchiveRetention(archive, _retention, NeededByExport, TimeProvider.System)
+        {
+            Deleting = deletion => _log.Inform($"the retention deletes {deletion}"),
+            Warn = _log.Warn,
+        };
+        using PeriodicTimer looks = new(retention.Interval);
+        while (await looks.WaitForNextTickAsync(stop).ConfigureAwait(false))
+            await retention.LookAsync().WaitAsync(stop).ConfigureAwait(false);
+    }
 }

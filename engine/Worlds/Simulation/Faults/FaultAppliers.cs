@@ -91,11 +91,17 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     {
         driver.Note(fault, nodes);
         foreach (SimulatedNode node in nodes)
+        {
             node.Clock.Begin(fault.Jump, fault.Rate);
+            node.Clock.DateError += fault.DateError;
+        }
         driver.After(fault.For, () =>
         {
             foreach (SimulatedNode node in nodes)
+            {
                 node.Clock.End(fault.Rate);
+                node.Clock.DateError -= fault.DateError;
+            }
         });
     });
 
@@ -151,7 +157,7 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     private void Crash(CrashFault fault, IReadOnlyList<SimulatedNode> nodes, int count)
     {
         foreach (SimulatedNode node in nodes)
-            driver.Crash(node, isTorn: fault.Disk == DiskAfterCrash.Torn);
+            driver.Crash(node, fault.Disk);
         if (fault.RestartAfter is not { } pause)
             return;
         driver.After(pause * (1L << (count - 1)), () =>
@@ -164,6 +170,8 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
                     node.LoseUnsynced();
                 else if (fault.Disk == DiskAfterCrash.Damaged)
                     node.DamageLog();
+                else if (fault.Disk == DiskAfterCrash.Restored)
+                    node.RestoreBackup();
             }
             driver.Start(nodes);
             if (count < fault.Crashes)

@@ -121,11 +121,12 @@ internal sealed class FaultDriver
 
     /// <summary>Kills the process of a node, also while it is starting.</summary>
     /// <param name="node">The node.</param>
-    /// <param name="isTorn">Whether some of the writes in progress survive.</param>
-    public void Crash(SimulatedNode node, bool isTorn)
+    /// <param name="disk">What it is to find on its disk.</param>
+    public void Crash(SimulatedNode node, DiskAfterCrash disk)
     {
-        _starting.Remove(node.Id);
-        node.Crash(isTorn);
+        if (_starting.Remove(node.Id) && !node.IsUp)
+            node.Stores.InterruptOpening();
+        node.Crash(disk);
     }
 
     /// <summary>Starts a validator and makes it a member.</summary>

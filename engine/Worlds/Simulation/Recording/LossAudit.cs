@@ -26,15 +26,15 @@ internal static class LossAudit
     /// then be elected without the entry.</summary>
     private static AuditResult Compare(SimulatedWorld world)
     {
-        VirtualLogStore[] logs = [.. world.Recorder.Members.Voters.Select(v => world.Find(v).Log)];
-        VirtualLogStore[] departed = [.. world.Experiment.Deployment.Nodes(NodeRole.Validator).Except(world.Recorder.Members.Members)
-            .Select(v => world.Find(v).Log)];
+        StoredLog[] logs = [.. world.Recorder.Members.Voters.Select(v => world.Find(v).Stores.Durable)];
+        StoredLog[] departed = [.. world.Experiment.Deployment.Nodes(NodeRole.Validator).Except(world.Recorder.Members.Members)
+            .Select(v => world.Find(v).Stores.Durable)];
         int quorum = world.Experiment.Consensus.Quorum.Size(logs.Length);
         for (LogIndex index = world.Recorder.Commits.Committed; index > LogIndex.Zero; index = index.Previous)
         {
             // Compacted entries are committed, and therefore the same in all logs.
             int compacted = logs.Count(log => log.BeginIndex > index);
-            IGrouping<Term?, VirtualLogStore>? holders = logs
+            IGrouping<Term?, StoredLog>? holders = logs
                 .Where(log => log.TermAt(index) is not null)
                 .GroupBy(log => log.TermAt(index))
                 .OrderByDescending(g => g.Count())
@@ -45,7 +45,7 @@ internal static class LossAudit
             int others = departed.Count(log => log.BeginIndex > index || log.TermAt(index) == holders.Key);
             if (voters + others < quorum || voters <= logs.Length - quorum)
                 continue;
-            VirtualLogStore holder = holders.First();
+            StoredLog holder = holders.First();
             return world.Recorder.Acknowledgements.Audit(holder.BeginIndex, holder.Entries.TakeWhile(e => e.Index <= index));
         }
         return world.Recorder.Acknowledgements.Audit(LogIndex.Zero, []);

@@ -162,7 +162,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
         {
             ReadsPerTransaction = used.Reads > 0 ? used.Blocks * world.Experiment.Costs.StoreReadsPerTransaction / used.Reads : null,
             StateBytes = world.Nodes.Where(n => n.Id.Role != NodeRole.Slim).Select(n => n.StateBytes).DefaultIfEmpty(0).Max(),
-            ArchiveBytes = world.Nodes.Select(n => n.ArchivedBytes).DefaultIfEmpty(0).Max(),
+            ArchiveBytes = world.Nodes.Select(n => n.Stores.ArchivedBytes).DefaultIfEmpty(0).Max(),
         };
     }
 

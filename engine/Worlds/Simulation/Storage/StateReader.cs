@@ -65,8 +65,25 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
     {
         StoreModel model = shape.Model;
         shape.Applied(transactions);
+        return Read(transactions, transactions * model.ReadsPerTransaction * model.LookupShare(_held, transactions), batches, completion);
+    }
+
+    /// <summary>Starts to read accounts that a real ledger asks for. They stand for as many transactions as would need that many
+    /// lookups.</summary>
+    /// <returns>Whether it takes no time. If not, the completion fires when the accounts are read.</returns>
+    public bool LookUpAccounts(long accounts, IKernelEvent completion)
+    {
+        const double ShareMin = 0.01;
+        double fewest = accounts / Math.Max(1, shape.Model.ReadsPerTransaction);
+        double transactions = fewest / Math.Max(ShareMin, shape.Model.LookupShare(_held, fewest));
+        shape.Applied((long)Math.Round(transactions));
+        return Read(transactions, accounts, batches: 1, completion);
+    }
+
+    private bool Read(double transactions, double lookups, int batches, IKernelEvent completion)
+    {
+        StoreModel model = shape.Model;
         double reads = transactions * model.ReadsPerTransaction;
-        double lookups = reads * model.LookupShare(_held, transactions);
         (Reads, Lookups) = (Reads + reads, Lookups + lookups);
         double coldMisses = Math.Max(0, (shape.ColdCache?.Add(lookups) ?? 0) - (reads * (1 - model.HitRatio)));
         Hits += (reads * model.HitRatio) - coldMisses;

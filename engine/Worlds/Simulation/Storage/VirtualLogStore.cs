@@ -167,15 +167,6 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
 
     private LogIndex LastIndex => _entries.Count > 0 ? _entries[^1].Index : BeginIndex;
 
-    /// <summary>The term of the entry at an index; null when the log does not know it.</summary>
-    public Term? TermAt(LogIndex index)
-    {
-        if (index == BeginIndex)
-            return Begin?.Term;
-        long position = index - BeginIndex - 1;
-        return position >= 0 && position < _entries.Count ? _entries[(int)position].Term : null;
-    }
-
     /// <inheritdoc/>
     public void AppendBody(BatchBody body, IActorRef replyTo, object completion) =>
         Write(RecordBytesOf(body), body.Reference, replyTo, completion);
@@ -234,7 +225,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
     {
         if (_isClosed)
             return;
-        if (Errors.Contains(DiskRequests.Writes))
+        if (Errors.Contains(DiskRequests.Writes) || Errors.Contains(DiskRequests.Syncs))
         {
             DiskFailed?.Invoke();
             return;

@@ -100,8 +100,8 @@ internal sealed class VirtualStateStore : IStateStore
     public bool LookUp(long transactions, int batches, IActorRef replyTo, object completion) =>
         !Reader.ReadsAccounts || Reader.LookUp(transactions, batches, TellEvent.From(_tells, replyTo, completion));
 
-    /// <summary>Not supported: simulated transactions have no content, so there are no balances.</summary>
-    public void ReadAccounts(AccountBook accounts) => throw new NotSupportedException("The virtual world keeps no balances.");
+    /// <summary>Not supported: where this model is the store, transactions have no content.</summary>
+    public void ReadAccounts(AccountBook accounts) => throw new NotSupportedException("A modelled store keeps no balances.");
 
     /// <inheritdoc/>
     public void Checkpoint(LedgerState state, AccountChanges? changes, long bytes, IActorRef replyTo, object completion)
@@ -111,10 +111,19 @@ internal sealed class VirtualStateStore : IStateStore
             replyTo.Tell(completion);
             return;
         }
+        WriteCheckpoint(state, bytes, new Reply(replyTo, completion));
+    }
+
+    /// <summary>Takes the time of a checkpoint.</summary>
+    /// <param name="state">The state to remember; null if a real store does that.</param>
+    /// <param name="bytes">Number of bytes that changed since the last checkpoint.</param>
+    /// <param name="durable">Fires when the checkpoint is durable.</param>
+    public void WriteCheckpoint(LedgerState? state, long bytes, IKernelEvent durable)
+    {
         StoreModel model = _shape.Model;
         if (model.Whole is { } whole)
         {
-            var write = new WholeWrite(this, whole.Bytes, new CheckpointCompletion(this, state, 0, replyTo, completion));
+            var write = new WholeWrite(this, whole.Bytes, new CheckpointCompletion(this, state, 0, durable));
             if (_wholeWrites.Count == WholeWritesMax)
                 _wholeWrites.Dequeue();
             _wholeWrites.Enqueue(write);
@@ -122,7 +131,7 @@ internal sealed class VirtualStateStore : IStateStore
             return;
         }
         long changed = model.HasStore ? (long)Math.Ceiling(model.ChangedBytes(bytes / _bytesPerTransaction)) : 0;
-        var kept = new CheckpointCompletion(this, state, changed, replyTo, completion) { Transactions = bytes / _bytesPerTransaction };
+        var kept = new CheckpointCompletion(this, state, changed, durable) { Transactions = bytes / _bytesPerTransaction };
         var staged = new Staged(this, bytes, changed, kept);
         if (_threads is not { Meter: var meter })
         {
@@ -143,21 +152,28 @@ internal sealed class VirtualStateStore : IStateStore
         if (!IsDurable)
             return false;
         _staged += bytes;
-        _disk.WriteBehind(_onDisk, bytes, new PartStaged(replyTo, completion));
+        _disk.WriteBehind(_onDisk, bytes, new Reply(replyTo, completion));
         return true;
     }
 
     /// <inheritdoc/>
-    public void Restore(LedgerState state, AccountBook? accounts, long bytes, IActorRef replyTo, object completion)
+    public void Restore(LedgerState state, AccountBook? accounts, long bytes, IActorRef replyTo, object completion) =>
+        WriteRestored(state, bytes, new Reply(replyTo, completion));
+
+    /// <summary>Takes the time of replacing the state with a snapshot.</summary>
+    /// <param name="state">The state to remember; null if a real store does that.</param>
+    /// <param name="bytes">Size of the whole state in bytes.</param>
+    /// <param name="durable">Fires when the state is durable.</param>
+    public void WriteRestored(LedgerState? state, long bytes, IKernelEvent durable)
     {
         _compaction.Forget();
         Reader.Forget();
         long rest = Math.Max(0, bytes - _staged);
         _staged = 0;
         if (IsDurable)
-            _disk.WriteBehind(_onDisk, rest, new CheckpointCompletion(this, state, 0, replyTo, completion));
+            _disk.WriteBehind(_onDisk, rest, new CheckpointCompletion(this, state, 0, durable));
         else
-            replyTo.Tell(completion);
+            durable.Fire(0);
     }
 
     /// <summary>The node starts.</summary>
@@ -182,10 +198,10 @@ internal sealed class VirtualStateStore : IStateStore
         _durable = null;
     }
 
-    private void CompleteCheckpoint(LedgerState state, long bytes)
+    private void CompleteCheckpoint(LedgerState? state, long bytes)
     {
         // A small background write can overtake a larger one. A later state replaces an earlier one, never the reverse.
-        if (_durable is null || state.Applied > _durable.Applied)
+        if (state is not null && (_durable is null || state.Applied > _durable.Applied))
         {
             LedgerState? before = _durable;
             _durable = state;
@@ -235,7 +251,7 @@ internal sealed class VirtualStateStore : IStateStore
         }
     }
 
-    private sealed class PartStaged(IActorRef replyTo, object completion) : IKernelEvent
+    private sealed class Reply(IActorRef replyTo, object completion) : IKernelEvent
     {
         public void Fire(long argument) => replyTo.Tell(completion);
     }
@@ -274,8 +290,7 @@ internal sealed class VirtualStateStore : IStateStore
         }
     }
 
-    private sealed class CheckpointCompletion(VirtualStateStore store, LedgerState state, long bytes, IActorRef replyTo, object completion)
-        : IKernelEvent
+    private sealed class CheckpointCompletion(VirtualStateStore store, LedgerState? state, long bytes, IKernelEvent durable) : IKernelEvent
     {
         public double Transactions { get; init; }
 
@@ -283,7 +298,7 @@ internal sealed class VirtualStateStore : IStateStore
         {
             store.Reader.Release(Transactions);
             store.CompleteCheckpoint(state, bytes);
-            replyTo.Tell(completion);
+            durable.Fire(0);
         }
     }
 }

@@ -38,7 +38,7 @@ internal sealed class DiskKeeper : IKernelEvent
         foreach ((NodeFiles files, SizedDisk[] disks) in _nodes)
             Update(files, disks);
         foreach ((NodeFiles files, SizedDisk[] disks) in _nodes)
-            files.Node.Log.FreeBytes = (long)disks.Min(d => d.Size - d.Used);
+            files.Node.Stores.SetFreeBytes((long)disks.Min(d => d.Size - d.Used));
         _kernel.PostAfter(Interval, this);
     }
 

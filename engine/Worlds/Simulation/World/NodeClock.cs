@@ -16,6 +16,9 @@ internal sealed class NodeClock(Kernel kernel) : IClock
     /// <inheritdoc/>
     public VirtualTime Now => _rates.Count == 0 ? kernel.Now + _ahead : _shown + ((kernel.Now - _since) * Rate);
 
+    /// <summary>How far the time of day of the node's machine is ahead; negative if it is behind.</summary>
+    public Duration DateError { get; set; }
+
     private Duration _ahead;
 
     /// <summary>The speed under all faults together.</summary>

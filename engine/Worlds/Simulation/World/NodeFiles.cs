@@ -1,6 +1,7 @@
 using Aurigraph.Consensus.Log;
 using Aurigraph.Experiment;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Simulation.Storage;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.World;
@@ -33,7 +34,7 @@ internal sealed class NodeFiles(SimulatedWorld world, SimulatedNode node)
     /// <summary>Bytes that the files need now.</summary>
     public double Needed()
     {
-        double archived = node.ArchivedBytes
+        double archived = node.Stores.ArchivedBytes
             + ((double)world.Recorder.Commits.AppliedBy(node.Id).Index.Value * DiskFootprint.ArchiveBytesPerEntry);
         if (node.Wipes != _wipes)
         {
@@ -57,12 +58,13 @@ internal sealed class NodeFiles(SimulatedWorld world, SimulatedNode node)
 
     private double Log()
     {
-        IReadOnlyList<LogEntry> entries = node.Log.Entries;
+        StoredLog log = node.Stores.Durable;
+        IReadOnlyList<LogEntry> entries = log.Entries;
         double written = _dropped + _retained;
         // A log is compacted or cut rarely, so most readings only add its new entries.
-        bool hasShrunk = node.Log.BeginIndex != _begin || entries.Count < _entries;
+        bool hasShrunk = log.BeginIndex != _begin || entries.Count < _entries;
         if (hasShrunk)
-            (_begin, _entries, _retained) = (node.Log.BeginIndex, 0, 0);
+            (_begin, _entries, _retained) = (log.BeginIndex, 0, 0);
         for (; _entries < entries.Count; _entries++)
             _retained += DiskFootprint.LogBytesPerEntry + (entries[_entries].Payload is BatchPayload batch ? batch.Reference.Bytes : 0);
         if (hasShrunk)

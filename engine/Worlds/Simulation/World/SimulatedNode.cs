@@ -6,7 +6,6 @@ using Aurigraph.Node.Admission;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
-using Aurigraph.Node.Membership;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Actors;
@@ -34,9 +33,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly ExperimentDefinition _experiment;
     private readonly Recorder _recorder;
     private readonly NodeSettings _settings;
-    private readonly PageCache? _cache;
     private readonly VirtualStateStore _state;
-    private readonly VirtualArchive _archive;
     private readonly SeededGenerator _generator;
     private readonly Func<IClientPort?> _clients;
     private readonly NodeThreads? _threads;
@@ -72,15 +69,6 @@ internal sealed class SimulatedNode : IOperationTarget
             _openMax = _experiment.ModelsProcessMemory
                 ? parts.BudgetOf(container.Definition).OpenTransactions : settings.Origin.MempoolTransactions;
         }
-        _cache = parts.Experiment.Storage.Sync == SyncMode.None ? new PageCache(parts.Kernel) : null;
-        Log = new VirtualLogStore(container.Disk, container.OnDisk(index), settings.IsValidator ? parts.Bodies : new StoredBodies())
-        {
-            Writer = settings.Self.Role == NodeRole.Slim ? null : _threads?.Writer,
-            DiskFailed = OnDiskFailed,
-            Cache = _cache,
-            BodyStored = body => parts.Recorder.On(new BodyDurable(settings.Self, body)),
-            BodyDropped = body => parts.Recorder.On(new BodyDropped(settings.Self, body)),
-        };
         _state = new VirtualStateStore(
             parts.Kernel,
             container.Disk,
@@ -92,10 +80,14 @@ internal sealed class SimulatedNode : IOperationTarget
             Math.Max(1, settings.StateBytesPerTransaction.Bytes),
             _threads)
         {
-            Cache = _cache,
+            Cache = parts.Experiment.Storage.Sync == SyncMode.None ? new PageCache(parts.Kernel) : null,
         };
-        _archive = new VirtualArchive(
-            container.Disk, container.OnDisk(index), settings.Self.Role == NodeRole.Slim ? _threads?.Writer : null);
+        bool isSlim = settings.Self.Role == NodeRole.Slim;
+        var hardware = new StoreHardware(
+            container.Disk, container.OnDisk(index), isSlim ? null : _threads?.Writer, isSlim ? _threads?.Writer : null, _state);
+        Stores = parts.Full is { } full
+            ? new StoresOnFiles(this, settings, hardware, full, _generator, OnDiskFailed)
+            : new ModelledStores(settings, hardware, parts, _generator, OnDiskFailed);
     }
 
     /// <summary>The node's ID.</summary>
@@ -110,8 +102,8 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>The node's entry in the network.</summary>
     public NetworkNode NetworkNode { get; }
 
-    /// <summary>The node's durable log.</summary>
-    public VirtualLogStore Log { get; }
+    /// <summary>The node's log, state and archive.</summary>
+    public INodeStores Stores { get; }
 
     /// <summary>The node's clock.</summary>
     public NodeClock Clock { get; }
@@ -124,9 +116,6 @@ internal sealed class SimulatedNode : IOperationTarget
 
     /// <inheritdoc cref="VirtualStateStore.WholeWrites"/>
     public IEnumerable<(VirtualTime Start, VirtualTime End)> WholeWrites => _state.WholeWrites;
-
-    /// <summary>Bytes of the committed stream that the node has archived.</summary>
-    public long ArchivedBytes => _archive.Bytes;
 
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long StoreDebt => _state.Debt;
@@ -147,7 +136,7 @@ internal sealed class SimulatedNode : IOperationTarget
     public bool Follows => _settings.IsValidator || _settings.Follow != StreamContent.None;
 
     /// <summary>The incarnation that the node puts into its batch IDs; 0 while it is down.</summary>
-    public long CurrentIncarnation => IsUp ? Log.Recover().Incarnation : 0;
+    public long CurrentIncarnation => IsUp ? Stores.Log.Recover().Incarnation : 0;
 
     /// <summary>The number of starts after the first.</summary>
     public int Restarts => Math.Max(0, _starts - 1);
@@ -176,17 +165,16 @@ internal sealed class SimulatedNode : IOperationTarget
     {
         if (IsUp || HasFailed)
             return;
-        if (Log.DamageFound(Id) is { } damage)
+        if (Stores.Open() is { } refusal)
         {
-            _recorder.On(new StartRefused(Id, damage));
+            _recorder.On(new StartRefused(Id, refusal));
             return;
         }
         _starts++;
         if (_starts > 1)
-            _recorder.On(new Restarted(Id, _state.Recover() ?? LedgerState.Empty));
+            _recorder.On(new Restarted(Id, Stores.State.Recover() ?? LedgerState.Empty));
         if (_threads is not null)
             Runtime.OnStarted(_threads);
-        Log.Open();
         _state.Open();
         Container.Memory.ResetLimitReport();
         IMemoryPort memory = Container.Memory.Open(Index);
@@ -200,9 +188,9 @@ internal sealed class SimulatedNode : IOperationTarget
         var ports = new NodePorts
         {
             Network = port,
-            Log = Log,
-            State = _state,
-            Archive = _archive,
+            Log = Stores.Log,
+            State = Stores.State,
+            Archive = Stores.Archive,
             Compute = new VirtualCompute(
                 _kernel,
                 Container.Cores,
@@ -221,19 +209,20 @@ internal sealed class SimulatedNode : IOperationTarget
             Probe = _probe,
             Clients = _gate,
         };
-        _entry = new NodeEntry(_settings, ports);
+        (NodeSettings settings, ports) = Stores.Complete(_settings, ports);
+        _entry = new NodeEntry(settings, ports);
         port.Bind(_network.Connect(Id, _entry.Receiver, memory));
         _actor = _actors.System.ActorOf(_entry.Props, _starts == 1 ? Id.ToString() : $"{Id}.{_starts}");
     }
 
     /// <summary>Crashes the node. Its ports are closed, and it handles no further message, not even in this instant. Data that is not
     /// durable is lost.</summary>
-    /// <param name="isTorn">Whether some of the writes in progress survive.</param>
-    public void Crash(bool isTorn = false)
+    /// <param name="disk">What it is to find on its disk. That decides what becomes of the writes in progress.</param>
+    public void Crash(DiskAfterCrash disk = DiskAfterCrash.Kept)
     {
         if (_actor is null)
             return;
-        Log.Close(isTorn ? _generator.Derive("torn write", _starts) : null);
+        Stores.Close(disk);
         _network.Disconnect(Id);
         _gate!.IsCut = true;
         Container.Cores.Cancel(Index);
@@ -259,8 +248,7 @@ internal sealed class SimulatedNode : IOperationTarget
         if (IsUp)
             return;
         Wipes++;
-        long diskGeneration = _generator.Derive("life", Wipes).NextInt64(long.MaxValue - 1) + 1;
-        Log.Wipe(new DiskGeneration(diskGeneration, Founders: null, StartedAt: _kernel.Now.Nanoseconds));
+        Stores.Wipe();
         _state.Wipe();
     }
 
@@ -268,25 +256,32 @@ internal sealed class SimulatedNode : IOperationTarget
     public void LoseUnsynced()
     {
         if (!IsUp)
-            _cache?.Lose();
+            Stores.LoseUnsynced();
+    }
+
+    /// <summary>Replaces the disk with a copy that is not synced, while the node is down.</summary>
+    public void RestoreBackup()
+    {
+        if (!IsUp)
+            Stores.RestoreBackup();
     }
 
     /// <summary>Flips a bit in the log while the node is down.</summary>
     public void DamageLog()
     {
         if (!IsUp)
-            Log.Damage(_generator.Derive("damage", _starts));
+            Stores.DamageLog();
     }
 
     /// <summary>Requests to the disk fail from now on. The node stops at the first one.</summary>
-    public void BeginDiskErrors(DiskRequests requests) => Log.Errors.Add(requests);
+    public void BeginDiskErrors(DiskRequests requests) => Stores.Errors.Add(requests);
 
     /// <summary>A fault of the disk ends.</summary>
     /// <returns>Whether the node stopped because of it, and can start again.</returns>
     public bool EndDiskErrors(DiskRequests requests)
     {
-        Log.Errors.Remove(requests);
-        bool wasStopped = _isStoppedByDisk && Log.Errors.Count == 0;
+        Stores.Errors.Remove(requests);
+        bool wasStopped = _isStoppedByDisk && Stores.Errors.Count == 0;
         _isStoppedByDisk &= !wasStopped;
         return wasStopped && !IsUp;
     }
@@ -296,6 +291,19 @@ internal sealed class SimulatedNode : IOperationTarget
 
     /// <summary>Handles a client's operation. A node that is down does not answer.</summary>
     public void Operate(OperationRequest request) => _entry?.Operate(request);
+
+    /// <summary>Asks for an account. Only a running node with balances answers.</summary>
+    public void ReadAccount(long account, Action<AccountReading> answered)
+    {
+        if (_settings.Executes)
+            _entry?.ReadAccount(account, Answer);
+
+        void Answer(AccountReading? reading)
+        {
+            if (reading is not null)
+                answered(reading);
+        }
+    }
 
     /// <summary>Tells a running node which members should vote.</summary>
     public void SetVoters(IReadOnlyList<NodeId> voters) => _entry?.SetVoters(voters);

@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Aurigraph.Checkers;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
@@ -56,6 +57,8 @@ internal sealed class SimulatedWorld : IDisposable
         Gateway = traffic?.GatewayCores is { } cores ? new SimulatedGateway(Kernel, cores) : null;
         if (experiment.Costs.Node.IsStated && Hosts.FirstOrDefault(h => h.Definition.Id == experiment.Workload.ClientHost) is { } shared)
             _driver = new SimulatedDriver(Kernel, shared.Cores, experiment.Costs, traffic is null ? 1 : shared.Definition.Cores);
+        if (experiment.Simulation.Detail == SimulationDetail.Full)
+            Full = new FullDetail(this, ((ExtendedActorSystem)_actors.System).Provider);
         Containers = BuildContainers();
         Nodes = _byId.Values();
         Usage = new UsageRecorder(this);
@@ -131,6 +134,9 @@ internal sealed class SimulatedWorld : IDisposable
     /// <summary>The gateway; null if clients pass none whose cores are stated.</summary>
     public SimulatedGateway? Gateway { get; }
 
+    /// <summary>What the world has in addition with <c>simulation.detail: full</c>; null otherwise.</summary>
+    public FullDetail? Full { get; }
+
     /// <summary>The clients that submit transactions.</summary>
     public TransactionLoad Load { get; private set; } = null!;
 
@@ -169,6 +175,7 @@ internal sealed class SimulatedWorld : IDisposable
         {
             Driver = _driver,
             Gateway = Gateway,
+            Full = Full,
         };
         var settings = new NodeSettingsBuilder(Experiment);
         var containers = new List<SimulatedContainer>();
@@ -204,10 +211,10 @@ internal sealed class SimulatedWorld : IDisposable
     private void StartLoad(SeededGenerator seeds)
     {
         SimulatedNode[] origins = [.. Nodes.Where(n => n.Id.Role == Experiment.Workload.SubmitTo)];
+        Action<NodeId, TransactionGroup> submit = Experiment.Workload.ToLeader ? SubmitToLeader
+            : Experiment.Workload.FailsOver ? new Failover(origins, Experiment.Live.Slowdown).Submit : Submit;
         var load = new TransactionLoad(Kernel, Experiment, [.. origins.Select(o => o.Id)],
-            Experiment.Workload.ToLeader ? SubmitToLeader
-                : Experiment.Workload.FailsOver ? new Failover(origins, Experiment.Live.Slowdown).Submit : Submit,
-            seeds);
+            Full is { } full ? (node, group) => submit(node, full.Fill(group)) : submit, seeds);
         Load = load;
         Recorder.Clients = load.WaitsForAnswers ? load : null;
         if (Experiment.Workload.Operations is { } operations)

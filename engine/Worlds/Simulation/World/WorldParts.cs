@@ -35,6 +35,9 @@ internal sealed record WorldParts(
     /// <summary>The gateway of those clients, if the scenario states its cores.</summary>
     public SimulatedGateway? Gateway { get; init; }
 
+    /// <summary>What the world has in addition in full detail; null otherwise.</summary>
+    public FullDetail? Full { get; init; }
+
     /// <summary>The bodies on the disks of validators.</summary>
     public StoredBodies Bodies { get; } = new();
 

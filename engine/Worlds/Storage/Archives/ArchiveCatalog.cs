@@ -3,7 +3,6 @@ using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Units;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Archives;
 
@@ -34,30 +33,30 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
     /// <param name="folder">Its folder.</param>
     /// <param name="present">The segments there.</param>
     /// <param name="notes">Receives a note if the file cannot be read.</param>
-    public static ArchiveCatalog Read(int log, string folder, SegmentNumbers present, ICollection<RecoveryNote> notes)
+    public static ArchiveCatalog Read(int log, StorePath folder, SegmentNumbers present, ICollection<RecoveryNote> notes)
     {
-        string path = Path.Combine(folder, FileName);
-        if (!File.Exists(path))
+        StorePath path = folder.Child(FileName);
+        if (!path.IsFile)
             return Empty;
-        if (Parse(log, File.ReadAllBytes(path)) is { } catalog)
+        if (Parse(log, path.ReadBytes()) is { } catalog)
             return catalog.Fits(folder, present) ? catalog : Empty;
         notes.Add(new RecoveryNote(path, 0, "the catalog of the archive is damaged or of a later release, so all segments were read"));
         return Empty;
     }
 
     /// <summary>The checksum of the bytes around the end of a segment's records. What lies beyond the file counts as zeros.</summary>
-    public static uint FingerprintOf(string folder, long segment, long end)
+    public static uint FingerprintOf(StorePath folder, long segment, long end)
     {
         long from = Math.Max(0, end - FingerprintBytes);
         byte[] bytes = new byte[end - from + RecordHeader.Size];
-        using SafeFileHandle file = File.OpenHandle(Segment.PathOf(folder, segment), FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        RandomAccess.Read(file, bytes, from);
+        using IFile file = Segment.PathOf(folder, segment).Open(FileUse.Read);
+        file.Read(bytes, from);
         return Crc32C.Of(bytes);
     }
 
     /// <summary>Replaces the file in a folder atomically.</summary>
     /// <exception cref="IOException">The write or a sync failed.</exception>
-    public void Write(string folder, bool isSynced)
+    public void Write(StorePath folder, bool isSynced)
     {
         var writer = new RecordWriter();
         writer.Int(Format);
@@ -69,7 +68,7 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
         foreach (ArchiveSpan span in Spans)
             WriteSpan(writer, span);
         writer.Int((int)Crc32C.Of(writer.Written));
-        Durable.Replace(Path.Combine(folder, FileName), writer.Written, isSynced);
+        Durable.Replace(folder.Child(FileName), writer.Written, isSynced);
     }
 
     private static ArchiveCatalog? Parse(int log, ReadOnlySpan<byte> bytes)
@@ -141,7 +140,7 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
     }
 
     /// <summary>A span without links cannot be cut where a segment is lost: only its records tell which batches are left.</summary>
-    private bool Fits(string folder, SegmentNumbers present) =>
+    private bool Fits(StorePath folder, SegmentNumbers present) =>
         present.Contains(Segments.Last) && FingerprintOf(folder, Segments.Last, LastEnd) == Fingerprint
         && Spans.All(s => s.Before is not null || present.Within(s.Segment, s.LastSegment).Count > s.LastSegment - s.Segment);
 }

@@ -15,7 +15,7 @@ internal static class ArchiveFolders
     private const string FilledFolder = "filled";
 
     /// <summary>The folders of both logs, in the order of their numbers.</summary>
-    public static string[] Of(string archive) => [archive, Path.Combine(archive, FilledFolder)];
+    public static StorePath[] Of(StorePath archive) => [archive, archive.Child(FilledFolder)];
 
     /// <summary>Whether a path names a segment of an archive.</summary>
     public static bool IsSegment(string path) => Path.GetExtension(path) == Segment.Extension

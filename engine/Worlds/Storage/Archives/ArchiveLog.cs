@@ -15,7 +15,7 @@ internal sealed partial class ArchiveLog : IDisposable
     private readonly RecordContent[] _body = new RecordContent[1];
     private readonly ContentAddress[] _address = new ContentAddress[1];
     private readonly int _number;
-    private readonly string _folder;
+    private readonly StorePath _folder;
     private readonly SegmentLogSettings _settings;
     private readonly StorageCounters _counters;
     private readonly ArchiveExtent _extent;
@@ -24,7 +24,7 @@ internal sealed partial class ArchiveLog : IDisposable
     private volatile SegmentLog? _log;
 
     /// <summary>Prepares the log in a folder. Call <see cref="Open"/> next.</summary>
-    public ArchiveLog(int number, string folder, SegmentLogSettings settings, StorageCounters counters, ArchiveExtent extent)
+    public ArchiveLog(int number, StorePath folder, SegmentLogSettings settings, StorageCounters counters, ArchiveExtent extent)
     {
         (_number, _folder, _counters, _extent, _spans) = (number, folder, counters, extent, new SpanBuilder(number));
         _settings = settings with { MayLackSegments = true, SpareFiles = 0, ClosesOldFiles = true };
@@ -36,7 +36,7 @@ internal sealed partial class ArchiveLog : IDisposable
     /// <exception cref="StorageException">One of these segments is damaged, or a new one cannot be created.</exception>
     public void Open(DateTime now, ICollection<RecoveryNote> notes)
     {
-        if (!Directory.Exists(_folder))
+        if (!_folder.IsFolder)
             return;
         var present = SegmentNumbers.In(_folder);
         _catalog = ArchiveCatalog.Read(_number, _folder, present, notes);
@@ -44,7 +44,10 @@ internal sealed partial class ArchiveLog : IDisposable
         if (_catalog.Segments.Last == 0 || present.Last > _catalog.Segments.Last + 2)
             _catalog = _catalog with { Ages = EstimateAges(present, now) };
         if (_catalog.Spans is [.., var last])
+        {
             _spans.Follow(last);
+            _folder.Machine.Reached(RarePaths.CatalogUsed);
+        }
         var found = SegmentFolder.Read(_folder, present, _catalog.Segments, new ArchiveRecords(_spans), notes);
         _log = SegmentLog.Open(_folder, _settings, _counters, found);
         foreach (ArchiveSpan span in _catalog.Spans)
@@ -131,6 +134,6 @@ internal sealed partial class ArchiveLog : IDisposable
         DateTime lastWrite = WrittenAt(present.Last);
         return SegmentAges.Estimated(samples.Select(segment => (segment, WrittenAt(segment))), lastWrite < now ? lastWrite : now);
 
-        DateTime WrittenAt(long segment) => File.GetLastWriteTimeUtc(Segment.PathOf(_folder, segment));
+        DateTime WrittenAt(long segment) => _folder.Machine.Files.LastWriteOf(Segment.PathOf(_folder, segment));
     }
 }

@@ -38,7 +38,7 @@ internal sealed record ArchiveRecord(LogEntry Entry, HashLink? Link, ContentAddr
         byte[] bytes = new byte[count];
         for (int read = 0; read < count;)
         {
-            int more = RandomAccess.Read(segment.File, bytes.AsSpan(read), offset + read);
+            int more = segment.File.Read(bytes.AsSpan(read), offset + read);
             read += more > 0 ? more : throw new CorruptStoreException(segment.Path, offset, "the segment ends within a record");
         }
         return bytes;

@@ -16,12 +16,12 @@ internal sealed record ArchiveStart(long Index, ulong? Hash)
 
     /// <summary>Reads the start of the archive in a folder; null if it has deleted nothing.</summary>
     /// <exception cref="StorageException">The file is damaged, or of a later release.</exception>
-    public static ArchiveStart? Read(string folder)
+    public static ArchiveStart? Read(StorePath folder)
     {
-        string path = Path.Combine(folder, FileName);
-        if (!File.Exists(path))
+        StorePath path = folder.Child(FileName);
+        if (!path.IsFile)
             return null;
-        string text = File.ReadAllText(path);
+        string text = Encoding.UTF8.GetString(path.ReadBytes());
         if (text.Split(' ') is [Format, var index, var hash, _] && long.TryParse(index, CultureInfo.InvariantCulture, out long last))
         {
             var start = new ArchiveStart(last, ulong.TryParse(hash, CultureInfo.InvariantCulture, out ulong after) ? after : null);
@@ -33,7 +33,7 @@ internal sealed record ArchiveStart(long Index, ulong? Hash)
     }
 
     /// <summary>Writes it durably.</summary>
-    public void Write(string folder) => Durable.Replace(Path.Combine(folder, FileName), Encoding.ASCII.GetBytes(Text()));
+    public void Write(StorePath folder) => Durable.Replace(folder.Child(FileName), Encoding.ASCII.GetBytes(Text()));
 
     private string Text()
     {

@@ -4,7 +4,6 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Logs;
 using Aurigraph.Storage.Segments;
-using Aurigraph.Storage.Writing;
 
 namespace Aurigraph.Storage.Archives;
 
@@ -19,17 +18,17 @@ internal sealed class DurableArchive : IArchive, IDisposable
     private const int ExpiredAtOnceMax = 128;
 
     private readonly ArchiveLog[] _logs;
-    private readonly GroupWriter _writer;
+    private readonly IWriteQueue _writer;
     private readonly List<Action> _afterCommit = [];
     private readonly Lock _givenLock = new();
     private long _lowestGiven = long.MaxValue;
 
     /// <summary>Opens the archive in a folder. Reads only the segments that its catalogs do not describe.</summary>
-    public DurableArchive(string folder, SegmentLogSettings settings, StorageCounters counters, ICollection<RecoveryNote> notes,
+    public DurableArchive(StorePath folder, SegmentLogSettings settings, StorageCounters counters, ICollection<RecoveryNote> notes,
         Action<Exception> failed, TimeProvider time)
     {
         (Folder, Extent) = (folder, new ArchiveExtent(ArchiveStart.Read(folder)));
-        _writer = new GroupWriter("archive writer", folder, Commit, failed, counters, settings.Disk);
+        _writer = folder.Machine.NewWriter(StoreThread.ArchiveWriter, new GroupCommit(folder, Commit, failed, counters, settings.Disk));
         _logs = [.. ArchiveFolders.Of(folder).Select((path, number) => new ArchiveLog(number, path, settings, counters, Extent))];
         try
         {
@@ -44,7 +43,7 @@ internal sealed class DurableArchive : IArchive, IDisposable
     }
 
     /// <summary>Its folder.</summary>
-    public string Folder { get; }
+    public StorePath Folder { get; }
 
     /// <summary>What readers may read.</summary>
     public ArchiveExtent Extent { get; }
@@ -103,6 +102,7 @@ internal sealed class DurableArchive : IArchive, IDisposable
             start.Write(Folder);
             Extent.BeginAfter(start);
         }
+        Folder.Machine.Reached(RarePaths.ArchiveExpired);
         deleting(new ArchiveDeletion(before + 1, Extent.Expired, due[0].Segment, due[^1].Segment));
         streamed.RemoveBefore(due[^1].Segment + 1);
         _logs[ArchiveFolders.Filled].RemoveBefore(Extent.SpansOf(ArchiveFolders.Filled) is [var first, ..] ? first.Segment : long.MaxValue);

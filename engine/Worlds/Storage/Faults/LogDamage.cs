@@ -1,6 +1,5 @@
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Faults;
 
@@ -11,24 +10,24 @@ public static class LogDamage
     /// start.</summary>
     /// <param name="dataFolder">The data folder of the node.</param>
     /// <returns>Whether there was such a record. If not, nothing was changed.</returns>
-    public static bool FlipBit(string dataFolder)
+    public static bool FlipBit(StorePath dataFolder)
     {
-        (string Path, long At, RecordHeader Header)[][] segments = [.. SegmentsOf(dataFolder).Select(RecordsOf)];
+        (StorePath Path, long At, RecordHeader Header)[][] segments = [.. SegmentsOf(dataFolder).Select(RecordsOf)];
         if (segments.Length == 0)
             return false;
         // A segment is durable before the next one begins. In the last one, later records say what was durable before them.
         long durableTo = segments[^1].Select(r => r.Header.DurableTo).DefaultIfEmpty(0).Max();
-        (string Path, long At, RecordHeader Header)[] durable =
+        (StorePath Path, long At, RecordHeader Header)[] durable =
             [.. segments[..^1].SelectMany(s => s), .. segments[^1].Where(r => r.At < durableTo)];
         if (durable.Length == 0)
             return false;
-        (string path, long at, RecordHeader header) = durable[durable.Length / 2];
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite);
+        (StorePath path, long at, RecordHeader header) = durable[durable.Length / 2];
+        using IFile file = path.Open(FileUse.Change);
         byte[] one = new byte[1];
         long middle = at + (header.Length / 2); // Never in the padding, which no checksum covers.
-        _ = RandomAccess.Read(file, one, middle);
+        _ = file.Read(one, middle);
         one[0] ^= 1;
-        RandomAccess.Write(file, one, middle);
+        file.Write(one, middle);
         return true;
     }
 
@@ -36,36 +35,33 @@ public static class LogDamage
     /// and the node must ignore it.</summary>
     /// <param name="dataFolder">The data folder of the node.</param>
     /// <returns>Whether there was room for it. If not, nothing was changed.</returns>
-    public static bool TearWrite(string dataFolder)
+    public static bool TearWrite(StorePath dataFolder)
     {
-        if (SegmentsOf(dataFolder).LastOrDefault() is not { } path)
+        if (SegmentsOf(dataFolder) is not [.., var path])
             return false;
-        (string, long At, RecordHeader Header)[] records = RecordsOf(path);
+        (StorePath, long At, RecordHeader Header)[] records = RecordsOf(path);
         long end = records.Length == 0 ? SegmentHeader.Size : records[^1].At + records[^1].Header.Length;
         var torn = new RecordHeader(RecordKind.Write, 0, RecordHeader.Size, MetaCrc: 1, 0, DurableTo: 0);
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite);
-        if (end + torn.Length > RandomAccess.GetLength(file))
+        using IFile file = path.Open(FileUse.Change);
+        if (end + torn.Length > file.Length)
             return false;
         byte[] bytes = new byte[RecordHeader.Size];
         torn.Write(bytes, NumberOf(file), end);
-        RandomAccess.Write(file, bytes, end);
+        file.Write(bytes, end);
         return true;
     }
 
-    private static IEnumerable<string> SegmentsOf(string dataFolder)
-    {
-        string folder = Path.Combine(dataFolder, StorageProvider.LogFolder);
-        return Directory.Exists(folder) ? Directory.EnumerateFiles(folder, "*.segment").Order(StringComparer.Ordinal) : [];
-    }
+    private static StorePath[] SegmentsOf(StorePath dataFolder) =>
+        dataFolder.Child(StorageProvider.LogFolder).Children(name => name.EndsWith(Segment.Extension, StringComparison.Ordinal));
 
-    private static (string Path, long At, RecordHeader Header)[] RecordsOf(string path)
+    private static (StorePath Path, long At, RecordHeader Header)[] RecordsOf(StorePath path)
     {
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        using IFile file = path.Open(FileUse.Read);
         long number = NumberOf(file);
-        List<(string, long, RecordHeader)> records = [];
+        List<(StorePath, long, RecordHeader)> records = [];
         byte[] bytes = new byte[RecordHeader.Size];
         long at = SegmentHeader.Size;
-        while (RandomAccess.Read(file, bytes, at) == bytes.Length && RecordHeader.Read(bytes, number, at) is { } header)
+        while (file.Read(bytes, at) == bytes.Length && RecordHeader.Read(bytes, number, at) is { } header)
         {
             records.Add((path, at, header));
             at += header.Length;
@@ -74,9 +70,9 @@ public static class LogDamage
     }
 
     /// <summary>The number of a segment; 0 if it has no valid header, and therefore no records.</summary>
-    private static long NumberOf(SafeFileHandle file)
+    private static long NumberOf(IFile file)
     {
         byte[] bytes = new byte[SegmentHeader.Size];
-        return RandomAccess.Read(file, bytes, 0) == bytes.Length && SegmentHeader.Read(bytes, out _) is { } header ? header.Number : 0;
+        return file.Read(bytes, 0) == bytes.Length && SegmentHeader.Read(bytes, out _) is { } header ? header.Number : 0;
     }
 }

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text;
 using Aurigraph.Node.Membership;
 using Aurigraph.Storage.Segments;
@@ -37,16 +36,16 @@ public sealed class DataFolder : IDisposable
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
 
     private readonly DateTimeOffset _seenBefore;
-    private readonly FileStream _lock;
+    private readonly IDisposable _lock;
     private readonly TimeProvider _time;
     private readonly Lock _gate = new();
     private bool _closed;
 
-    private DataFolder(string path, NodeIdentity identity, FileStream held, TimeProvider time) =>
+    private DataFolder(StorePath path, NodeIdentity identity, IDisposable held, TimeProvider time) =>
         (Path, Identity, _seenBefore, _lock, _time) = (path, identity, identity.LastSeen, held, time);
 
     /// <summary>Path of the folder.</summary>
-    public string Path { get; }
+    public StorePath Path { get; }
 
     /// <summary>The node that the folder belongs to.</summary>
     public NodeIdentity Identity { get; private set; }
@@ -61,7 +60,7 @@ public sealed class DataFolder : IDisposable
     /// <exception cref="DataFolderException">The folder belongs to another node, or cannot be used now. Nothing in it was
     /// changed.</exception>
     public static DataFolder Open(
-        string path, string cluster, NodeId node, string? scenarioDigest, TimeProvider time, bool ordersNonces = false)
+        StorePath path, string cluster, NodeId node, string? scenarioDigest, TimeProvider time, bool ordersNonces = false)
     {
         if (cluster.AsSpan().IndexOfAny('\r', '\n') >= 0 || cluster.Trim().Length == 0)
             throw new ArgumentException("The name of a cluster must be a single line and not empty.", nameof(cluster));
@@ -69,16 +68,19 @@ public sealed class DataFolder : IDisposable
         NodeIdentity? found = Find(path);
         if (found is not null)
             RequireOwner(found, cluster, node, ordersNonces, path);
-        bool isNew = !Directory.Exists(path);
-        Directory.CreateDirectory(path);
-        FileStream held = Take(path);
+        bool isNew = !path.IsFolder;
+        path.Machine.Files.CreateFolder(path);
+        IDisposable held = Take(path);
         try
         {
             // Another process may have written an identity between the first check and the lock.
             found = Find(path);
             if (found is not null)
                 RequireOwner(found, cluster, node, ordersNonces, path);
-            found ??= new NodeIdentity(cluster, node, scenarioDigest, now, NewDiskGeneration(null, now)) { OrdersNonces = ordersNonces };
+            found ??= new NodeIdentity(cluster, node, scenarioDigest, now, NewDiskGeneration(path, null, now))
+            {
+                OrdersNonces = ordersNonces,
+            };
             var folder = new DataFolder(path, found, held, time);
             folder.Touch();
             return folder;
@@ -86,10 +88,10 @@ public sealed class DataFolder : IDisposable
         catch
         {
             held.Dispose();
-            if (isNew && Directory.GetFileSystemEntries(path) is [_])
+            if (isNew && path.Names().Count() == 1)
             {
-                File.Delete(held.Name);
-                Directory.Delete(path);
+                path.Child(LockFile).Delete();
+                path.Machine.Files.DeleteFolder(path);
             }
             throw;
         }
@@ -98,7 +100,7 @@ public sealed class DataFolder : IDisposable
     /// <summary>Opens and locks the folder of a stopped node for reading.</summary>
     /// <exception cref="DataFolderException">The folder has no node data, a process uses it, or a newer version of the program wrote
     /// it.</exception>
-    public static DataFolder OpenStopped(string path, TimeProvider time)
+    public static DataFolder OpenStopped(StorePath path, TimeProvider time)
     {
         NodeIdentity identity = Find(path) ?? throw new DataFolderException(
             FolderError.Missing, path, "there is no node data here", "Use the data folder of a node that has run");
@@ -122,10 +124,12 @@ public sealed class DataFolder : IDisposable
     /// <summary>Adds a note if the clock was well behind the last use of the folder when it was opened.</summary>
     internal void NoteClock(ICollection<RecoveryNote> notes)
     {
-        if (_seenBefore - Identity.LastSeen > ClockTolerance)
-            notes.Add(new RecoveryNote(System.IO.Path.Combine(Path, IdentityFile), 0,
-                $"the folder was last used at {_seenBefore.UtcDateTime:O}, but the clock reads {Identity.LastSeen.UtcDateTime:O}. "
-                + "The data does not depend on the clock, so the node goes on. Check the clock"));
+        if (_seenBefore - Identity.LastSeen <= ClockTolerance)
+            return;
+        Path.Machine.Reached(RarePaths.ClockBehind);
+        notes.Add(new RecoveryNote(Path.Child(IdentityFile), 0,
+            $"the folder was last used at {_seenBefore.UtcDateTime:O}, but the clock reads {Identity.LastSeen.UtcDateTime:O}. "
+            + "The data does not depend on the clock, so the node goes on. Check the clock"));
     }
 
     /// <summary>Stores the disk generation and the founders of the cluster.</summary>
@@ -143,7 +147,7 @@ public sealed class DataFolder : IDisposable
     {
         lock (_gate)
         {
-            Identity = Identity with { DiskGeneration = NewDiskGeneration(Identity.DiskGeneration.Founders, _time.GetUtcNow()) };
+            Identity = Identity with { DiskGeneration = NewDiskGeneration(Path, Identity.DiskGeneration.Founders, _time.GetUtcNow()) };
             Write();
         }
     }
@@ -160,10 +164,8 @@ public sealed class DataFolder : IDisposable
         }
     }
 
-    private static DiskGeneration NewDiskGeneration(IReadOnlyList<Founder>? founders, DateTimeOffset now) =>
-        new(
-            (BitConverter.ToInt64(RandomNumberGenerator.GetBytes(sizeof(long))) & long.MaxValue) | 1, founders,
-            Math.Max(0, now.ToUnixTimeMilliseconds()));
+    private static DiskGeneration NewDiskGeneration(StorePath path, IReadOnlyList<Founder>? founders, DateTimeOffset now) =>
+        new((path.Machine.DrawNumber() & long.MaxValue) | 1, founders, Math.Max(0, now.ToUnixTimeMilliseconds()));
 
     private void Write(bool namesNewFile = false)
     {
@@ -171,8 +173,8 @@ public sealed class DataFolder : IDisposable
         {
             // Another thread may have renamed that file a moment ago. The identity must not outlast its name.
             if (namesNewFile)
-                Durable.SyncFolder(Path);
-            Durable.Replace(System.IO.Path.Combine(Path, IdentityFile), Encoding.UTF8.GetBytes(Identity.ToText()));
+                Path.SyncFolder();
+            Durable.Replace(Path.Child(IdentityFile), Encoding.UTF8.GetBytes(Identity.ToText()));
         }
         catch (Exception failure) when (StoreFailedException.IsCause(failure))
         {
@@ -180,18 +182,16 @@ public sealed class DataFolder : IDisposable
         }
     }
 
-    private static NodeIdentity? Find(string path)
+    private static NodeIdentity? Find(StorePath path)
     {
-        string file = System.IO.Path.Combine(path, IdentityFile);
-        if (File.Exists(file))
-            return NodeIdentity.Parse(InputFile.ReadText(file, NoteBytesMax), file);
-        if (File.Exists(path))
+        StorePath file = path.Child(IdentityFile);
+        if (file.IsFile)
+            return NodeIdentity.Parse(file.ReadText(NoteBytesMax), file);
+        if (path.IsFile)
             throw new DataFolderException(FolderError.Unrecognised, path, "this is a file, not a folder", "Use a folder");
-        string? stranger = Directory.Exists(path)
-            ? Directory.EnumerateFileSystemEntries(path).Select(System.IO.Path.GetFileName)
-                .Where(n => n is not (LockFile or IdentityFile + ".new" or StorageProvider.ArchiveFolder or LostAndFound))
-                .Order(StringComparer.Ordinal).FirstOrDefault()
-            : null;
+        string? stranger = path.Names()
+            .Where(n => n is not (LockFile or IdentityFile + ".new" or StorageProvider.ArchiveFolder or LostAndFound))
+            .Order(StringComparer.Ordinal).FirstOrDefault();
         return stranger is null
             ? null
             : throw new DataFolderException(
@@ -203,8 +203,8 @@ public sealed class DataFolder : IDisposable
 
     /// <summary>Locks a folder without writing to it. Null if it has no lock file, and so no process that uses it.</summary>
     /// <exception cref="DataFolderException">A process uses the folder.</exception>
-    internal static FileStream? LockForReading(string path) =>
-        File.Exists(System.IO.Path.Combine(path, LockFile)) ? Take(path, FileMode.Open, FileAccess.Read) : null;
+    internal static IDisposable? LockForReading(StorePath path) =>
+        path.Child(LockFile).IsFile ? Take(path, creates: false) : null;
 
     /// <summary>Checks that an identity is that of a node.</summary>
     /// <exception cref="DataFolderException">It has another cluster, node or rule for nonces.</exception>
@@ -223,12 +223,12 @@ public sealed class DataFolder : IDisposable
                 "Use the rule that the network began with: a ledger cannot change it");
     }
 
-    private static FileStream Take(string path, FileMode mode = FileMode.OpenOrCreate, FileAccess access = FileAccess.ReadWrite)
+    private static IDisposable Take(StorePath path, bool creates = true)
     {
-        string file = System.IO.Path.Combine(path, LockFile);
+        StorePath file = path.Child(LockFile);
         try
         {
-            return new FileStream(file, mode, access, FileShare.None);
+            return path.Machine.Files.Lock(file, creates);
         }
         catch (IOException taken) when (taken is not (DirectoryNotFoundException or FileNotFoundException)
             && Hindrances.Of(taken) == Hindrance.None)

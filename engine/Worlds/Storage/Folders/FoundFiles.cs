@@ -19,41 +19,38 @@ internal static class FoundFiles
     /// <summary>Syncs the files and folders of a locked data folder, and the names that lead to it. The identity is left out, because
     /// opening the folder has written it.</summary>
     /// <exception cref="IOException">A sync failed.</exception>
-    public static void Sync(string path)
+    public static void Sync(StorePath path)
     {
-        foreach (string folder in FoldersOf(path).Where(Directory.Exists))
+        foreach (StorePath folder in FoldersOf(path).Where(folder => folder.IsFolder))
             SyncAll(folder);
         foreach (string file in SmallFiles)
-            Durable.SyncIfPresent(Path.Combine(path, file));
-        Durable.SyncFolder(path);
-        for (DirectoryInfo? parent = new DirectoryInfo(path).Parent; parent is not null; parent = parent.Parent)
-            SyncParent(parent.FullName);
+            Durable.SyncIfPresent(path.Child(file));
+        path.SyncFolder();
+        for (StorePath? next = path.Parent; next is { } parent; next = parent.Parent)
+            SyncParent(parent);
     }
 
     /// <summary>Each of these may be a disk of its own.</summary>
-    private static string[] FoldersOf(string path) =>
+    private static StorePath[] FoldersOf(StorePath path) =>
     [
-        Path.Combine(path, StorageProvider.LogFolder), Path.Combine(path, StorageProvider.StateFolder),
-        Path.Combine(path, StorageProvider.LevelStateFolder), .. ArchiveFolders.Of(Path.Combine(path, StorageProvider.ArchiveFolder)),
+        path.Child(StorageProvider.LogFolder), path.Child(StorageProvider.StateFolder),
+        path.Child(StorageProvider.LevelStateFolder), .. ArchiveFolders.Of(path.Child(StorageProvider.ArchiveFolder)),
     ];
 
-    private static void SyncAll(string folder)
+    private static void SyncAll(StorePath folder)
     {
-        if (OperatingSystem.IsLinux() && Directory.EnumerateFiles(folder).Skip(SingleSyncsMax).Any())
-        {
-            Durable.SyncFileSystem(folder);
+        if (folder.Names().Skip(SingleSyncsMax).Any() && folder.Machine.Files.TrySyncAll(folder))
             return;
-        }
-        foreach (string file in Directory.EnumerateFiles(folder))
+        foreach (StorePath file in folder.Children(name => folder.Child(name).IsFile))
             Durable.SyncIfPresent(file);
-        Durable.SyncFolder(folder);
+        folder.SyncFolder();
     }
 
-    private static void SyncParent(string folder)
+    private static void SyncParent(StorePath folder)
     {
         try
         {
-            Durable.SyncFolder(folder);
+            folder.SyncFolder();
         }
         catch (IOException refused)
             when (refused.HResult == NotSupported || Hindrances.Of(refused) is Hindrance.Denied or Hindrance.ReadOnly)

@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Folders;
 
@@ -40,11 +39,11 @@ public sealed class LedgerTrail
 
     /// <summary>Reads the trail of a data folder; an empty one if it has none, or if the disk has lost it.</summary>
     /// <exception cref="DataFolderException">The file cannot be read.</exception>
-    public static LedgerTrail Read(string folder)
+    public static LedgerTrail Read(StorePath folder)
     {
         var trail = new LedgerTrail();
-        string path = Path.Combine(folder, FileName);
-        if (!File.Exists(path))
+        StorePath path = folder.Child(FileName);
+        if (!path.IsFile)
             return trail;
         try
         {
@@ -68,10 +67,10 @@ public sealed class LedgerTrail
     /// <summary>Writes changes into a data folder. The trail may be used meanwhile.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to it is denied.</exception>
-    public static void Write(string folder, (long Offset, byte[] Bytes) changes)
+    public static void Write(StorePath folder, (long Offset, byte[] Bytes) changes)
     {
-        using SafeFileHandle file = File.OpenHandle(Path.Combine(folder, FileName), FileMode.OpenOrCreate, FileAccess.Write);
-        RandomAccess.Write(file, changes.Bytes, changes.Offset);
+        using IFile file = folder.Child(FileName).Open(FileUse.ChangeOrCreate);
+        file.Write(changes.Bytes, changes.Offset);
     }
 
     /// <summary>Returns the point of an entry; null if the trail does not have it.</summary>
@@ -106,16 +105,16 @@ public sealed class LedgerTrail
 
     /// <summary>After a failed write, Linux can refuse to read that page until the disk is mounted again. The file is then deleted, which
     /// loses no more than a power failure may, and lets the node start.</summary>
-    private static void ReadOrGiveUp(string path, Span<Record> records)
+    private static void ReadOrGiveUp(StorePath path, Span<Record> records)
     {
         try
         {
-            using SafeFileHandle file = File.OpenHandle(path);
-            RandomAccess.Read(file, MemoryMarshal.AsBytes(records), 0);
+            using IFile file = path.Open(FileUse.Read);
+            file.Read(MemoryMarshal.AsBytes(records), 0);
         }
         catch (IOException failure) when (failure.HResult == InputOutputError)
         {
-            File.Delete(path);
+            path.Delete();
             records.Clear();
         }
     }

@@ -1,3 +1,4 @@
+using Aurigraph.Storage.Segments;
 using Aurigraph.Storage.States;
 using Aurigraph.Units;
 
@@ -7,26 +8,26 @@ namespace Aurigraph.Storage.Folders;
 internal static class MissingParts
 {
     /// <summary>Whether a folder that had a log has none now. A log is created before the state store.</summary>
-    public static bool IsLogGone(string folder, NodeIdentity? identity)
+    public static bool IsLogGone(StorePath folder, NodeIdentity? identity)
     {
-        string log = Path.Combine(folder, StorageProvider.LogFolder);
+        StorePath log = folder.Child(StorageProvider.LogFolder);
         bool hadLog = identity is { DiskGeneration.IsFounded: true } or { Parts.LogEnd.Segment: > 0 } || HasState(folder);
-        return hadLog && (!Directory.Exists(log) || !Directory.EnumerateFiles(log, "*.segment").Any());
+        return hadLog && !log.Names().Any(name => name.EndsWith(Segment.Extension, StringComparison.Ordinal));
     }
 
     /// <summary>Whether a folder has a state store of any engine.</summary>
-    public static bool HasState(string folder) =>
-        DatabaseFiles.Exist(Path.Combine(folder, StorageProvider.StateFolder))
-        || DatabaseFiles.Exist(Path.Combine(folder, StorageProvider.LevelStateFolder));
+    public static bool HasState(StorePath folder) =>
+        DatabaseFiles.Exist(folder.Child(StorageProvider.StateFolder))
+        || DatabaseFiles.Exist(folder.Child(StorageProvider.LevelStateFolder));
 
     /// <summary>Reads the protocol versions of a folder; null if its node has agreed on none.</summary>
     /// <exception cref="DataFolderException">The file is garbled or lost.</exception>
-    public static StoredVersions? RequireProtocol(string folder, FolderParts parts)
+    public static StoredVersions? RequireProtocol(StorePath folder, FolderParts parts)
     {
         StoredVersions? versions = StoredVersions.Read(folder);
         return versions is null && parts.HasProtocol
             ? throw new DataFolderException(
-                FolderError.Unrecognised, Path.Combine(folder, StorageProvider.ProtocolFile),
+                FolderError.Unrecognised, folder.Child(StorageProvider.ProtocolFile),
                 "the file with the protocol versions of the node is missing, although the node had one",
                 "Copy this file from the data folder of another node of the network")
             : versions;

@@ -3,14 +3,12 @@ using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
-using Aurigraph.Storage.Audits;
 using Aurigraph.Storage.Logs;
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Storage.States;
 using Aurigraph.Storage.States.Whole;
 using Aurigraph.Units;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Folders;
 
@@ -18,9 +16,9 @@ namespace Aurigraph.Storage.Folders;
 /// <param name="path">The data folder, locked.</param>
 /// <param name="wanted">The settings.</param>
 /// <param name="engine">The engine that the node is to run with.</param>
-internal sealed class SettingsEvidence(string path, LedgerSettings wanted, StateEngine engine)
+internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, StateEngine engine)
 {
-    private string LogFolder => Path.Combine(path, StorageProvider.LogFolder);
+    private StorePath LogFolder => path.Child(StorageProvider.LogFolder);
 
     /// <summary>Checks all settings, for a folder that has recorded none.</summary>
     /// <exception cref="DataFolderException">The data contradicts one.</exception>
@@ -59,10 +57,10 @@ internal sealed class SettingsEvidence(string path, LedgerSettings wanted, State
         }
     }
 
-    private static byte[] Read(string folder, in ContentAddress address)
+    private static byte[] Read(StorePath folder, in ContentAddress address)
     {
-        string segment = Path.Combine(folder, Segment.NameOf(address.Segment));
-        using SafeFileHandle file = File.OpenHandle(segment);
+        StorePath segment = folder.Child(Segment.NameOf(address.Segment));
+        using IFile file = segment.Open(FileUse.Read);
         return address.Read(file, segment);
     }
 
@@ -77,7 +75,7 @@ internal sealed class SettingsEvidence(string path, LedgerSettings wanted, State
     /// <summary>All batches of an archive have the same settings, so its last segment with a body is enough.</summary>
     private ArchivedBatches ReadArchive()
     {
-        string folder = Path.Combine(path, StorageProvider.ArchiveFolder);
+        StorePath folder = path.Child(StorageProvider.ArchiveFolder);
         var batches = new ArchivedBatches(RequireSize);
         var present = SegmentNumbers.In(folder);
         SegmentNumbers left = SegmentFolder.Read(folder, present, known: present, batches, []).Numbers;
@@ -153,16 +151,17 @@ internal sealed class SettingsEvidence(string path, LedgerSettings wanted, State
     /// <summary>Reads how far the store of an engine has got, and checks its accounts. Null if it has no checkpoint.</summary>
     private StoredState? StateOf(StateEngine of)
     {
-        string folder = StorageProvider.StateFolderOf(path, of);
-        if (of == StateEngine.Memory || !File.Exists(Path.Combine(folder, DatabaseFiles.Current)))
+        StorePath folder = StorageProvider.StateFolderOf(path, of);
+        if (of == StateEngine.Memory || !folder.Child(DatabaseFiles.Current).IsFile)
             return null;
-        return Undamaged(() => StateVerification.Inspect(folder, of, database => DatabaseStateStore.Recover(database, folder) is { } state
-            ? new StoredState(state.Applied, RequireAccounts(database, folder))
-            : null));
+        return Undamaged(() => folder.Machine.InspectDatabase(folder, of, database =>
+            DatabaseStateStore.Recover(database, folder) is { } state
+                ? new StoredState(state.Applied, RequireAccounts(database, folder))
+                : null));
     }
 
     /// <summary>Returns whether the store says how many accounts there are. Of pages, only a last one that is not full does.</summary>
-    private bool RequireAccounts(IKeyValueReader database, string folder)
+    private bool RequireAccounts(IKeyValueReader database, StorePath folder)
     {
         long? count = (WholeMark.In(database, folder)?.Accounts ?? BalanceMark.In(database, folder)?.Accounts)?.Count;
         long atLeast = 0;

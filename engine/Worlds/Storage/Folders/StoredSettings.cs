@@ -19,36 +19,36 @@ public static class StoredSettings
     /// <param name="path">The data folder; it may be missing.</param>
     /// <param name="settings">The settings of the node, with their <see cref="NodeStorageSettings.Ledger"/>.</param>
     /// <exception cref="DataFolderException">The folder is in use, belongs to another node, or was written with other settings.</exception>
-    internal static void Require(string path, NodeStorageSettings settings)
+    internal static void Require(StorePath path, NodeStorageSettings settings)
     {
-        string identity = Path.Combine(path, DataFolder.IdentityFile);
-        if (File.Exists(identity))
+        StorePath identity = path.Child(DataFolder.IdentityFile);
+        if (identity.IsFile)
             DataFolder.RequireOwner(
-                NodeIdentity.Parse(InputFile.ReadText(identity, DataFolder.NoteBytesMax), identity),
+                NodeIdentity.Parse(identity.ReadText(DataFolder.NoteBytesMax), identity),
                 settings.Cluster, settings.Node, settings.OrdersNonces, path);
-        using FileStream? held = DataFolder.LockForReading(path);
+        using IDisposable? held = DataFolder.LockForReading(path);
         RequireOfLocked(path, settings);
     }
 
     /// <summary>Records the settings of a node in its open folder, durably, unless they are there.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to the folder is denied.</exception>
-    public static void Write(string path, NodeStorageSettings settings)
+    public static void Write(StorePath path, NodeStorageSettings settings)
     {
         IEnumerable<(string Key, string Value)> values = settings.Ledger!.Values().Append((EngineKey, NameOf(settings.Engine)));
         string lines = string.Concat(values.Select(v => $"{v.Key}{Separator}{v.Value}\n"));
         string text = lines + ChecksumLine(lines);
-        string file = Path.Combine(path, FileName);
-        if (!File.Exists(file) || InputFile.ReadText(file, DataFolder.NoteBytesMax) != text)
+        StorePath file = path.Child(FileName);
+        if (!file.IsFile || file.ReadText(DataFolder.NoteBytesMax) != text)
             Durable.Replace(file, Encoding.UTF8.GetBytes(text));
     }
 
     /// <summary>Does what <see cref="Require"/> does, for a caller that has locked the folder and checked its owner.</summary>
-    internal static void RequireOfLocked(string path, NodeStorageSettings settings)
+    internal static void RequireOfLocked(StorePath path, NodeStorageSettings settings)
     {
         if (settings.Ledger is not { } ledger)
             return;
-        if (Read(Path.Combine(path, FileName)) is not { } recorded)
+        if (Read(path.Child(FileName)) is not { } recorded)
         {
             new SettingsEvidence(path, ledger, settings.Engine).RequireMatch();
             return;
@@ -62,17 +62,17 @@ public static class StoredSettings
     }
 
     /// <summary>The error for a folder whose data would mean something else with the settings of the scenario.</summary>
-    internal static DataFolderException Refusal(string path, string what) => new(FolderError.OtherSettings, path, what,
+    internal static DataFolderException Refusal(StorePath path, string what) => new(FolderError.OtherSettings, path, what,
         "Use the settings that the network began with: a ledger cannot change them");
 
     /// <summary>The value of <c>storage.engine</c>.</summary>
     internal static string NameOf(StateEngine engine) => engine.ToString().ToLowerInvariant();
 
-    private static Dictionary<string, string>? Read(string file)
+    private static Dictionary<string, string>? Read(StorePath file)
     {
-        if (!File.Exists(file))
+        if (!file.IsFile)
             return null;
-        string text = InputFile.ReadText(file, DataFolder.NoteBytesMax);
+        string text = file.ReadText(DataFolder.NoteBytesMax);
         string lines = text[..(text.TrimEnd('\n').LastIndexOf('\n') + 1)];
         if (text != lines + ChecksumLine(lines))
             throw new DataFolderException(FolderError.Unrecognised, file, "the settings of the folder cannot be read",

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Aurigraph.Storage.Segments;
-using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Folders;
 
@@ -16,12 +15,12 @@ public readonly partial record struct StoredVersions(int Promised, int State)
 
     /// <summary>Reads the versions of a data folder; null if the node has agreed on none.</summary>
     /// <exception cref="DataFolderException">The file cannot be read.</exception>
-    public static StoredVersions? Read(string folder)
+    public static StoredVersions? Read(StorePath folder)
     {
-        string file = Path.Combine(folder, FileName);
-        if (!File.Exists(file))
+        StorePath file = folder.Child(FileName);
+        if (!file.IsFile)
             return null;
-        Match lines = Lines().Match(InputFile.ReadText(file, DataFolder.NoteBytesMax));
+        Match lines = Lines().Match(file.ReadText(DataFolder.NoteBytesMax));
         return lines.Success
             ? new StoredVersions(Number(lines.Groups["promised"]), Number(lines.Groups["state"]))
             : throw new DataFolderException(
@@ -31,8 +30,8 @@ public readonly partial record struct StoredVersions(int Promised, int State)
 
     /// <summary>Writes the versions into a data folder, durably.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
-    public void Write(string folder) => Durable.Replace(
-        Path.Combine(folder, FileName), Encoding.UTF8.GetBytes(FormattableString.Invariant($"promised: {Promised}\nstate: {State}\n")));
+    public void Write(StorePath folder) => Durable.Replace(
+        folder.Child(FileName), Encoding.UTF8.GetBytes(FormattableString.Invariant($"promised: {Promised}\nstate: {State}\n")));
 
     private static int Number(Group digits) => int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
 

@@ -4,7 +4,6 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Segments;
-using Aurigraph.Storage.Writing;
 using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Logs;
@@ -17,12 +16,12 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
 
     private readonly Lock _gate = new();
     private readonly LogContents _contents = new();
-    private readonly string _folder;
+    private readonly StorePath _folder;
     private readonly DataFolder _owner;
     private readonly SegmentLog _log;
     private readonly LogWrites _writes;
-    private readonly GroupWriter _writer;
-    private readonly ReadThread _reader;
+    private readonly IWriteQueue _writer;
+    private readonly IReadQueue _reader;
     private (long Segment, long Offset) _committedTo;
 
     /// <summary>Opens the log in a folder.</summary>
@@ -34,7 +33,7 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
     /// <param name="failed">Called once if the store stops after an error.</param>
     /// <exception cref="StorageException">Durable data is damaged, or a newer version of the program wrote it.</exception>
     public DurableLogStore(
-        DataFolder owner, string folder, SegmentLogSettings settings, StorageCounters counters, ICollection<RecoveryNote> notes,
+        DataFolder owner, StorePath folder, SegmentLogSettings settings, StorageCounters counters, ICollection<RecoveryNote> notes,
         Action<Exception> failed)
     {
         bool read = false;
@@ -44,8 +43,8 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         _committedTo = _log.End;
         _writes = new LogWrites(_log, _contents, _gate);
         _log.RemoveBefore(Math.Min(_contents.FirstNeeded, _log.LastSegment));
-        _writer = new GroupWriter("log writer", folder, Commit, failed, counters, settings.Disk);
-        _reader = new ReadThread("log reader", folder, failed, settings.Disk);
+        _writer = folder.Machine.NewWriter(StoreThread.LogWriter, new GroupCommit(folder, Commit, failed, counters, settings.Disk));
+        _reader = folder.Machine.NewReader(StoreThread.LogReader, folder, failed, settings.Disk);
 
         byte[] ToBase()
         {
@@ -116,7 +115,7 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
     }
 
     /// <inheritdoc/>
-    public long FreeBytes => new DriveInfo(Path.GetFullPath(_folder)).AvailableFreeSpace;
+    public long FreeBytes => _folder.Machine.Files.FreeBytesOf(_folder);
 
     /// <inheritdoc/>
     public void Compact(SnapshotMark upTo) => _writer.Enqueue(new QueuedWrite(() => _writes.Compact(upTo), RecordBytes));
@@ -141,7 +140,8 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
                     found.Add(new PinnedBody(reference, _log.Pin(kept.Address.Segment), kept.Address));
             }
         }
-        _reader.Enqueue(() => replyTo.Tell(completion([.. found.Select(Read)]), ActorRefs.NoSender));
+        long bytes = found.Sum(body => (long)body.Address.Length);
+        _reader.Enqueue(() => replyTo.Tell(completion([.. found.Select(Read)]), ActorRefs.NoSender), bytes);
     }
 
     /// <summary>Whether the log holds the body of a batch, with or without an entry.</summary>

@@ -2,7 +2,6 @@ using Akka.Actor;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Records;
 using Aurigraph.Storage.Segments;
-using Aurigraph.Storage.Writing;
 using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Logs;
@@ -127,6 +126,9 @@ internal sealed class QueuedWrite(Action stage, long bytes, IActorRef? replyTo =
 {
     /// <inheritdoc/>
     public long Bytes { get; } = bytes;
+
+    /// <inheritdoc/>
+    public WriteKind Kind { get; init; }
 
     /// <inheritdoc/>
     public IActorRef? ReplyTo { get; } = replyTo;

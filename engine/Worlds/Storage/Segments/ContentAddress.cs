@@ -1,6 +1,5 @@
 using Aurigraph.Storage.Records;
 using Aurigraph.Units;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Segments;
 
@@ -15,13 +14,13 @@ internal readonly record struct ContentAddress(long Segment, long Offset, int Le
     /// <param name="file">The open segment file.</param>
     /// <param name="path">Its path, for errors.</param>
     /// <exception cref="CorruptStoreException">The content is damaged.</exception>
-    public byte[] Read(SafeFileHandle file, string path)
+    public byte[] Read(IFile file, string path)
     {
         byte[] content = GC.AllocateUninitializedArray<byte>(Length);
         int read = 0;
         while (read < content.Length)
         {
-            int more = RandomAccess.Read(file, content.AsSpan(read), Offset + read);
+            int more = file.Read(content.AsSpan(read), Offset + read);
             if (more == 0)
                 break;
             read += more;

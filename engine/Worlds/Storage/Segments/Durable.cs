@@ -1,59 +1,37 @@
-using System.Runtime.InteropServices;
-using Microsoft.Win32.SafeHandles;
-
 namespace Aurigraph.Storage.Segments;
 
-/// <summary>Makes files and folders durable. Calls the C library itself, because .NET does not report a failed sync on Linux and macOS.
-/// Uses no flags of <c>open</c>: their values depend on the processor.</summary>
-internal static partial class Durable
+/// <summary>Sequences of writes and syncs that make files and folders durable.</summary>
+internal static class Durable
 {
-    // EINTR and POSIX_FADV_DONTNEED, the same on x86-64 and arm64.
-    private const int Interrupted = 4;
-    private const int DontNeed = 4;
-
-    // F_FULLFSYNC of macOS, and the errors of file systems that lack it: EINVAL, ENOTTY and ENOTSUP.
-    private const int MacFullSync = 51;
-    private static readonly int[] MacUnsupported = [22, 25, 45];
-
     private const int PageBytes = 4096;
 
     /// <summary>A multiple of the largest unit in which Linux caches a file.</summary>
     private const int PieceBytes = 4 << 20;
 
-    /// <summary>Makes the content of a file durable, and the metadata needed to read it back.</summary>
-    /// <exception cref="IOException">The sync failed.</exception>
-    public static void Sync(SafeFileHandle file, string path) => Sync(file, path, isDataOnly: true);
-
-    /// <summary>Makes a file durable with all its metadata.</summary>
-    /// <exception cref="IOException">The sync failed.</exception>
-    public static void SyncWhole(SafeFileHandle file, string path) => Sync(file, path, isDataOnly: false);
-
-    /// <summary>Drops a durable file from the page cache. This only saves memory.</summary>
-    public static void Uncache(SafeFileHandle file) => Uncache(file, 0, 0);
-
     /// <summary>Makes a file durable that this process has not written. Does nothing if it is missing.</summary>
     /// <exception cref="IOException">The sync failed.</exception>
-    public static void SyncIfPresent(string path)
+    public static void SyncIfPresent(StorePath path)
     {
-        using SafeFileHandle? file = OpenIfPresent(path);
+        using IFile? file = OpenIfPresent(path);
         if (file is null)
             return;
         try
         {
-            SyncWhole(file, path);
+            file.Sync(withMetadata: true);
         }
         catch (IOException)
         {
             // The system reports the failure only once, and then takes the pages for written. The next sync must try them again.
-            using SafeFileHandle writable = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
-            WriteAgain(writable, 0, RandomAccess.GetLength(writable));
+            path.Machine.Reached(RarePaths.StartSyncFailed);
+            using IFile writable = path.Open(FileUse.Change);
+            WriteAgain(writable, 0, writable.Length);
             throw;
         }
     }
 
     /// <summary>Writes the bytes of a file from one offset up to another again, so that the next sync includes them.</summary>
     /// <exception cref="IOException">A read or a write failed.</exception>
-    public static void WriteAgain(SafeFileHandle file, long from, long until)
+    public static void WriteAgain(IFile file, long from, long until)
     {
         long at = from - (from % PageBytes);
         byte[] buffer = new byte[Math.Min(PieceBytes, until - at)];
@@ -63,181 +41,60 @@ internal static partial class Durable
             Span<byte> bytes = buffer.AsSpan(0, (int)(Math.Min(piece + PieceBytes, until) - at));
             for (int done = 0, read; done < bytes.Length; done += read)
             {
-                read = RandomAccess.Read(file, bytes[done..], at + done);
+                read = file.Read(bytes[done..], at + done);
                 if (read == 0)
                     throw new EndOfStreamException($"The file ends at {at + done}, not at {until}.");
             }
             // A page whose write has failed may also be wrong about its block on the disk. A new page looks that up again.
-            Uncache(file, piece, PieceBytes);
-            RandomAccess.Write(file, bytes, at);
+            file.Uncache(piece, PieceBytes);
+            file.Write(bytes, at);
             at += bytes.Length;
         }
     }
 
     /// <summary>Creates a folder and its missing parents. Their names are durable on return. Does nothing if it exists.</summary>
     /// <exception cref="IOException">A folder cannot be created or synced.</exception>
-    public static void CreateFolder(string path)
+    public static void CreateFolder(StorePath folder)
     {
-        var folder = new DirectoryInfo(path);
-        if (folder.Exists || folder.Parent is not { FullName: var parent })
+        if (folder.IsFolder || folder.Parent is not { } parent)
             return;
         CreateFolder(parent);
-        folder.Create();
-        SyncFolder(parent);
-    }
-
-    /// <summary>Makes all files and folders durable that are on the same file system as a folder. Only for Linux.</summary>
-    /// <exception cref="IOException">The sync failed.</exception>
-    public static void SyncFileSystem(string path) =>
-        WithFolder(path, "Cannot sync the file system of the folder", folder => FileSystemSync(folder) == 0);
-
-    /// <summary>Makes the names in a folder durable, after files were created, renamed or removed.</summary>
-    /// <exception cref="IOException">The sync failed.</exception>
-    public static void SyncFolder(string path)
-    {
-        // Windows has no call that syncs a folder.
-        if (!OperatingSystem.IsWindows())
-            WithFolder(path, "Cannot sync the folder", folder => TrySync(folder, isDataOnly: false));
+        folder.Machine.Files.CreateFolder(folder);
+        parent.SyncFolder();
     }
 
     /// <summary>Replaces a small file atomically: after a crash it has the old or the new content. Without syncs, a power loss may
     /// leave neither.</summary>
     /// <exception cref="IOException">The write or a sync failed.</exception>
-    public static void Replace(string path, ReadOnlySpan<byte> content, bool isSynced = true)
+    public static void Replace(StorePath path, ReadOnlySpan<byte> content, bool isSynced = true)
     {
-        string fresh = path + ".new";
+        StorePath fresh = path with { Text = path.Text + ".new" };
         try
         {
-            using SafeFileHandle file = File.OpenHandle(fresh, FileMode.Create, FileAccess.Write);
-            RandomAccess.Write(file, content, 0);
+            using IFile file = fresh.Open(FileUse.Replace);
+            file.Write(content, 0);
             if (isSynced)
-                SyncWhole(file, fresh);
+                file.Sync(withMetadata: true);
         }
-        catch (IOException) when (File.Exists(fresh))
+        catch (IOException) when (fresh.IsFile)
         {
-            File.Delete(fresh);
+            fresh.Delete();
             throw;
         }
-        File.Move(fresh, path, overwrite: true);
+        fresh.RenameTo(path);
         if (isSynced)
-            SyncFolder(Path.GetDirectoryName(path)!);
+            path.Parent!.Value.SyncFolder();
     }
 
-    private static void WithFolder(string path, string failure, Func<int, bool> trySync)
-    {
-        nint folder = OpenFolder(path);
-        if (folder == 0)
-            throw Failure("Cannot open the folder", path);
-        try
-        {
-            if (!trySync(DescriptorOf(folder)))
-                throw Failure(failure, path);
-        }
-        finally
-        {
-            _ = CloseFolder(folder);
-        }
-    }
-
-    private static SafeFileHandle? OpenIfPresent(string path)
+    private static IFile? OpenIfPresent(StorePath path)
     {
         try
         {
-            // Only Windows needs the right to write for a sync.
-            FileAccess access = OperatingSystem.IsWindows() ? FileAccess.ReadWrite : FileAccess.Read;
-            return File.OpenHandle(path, FileMode.Open, access, FileShare.ReadWrite | FileShare.Delete);
+            return path.Open(FileUse.Sync);
         }
         catch (FileNotFoundException)
         {
             return null;
         }
     }
-
-    /// <summary>Drops the clean pages of a part of a file from the page cache. A length of 0 reaches to its end.</summary>
-    private static void Uncache(SafeFileHandle file, long offset, long length)
-    {
-        if (!OperatingSystem.IsLinux())
-            return;
-        bool added = false;
-        try
-        {
-            file.DangerousAddRef(ref added);
-            _ = Advise((int)file.DangerousGetHandle(), offset, length, DontNeed);
-        }
-        finally
-        {
-            if (added)
-                file.DangerousRelease();
-        }
-    }
-
-    private static void Sync(SafeFileHandle file, string path, bool isDataOnly)
-    {
-        if (OperatingSystem.IsWindows())
-        {
-            RandomAccess.FlushToDisk(file);
-            return;
-        }
-        bool added = false;
-        try
-        {
-            file.DangerousAddRef(ref added);
-            if (!TrySync((int)file.DangerousGetHandle(), isDataOnly))
-                throw Failure("Cannot sync the file", path);
-        }
-        finally
-        {
-            if (added)
-                file.DangerousRelease();
-        }
-    }
-
-    /// <summary>Repeats only a sync that a signal interrupted. After any other error the system may have dropped the data, and a second
-    /// sync would succeed without it.</summary>
-    private static bool TrySync(int file, bool isDataOnly)
-    {
-        int code;
-        do
-            code = OperatingSystem.IsMacOS() ? SyncOnMac(file) : isDataOnly ? DataSync(file) : FullSync(file);
-        while (code != 0 && Marshal.GetLastPInvokeError() == Interrupted);
-        return code == 0;
-    }
-
-    /// <summary>On macOS, <c>fsync</c> leaves the data in the cache of the drive. It is the best that some file systems offer.</summary>
-    private static int SyncOnMac(int file)
-    {
-        int code = Control(file, MacFullSync);
-        return code != 0 && MacUnsupported.Contains(Marshal.GetLastPInvokeError()) ? FullSync(file) : code;
-    }
-
-    private static IOException Failure(string what, string path)
-    {
-        int error = Marshal.GetLastPInvokeError();
-        return new IOException($"{what}: '{path}': {Marshal.GetPInvokeErrorMessage(error)}", error);
-    }
-
-    [LibraryImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
-    private static partial int DataSync(int file);
-
-    [LibraryImport("libc", EntryPoint = "posix_fadvise")]
-    private static partial int Advise(int file, long offset, long length, int advice);
-
-    [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    private static partial int FullSync(int file);
-
-    [LibraryImport("libc", EntryPoint = "syncfs", SetLastError = true)]
-    private static partial int FileSystemSync(int file);
-
-    // Variable arguments are passed differently on arm64 macOS, so this serves only commands that take none.
-    [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]
-    private static partial int Control(int file, int command);
-
-    [LibraryImport("libc", EntryPoint = "opendir", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial nint OpenFolder(string path);
-
-    [LibraryImport("libc", EntryPoint = "dirfd")]
-    private static partial int DescriptorOf(nint folder);
-
-    [LibraryImport("libc", EntryPoint = "closedir")]
-    private static partial int CloseFolder(nint folder);
 }

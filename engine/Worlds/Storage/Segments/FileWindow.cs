@@ -1,18 +1,17 @@
 using Aurigraph.Storage.Records;
 using Aurigraph.Units;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>Reads a file from front to back through one buffer.</summary>
-internal sealed class FileWindow(SafeFileHandle file)
+internal sealed class FileWindow(IFile file)
 {
-    private readonly byte[] _buffer = new byte[Math.Clamp(RandomAccess.GetLength(file), 1, 1 << 20)];
+    private readonly byte[] _buffer = new byte[Math.Clamp(file.Length, 1, 1 << 20)];
     private long _start;
     private int _length;
 
     /// <summary>Length of the file, bytes.</summary>
-    public long FileLength { get; } = RandomAccess.GetLength(file);
+    public long FileLength { get; } = file.Length;
 
     /// <summary>Reads up to <paramref name="most"/> bytes at an offset: fewer at the end of the file or of the buffer, and none only past
     /// the end of the file.</summary>
@@ -21,7 +20,7 @@ internal sealed class FileWindow(SafeFileHandle file)
         if (offset < _start || offset >= _start + _length)
         {
             _start = offset;
-            _length = RandomAccess.Read(file, _buffer, offset);
+            _length = file.Read(_buffer, offset);
         }
         int from = (int)(offset - _start);
         return _buffer.AsSpan(from, (int)Math.Min(_length - from, most));

@@ -1,9 +1,7 @@
-using Microsoft.Win32.SafeHandles;
-
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>One file of a log.</summary>
-internal sealed class Segment(long number, string path, SafeFileHandle file, long capacity) : IDisposable
+internal sealed class Segment(long number, string path, IFile file, long capacity) : IDisposable
 {
     /// <summary>How the names of segment files end.</summary>
     public const string Extension = ".segment";
@@ -15,7 +13,7 @@ internal sealed class Segment(long number, string path, SafeFileHandle file, lon
     public string Path { get; } = path;
 
     /// <summary>The open file.</summary>
-    public SafeFileHandle File { get; } = file;
+    public IFile File { get; } = file;
 
     /// <summary>Size of the file, bytes.</summary>
     public long Capacity { get; } = capacity;
@@ -27,7 +25,7 @@ internal sealed class Segment(long number, string path, SafeFileHandle file, lon
     public static string NameOf(long number) => $"{number:D12}{Extension}";
 
     /// <summary>The path of a segment in a folder.</summary>
-    public static string PathOf(string folder, long number) => System.IO.Path.Combine(folder, NameOf(number));
+    public static StorePath PathOf(StorePath folder, long number) => folder.Child(NameOf(number));
 
     /// <inheritdoc/>
     public void Dispose() => File.Dispose();

@@ -1,5 +1,3 @@
-using Microsoft.Win32.SafeHandles;
-
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>The segments in a folder. Reading them changes nothing.</summary>
@@ -9,7 +7,7 @@ namespace Aurigraph.Storage.Segments;
 /// cache.</param>
 /// <param name="Unfinished">A last file without a valid header, left by a crash while a segment was being created; null if there is
 /// none.</param>
-internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long ProvenEnd, string? Unfinished)
+internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long ProvenEnd, StorePath? Unfinished)
 {
     /// <summary>A folder without segments.</summary>
     public static SegmentFolder Empty { get; } = new(SegmentNumbers.None, 0, 0, null);
@@ -23,7 +21,7 @@ internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long 
     /// <param name="notes">Receives what was found and ignored.</param>
     /// <param name="mayLackSegments">Whether a segment between two others may be missing.</param>
     /// <exception cref="StorageException">Durable data is damaged or missing, or a newer version of the program wrote it.</exception>
-    public static SegmentFolder Read(string folder, IRecordVisitor visitor, ICollection<RecoveryNote> notes, bool mayLackSegments = false)
+    public static SegmentFolder Read(StorePath folder, IRecordVisitor visitor, ICollection<RecoveryNote> notes, bool mayLackSegments = false)
     {
         var present = SegmentNumbers.In(folder);
         if (!mayLackSegments && present.Ranges is [var before, var after, ..] && HeaderOf(folder, after.First) is not null)
@@ -40,9 +38,9 @@ internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long 
     /// <param name="notes">Receives what was found and ignored.</param>
     /// <exception cref="StorageException">Durable data is damaged, or a newer version of the program wrote it.</exception>
     public static SegmentFolder Read(
-        string folder, SegmentNumbers present, SegmentNumbers known, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
+        StorePath folder, SegmentNumbers present, SegmentNumbers known, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
     {
-        string? unfinished = UnfinishedOf(folder, present);
+        StorePath? unfinished = UnfinishedOf(folder, present);
         SegmentNumbers numbers = unfinished is null ? present : present.Within(0, present.Last - 1);
         (long End, long Proven) last = default;
         foreach (long number in numbers.Except(known.Within(0, numbers.Last - 1)).Ascending())
@@ -54,12 +52,12 @@ internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long 
     /// <returns>Where they end, and up to where they prove that the segment was durable.</returns>
     /// <exception cref="StorageException">Durable data is damaged, or a newer version of the program wrote it.</exception>
     public static (long End, long Proven) ReadSegment(
-        string folder, SegmentNumbers numbers, long number, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
+        StorePath folder, SegmentNumbers numbers, long number, IRecordVisitor visitor, ICollection<RecoveryNote> notes)
     {
         RequireHeader(folder, number);
         long? end = numbers.Contains(number + 1) ? RequireHeader(folder, number + 1).PreviousEnd : null;
-        string path = Segment.PathOf(folder, number);
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, FileOptions.SequentialScan);
+        StorePath path = Segment.PathOf(folder, number);
+        using IFile file = path.Open(FileUse.Scan);
         var scan = new SegmentScan(path, number, new FileWindow(file));
         if (end is { } known)
         {
@@ -68,16 +66,19 @@ internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long 
         }
         long found = scan.ReadAll(visitor, out RecoveryNote? note);
         if (note is not null)
+        {
             notes.Add(note);
+            folder.Machine.Reached(RarePaths.WriteTorn);
+        }
         return (found, scan.ProvenEnd);
     }
 
     /// <summary>Reads the header of an open segment; null if it is not valid, or is that of another segment.</summary>
     /// <exception cref="StorageException">A newer version of the program wrote it.</exception>
-    public static SegmentHeader? HeaderOf(SafeFileHandle file, string path, long number)
+    public static SegmentHeader? HeaderOf(IFile file, string path, long number)
     {
         byte[] bytes = new byte[SegmentHeader.Size];
-        if (RandomAccess.Read(file, bytes, 0) < SegmentHeader.Size)
+        if (file.Read(bytes, 0) < SegmentHeader.Size)
             return null;
         SegmentHeader? header = SegmentHeader.Read(bytes, out int version);
         if (header is not null && version > SegmentHeader.Version)
@@ -89,7 +90,7 @@ internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long 
 
     /// <summary>Requires that the records reach as far as they are known to have been durable.</summary>
     /// <exception cref="CorruptStoreException">They end earlier.</exception>
-    public void RequireEnd(string folder, (long Segment, long Offset) known)
+    public void RequireEnd(StorePath folder, (long Segment, long Offset) known)
     {
         if ((LastNumber, LastEnd).CompareTo(known) < 0)
             throw new CorruptStoreException(Segment.PathOf(folder, known.Segment), known.Segment == LastNumber ? LastEnd : 0,
@@ -99,34 +100,34 @@ internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long 
     /// <summary>Adds a note if there is an unfinished file.</summary>
     public void NoteUnfinished(ICollection<RecoveryNote> notes)
     {
-        if (Unfinished is not null)
-            notes.Add(new RecoveryNote(Unfinished, 0, "ignored a segment whose creation was interrupted"));
+        if (Unfinished is { } unfinished)
+            notes.Add(new RecoveryNote(unfinished, 0, "ignored a segment whose creation was interrupted"));
     }
 
     /// <summary>Returns the last file if it has no valid header. It should not contain acknowledged records then: a segment takes records
     /// only once its header is durable.</summary>
-    private static string? UnfinishedOf(string folder, SegmentNumbers present)
+    private static StorePath? UnfinishedOf(StorePath folder, SegmentNumbers present)
     {
         if (present.Last == 0 || HeaderOf(folder, present.Last) is not null)
             return null;
-        string path = Segment.PathOf(folder, present.Last);
+        StorePath path = Segment.PathOf(folder, present.Last);
         if (present.First == present.Last && present.Last != 1)
             throw new CorruptStoreException(path, 0, "the header of the only segment is damaged");
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, FileOptions.SequentialScan);
+        using IFile file = path.Open(FileUse.Scan);
         return new SegmentScan(path, present.Last, new FileWindow(file)).AcknowledgedBehind(0) is { } proof
             ? throw new CorruptStoreException(
                 path, 0, $"the header of the segment is damaged, but an acknowledged record follows at {proof}")
             : path;
     }
 
-    private static SegmentHeader RequireHeader(string folder, long number) => HeaderOf(folder, number)
+    private static SegmentHeader RequireHeader(StorePath folder, long number) => HeaderOf(folder, number)
         ?? throw new CorruptStoreException(
             Segment.PathOf(folder, number), 0, "the header of the segment is damaged, and more segments follow");
 
-    private static SegmentHeader? HeaderOf(string folder, long number)
+    private static SegmentHeader? HeaderOf(StorePath folder, long number)
     {
-        string path = Segment.PathOf(folder, number);
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        StorePath path = Segment.PathOf(folder, number);
+        using IFile file = path.Open(FileUse.Read);
         return HeaderOf(file, path, number);
     }
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Aurigraph.Storage.Records;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.Segments;
 
@@ -9,7 +8,7 @@ internal sealed partial class SegmentLog
 {
     private const string SpareExtension = ".spare";
 
-    private readonly Queue<string> _spares = new();
+    private readonly Queue<StorePath> _spares = new();
 
     // Whether a segment was removed since the folder was last synced.
     private bool _hasUnsyncedRemoval;
@@ -23,12 +22,12 @@ internal sealed partial class SegmentLog
     /// <exception cref="StorageException">Durable data is damaged, a newer version of the program wrote it, or a new segment cannot be
     /// created.</exception>
     public static SegmentLog Open(
-        string folder, SegmentLogSettings settings, StorageCounters counters, IRecordVisitor visitor, ICollection<RecoveryNote> notes) =>
+        StorePath folder, SegmentLogSettings settings, StorageCounters counters, IRecordVisitor visitor, ICollection<RecoveryNote> notes) =>
         Open(folder, settings, counters, SegmentFolder.Read(folder, visitor, notes, settings.MayLackSegments));
 
     /// <summary>Opens a log that has just been read, makes its last records durable, and starts a new segment.</summary>
     /// <exception cref="StorageException">The end of the log is missing, or a segment cannot be written or created.</exception>
-    public static SegmentLog Open(string folder, SegmentLogSettings settings, StorageCounters counters, SegmentFolder found)
+    public static SegmentLog Open(StorePath folder, SegmentLogSettings settings, StorageCounters counters, SegmentFolder found)
     {
         found.RequireEnd(folder, settings.KnownEnd);
         Durable.CreateFolder(folder);
@@ -51,9 +50,12 @@ internal sealed partial class SegmentLog
     private void Reopen(SegmentFolder found)
     {
         foreach (long number in found.Numbers.Within(_settings.ClosesOldFiles ? found.LastNumber : 0, found.LastNumber).Ascending())
-            OpenSegment(number, FileAccess.ReadWrite, FileShare.Read);
-        if (found.Unfinished is not null)
-            File.Delete(found.Unfinished);
+            OpenSegment(number, FileUse.Change);
+        if (found.Unfinished is { } unfinished)
+        {
+            unfinished.Delete();
+            _folder.Machine.Reached(RarePaths.SegmentUnfinished);
+        }
         if (_settings.SpareFiles > 0)
             FindSpares(found.LastNumber);
         if (_open.TryGetValue(found.LastNumber, out Segment? last))
@@ -66,11 +68,8 @@ internal sealed partial class SegmentLog
     private void Seal(Segment segment, long provenEnd, long end)
     {
         if (_settings.IsSynced)
-        {
             Durable.WriteAgain(segment.File, provenEnd, end);
-            _settings.Watcher?.Wrote(segment.Path, provenEnd, end);
-        }
-        RandomAccess.SetLength(segment.File, end);
+        segment.File.Length = end;
         if (!_settings.IsSynced)
             return;
         SyncFile(segment);
@@ -83,20 +82,21 @@ internal sealed partial class SegmentLog
     /// <summary>A spare of a log that was lost may hold valid records of a segment that is still to come, so it is not reused.</summary>
     private void FindSpares(long lastNumber)
     {
-        foreach (string path in Directory.GetFiles(_folder, "*" + SpareExtension).Order(StringComparer.Ordinal))
+        foreach (StorePath path in _folder.Children(name => name.EndsWith(SpareExtension, StringComparison.Ordinal)))
         {
-            if (long.TryParse(Path.GetFileNameWithoutExtension(path), CultureInfo.InvariantCulture, out long number) && number < lastNumber)
+            if (long.TryParse(Path.GetFileNameWithoutExtension(path.Name), CultureInfo.InvariantCulture, out long number)
+                && number < lastNumber)
                 _spares.Enqueue(path);
             else
-                File.Delete(path);
+                path.Delete();
         }
     }
 
-    private Segment OpenSegment(long number, FileAccess access, FileShare share)
+    private Segment OpenSegment(long number, FileUse use)
     {
-        string path = Segment.PathOf(_folder, number);
-        SafeFileHandle file = File.OpenHandle(path, FileMode.Open, access, share);
-        return _open[number] = new Segment(number, path, file, RandomAccess.GetLength(file));
+        StorePath path = Segment.PathOf(_folder, number);
+        IFile file = path.Open(use);
+        return _open[number] = new Segment(number, path, file, file.Length);
     }
 
     private void CloseIfOld(Segment segment)
@@ -122,7 +122,7 @@ internal sealed partial class SegmentLog
             if (_open.TryGetValue(number - 1 - _settings.CachedSegments, out Segment? old))
             {
                 if (_settings.IsSynced)
-                    Durable.Uncache(old.File);
+                    old.File.Uncache();
                 CloseIfOld(old);
             }
         }
@@ -143,31 +143,28 @@ internal sealed partial class SegmentLog
     private void SyncNames()
     {
         _hasUnsyncedRemoval = false;
-        if (!_settings.IsSynced)
-            return;
-        _settings.Watcher?.Syncing(_folder);
-        Durable.SyncFolder(_folder);
+        if (_settings.IsSynced)
+            _folder.SyncFolder();
     }
 
     private Segment CreateSegment(long number, long capacity)
     {
-        string path = Segment.PathOf(_folder, number);
+        StorePath path = Segment.PathOf(_folder, number);
         // An operator may have deleted a spare to free space.
-        if (capacity == _settings.SegmentBytes && _spares.TryDequeue(out string? spare) && File.Exists(spare))
+        if (capacity == _settings.SegmentBytes && _spares.TryDequeue(out StorePath spare) && spare.IsFile)
         {
-            File.Move(spare, path);
-            return Allocate(number, path, File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read), capacity);
+            spare.RenameTo(path);
+            _folder.Machine.Reached(RarePaths.SegmentReused);
+            return Allocate(number, path, path.Open(FileUse.Change), capacity);
         }
-        return Allocate(
-            number, path, File.OpenHandle(path, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Read, FileOptions.None, capacity),
-            capacity);
+        return Allocate(number, path, path.Open(FileUse.CreateNew, capacity), capacity);
     }
 
-    private static Segment Allocate(long number, string path, SafeFileHandle file, long capacity)
+    private static Segment Allocate(long number, string path, IFile file, long capacity)
     {
         try
         {
-            RandomAccess.SetLength(file, capacity);
+            file.Length = capacity;
             return new Segment(number, path, file, capacity);
         }
         catch
@@ -202,14 +199,14 @@ internal sealed partial class SegmentLog
         if (_hasUnsyncedRemoval && !_settings.MayLackSegments)
             SyncNames();
         _hasUnsyncedRemoval = true;
-        string path = Segment.PathOf(_folder, number);
+        StorePath path = Segment.PathOf(_folder, number);
         if (!isReusable || _spares.Count >= _settings.SpareFiles)
         {
-            File.Delete(path);
+            path.Delete();
             return;
         }
-        string spare = Path.ChangeExtension(path, SpareExtension);
-        File.Move(path, spare, overwrite: true);
+        StorePath spare = _folder.Child(Path.ChangeExtension(path.Name, SpareExtension));
+        path.RenameTo(spare);
         _spares.Enqueue(spare);
     }
 }

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Diagnostics;
 using Aurigraph.Storage.Records;
 using Aurigraph.Units;
 
@@ -18,12 +17,12 @@ internal sealed partial class SegmentLog : IDisposable
     private const int BlockSize = 4096;
     private static readonly byte[] Zeros = new byte[RecordHeader.Size + BlockSize];
 
-    private readonly string _folder;
+    private readonly StorePath _folder;
     private readonly SegmentLogSettings _settings;
     private readonly StorageCounters _counters;
     private readonly Lock _lock = new();
     private readonly Dictionary<long, Segment> _open = [];
-    private readonly StagedBytes _staged = new();
+    private readonly StagedBytes _staged;
     private SegmentNumbers _numbers;
     private Segment _last;
 
@@ -32,8 +31,11 @@ internal sealed partial class SegmentLog : IDisposable
     private long _stagedTo;
     private long _durableTo;
 
-    private SegmentLog(string folder, SegmentLogSettings settings, StorageCounters counters, SegmentNumbers numbers) =>
+    private SegmentLog(StorePath folder, SegmentLogSettings settings, StorageCounters counters, SegmentNumbers numbers)
+    {
         (_folder, _settings, _counters, _numbers, _last) = (folder, settings, counters, numbers, null!);
+        _staged = new StagedBytes(settings.SegmentBytes);
+    }
 
     /// <summary>The numbers of all segments.</summary>
     public SegmentNumbers Numbers => _numbers;
@@ -92,7 +94,7 @@ internal sealed partial class SegmentLog : IDisposable
             if (!_open.TryGetValue(number, out Segment? segment))
             {
                 segment = _numbers.Contains(number)
-                    ? OpenSegment(number, FileAccess.Read, FileShare.ReadWrite)
+                    ? OpenSegment(number, FileUse.Read)
                     : throw new IOException($"The segment {Segment.NameOf(number)} of {_folder} has been removed.");
             }
             segment.Readers++;
@@ -170,7 +172,6 @@ internal sealed partial class SegmentLog : IDisposable
         if (room > 0)
             _staged.Add(Zeros.AsMemory(0, room));
         _staged.WriteTo(_last.File, _writtenTo);
-        _settings.Watcher?.Wrote(_last.Path, _writtenTo, _stagedTo);
         _counters.Wrote(_stagedTo - _writtenTo);
         _writtenTo = _stagedTo;
     }
@@ -185,9 +186,8 @@ internal sealed partial class SegmentLog : IDisposable
 
     private void SyncFile(Segment segment)
     {
-        _settings.Watcher?.Syncing(segment.Path);
-        long started = Stopwatch.GetTimestamp();
-        Durable.Sync(segment.File, segment.Path);
-        _counters.Synced(started);
+        long started = _folder.Machine.Nanoseconds;
+        segment.File.Sync();
+        _counters.Synced(_folder.Machine.Nanoseconds - started);
     }
 }

@@ -31,9 +31,6 @@ internal sealed record SegmentLogSettings
     /// <summary>Makes requests to the disk fail or hang; null if no faults are injected.</summary>
     public DiskGate? Disk { get; init; }
 
-    /// <summary>Sees each write and sync; null if nobody does.</summary>
-    public IDiskWatcher? Watcher { get; init; }
-
     /// <summary>Whether segments before the cached ones are open only while they are read. Terabytes would take more handles than a process
     /// may have.</summary>
     public bool ClosesOldFiles { get; init; }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.IO.Enumeration;
 
 namespace Aurigraph.Storage.Segments;
 
@@ -8,9 +7,6 @@ namespace Aurigraph.Storage.Segments;
 internal sealed class SegmentNumbers(IReadOnlyList<(long First, long Last)> ranges)
 {
     private static readonly int NameLength = Segment.NameOf(1).Length;
-
-    // With the default options, .NET may ask the system about each file.
-    private static readonly EnumerationOptions NamesOnly = new() { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = false };
 
     /// <summary>The empty set.</summary>
     public static SegmentNumbers None { get; } = new([]);
@@ -28,11 +24,9 @@ internal sealed class SegmentNumbers(IReadOnlyList<(long First, long Last)> rang
     public long Count => ranges.Sum(range => range.Last - range.First + 1);
 
     /// <summary>Lists the segments in a folder, which may be missing. Reads only their names.</summary>
-    public static SegmentNumbers In(string folder)
+    public static SegmentNumbers In(StorePath folder)
     {
-        if (!Directory.Exists(folder))
-            return None;
-        List<long> numbers = [.. new FileSystemEnumerable<long>(folder, (ref entry) => NumberOf(entry.FileName), NamesOnly)];
+        List<long> numbers = [.. folder.Names().Select(name => NumberOf(name))];
         numbers.Sort();
         List<(long First, long Last)> found = [];
         foreach (long number in numbers)

@@ -1,15 +1,16 @@
-using Microsoft.Win32.SafeHandles;
-
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>Collects the bytes of the next write to a file. Joins small pieces in a buffer, because pinning a piece and passing it to the
 /// system costs more than copying it. Large pieces are not copied. Not thread-safe.</summary>
-internal sealed class StagedBytes
+/// <param name="segmentBytes">Size of a segment, bytes. No usual write is larger.</param>
+internal sealed class StagedBytes(long segmentBytes)
 {
     private const int CopyUpTo = 4096;
+    private const int BufferBytes = 1 << 18;
 
     private readonly List<ReadOnlyMemory<byte>> _pieces = [];
-    private readonly byte[] _buffer = GC.AllocateUninitializedArray<byte>(1 << 18, pinned: true);
+    private readonly byte[] _buffer = segmentBytes < BufferBytes
+        ? new byte[segmentBytes] : GC.AllocateUninitializedArray<byte>(BufferBytes, pinned: true);
 
     // The part of the buffer that is filled but not yet among the pieces.
     private int _start;
@@ -42,10 +43,10 @@ internal sealed class StagedBytes
     }
 
     /// <summary>Writes the bytes at an offset, and forgets them.</summary>
-    public void WriteTo(SafeFileHandle file, long offset)
+    public void WriteTo(IFile file, long offset)
     {
         EndPiece();
-        RandomAccess.Write(file, _pieces, offset);
+        file.Write(_pieces, offset);
         _pieces.Clear();
         _start = _end = 0;
     }

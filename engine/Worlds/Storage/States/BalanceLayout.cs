@@ -65,7 +65,7 @@ internal static class BalanceLayout
     /// <param name="database">The database; nothing else may use it meanwhile.</param>
     /// <param name="folder">Its folder.</param>
     /// <exception cref="CorruptStoreException">The checkpoint is damaged.</exception>
-    public static void FromWhole(IKeyValueDatabase database, string folder)
+    public static void FromWhole(IKeyValueDatabase database, StorePath folder)
     {
         if (WholeMark.In(database, folder) is { } mark)
         {

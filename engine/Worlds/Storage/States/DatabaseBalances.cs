@@ -4,7 +4,6 @@ using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Logs;
-using Aurigraph.Storage.Writing;
 
 namespace Aurigraph.Storage.States;
 
@@ -15,10 +14,10 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     private readonly string _folder;
     private readonly IKeyValueDatabase _database;
     private readonly AccountSettings _accounts;
-    private readonly GroupWriter _writer;
+    private readonly IWriteQueue _writer;
     private readonly StorageCounters _counters;
-    private readonly ReadThread[] _readers;
-    private readonly ReadThread _imageReader;
+    private readonly IReadQueue[] _readers;
+    private readonly IReadQueue _imageReader;
     private readonly StagedBalances _staged;
     private readonly byte[] _row;
     private readonly HashSet<StateImage> _images = [];
@@ -37,7 +36,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     /// <param name="counters">Counts lookups and writes.</param>
     /// <param name="failed">Called once if balances cannot be read.</param>
     /// <exception cref="StorageException">The stored balances are damaged, or belong to other accounts.</exception>
-    public DatabaseBalances(string folder, IKeyValueDatabase database, StateStoreSettings settings, GroupWriter writer,
+    public DatabaseBalances(StorePath folder, IKeyValueDatabase database, StateStoreSettings settings, IWriteQueue writer,
         StorageCounters counters, Action<Exception> failed)
     {
         _accounts = settings.AccountsOnDisk
@@ -47,8 +46,8 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         _mark = BalanceLayout.Rows(database, folder, _accounts, _row.Length, settings.RowsAtStart);
         _staged = new StagedBalances(database, _accounts, _row.Length, settings.RowsAtStart);
         _readers = [.. Enumerable.Range(1, settings.ReadThreads)
-            .Select(i => new ReadThread($"state reader {i}", folder, failed, settings.Disk))];
-        _imageReader = new ReadThread("state image reader", folder, failed, settings.Disk);
+            .Select(_ => folder.Machine.NewReader(StoreThread.AccountReader, folder, failed, settings.Disk))];
+        _imageReader = folder.Machine.NewReader(StoreThread.ImageReader, folder, failed, settings.Disk);
     }
 
     /// <inheritdoc/>
@@ -68,7 +67,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
                 LookUp(accounts.Span[from..until], balances.Span[from..until]);
                 if (Interlocked.Decrement(ref left) == 0)
                     replyTo.Tell(completion, ActorRefs.NoSender);
-            });
+            }, until - from);
         }
     }
 
@@ -92,7 +91,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
 
     /// <inheritdoc/>
     public void Checkpoint(LedgerState state, BalanceChanges changes, long bytes, IActorRef replyTo, object completion) =>
-        _writer.Enqueue(new QueuedWrite(() => Stage(state, changes), bytes, replyTo, completion));
+        _writer.Enqueue(new QueuedWrite(() => Stage(state, changes), bytes, replyTo, completion) { Kind = WriteKind.Checkpoint });
 
     /// <inheritdoc/>
     public void Stage(long offset, ReadOnlyMemory<byte> balances) =>
@@ -104,7 +103,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
 
     /// <inheritdoc/>
     public void Restore(LedgerState state, IActorRef replyTo, object completion) =>
-        _writer.Enqueue(new QueuedWrite(() => WriteBalances(state), 0, replyTo, completion));
+        _writer.Enqueue(new QueuedWrite(() => WriteBalances(state), 0, replyTo, completion) { Kind = WriteKind.Restore });
 
     /// <inheritdoc/>
     public void TakeImage(IActorRef replyTo, Func<IStateImage?, object> completion) =>
@@ -115,7 +114,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     {
         lock (_cachedReads)
             _isClosed = true;
-        foreach (ReadThread reader in _readers)
+        foreach (IReadQueue reader in _readers)
             reader.Dispose();
         _imageReader.Dispose();
         foreach (StateImage image in _images)
@@ -123,7 +122,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     }
 
     /// <summary>The first idle reader, so that the others start only under load; if all are busy, each in turn.</summary>
-    private ReadThread NextReader() =>
+    private IReadQueue NextReader() =>
         Array.Find(_readers, reader => reader.IsIdle) ?? _readers[_turn = (_turn + 1) % _readers.Length];
 
     private void LookUp(ReadOnlySpan<long> accounts, Span<long> balances)

@@ -1,5 +1,4 @@
 using Aurigraph.Storage.Folders;
-using Aurigraph.Units;
 
 namespace Aurigraph.Storage.States;
 
@@ -11,24 +10,24 @@ internal static class DatabaseFiles
     public const string Current = "CURRENT";
 
     /// <summary>Whether a folder has a database, or data of one. A crash while a database is created leaves neither.</summary>
-    public static bool Exist(string folder) => Directory.Exists(folder)
-        && Directory.EnumerateFiles(folder).Any(f => Path.GetFileName(f) == Current || Path.GetExtension(f) is ".log" or ".sst" or ".ldb");
+    public static bool Exist(StorePath folder) =>
+        folder.Names().Any(name => name == Current || Path.GetExtension(name) is ".log" or ".sst" or ".ldb");
 
     /// <summary>Returns the manifest and the write-ahead logs of a database that <see cref="Exist"/>s.</summary>
     /// <param name="folder">Its folder.</param>
     /// <param name="wasOpened">Whether it is known to have been opened once, which creates a write-ahead log.</param>
     /// <exception cref="CorruptStoreException">One of them is missing.</exception>
-    public static string[] Journals(string folder, bool wasOpened)
+    public static StorePath[] Journals(StorePath folder, bool wasOpened)
     {
-        string current = Path.Combine(folder, Current);
-        if (!File.Exists(current))
+        StorePath current = folder.Child(Current);
+        if (!current.IsFile)
             throw new CorruptStoreException(current, 0, "the state store is damaged: this file is missing");
-        string named = InputFile.LengthOf(current) > DataFolder.NoteBytesMax ? "" : InputFile.ReadText(current, DataFolder.NoteBytesMax);
-        string manifest = Directory.GetFiles(folder, "MANIFEST-*").FirstOrDefault(f => Path.GetFileName(f) + "\n" == named)
-            ?? throw new CorruptStoreException(current, 0, "the state store is damaged: the manifest that this file names does not exist");
-        string[] logs = Directory.GetFiles(folder, "*.log");
+        string named = folder.Machine.Files.LengthOf(current) > DataFolder.NoteBytesMax ? "" : current.ReadText(DataFolder.NoteBytesMax);
+        if (folder.Children(name => name.StartsWith("MANIFEST-", StringComparison.Ordinal) && name + "\n" == named) is not [var manifest])
+            throw new CorruptStoreException(current, 0, "the state store is damaged: the manifest that this file names does not exist");
+        StorePath[] logs = folder.Children(name => Path.GetExtension(name) == ".log");
         return logs.Length == 0 && wasOpened
             ? throw new CorruptStoreException(folder, 0, "the state store is damaged: its write-ahead log (*.log) is missing")
-            : [manifest, .. logs.Order(StringComparer.Ordinal)];
+            : [manifest, .. logs];
     }
 }

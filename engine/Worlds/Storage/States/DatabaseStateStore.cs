@@ -1,11 +1,9 @@
-using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Logs;
 using Aurigraph.Storage.States.Whole;
-using Aurigraph.Storage.Writing;
 
 namespace Aurigraph.Storage.States;
 
@@ -13,26 +11,26 @@ namespace Aurigraph.Storage.States;
 /// in a file. A checkpoint is one atomic write. A separate thread writes, and combines the checkpoints that wait.</summary>
 internal sealed class DatabaseStateStore : IStateStore, IDisposable
 {
-    private readonly string _folder;
+    private readonly StorePath _folder;
     private readonly IKeyValueDatabase _database;
     private readonly bool _isSynced;
     private readonly StorageCounters _counters;
-    private readonly GroupWriter _writer;
+    private readonly IWriteQueue _writer;
     private readonly DatabaseBalances? _balances;
     private readonly WholeCheckpointStore? _whole;
 
     /// <summary>Creates the store.</summary>
-    /// <param name="folder">Its folder, for errors.</param>
+    /// <param name="folder">Its folder.</param>
     /// <param name="database">The database; the store disposes of it.</param>
     /// <param name="settings">Settings of the state store.</param>
     /// <param name="counters">Counts lookups, writes and syncs.</param>
     /// <param name="failed">Called once if the store stops after an error.</param>
     /// <exception cref="StorageException">The stored balances are damaged, or belong to other accounts.</exception>
-    public DatabaseStateStore(string folder, IKeyValueDatabase database, StateStoreSettings settings, StorageCounters counters,
+    public DatabaseStateStore(StorePath folder, IKeyValueDatabase database, StateStoreSettings settings, StorageCounters counters,
         Action<Exception> failed)
     {
         (_folder, _database, _isSynced, _counters) = (folder, database, settings.IsSynced, counters);
-        _writer = new GroupWriter("state writer", folder, Commit, failed, counters, settings.Disk);
+        _writer = folder.Machine.NewWriter(StoreThread.StateWriter, new GroupCommit(folder, Commit, failed, counters, settings.Disk));
         try
         {
             if (settings.WholeAccounts is not null)
@@ -59,7 +57,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     public IWholeCheckpoints? Whole => _whole;
 
     /// <summary>The memory that the database holds; null if it does not tell.</summary>
-    public StoreMemory? Memory => (_database as RocksDatabase)?.Memory();
+    public StoreMemory? Memory => _database.Memory();
 
     /// <inheritdoc/>
     /// <exception cref="CorruptStoreException">The stored state is damaged.</exception>
@@ -148,7 +146,10 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
 
     /// <inheritdoc/>
     public void Checkpoint(LedgerState state, AccountChanges? changes, long bytes, IActorRef replyTo, object completion) =>
-        _writer.Enqueue(new QueuedWrite(() => Stage(_database, state, changes?.Pages ?? []), bytes, replyTo, completion));
+        _writer.Enqueue(new QueuedWrite(() => Stage(_database, state, changes?.Pages ?? []), bytes, replyTo, completion)
+        {
+            Kind = WriteKind.Checkpoint,
+        });
 
     /// <inheritdoc/>
     public void Restore(LedgerState state, AccountBook? accounts, long bytes, IActorRef replyTo, object completion)
@@ -158,7 +159,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
         {
             _database.Clear(PageKey.First, PageKey.End);
             Stage(_database, state, pages);
-        }, bytes, replyTo, completion));
+        }, bytes, replyTo, completion) { Kind = WriteKind.Restore });
     }
 
     /// <summary>Completes queued writes and closes the database.</summary>
@@ -185,9 +186,9 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
 
     private void Commit()
     {
-        long started = Stopwatch.GetTimestamp();
+        long started = _folder.Machine.Nanoseconds;
         _counters.Wrote(_database.Commit(_isSynced));
         if (_isSynced)
-            _counters.Synced(started);
+            _counters.Synced(_folder.Machine.Nanoseconds - started);
     }
 }

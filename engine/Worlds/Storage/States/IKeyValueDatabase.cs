@@ -1,8 +1,11 @@
 namespace Aurigraph.Storage.States;
 
 /// <summary>The embedded, ordered database of a state store. One thread writes while any number of threads read.</summary>
-internal interface IKeyValueDatabase : IKeyValueReader
+public interface IKeyValueDatabase : IKeyValueReader
 {
+    /// <summary>The memory that the database holds; null if it does not tell.</summary>
+    StoreMemory? Memory() => null;
+
     /// <summary>Looks up numbers: the first eight bytes of each value, little-endian.</summary>
     /// <param name="keys">The keys, ascending and concatenated.</param>
     /// <param name="keySize">Size of a key, bytes.</param>

@@ -1,4 +1,4 @@
 namespace Aurigraph.Storage.States;
 
 /// <summary>A snapshot of a database. It keeps old data from being reclaimed, and must be disposed before the database.</summary>
-internal interface IKeyValueImage : IKeyValueReader;
+public interface IKeyValueImage : IKeyValueReader;

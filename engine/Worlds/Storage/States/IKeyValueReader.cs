@@ -3,7 +3,7 @@ namespace Aurigraph.Storage.States;
 /// <summary>Reads keys and values, ordered by key. Thread-safe.</summary>
 /// <remarks>All members throw <see cref="CorruptStoreException"/> if data is damaged, and <see cref="StorageException"/> if it cannot be
 /// read.</remarks>
-internal interface IKeyValueReader : IDisposable
+public interface IKeyValueReader : IDisposable
 {
     /// <summary>Reads the value of a key; null if there is none.</summary>
     byte[]? Get(ReadOnlySpan<byte> key);
@@ -13,4 +13,4 @@ internal interface IKeyValueReader : IDisposable
 }
 
 /// <summary>Receives a key and its value, which are valid only during the call. Returns whether to go on.</summary>
-internal delegate bool KeyVisitor(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);
+public delegate bool KeyVisitor(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);

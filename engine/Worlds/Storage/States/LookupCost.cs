@@ -4,7 +4,7 @@ namespace Aurigraph.Storage.States;
 /// <param name="DataBlocks">Data blocks read from files.</param>
 /// <param name="OtherBlocks">Index and filter blocks read from files.</param>
 /// <param name="Bytes">Bytes of all these blocks, as stored.</param>
-internal readonly record struct LookupCost(long? DataBlocks, long? OtherBlocks, long? Bytes)
+public readonly record struct LookupCost(long? DataBlocks, long? OtherBlocks, long? Bytes)
 {
     /// <summary>Adds two costs.</summary>
     public static LookupCost operator +(LookupCost a, LookupCost b) =>

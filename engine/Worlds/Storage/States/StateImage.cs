@@ -3,7 +3,6 @@ using System.Runtime.InteropServices;
 using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
-using Aurigraph.Storage.Writing;
 
 namespace Aurigraph.Storage.States;
 
@@ -13,7 +12,7 @@ namespace Aurigraph.Storage.States;
 /// <param name="mark">Says which rows are valid.</param>
 /// <param name="reader">The thread that reads.</param>
 /// <param name="open">The open images. Only that thread uses the set.</param>
-internal sealed class StateImage(IKeyValueImage image, LedgerState state, BalanceMark mark, ReadThread reader, HashSet<StateImage> open)
+internal sealed class StateImage(IKeyValueImage image, LedgerState state, BalanceMark mark, IReadQueue reader, HashSet<StateImage> open)
     : IStateImage
 {
     private readonly byte[] _head = LedgerStateCodec.Write(state);
@@ -34,7 +33,7 @@ internal sealed class StateImage(IKeyValueImage image, LedgerState state, Balanc
         {
             if (!_closed)
                 replyTo.Tell(completion(Part(offset, length)), ActorRefs.NoSender);
-        });
+        }, length);
     }
 
     /// <inheritdoc/>

@@ -12,6 +12,7 @@ using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
 using Microsoft.Extensions.Logging;
 
@@ -31,7 +32,7 @@ internal sealed class ExportedArchive : IAsyncDisposable
 
     public ExportedArchive()
     {
-        _storage = StorageProvider.Open(_folder.FullName, new NodeStorageSettings
+        _storage = StorageProvider.Open(LocalMachine.At(_folder.FullName), new NodeStorageSettings
         {
             Cluster = "net", Node = NodeId.Slim(1), Engine = StateEngine.Memory, Sync = SyncMode.None, SegmentSize = new ByteCount(65_536),
         }, failure => throw failure, TimeProvider.System);

@@ -5,6 +5,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
 using Microsoft.Extensions.Logging;
 
@@ -52,7 +53,7 @@ internal sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceive
     /// <exception cref="DataFolderException">The trail cannot be read.</exception>
     public HistoryGuard(ExperimentDefinition experiment, NodeId self, string folder, LogIndex stored, LogIndex committed, ILogger log)
     {
-        (_self, _folder, _log, _trail) = (self, folder, log, LedgerTrail.Read(folder));
+        (_self, _folder, _log, _trail) = (self, folder, log, LedgerTrail.Read(LocalMachine.At(folder)));
         _rules = new HistoryRules(self, experiment.Deployment.Nodes(NodeRole.Validator).Count(), _trail, stored, committed);
         bool hasLedger = self.Role == NodeRole.Validator || experiment.Deployment.ContainerOf(self).Follow != StreamContent.None;
         _isOpen = stored == LogIndex.Zero || !hasLedger;
@@ -163,7 +164,7 @@ internal sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceive
             RecordSettings?.Invoke();
             RecordSettings = null;
             if (changes is { } changed)
-                LedgerTrail.Write(_folder, changed);
+                LedgerTrail.Write(LocalMachine.At(_folder), changed);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

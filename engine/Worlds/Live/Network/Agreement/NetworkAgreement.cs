@@ -7,6 +7,7 @@ using Aurigraph.Node.Membership;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
 using Microsoft.Extensions.Logging;
 
@@ -60,7 +61,7 @@ internal sealed class NetworkAgreement
         _validators = experiment.Deployment.Nodes(NodeRole.Validator).Count();
         _rules = new AgreementRules(
             [.. experiment.Deployment.AllNodes.Where(n => n != self)], _newest, _validators, experiment.Workload.SubmitTo);
-        _stored = StoredVersions.Read(folder) ?? new StoredVersions(ProtocolVersions.Oldest, ProtocolVersions.Oldest);
+        _stored = StoredVersions.Read(LocalMachine.At(folder)) ?? new StoredVersions(ProtocolVersions.Oldest, ProtocolVersions.Oldest);
         if (_stored.Promised > _newest)
             throw new DataFolderException(FolderError.NewerFormat, folder,
                 $"the network has moved on to protocol version {_stored.Promised}, but this node would speak at most version {_newest}",
@@ -188,7 +189,7 @@ internal sealed class NetworkAgreement
             return;
         try
         {
-            next.Write(_folder);
+            next.Write(LocalMachine.At(_folder));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

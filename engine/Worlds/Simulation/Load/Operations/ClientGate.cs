@@ -1,3 +1,4 @@
+using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 
@@ -12,7 +13,8 @@ internal sealed class ClientGate(Func<IClientPort?> clients) : IClientPort
     /// <inheritdoc/>
     public void Answer(OperationAnswer answer)
     {
-        if (!IsCut)
+        // No client waits for the switch of the ledger's version.
+        if (!IsCut && answer.Request.Operation != LedgerSwitch.Operation)
             clients()?.Answer(answer);
     }
 }

@@ -1,9 +1,7 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using Aurigraph.Node.Ledger;
-using Aurigraph.Storage.Segments;
 using Aurigraph.Units;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.States.Whole;
 
@@ -18,18 +16,18 @@ internal sealed class AccountFile : IDisposable
     public const int StoredBlockBytes = BlockBytes + sizeof(uint);
 
     private readonly WholeMark _mark;
-    private readonly string _path;
-    private readonly SafeFileHandle _file;
+    private readonly StorePath _path;
+    private readonly IFile _file;
     private readonly byte[] _block = new byte[StoredBlockBytes];
 
     /// <summary>Opens the file that a mark names.</summary>
     /// <exception cref="CorruptStoreException">The file is missing.</exception>
-    public AccountFile(string folder, WholeMark mark)
+    public AccountFile(StorePath folder, WholeMark mark)
     {
         (_mark, _path) = (mark, mark.PathIn(folder));
-        if (!File.Exists(_path))
+        if (!_path.IsFile)
             throw new CorruptStoreException(_path, 0, "the state store is damaged: the file with its accounts is missing");
-        _file = File.OpenHandle(_path, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
+        _file = _path.Open(FileUse.Read);
     }
 
     /// <summary>Bytes of accounts in the file.</summary>
@@ -46,7 +44,7 @@ internal sealed class AccountFile : IDisposable
     {
         for (long block = 0; block * BlockBytes < Length; block++)
             visit(block * FrozenAccounts.PartWords, MemoryMarshal.Cast<byte, long>(Block(block)));
-        Durable.Uncache(_file);
+        _file.Uncache();
     }
 
     /// <summary>Reads bytes of accounts from an offset on; they must lie within <see cref="Length"/>.</summary>
@@ -72,7 +70,7 @@ internal sealed class AccountFile : IDisposable
         Span<byte> stored = _block.AsSpan(0, length + sizeof(uint));
         for (int done = 0, read; done < stored.Length; done += read)
         {
-            read = RandomAccess.Read(_file, stored[done..], at + done);
+            read = _file.Read(stored[done..], at + done);
             if (read == 0)
                 throw new CorruptStoreException(_path, at + done, "the state store is damaged: the file with its accounts ends too early");
         }

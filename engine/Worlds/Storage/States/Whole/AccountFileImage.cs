@@ -1,7 +1,6 @@
 using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
-using Aurigraph.Storage.Writing;
 
 namespace Aurigraph.Storage.States.Whole;
 
@@ -10,7 +9,7 @@ namespace Aurigraph.Storage.States.Whole;
 /// <param name="state">The ledger state of the checkpoint.</param>
 /// <param name="reader">The thread that reads.</param>
 /// <param name="open">The files of open images. Only that thread uses the set.</param>
-internal sealed class AccountFileImage(AccountFile file, LedgerState state, ReadThread reader, HashSet<AccountFile> open) : IStateImage
+internal sealed class AccountFileImage(AccountFile file, LedgerState state, IReadQueue reader, HashSet<AccountFile> open) : IStateImage
 {
     private readonly byte[] _head = LedgerStateCodec.Write(state);
 
@@ -29,7 +28,7 @@ internal sealed class AccountFileImage(AccountFile file, LedgerState state, Read
         {
             if (open.Contains(file))
                 replyTo.Tell(completion(Part(offset, length)), ActorRefs.NoSender);
-        });
+        }, length);
     }
 
     /// <inheritdoc/>

@@ -1,19 +1,16 @@
 using System.Buffers.Binary;
-using System.Diagnostics;
 using Aurigraph.Experiment;
-using Aurigraph.Storage.Segments;
-using Microsoft.Win32.SafeHandles;
 
 namespace Aurigraph.Storage.States.Whole;
 
 /// <summary>Writes a new <see cref="AccountFile"/> piece by piece. Each piece is synced: dirty pages count against a container's memory,
 /// and one long sync would hold up the log. Not thread-safe.</summary>
-internal sealed class AccountFileWriter(string folder, WholeMark mark, StateStoreSettings settings, StorageCounters counters) : IDisposable
+internal sealed class AccountFileWriter(StorePath folder, WholeMark mark, StateStoreSettings settings, StorageCounters counters)
+    : IDisposable
 {
     private const int BlocksPerPiece = WholeCheckpoint.PieceBytes / AccountFile.BlockBytes;
 
-    private readonly string _path = mark.PathIn(folder);
-    private readonly SafeFileHandle _file = File.OpenHandle(mark.PathIn(folder), FileMode.Create, FileAccess.Write);
+    private readonly IFile _file = mark.PathIn(folder).Open(FileUse.Replace);
     private readonly byte[] _piece = GC.AllocateUninitializedArray<byte>(
         (int)Math.Min(BlocksPerPiece, (mark.Accounts.Words * sizeof(long) / AccountFile.BlockBytes) + 1) * AccountFile.StoredBlockBytes);
 
@@ -57,16 +54,16 @@ internal sealed class AccountFileWriter(string folder, WholeMark mark, StateStor
     private void WritePiece()
     {
         settings.Disk?.BeforeWrite();
-        long started = Stopwatch.GetTimestamp();
-        RandomAccess.Write(_file, _piece.AsSpan(0, _filled), _written);
+        long started = folder.Machine.Nanoseconds;
+        _file.Write(_piece.AsSpan(0, _filled), _written);
         counters.Wrote(_filled);
         (_written, _filled) = (_written + _filled, 0);
         if (!settings.IsSynced)
             return;
-        Durable.Sync(_file, _path);
-        counters.Synced(started);
-        Durable.Uncache(_file);
+        _file.Sync();
+        counters.Synced(folder.Machine.Nanoseconds - started);
+        _file.Uncache();
         if (IsComplete)
-            Durable.SyncFolder(folder);
+            folder.SyncFolder();
     }
 }

@@ -3,7 +3,6 @@ using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Logs;
-using Aurigraph.Storage.Writing;
 using Aurigraph.Units;
 
 namespace Aurigraph.Storage.States.Whole;
@@ -12,16 +11,16 @@ namespace Aurigraph.Storage.States.Whole;
 /// small write to the database stores the ledger state and the <see cref="WholeMark"/>. Then the old file is deleted.</summary>
 internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
 {
-    private readonly string _folder;
+    private readonly StorePath _folder;
     private readonly IKeyValueDatabase _database;
     private readonly StateStoreSettings _settings;
     private readonly AccountSettings _accounts;
     private readonly StorageCounters _counters;
-    private readonly GroupWriter _writer;
+    private readonly IWriteQueue _writer;
 
     // Incoming snapshots have a thread of their own, because they would pile up in memory behind a checkpoint.
-    private readonly GroupWriter _stager;
-    private readonly ReadThread _reader;
+    private readonly IWriteQueue _stager;
+    private readonly IReadQueue _reader;
     private readonly HashSet<AccountFile> _openImages = [];
 
     // Held while the checkpoint is replaced or opened, so that no image opens a deleted file.
@@ -38,7 +37,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
     /// <param name="counters">Counts writes and syncs.</param>
     /// <param name="failed">Called if the store stops after an error.</param>
     /// <exception cref="StorageException">The checkpoint is damaged, or belongs to other accounts.</exception>
-    public WholeCheckpointStore(string folder, IKeyValueDatabase database, StateStoreSettings settings, GroupWriter writer,
+    public WholeCheckpointStore(StorePath folder, IKeyValueDatabase database, StateStoreSettings settings, IWriteQueue writer,
         StorageCounters counters, Action<Exception> failed)
     {
         (_folder, _database, _settings, _writer, _counters) = (folder, database, settings, writer, counters);
@@ -52,16 +51,16 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
             _lastNumber = mark.Number;
         }
         DeleteFiles(folder, except: _current?.Mark);
-        _stager = new GroupWriter("snapshot writer", folder, () => { }, failed, counters, settings.Disk);
-        _reader = new ReadThread("checkpoint reader", folder, failed, settings.Disk);
+        _stager = folder.Machine.NewWriter(StoreThread.SnapshotWriter, new GroupCommit(folder, () => { }, failed, counters, settings.Disk));
+        _reader = folder.Machine.NewReader(StoreThread.ImageReader, folder, failed, settings.Disk);
     }
 
     /// <summary>Deletes the files of accounts in a folder, such as those that a crash has left.</summary>
-    public static void DeleteFiles(string folder, WholeMark? except)
+    public static void DeleteFiles(StorePath folder, WholeMark? except)
     {
-        string? kept = Path.GetFileName(except?.PathIn(folder));
-        foreach (string path in Directory.GetFiles(folder, WholeMark.FilePrefix + "*").Where(p => Path.GetFileName(p) != kept))
-            File.Delete(path);
+        string? kept = except?.PathIn(folder).Name;
+        foreach (StorePath path in folder.Children(name => name.StartsWith(WholeMark.FilePrefix, StringComparison.Ordinal) && name != kept))
+            path.Delete();
     }
 
     /// <summary>Loads the accounts of the checkpoint; false if there is no whole one. Only before any write.</summary>
@@ -86,7 +85,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
 
     /// <inheritdoc/>
     public void Checkpoint(LedgerState state, FrozenAccounts accounts, IActorRef replyTo, object completion) =>
-        _writer.Enqueue(new QueuedWrite(() => Write(state, accounts), 0, replyTo, completion));
+        _writer.Enqueue(new QueuedWrite(() => Write(state, accounts), 0, replyTo, completion) { Kind = WriteKind.Checkpoint });
 
     /// <inheritdoc/>
     public void Stage(long offset, ReadOnlyMemory<byte> balances) => _stager.Enqueue(new QueuedWrite(() =>
@@ -118,7 +117,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
                 if (!accounts.IsConserved)
                     throw new InvariantException($"the balances of a snapshot add up to {accounts.Total}, not to the initial total");
                 SwitchTo(mark, state);
-            }, 0, replyTo, completion));
+            }, 0, replyTo, completion) { Kind = WriteKind.Restore });
         }, 0, null, null));
 
     /// <inheritdoc/>
@@ -143,7 +142,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
         if (_staged is null)
             return;
         _staged.Dispose();
-        File.Delete(_staged.Mark.PathIn(_folder));
+        _staged.Mark.PathIn(_folder).Delete();
     }
 
     private void Load(WholeMark mark, AccountBook accounts)
@@ -160,7 +159,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
         lock (_gate)
         {
             if (_current is { Mark: var old })
-                File.Delete(old.PathIn(_folder));
+                old.PathIn(_folder).Delete();
             _current = (mark, state);
         }
     }

@@ -34,7 +34,7 @@ internal readonly record struct WholeMark(long Number, AccountSettings Accounts)
     }
 
     /// <summary>The path of the file.</summary>
-    public string PathIn(string folder) => Path.Combine(folder, FilePrefix + Number.ToString(CultureInfo.InvariantCulture));
+    public StorePath PathIn(StorePath folder) => folder.Child(FilePrefix + Number.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>Stages the mark.</summary>
     public void Put(IKeyValueDatabase database)

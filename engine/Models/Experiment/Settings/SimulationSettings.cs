@@ -1,0 +1,42 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Experiment;
+
+/// <summary>How much of a node a simulation runs.</summary>
+/// <param name="Detail">The level of detail.</param>
+public sealed record SimulationSettings(SimulationDetail Detail)
+{
+    /// <summary>A run in full detail holds all files in memory. It is refused if they would need more bytes than this.</summary>
+    public const long FullBytesMax = 2_000_000_000;
+
+    /// <summary>What applies without the keys.</summary>
+    public static SimulationSettings Default { get; } = new(SimulationDetail.Sizes);
+
+    /// <summary>In full detail: the size of the files of logs and archives; at least 1 KB.</summary>
+    public ByteCount SegmentSize { get; init; } = new(64 << 20);
+
+    /// <summary>In full detail: the share of transactions that are no plain payment, from 0 to 1.</summary>
+    public double Irregular { get; init; }
+
+    /// <summary>Roughly how many bytes of memory a run of an experiment needs in full detail.</summary>
+    public static double FullBytesOf(ExperimentDefinition experiment)
+    {
+        const double BytesInModel = 300, BytesPerRow = 100, CopiesOfRow = 4, BytesPerBalance = 80;
+        double nodes = experiment.Deployment.AllNodes.Count();
+        double executing = nodes - experiment.Deployment.Nodes(NodeRole.Slim).Count();
+        double transaction = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        double account = experiment.Storage.IsOnDisk ? BytesPerRow + (CopiesOfRow * experiment.Storage.AccountSize) : BytesPerBalance;
+        return (experiment.ExpectedTransactions() * (BytesInModel + ((nodes + 1) * transaction)))
+            + (executing * experiment.Workload.Accounts.Count * account);
+    }
+}
+
+/// <summary>The levels of detail of a simulation. The same models give the times at both.</summary>
+public enum SimulationDetail
+{
+    /// <summary>Transactions are only counts and lengths, and stores only take time.</summary>
+    Sizes,
+
+    /// <summary>Transactions have bytes and are executed, messages are encoded, and the real stores write to files in memory.</summary>
+    Full,
+}

@@ -1,0 +1,50 @@
+using Aurigraph.Consensus;
+using Aurigraph.Experiment;
+using Aurigraph.Node;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Storage;
+using Aurigraph.Storage.Folders;
+using Aurigraph.Units;
+
+namespace Aurigraph.Worlds;
+
+/// <summary>Derives the settings of a node that executes real transactions and has real stores: a live one, or one that is simulated in
+/// full detail.</summary>
+public static class LedgerSetup
+{
+    /// <summary>The balance that each account starts with.</summary>
+    public const long InitialBalance = 1_000_000;
+
+    /// <summary>The accounts of a scenario.</summary>
+    public static AccountSettings AccountsOf(ExperimentDefinition experiment) =>
+        new(experiment.Workload.Accounts.Count, InitialBalance) { HasNonces = experiment.Storage.Nonces == NonceRule.Ordered };
+
+    /// <summary>The settings that a data folder of a scenario is bound to.</summary>
+    public static LedgerSettings FolderOf(ExperimentDefinition experiment) => new(
+        experiment.Workload.TransactionSize.Bytes, experiment.Crypto, experiment.Seed, AccountsOf(experiment),
+        experiment.Consensus.Protocol);
+
+    /// <summary>Returns the settings of a node with accounts, and with the incarnations of the newest ledger version.</summary>
+    public static NodeSettings WithLedger(NodeSettings settings, ExperimentDefinition experiment) => settings with
+    {
+        Replica = settings.Replica with { GathersInbox = true },
+        Accounts = AccountsOf(experiment),
+        IncarnationFloor = NodeIdentity.IncarnationFloor,
+    };
+
+    /// <summary>Whether a node archives the committed stream with its bodies.</summary>
+    public static bool KeepsArchive(NodeSettings settings) => settings is { Executes: false, Follow: StreamContent.Full };
+
+    /// <summary>The settings of a node's stores.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="container">The node's container, with the cache and the write buffer that it really gets.</param>
+    /// <param name="settings">The settings of the node, from <see cref="WithLedger"/>.</param>
+    public static NodeStorageSettings StorageOf(ExperimentDefinition experiment, Container container, NodeSettings settings)
+    {
+        AccountSettings? onDisk = settings.KeepsAccounts && experiment.Storage.IsOnDisk ? settings.Accounts : null;
+        AccountSettings? whole = settings.WholeCheckpointEntries is null ? null : settings.Accounts;
+        var stored = NodeStorageSettings.Of(
+            experiment.Live.Cluster, settings.Self, container, experiment.Storage, onDisk, experiment.Workload.Accounts.AtStart);
+        return stored with { State = stored.State with { WholeAccounts = whole }, Ledger = FolderOf(experiment) };
+    }
+}

@@ -1,0 +1,83 @@
+namespace Aurigraph.Simulation.Files;
+
+/// <summary>The names in a simulated folder, both as processes see them and as the disk has them. Until the folder is synced, a failure
+/// of the power may keep any subset of its changes. That is what POSIX allows, and more than ext4 does.</summary>
+internal sealed class MemoryFolder
+{
+    private readonly SortedDictionary<string, object> _durable = new(StringComparer.Ordinal);
+
+    // Each change gives a file or folder its only name, or none.
+    private readonly List<(object Item, string? OldName, string? Name)> _pending = [];
+    private SortedDictionary<string, object> _entries = new(StringComparer.Ordinal);
+
+    /// <summary>Each <see cref="MemoryFile"/> and <see cref="MemoryFolder"/> by its name, sorted.</summary>
+    public IReadOnlyDictionary<string, object> Entries => _entries;
+
+    /// <summary>Adds a file or folder.</summary>
+    public void Add(string name, object item) => Change(item, null, name);
+
+    /// <summary>Gives a file another name, and drops any that has it.</summary>
+    public void Rename(string name, string newName) => Change(_entries[name], name, newName);
+
+    /// <summary>Removes a name.</summary>
+    public void Remove(string name) => Change(_entries[name], name, null);
+
+    /// <summary>Returns a copy of all that processes see in this folder. Nothing in it is durable.</summary>
+    public MemoryFolder Copy()
+    {
+        var copy = new MemoryFolder();
+        foreach ((string name, object item) in _entries)
+            copy.Add(name, item is MemoryFile file ? file.Copy() : ((MemoryFolder)item).Copy());
+        return copy;
+    }
+
+    /// <summary>Makes the names durable.</summary>
+    public void Sync()
+    {
+        foreach ((object item, string? oldName, string? name) in _pending)
+            Apply(_durable, item, oldName, name);
+        _pending.Clear();
+    }
+
+    /// <summary>Syncs this folder and everything in it.</summary>
+    public void SyncAll()
+    {
+        Sync();
+        foreach (object item in _entries.Values)
+        {
+            (item as MemoryFile)?.Sync();
+            (item as MemoryFolder)?.SyncAll();
+        }
+    }
+
+    /// <summary>The power fails for this folder and everything in it.</summary>
+    public void CutPower(PowerCut cut)
+    {
+        double chance = cut.DrawChance();
+        cut.HasLostName |= _pending.RemoveAll(_ => !cut.Keeps(chance)) > 0;
+        Sync();
+        _entries = new SortedDictionary<string, object>(_durable, StringComparer.Ordinal);
+        foreach (object item in _entries.Values)
+        {
+            cut.HasLostContent |= item is MemoryFile file && file.CutPower(cut);
+            (item as MemoryFolder)?.CutPower(cut);
+        }
+    }
+
+    private static void Apply(SortedDictionary<string, object> entries, object item, string? oldName, string? name)
+    {
+        // If an earlier change of the item was lost, it still has the name from before that one.
+        if (oldName is not null && entries.GetValueOrDefault(oldName) != item)
+            oldName = entries.FirstOrDefault(entry => entry.Value == item).Key;
+        if (oldName is not null)
+            entries.Remove(oldName);
+        if (name is not null)
+            entries[name] = item;
+    }
+
+    private void Change(object item, string? oldName, string? name)
+    {
+        Apply(_entries, item, oldName, name);
+        _pending.Add((item, oldName, name));
+    }
+}

@@ -1,0 +1,204 @@
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Storage.Machines;
+
+namespace Aurigraph.Simulation.Files;
+
+/// <summary>The file calls of one simulated process. Paths are absolute, with either kind of slash.</summary>
+/// <param name="disk">The disk.</param>
+/// <param name="faults">Makes calls fail, or kills the process.</param>
+/// <param name="time">Gives files their times.</param>
+internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvider time) : IFileSystem
+{
+    // Values of errno in Linux.
+    private const int InputOutputError = 5;
+    private const int NoSpace = 28;
+
+    private static readonly char[] Slashes = ['/', '\\'];
+
+    /// <inheritdoc/>
+    public bool IsFile(string path) => Find(path) is MemoryFile;
+
+    /// <inheritdoc/>
+    public bool IsFolder(string path) => Find(path) is MemoryFolder;
+
+    /// <inheritdoc/>
+    public string? ParentOf(string path) => path.Length <= 1 ? null : path[..Math.Max(1, path.LastIndexOfAny(Slashes))];
+
+    /// <inheritdoc/>
+    public IEnumerable<string> NamesIn(string folder) => [.. FolderAt(folder).Entries.Keys];
+
+    /// <inheritdoc/>
+    public long LengthOf(string path) => (Find(path) as MemoryFile)?.Length ?? 0;
+
+    /// <inheritdoc/>
+    public DateTime LastWriteOf(string path) => FileAt(path).LastWrite;
+
+    /// <inheritdoc/>
+    public long FreeBytesOf(string folder) => disk.FreeBytes;
+
+    /// <inheritdoc/>
+    public void RequireAccess(string dataFolder, bool writes)
+    {
+        // Simulated files have no owners.
+    }
+
+    /// <inheritdoc/>
+    public IFile Open(string path, FileUse use, long reserved = 0)
+    {
+        bool exists = Find(path) is not null;
+        if (exists && use == FileUse.CreateNew)
+            throw new IOException($"The file '{path}' already exists.");
+        if (!exists && use is FileUse.CreateNew or FileUse.ChangeOrCreate or FileUse.Replace)
+            Add(path, new MemoryFile { LastWrite = time.GetUtcNow().UtcDateTime });
+        var file = new OpenFile(FileAt(path), faults, time);
+        if (exists && use == FileUse.Replace)
+            file.Length = 0;
+        return file;
+    }
+
+    /// <inheritdoc/>
+    /// <remarks>A simulated disk has one process at a time.</remarks>
+    public IDisposable Lock(string path, bool creates) => Open(path, creates ? FileUse.ChangeOrCreate : FileUse.Read);
+
+    /// <inheritdoc/>
+    public void Rename(string path, string newPath)
+    {
+        _ = FileAt(path);
+        BeforeGrowth(faults);
+        FolderAt(ParentOf(path)!).Rename(NameOf(path), NameOf(newPath));
+    }
+
+    /// <inheritdoc/>
+    public void Delete(string path)
+    {
+        faults.BeforeChange();
+        if (Find(path) is not null)
+            FolderAt(ParentOf(path)!).Remove(NameOf(path));
+    }
+
+    /// <inheritdoc/>
+    public void CreateFolder(string path)
+    {
+        if (IsFolder(path))
+            return;
+        CreateFolder(ParentOf(path)!);
+        Add(path, new MemoryFolder());
+    }
+
+    /// <inheritdoc/>
+    public void DeleteFolder(string path) => Delete(path);
+
+    /// <inheritdoc/>
+    public void SyncFolder(string path)
+    {
+        BeforeSyncOfNames();
+        FolderAt(path).Sync();
+    }
+
+    /// <inheritdoc/>
+    /// <remarks>Each folder may be a file system of its own, so only what is in it is synced.</remarks>
+    public bool TrySyncAll(string folder)
+    {
+        BeforeSyncOfNames();
+        FolderAt(folder).SyncAll();
+        return true;
+    }
+
+    private static string NameOf(string path) => path[(path.LastIndexOfAny(Slashes) + 1)..];
+
+    private static IOException DiskFailure() => new("Input/output error", InputOutputError);
+
+    /// <summary>Comes before a call that may need room on the disk.</summary>
+    private static void BeforeGrowth(CallFaults faults, Action? part = null)
+    {
+        faults.BeforeChange(part);
+        if (!faults.Fails(DiskRequests.Writes))
+            return;
+        part?.Invoke();
+        throw new IOException("No space left on device", NoSpace);
+    }
+
+    private void BeforeSyncOfNames()
+    {
+        faults.BeforeChange();
+        if (faults.Fails(DiskRequests.Syncs))
+            throw DiskFailure();
+    }
+
+    private void Add(string path, object item)
+    {
+        MemoryFolder folder = FolderAt(ParentOf(path)!);
+        BeforeGrowth(faults);
+        folder.Add(NameOf(path), item);
+    }
+
+    private object? Find(string path)
+    {
+        object? found = disk.Root;
+        foreach (string name in path.Split(Slashes, StringSplitOptions.RemoveEmptyEntries))
+            found = (found as MemoryFolder)?.Entries.GetValueOrDefault(name);
+        return found;
+    }
+
+    private MemoryFile FileAt(string path) => Find(path) as MemoryFile ?? throw new FileNotFoundException($"There is no file '{path}'.");
+
+    private MemoryFolder FolderAt(string path) =>
+        Find(path) as MemoryFolder ?? throw new DirectoryNotFoundException($"There is no folder '{path}'.");
+
+    private sealed class OpenFile(MemoryFile content, CallFaults faults, TimeProvider time) : IFile
+    {
+        private bool _isClosed;
+
+        public long Length
+        {
+            get => Content.Length;
+            set
+            {
+                BeforeGrowth(faults);
+                Content.SetLength(value);
+                Content.LastWrite = time.GetUtcNow().UtcDateTime;
+            }
+        }
+
+        private MemoryFile Content => _isClosed ? throw new ObjectDisposedException("file") : content;
+
+        public int Read(Span<byte> bytes, long offset) =>
+            faults.Fails(DiskRequests.Reads) ? throw DiskFailure() : Content.Read(bytes, offset);
+
+        public void Write(ReadOnlySpan<byte> bytes, long offset) => Write([bytes.ToArray()], offset);
+
+        public void Write(IReadOnlyList<ReadOnlyMemory<byte>> pieces, long offset)
+        {
+            BeforeGrowth(faults, () => Put(pieces, offset, faults.Draws.NextInt64(1 + pieces.Sum(piece => (long)piece.Length))));
+            Put(pieces, offset, long.MaxValue);
+        }
+
+        public void Sync(bool withMetadata = false)
+        {
+            faults.BeforeChange();
+            if (!faults.Fails(DiskRequests.Syncs))
+            {
+                Content.Sync();
+                return;
+            }
+            Content.FailSync(faults.Draws);
+            throw DiskFailure();
+        }
+
+        public void Uncache(long offset = 0, long length = 0) => Content.Uncache(offset, length == 0 ? long.MaxValue : offset + length);
+
+        public void Dispose() => _isClosed = true;
+
+        private void Put(IReadOnlyList<ReadOnlyMemory<byte>> pieces, long offset, long bytesMax)
+        {
+            long done = 0;
+            foreach (ReadOnlyMemory<byte> piece in pieces)
+            {
+                int taken = (int)Math.Min(piece.Length, bytesMax - done);
+                Content.Write(piece.Span[..taken], offset + done);
+                done += taken;
+            }
+            Content.LastWrite = time.GetUtcNow().UtcDateTime;
+        }
+    }
+}

@@ -1,0 +1,124 @@
+using System.Buffers.Binary;
+using Aurigraph.Node.Ledger;
+
+namespace Aurigraph.Simulation.Ledgers;
+
+/// <summary>What transactions do to accounts, written as plainly as possible from the rules in the manual. It shares no logic with the
+/// ledger of a node, whose results are compared with it. Only the hash by which both sum up their balances is the same.</summary>
+/// <param name="accounts">The accounts.</param>
+internal sealed class PlainLedger(AccountSettings accounts)
+{
+    private const ulong NonceWindow = 64;
+    private const int RememberedTransfers = 8_192;
+
+    // Each account that has changed, with all its versions.
+    private readonly Dictionary<long, List<AccountVersion>> _versions = [];
+
+    // The executed transactions: by payer and nonce if nonces are ordered, otherwise by all four fields.
+    private readonly Dictionary<Head, (Head Head, TransferOutcome Outcome, long Number)> _executed = [];
+    private readonly HashSet<string> _contracts = new(StringComparer.Ordinal);
+    private long _executions;
+
+    /// <summary>The <see cref="BalanceHash"/> of all balances.</summary>
+    public ulong Hash { get; private set; }
+
+    /// <summary>The number of different contracts that are deployed.</summary>
+    public int Contracts => _contracts.Count;
+
+    /// <summary>Executes a transaction of the entry with an index, unless the rules skip it.</summary>
+    public TransferResult Execute(long index, ReadOnlySpan<byte> transaction)
+    {
+        var head = Head.Of(transaction);
+        Head key = accounts.HasNonces ? head with { Payee = 0, Amount = 0 } : head;
+        if (WhySkipped(head, key) is { } skipped)
+            return new TransferResult(skipped, Earlier(head, key));
+        if (accounts.HasNonces && Exists(head.Payer))
+        {
+            AccountVersion payer = Latest(head.Payer);
+            Change(head.Payer, payer with { Index = index, LastNonce = Math.Max(payer.LastNonce ?? 0, head.Nonce) });
+        }
+        TransferOutcome outcome = Pay(index, head);
+        if (outcome == TransferOutcome.NoTransfer)
+            _contracts.Add(Convert.ToHexString(transaction.Slice(Head.Size, head.CodeLength)));
+        _executed[key] = (head, outcome, ++_executions);
+        return new TransferResult(outcome);
+    }
+
+    /// <summary>The versions of an account from the one that it had after an entry on.</summary>
+    public IEnumerable<AccountVersion> VersionsSince(long account, long index)
+    {
+        List<AccountVersion> versions = _versions.GetValueOrDefault(account) ?? [Initial];
+        return versions.Skip(versions.FindLastIndex(version => version.Index <= index));
+    }
+
+    private AccountVersion Initial => new(0, accounts.InitialBalance, null);
+
+    private bool Exists(long account) => account >= 0 && account < accounts.Count;
+
+    private AccountVersion Latest(long account) => _versions.GetValueOrDefault(account)?[^1] ?? Initial;
+
+    private TransferOutcome? WhySkipped(Head head, Head key)
+    {
+        bool isKnown = _executed.TryGetValue(key, out (Head Head, TransferOutcome Outcome, long Number) earlier);
+        if (!accounts.HasNonces)
+            return isKnown && earlier.Number > _executions - RememberedTransfers ? TransferOutcome.Repeated : null;
+        if (!Exists(head.Payer))
+            return null;
+        if (Latest(head.Payer).LastNonce is { } highest && head.Nonce < highest && highest - head.Nonce >= NonceWindow)
+            return TransferOutcome.NonceTooOld;
+        return isKnown ? TransferOutcome.NonceUsed : null;
+    }
+
+    private EarlierTransfer Earlier(Head head, Head key)
+    {
+        if (!_executed.TryGetValue(key, out (Head Head, TransferOutcome Outcome, long Number) earlier))
+            return EarlierTransfer.Unknown;
+        return earlier.Head != head ? EarlierTransfer.Other
+            : earlier.Outcome == TransferOutcome.Applied ? EarlierTransfer.Applied
+            : earlier.Outcome == TransferOutcome.Uncovered ? EarlierTransfer.Uncovered
+            : EarlierTransfer.Unknown;
+    }
+
+    private TransferOutcome Pay(long index, Head head)
+    {
+        if (head.Payee < 0)
+            return TransferOutcome.NoTransfer;
+        if (!Exists(head.Payer) || !Exists(head.Payee) || head.Amount < 0)
+            return TransferOutcome.Invalid;
+        if (Latest(head.Payer).Balance < head.Amount)
+            return TransferOutcome.Uncovered;
+        Change(head.Payer, Latest(head.Payer) with { Index = index, Balance = Latest(head.Payer).Balance - head.Amount });
+        Change(head.Payee, Latest(head.Payee) with { Index = index, Balance = Latest(head.Payee).Balance + head.Amount });
+        return TransferOutcome.Applied;
+    }
+
+    /// <summary>An account has one version for each entry that changes it, because no reader sees a part of an entry.</summary>
+    private void Change(long account, AccountVersion next)
+    {
+        Hash += BalanceHash.Of(accounts, account, next.Balance) - BalanceHash.Of(accounts, account, Latest(account).Balance);
+        if (!_versions.TryGetValue(account, out List<AccountVersion>? versions))
+            _versions.Add(account, versions = [Initial]);
+        if (versions[^1].Index == next.Index)
+            versions[^1] = next;
+        else
+            versions.Add(next);
+    }
+
+    /// <summary>The first bytes of a transaction. A deployment has a negative payee, whose low three bytes are its code's length.</summary>
+    private readonly record struct Head(long Payer, long Payee, long Amount, ulong Nonce)
+    {
+        public const int Size = 32;
+
+        public int CodeLength => (int)(Payee & 0xFF_FFFF);
+
+        public static Head Of(ReadOnlySpan<byte> bytes) => new(
+            BinaryPrimitives.ReadInt64LittleEndian(bytes), BinaryPrimitives.ReadInt64LittleEndian(bytes[8..]),
+            BinaryPrimitives.ReadInt64LittleEndian(bytes[16..]), BinaryPrimitives.ReadUInt64LittleEndian(bytes[24..]));
+    }
+}
+
+/// <summary>An account as an entry has left it.</summary>
+/// <param name="Index">The entry; 0 for the initial version.</param>
+/// <param name="Balance">Its balance.</param>
+/// <param name="LastNonce">The highest nonce that it has used; null if it has used none, or nonces are not ordered.</param>
+internal readonly record struct AccountVersion(long Index, long Balance, ulong? LastNonce);

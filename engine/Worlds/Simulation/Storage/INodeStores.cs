@@ -1,0 +1,56 @@
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Node;
+using Aurigraph.Node.Ports;
+
+namespace Aurigraph.Simulation.Storage;
+
+/// <summary>Log, state and archive of one simulated node over all its incarnations. Each level of detail has its own kind.</summary>
+internal interface INodeStores
+{
+    /// <summary>The log, while the stores are open.</summary>
+    ILogStore Log { get; }
+
+    /// <summary>The state, while the stores are open.</summary>
+    IStateStore State { get; }
+
+    /// <summary>The archive, while the stores are open.</summary>
+    IArchive Archive { get; }
+
+    /// <summary>What the log holds durably, also while the node is down.</summary>
+    StoredLog Durable { get; }
+
+    /// <summary>Bytes of the committed stream that were given to the archive so far.</summary>
+    long ArchivedBytes { get; }
+
+    /// <summary>The requests that fail now, once for each fault.</summary>
+    List<DiskRequests> Errors { get; }
+
+    /// <summary>Tells the stores the free room on their disk, in bytes.</summary>
+    void SetFreeBytes(long bytes);
+
+    /// <summary>Opens the stores for a new incarnation.</summary>
+    /// <returns>Why the node cannot start; null if it can.</returns>
+    string? Open();
+
+    /// <summary>Completes what the incarnation that has just opened the stores runs with.</summary>
+    (NodeSettings Settings, NodePorts Ports) Complete(NodeSettings settings, NodePorts ports);
+
+    /// <summary>The process is killed before it has finished opening the stores.</summary>
+    void InterruptOpening();
+
+    /// <summary>The node crashes.</summary>
+    /// <param name="disk">What it is to find on its disk. That decides what becomes of the writes in progress.</param>
+    void Close(DiskAfterCrash disk);
+
+    /// <summary>Empties the disk while the node is down.</summary>
+    void Wipe();
+
+    /// <summary>Replaces the disk with a copy that is not synced, while the node is down.</summary>
+    void RestoreBackup();
+
+    /// <summary>The power fails while the node is down.</summary>
+    void LoseUnsynced();
+
+    /// <summary>Flips a bit in the log while the node is down.</summary>
+    void DamageLog();
+}

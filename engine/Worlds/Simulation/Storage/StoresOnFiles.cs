@@ -1,0 +1,240 @@
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Node;
+using Aurigraph.Node.Events;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Files;
+using Aurigraph.Simulation.Ledgers;
+using Aurigraph.Simulation.Recording;
+using Aurigraph.Simulation.World;
+using Aurigraph.Storage;
+using Aurigraph.Storage.Archives;
+using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.Machines;
+using Aurigraph.Units;
+using Aurigraph.Worlds;
+
+namespace Aurigraph.Simulation.Storage;
+
+/// <summary>The stores of a node with <c>simulation.detail: full</c>: those of a live node, on files in memory.</summary>
+internal sealed class StoresOnFiles : INodeStores
+{
+    private readonly SimulatedNode _node;
+    private readonly NodeSettings _settings;
+    private readonly FullDetail _world;
+    private readonly ModelledTimes _times;
+    private readonly SeededGenerator _generator;
+    private readonly Action _diskFailed;
+    private readonly MemoryDisk _disk = new();
+    private readonly DurabilityAudit _audit = new();
+    private SimulatedProcess _process;
+    private NodeStorage? _storage;
+    private ArchiveFeed? _feed;
+    private StoredLog _lastLog = new(null, []);
+    private int _processes;
+
+    // The cluster exists when the run begins, so a node's first disk needs no founding.
+    private bool _needsPreset = true;
+
+    // Whether a fault has destroyed data, so that the node is right to refuse its folder.
+    private bool _isDamaged;
+
+    // The operator keeps a backup until the node has started from its copy, and copies it again if the power fails before that.
+    private MemoryFolder? _backup;
+
+    /// <summary>Creates an empty disk.</summary>
+    /// <param name="node">The node.</param>
+    /// <param name="settings">Its settings.</param>
+    /// <param name="hardware">Gives the stores their times.</param>
+    /// <param name="world">What the nodes of the world share.</param>
+    /// <param name="generator">The node's source of randomness.</param>
+    /// <param name="diskFailed">Called when a fault of the disk has stopped the stores.</param>
+    public StoresOnFiles(
+        SimulatedNode node, NodeSettings settings, StoreHardware hardware, FullDetail world, SeededGenerator generator, Action diskFailed)
+    {
+        (_node, _world, _times, _generator, _diskFailed) = (node, world, new ModelledTimes(hardware), generator, diskFailed);
+        _settings = LedgerSetup.WithLedger(settings, Experiment);
+        NodeStorageSettings stored = LedgerSetup.StorageOf(Experiment, node.Container.Definition, _settings);
+        // The model of lookups has the threads, so each lookup reaches it in one piece.
+        Settings = stored with { SegmentSize = Experiment.Simulation.SegmentSize, State = stored.State with { ReadThreads = 1 } };
+        _process = NewProcess();
+    }
+
+    /// <inheritdoc/>
+    public ILogStore Log => _storage!.Log;
+
+    /// <inheritdoc/>
+    public IStateStore State => _feed ?? _storage!.State;
+
+    /// <inheritdoc/>
+    public IArchive Archive => _feed ?? _storage!.Archive;
+
+    /// <inheritdoc/>
+    public StoredLog Durable => _node.IsUp && Log.Recover().State is { } log ? new StoredLog(log.LogBegin, log.Entries) : _lastLog;
+
+    /// <inheritdoc/>
+    public long ArchivedBytes => _times.ArchivedBytes;
+
+    /// <inheritdoc/>
+    public List<DiskRequests> Errors => _disk.Errors;
+
+    /// <summary>The settings of the stores.</summary>
+    public NodeStorageSettings Settings { get; }
+
+    /// <summary>The node's data folder.</summary>
+    public StorePath Folder => _process.At($"/data/{_node.Id}");
+
+    /// <summary>The archive of a running node that keeps one; otherwise null.</summary>
+    public ArchiveFeed? Feed => _node.IsUp ? _feed : null;
+
+    private ExperimentDefinition Experiment => _world.Experiment;
+
+    /// <inheritdoc/>
+    public void SetFreeBytes(long bytes) => _disk.FreeBytes = bytes;
+
+    /// <inheritdoc/>
+    public string? Open()
+    {
+        _process = NewProcess();
+        try
+        {
+            _process.Faults.Expose(OpenFolder);
+        }
+        catch (Exception refusal) when (refusal is StorageException or IOException)
+        {
+            _process.Kill(isInMidWrite: false);
+            OnRefused(refusal);
+            return refusal.Message;
+        }
+        _backup = null;
+        _world.Note(_audit.OnOpened(_node.Id, _storage!));
+        _lastLog = Log.Recover().State is { } log ? new StoredLog(log.LogBegin, log.Entries) : new StoredLog(null, []);
+        if (_feed is not null)
+            StartRetention(_feed);
+        return null;
+    }
+
+    /// <inheritdoc/>
+    public (NodeSettings Settings, NodePorts Ports) Complete(NodeSettings settings, NodePorts ports)
+    {
+        if (settings.IsValidator)
+            BodyReportingLog.ReportFound(_storage!, State.Recover()?.Applied ?? LogIndex.Zero, settings.Self, _world.Recorder);
+        NodePorts own = ports with
+        {
+            Log = new BodyReportingLog(Log, settings.Self, ports.Probe, _world.Actors),
+            Probe = _feed is null ? ports.Probe : new ProbeChain(ports.Probe, _feed),
+        };
+        return (_settings with { StartedAt = _process.Time.GetUtcNow().ToUnixTimeMilliseconds() }, _world.Complete(_node.Id, own));
+    }
+
+    /// <inheritdoc/>
+    public void InterruptOpening()
+    {
+        _process = NewProcess();
+        try
+        {
+            if (_process.Faults.Interrupt(OpenFolder))
+                _process.Reached(SimulatedRarePaths.StartInterrupted);
+        }
+        catch (Exception refusal) when (refusal is StorageException or IOException)
+        {
+            // The process is killed anyway. If the cause lasts, the next start reports it.
+        }
+        _process.Kill(isInMidWrite: false);
+    }
+
+    /// <inheritdoc/>
+    public void Close(DiskAfterCrash disk)
+    {
+        _lastLog = Durable;
+        _process.Kill(isInMidWrite: disk is DiskAfterCrash.Torn or DiskAfterCrash.Unsynced);
+        _audit.OnClosed();
+    }
+
+    /// <inheritdoc/>
+    public void Wipe()
+    {
+        _disk.Wipe();
+        _audit.Forget();
+        (_lastLog, _needsPreset, _isDamaged, _backup) = (new StoredLog(null, []), false, false, null);
+    }
+
+    /// <inheritdoc/>
+    public void RestoreBackup() => _disk.Restore(_backup ??= _disk.Root.Copy());
+
+    /// <inheritdoc/>
+    public void LoseUnsynced()
+    {
+        PowerCut cut = _disk.CutPower(_process.Faults.Draws);
+        if (_backup is not null)
+            _disk.Restore(_backup);
+        if (cut.HasLostContent)
+            _process.Reached(SimulatedRarePaths.ContentLost);
+        if (cut.HasLostName)
+            _process.Reached(SimulatedRarePaths.NameLost);
+        if (Experiment.Storage.Sync != SyncMode.None)
+            return;
+        _isDamaged = true;
+        _audit.Forget();
+    }
+
+    /// <inheritdoc/>
+    public void DamageLog() => _isDamaged |= LogDamage.FlipBit(Folder);
+
+    private SimulatedProcess NewProcess() =>
+        new(_world.Kernel, _disk, _times, _generator.Derive("process", _processes++), () => _node.Clock.DateError)
+        {
+            Watcher = _audit,
+            RarePathTaken = path => _world.Recorder.On(new RarePathTaken(_node.Id, path)),
+        };
+
+    /// <summary>The steps of a live node, up to the start of its actors.</summary>
+    private void OpenFolder()
+    {
+        _storage = StorageProvider.Open(Folder, Settings, OnFailed, _process.Time);
+        if (_needsPreset)
+            _storage.PresetFounding();
+        _needsPreset = false;
+        LedgerState state = _storage.RecoverState();
+        StoredSettings.Write(Folder, Settings);
+        _feed = LedgerSetup.KeepsArchive(_settings) ? _storage.FeedArchive(state) : null;
+    }
+
+    private void StartRetention(ArchiveFeed feed)
+    {
+        var retention = new ArchiveRetention(feed, Experiment.Storage.Retention, () => long.MaxValue, _process.Time)
+        {
+            Deleting = deletion => _world.Note(_world.Ledger.OnDeleted(_node.Id, deletion)),
+        };
+        Task look = Task.CompletedTask;
+        _ = _process.Time.CreateTimer(Look, null, retention.Interval, retention.Interval);
+
+        // As on a live node, a look waits for the one before it.
+        void Look(object? state) => look = look.IsCompleted ? retention.LookAsync() : look;
+    }
+
+    private bool IsDueToFault(Exception failure) => Errors.Count > 0 && failure.GetBaseException() is IOException;
+
+    private void OnRefused(Exception refusal)
+    {
+        if (IsDueToFault(refusal))
+        {
+            _process.Reached(SimulatedRarePaths.StartFailed);
+            _diskFailed();
+        }
+        else if (!_isDamaged)
+        {
+            _world.Note($"{RecoveryJudge.Survival}: {_node.Id} does not start, although its disk was not damaged: {refusal.Message}");
+        }
+    }
+
+    private void OnFailed(Exception failure)
+    {
+        if (IsDueToFault(failure))
+            _diskFailed();
+        else
+            _world.Recorder.On(new NodeFailed(_node.Id, failure));
+    }
+}

@@ -1,0 +1,19 @@
+using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Files;
+using Aurigraph.Storage.Machines;
+using Aurigraph.Storage.States;
+
+namespace Aurigraph.Contracts.Tests.Storage;
+
+/// <summary>Runs the contract of balance stores on the database that stands in for RocksDB in simulations.</summary>
+public sealed class JournalBalanceStoreTests : BalanceStoreContract, IDisposable
+{
+    private readonly StateInFolder _state =
+        new((folder, _) => JournalDatabase.Open(LocalMachine.At(folder)), new StateStoreSettings { AccountsOnDisk = Accounts });
+
+    protected override IStateStore Store => _state.Store;
+
+    public void Dispose() => _state.Dispose();
+
+    protected override void Restart() => _state.Close();
+}
