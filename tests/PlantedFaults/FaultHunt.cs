@@ -9,7 +9,9 @@ namespace Aurigraph.PlantedFaults.Tests;
 internal static class FaultHunt
 {
     private static readonly Lazy<MutantCompiler> AllProjects =
-        new(() => new MutantCompiler("engine/Protocol/Consensus", "engine/Protocol/Node", "engine/Protocol/Ordering", "engine/Worlds/Simulation"));
+        new(() => new MutantCompiler(
+            "engine/Protocol/Consensus", "engine/Protocol/Node", "engine/Protocol/Ordering", "engine/Worlds/Simulation",
+            "engine/Worlds/Storage"));
 
     /// <summary>All mutants, in the order of the table.</summary>
     public static IReadOnlyList<Mutant> All { get; } =

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Aurigraph.PlantedFaults.Tests.Mutants;
 using Microsoft.CodeAnalysis;
@@ -8,7 +9,7 @@ namespace Aurigraph.PlantedFaults.Tests.Compiling;
 
 /// <summary>Compiles a project with the changes of mutants. The project is parsed once; for each mutant only the changed files are parsed
 /// again.</summary>
-internal sealed class MutableProject
+internal sealed partial class MutableProject
 {
     // Only errors matter here.
     private static readonly CSharpParseOptions Parsing =
@@ -30,7 +31,7 @@ internal sealed class MutableProject
         string file = Directory.GetFiles(folder, "*.csproj").Single();
         AssemblyName = Path.GetFileNameWithoutExtension(file);
         _trees = Sources(folder).ToDictionary(path => Path.GetRelativePath(folder, path).Replace('\\', '/'),
-            path => Parse(File.ReadAllText(path), path), StringComparer.Ordinal);
+            path => Parse(WithoutGenerators(File.ReadAllText(path)), path), StringComparer.Ordinal);
         _compilation = CSharpCompilation.Create(
             AssemblyName,
             [.. _trees.Values, Parse(Prelude(file), "Prelude.cs")],
@@ -81,6 +82,14 @@ internal sealed class MutableProject
         new($"The mutant \"{mutant.Name}\" is outdated: {why}. Change its search text to match the current source.");
 
     private static SyntaxTree Parse(string text, string path) => CSharpSyntaxTree.ParseText(text.ReplaceLineEndings("\n"), Parsing, path);
+
+    /// <summary>Source generators do not run here, so a generated regular expression becomes an ordinary one.</summary>
+    private static string WithoutGenerators(string text) =>
+        RegexToGenerate().Replace(text, "private static Regex ${name}() => new(${arguments});");
+
+    [GeneratedRegex(@"\[GeneratedRegex\((?<arguments>.*?), Timeout\.Infinite\)\]\s*private static partial Regex (?<name>\w+)\(\);",
+        RegexOptions.Singleline, Timeout.Infinite)]
+    private static partial Regex RegexToGenerate();
 
     private static IEnumerable<string> Sources(string folder) => Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
         .Where(path => !Path.GetRelativePath(folder, path).Split(Path.DirectorySeparatorChar).Any(part => part is "bin" or "obj"))

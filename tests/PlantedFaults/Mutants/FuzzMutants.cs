@@ -29,6 +29,15 @@ internal static class FuzzMutants
             new Edit("Dissemination/OriginActor.cs", "if (applied.Id.Incarnation == _incarnation)", "")),
         new("a write without a vote erases the stored vote", "engine/Worlds/Simulation",
             new Edit("Storage/VirtualLogStore.cs", "_state = write.ProtocolState ?? _state;", "_state = write.ProtocolState;")),
+        OfNode("the batches that a snapshot or checkpoint covers are never credited",
+            new Edit("Bodies/BodyExchange.cs", "if (_credits.Cover(last))", "if (last.Sequence < 0)") { Project = "engine/Protocol/Ordering" },
+            new Edit("Dissemination/OriginActor.cs", "if (!_blocked || _open.Count > 0 ||", "if (!_blocked || _open.Count >= 0 ||")),
+        OfNode("an outage lengthens the wait for a silent validator",
+            new Edit("Dissemination/OriginWindow.cs", "if (InFlight == 0)\n", "if (InFlight < 0)\n"),
+            new Edit("Dissemination/OriginActor.cs", "Duration.Min(_window.BlockTimeout, _window.ElectionTimeout)", "_window.BlockTimeout")),
+        OfNode("a change of members starts no checkpoint while balances are on disk",
+            new Edit("Ledger/LedgerCheckpoints.cs", " && ports.State.Balances is null)", ")")),
+        .. StorageMutants.All,
     ];
 
     private static Mutant OfNode(string name, params Edit[] edits) => new(name, "engine/Protocol/Node", edits);

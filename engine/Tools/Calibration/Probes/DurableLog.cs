@@ -34,7 +34,8 @@ internal sealed class DurableLog : IDisposable
     {
         _folder = new ProbeFolder(folder, "log");
         var contents = new LogContents();
-        _log = SegmentLog.Open(LocalMachine.At(_folder.Path), new SegmentLogSettings { SegmentBytes = SegmentBytes }, new StorageCounters(), contents, []);
+        var settings = new SegmentLogSettings { SegmentBytes = SegmentBytes };
+        _log = SegmentLog.Open(LocalMachine.At(_folder.Path), settings, new StorageCounters(), contents, []);
         _writes = new LogWrites(_log, contents, new Lock());
         while (_log.LastSegment < 4)
             Write(Large);

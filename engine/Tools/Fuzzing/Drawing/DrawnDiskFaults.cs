@@ -24,6 +24,9 @@ internal sealed class DrawnDiskFaults(Swarm swarm, Outline outline)
                 at += length + swarm.Pick(Name, 1, 5, 30, 100);
             }
         }
+        // Only an archive that has filled some segments can lose them to a wrong date.
+        if (outline.HasDiskFaults && outline.Slim.Nodes > 0 && swarm.Chance("late date", 0.5))
+            faults.Add($"{{ at: {outline.LoadMs - 600}ms, clock: slim-1, ahead: 31d, for: 500ms }}");
         return faults;
     }
 

@@ -17,7 +17,8 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     /// <summary>Draws the entries of <c>faults</c>.</summary>
     public void DrawPlanned()
     {
-        List<string> faults = [.. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(), .. new DrawnDiskFaults(swarm, outline).Draw()];
+        List<string> faults =
+            [.. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(), .. new DrawnDiskFaults(swarm, outline).Draw()];
         swarm.Keys.Set("faults", faults);
     }
 
@@ -94,16 +95,22 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     private IEnumerable<string> Outage()
     {
         const string Name = "outage";
-        if (!outline.IsStorm || !swarm.Chance(Name, 0.25))
+        if (!outline.HasOutage)
             yield break;
         int at = 100 + swarm.Below(Name, outline.LoadMs / 2);
         int length = outline.TimeoutMs * swarm.Pick(Name, 10, 100);
         int spared = Validators - (outline.NeedsSupermajority ? QuorumRule.Supermajority : QuorumRule.Majority).Size(Validators);
         int first = swarm.Below(Name, Validators);
+        int lead = outline.HasEarlyLoss ? outline.LoadMs / 3 : 0;
+        string origins = string.Join(", ", Enumerable.Range(1, outline.Business.Nodes).Select(n => $"business-{n}"));
         for (int down = 0; down <= spared; down++)
         {
-            int away = down == 0 ? length : length + (100 * outline.TimeoutMs);
-            yield return $"{{ at: {at}ms, crash: validator-{1 + ((first + down) % Validators)}, restartAfter: {away}ms }}";
+            (int from, int away) = down == 0 ? (at, lead + length) : (at + lead, length + (100 * outline.TimeoutMs));
+            string node = $"validator-{1 + ((first + down) % Validators)}";
+            yield return $"{{ at: {from}ms, crash: {node}, restartAfter: {away}ms }}";
+            // The others commit batches meanwhile, but their credits for them never arrive.
+            if (down > 0 && lead > 0)
+                yield return $"{{ at: {at + (lead / 2)}ms, partition: [[{node}], [{origins}]], for: {lead}ms }}";
         }
     }
 

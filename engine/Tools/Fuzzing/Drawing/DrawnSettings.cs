@@ -44,8 +44,8 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Always("simulation.detail", "full");
         swarm.Always("simulation.segmentSize", "1KB", "2KB", "8KB", "8KB", "30KB", "200KB");
         swarm.Always("simulation.irregular", 0, 0.1, 0.3, 0.6);
-        if (swarm.Chance("short retention", 0.5))
-            swarm.Always("storage.retention", "200ms", "1s");
+        if (swarm.Chance("has retention", 0.7))
+            swarm.Always("storage.retention", "200ms", "1s", "30d");
         // A crash can meet a start only if that takes time.
         if (outline.HasDiskFaults && swarm.Chance("slow start", 0.5))
             swarm.Always("runtime.startup", "3ms", "10ms");
@@ -117,7 +117,9 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("consensus.maxUncommittedBytes", outline.RoomFor(4), outline.RoomFor(40), "5GB");
         swarm.Sometimes("consensus.appendDelay", "1ms", "5ms", "10ms");
         swarm.Sometimes("consensus.promotionLag", 1, 10);
-        if (swarm.Chance("short log", outline.HasDiskFaults ? 0.7 : 0.35))
+        if (outline.HasEarlyLoss)
+            swarm.Always("consensus.retainedEntries", 1);
+        else if (swarm.Chance("short log", outline.HasDiskFaults ? 0.7 : 0.35))
             swarm.Always("consensus.retainedEntries", 1, 10, 50);
     }
 
@@ -131,7 +133,11 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Always("batching.maxTransactions", 1, 5, 20, 100, 100_000, 100_000);
         swarm.Always("batching.maxDelay", "1ms", "2ms", "5ms", "10ms", "20ms", outline.IsFullSize ? "400ms" : "30ms", "50ms");
         swarm.Sometimes("batching.maxBytes", outline.RoomFor(1), outline.RoomFor(3), "100MB");
-        swarm.Sometimes("batching.window", outline.RoomFor(2), outline.RoomFor(10), outline.IsLive ? "73MB" : "1250MB");
+        // An outage tests flow control only if it fills the window.
+        if (outline.HasOutage && swarm.Chance("narrow window", 0.7))
+            swarm.Always("batching.window", $"{4L * outline.TransactionBytes}B", $"{12L * outline.TransactionBytes}B");
+        else
+            swarm.Sometimes("batching.window", outline.RoomFor(2), outline.RoomFor(10), outline.IsLive ? "73MB" : "1250MB");
         if (outline.IsFullSize)
             swarm.Always("mempool.maxBytes", "16MB", "73MB", "73MB", "290MB", "5GB");
         else

@@ -18,6 +18,8 @@ internal sealed class Outline
         IsLive = isLive;
         IsFullSize = isLive || swarm.Chance("full size", 0.3);
         IsStorm = !isLive && swarm.Chance("storm", IsFullSize ? 0.2 : 0.4);
+        HasOutage = IsStorm && swarm.Chance("outage", 0.4);
+        HasEarlyLoss = HasOutage && swarm.Chance("early loss", 0.6);
         HasSequencer = !isLive && !IsStorm && swarm.Chance("sequencer", 0.03);
         IsFull = mayBeFull && !IsFullSize && swarm.Chance("full detail", 0.85);
         HasDiskFaults = IsFull && !HasSequencer && swarm.Chance("has disk faults", 0.7);
@@ -41,7 +43,7 @@ internal sealed class Outline
         {
             (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 50, 120, 120, 300), swarm.Pick("load", 1_600, 2_000, 3_000));
             TransactionBytes = swarm.Pick("transaction", 32, 64, 250, 250, 2_000);
-            Rate = swarm.Pick("rate", 10, 20, 20, 50, 50, 100, RateMax);
+            Rate = HasEarlyLoss ? swarm.Pick("rate", 100, 200) : swarm.Pick("rate", 10, 20, 20, 50, 50, 100, RateMax);
         }
     }
 
@@ -60,6 +62,12 @@ internal sealed class Outline
 
     /// <summary>Whether faults may hit a quorum. All of them then end, and none destroys durable data.</summary>
     public bool IsStorm { get; }
+
+    /// <summary>Whether the quorum is gone for many election timeouts.</summary>
+    public bool HasOutage { get; }
+
+    /// <summary>Whether one validator leaves before the outage, and misses enough entries to need a snapshot.</summary>
+    public bool HasEarlyLoss { get; }
 
     /// <summary>Whether the protocol is the sequencer, which survives no crash and holds no elections.</summary>
     public bool HasSequencer { get; }

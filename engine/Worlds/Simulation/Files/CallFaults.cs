@@ -11,10 +11,13 @@ internal sealed class CallFaults(MemoryDisk disk, SeededGenerator draws)
     /// <summary>If every call failed, only the first of each sequence would ever be tested.</summary>
     private const double FailureChance = 0.4;
 
-    /// <summary>A plain commit has two calls, and a start some dozens.</summary>
-    private static readonly double[] KillChances = [0.5, 0.3, 0.1, 0.04];
+    private const double KillChanceOnRarePath = 0.25;
+
+    /// <summary>A plain commit has two calls, and a start some dozens. With 0, the kill waits for a rare path.</summary>
+    private static readonly double[] KillChances = [0.5, 0.3, 0.1, 0.04, 0, 0, 0];
 
     private bool _isExposed;
+    private bool _isInterrupting;
     private double _killChance;
     private bool _isKilled;
 
@@ -22,7 +25,7 @@ internal sealed class CallFaults(MemoryDisk disk, SeededGenerator draws)
     public SeededGenerator Draws => draws;
 
     /// <summary>Whether the current work may end at any call.</summary>
-    public bool MayInterrupt => _killChance > 0 || disk.Errors.Count > 0;
+    public bool MayInterrupt => _isInterrupting || disk.Errors.Count > 0;
 
     /// <summary>Runs work whose calls may fail. Other calls never do: those are made by actors while they start, and Akka.NET would
     /// report their failure as a bug.</summary>
@@ -43,7 +46,7 @@ internal sealed class CallFaults(MemoryDisk disk, SeededGenerator draws)
     /// <returns>Whether it was cut short.</returns>
     public bool Interrupt(Action work)
     {
-        _killChance = KillChances[draws.NextInt64(KillChances.Length)];
+        (_isInterrupting, _killChance) = (true, KillChances[draws.NextInt64(KillChances.Length)]);
         try
         {
             Expose(work);
@@ -55,8 +58,15 @@ internal sealed class CallFaults(MemoryDisk disk, SeededGenerator draws)
         }
         finally
         {
-            (_killChance, _isKilled) = (0, false);
+            (_isInterrupting, _killChance, _isKilled) = (false, 0, false);
         }
+    }
+
+    /// <summary>The work has taken a rare path, on which a kill is most likely to show a bug.</summary>
+    public void OnRarePath()
+    {
+        if (_isInterrupting && _killChance == 0)
+            _killChance = KillChanceOnRarePath;
     }
 
     /// <summary>Comes before each call that changes something.</summary>

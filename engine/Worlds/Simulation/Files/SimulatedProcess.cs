@@ -98,7 +98,11 @@ internal sealed class SimulatedProcess : IStoreMachine
     public T InspectDatabase<T>(string folder, StateEngine engine, Func<IKeyValueReader, T> read) => read(JournalDatabase.Read(At(folder)));
 
     /// <inheritdoc/>
-    public void Reached(string rarePath) => RarePathTaken?.Invoke(rarePath);
+    public void Reached(string rarePath)
+    {
+        Faults.OnRarePath();
+        RarePathTaken?.Invoke(rarePath);
+    }
 
     private T Started<T>(T part)
         where T : IDisposable

@@ -16,8 +16,8 @@ internal static class FoundFiles
 
     private static readonly string[] SmallFiles = [StorageProvider.ProtocolFile, StorageProvider.SettingsFile, LedgerTrail.FileName];
 
-    /// <summary>Syncs the files and folders of a locked data folder, and the names that lead to it. The identity is left out, because
-    /// opening the folder has written it.</summary>
+    /// <summary>Syncs the files and folders of a locked data folder, and the names that lead to it. The identity and the names in the
+    /// folder itself are left out, because opening the folder has replaced the identity, and synced those names with it.</summary>
     /// <exception cref="IOException">A sync failed.</exception>
     public static void Sync(StorePath path)
     {
@@ -25,7 +25,6 @@ internal static class FoundFiles
             SyncAll(folder);
         foreach (string file in SmallFiles)
             Durable.SyncIfPresent(path.Child(file));
-        path.SyncFolder();
         for (StorePath? next = path.Parent; next is { } parent; next = parent.Parent)
             SyncParent(parent);
     }

@@ -21,7 +21,8 @@ internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long 
     /// <param name="notes">Receives what was found and ignored.</param>
     /// <param name="mayLackSegments">Whether a segment between two others may be missing.</param>
     /// <exception cref="StorageException">Durable data is damaged or missing, or a newer version of the program wrote it.</exception>
-    public static SegmentFolder Read(StorePath folder, IRecordVisitor visitor, ICollection<RecoveryNote> notes, bool mayLackSegments = false)
+    public static SegmentFolder Read(
+        StorePath folder, IRecordVisitor visitor, ICollection<RecoveryNote> notes, bool mayLackSegments = false)
     {
         var present = SegmentNumbers.In(folder);
         if (!mayLackSegments && present.Ranges is [var before, var after, ..] && HeaderOf(folder, after.First) is not null)
