@@ -111,7 +111,7 @@ public sealed class ScaleModel
         StallFault stall => stall with { For = Longer(stall.For) },
         DiskErrorFault error => error with { For = Longer(error.For) },
         MemoryFault memory => memory with { For = Longer(memory.For) },
-        ClockFault clock => clock with { For = Longer(clock.For), Jump = Longer(clock.Jump) },
+        ClockFault clock => clock with { For = Longer(clock.For), Jump = Longer(clock.Jump), DateError = Longer(clock.DateError) },
         DuplicateFault duplicate => duplicate with { For = Longer(duplicate.For), Delay = Longer(duplicate.Delay) },
         LinkFault link => link with
         {
@@ -132,7 +132,8 @@ public sealed class ScaleModel
         _ => threshold,
     };
 
-    private Duration Longer(Duration time) => time.Nanoseconds * _factor < NanosecondsMax ? time * _factor : new((long)NanosecondsMax);
+    private Duration Longer(Duration time) => Math.Abs(time.Nanoseconds * _factor) < NanosecondsMax
+        ? time * _factor : new(Math.Sign(time.Nanoseconds) * (long)NanosecondsMax);
 
     private Duration? Longer(Duration? time) => time is { } given ? Longer(given) : null;
 

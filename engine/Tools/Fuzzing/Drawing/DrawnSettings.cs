@@ -133,8 +133,10 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Always("batching.maxTransactions", 1, 5, 20, 100, 100_000, 100_000);
         swarm.Always("batching.maxDelay", "1ms", "2ms", "5ms", "10ms", "20ms", outline.IsFullSize ? "400ms" : "30ms", "50ms");
         swarm.Sometimes("batching.maxBytes", outline.RoomFor(1), outline.RoomFor(3), "100MB");
-        // An outage tests flow control only if it fills the window.
-        if (outline.HasOutage && swarm.Chance("narrow window", 0.7))
+        string? scheme = swarm.Sometimes("crypto.scheme", "none", "none", "ecdsa-p256", "ml-dsa-44", "ml-dsa-65", "ml-dsa-87");
+        bool hasLongSignatures = scheme?.StartsWith("ml-dsa", StringComparison.Ordinal) == true;
+        // An outage tests flow control only if it fills the window. A narrow one would not hold a long signature.
+        if (outline.HasOutage && !hasLongSignatures && swarm.Chance("narrow window", 0.7))
             swarm.Always("batching.window", $"{4L * outline.TransactionBytes}B", $"{12L * outline.TransactionBytes}B");
         else
             swarm.Sometimes("batching.window", outline.RoomFor(2), outline.RoomFor(10), outline.IsLive ? "73MB" : "1250MB");
@@ -196,7 +198,6 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
 
     private void Processes()
     {
-        swarm.Sometimes("crypto.scheme", "none", "none", "ecdsa-p256", "ml-dsa-44", "ml-dsa-65", "ml-dsa-87");
         swarm.Sometimes("crypto.verify", "every-validator", "every-container");
         swarm.Sometimes("node.threads", 1, 4);
         if (outline.IsLive)
