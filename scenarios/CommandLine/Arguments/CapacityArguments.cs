@@ -15,7 +15,7 @@ internal sealed class CapacityArguments
     {
         Description = "Conditions that a load must meet to count as sustained. Separate them with commas, and use the same metrics as in " +
             $"a scenario's thresholds. Default: the finality thresholds of the scenarios, or else {DefaultServiceLevel.Standard.Text}. " +
-            "If even the idle network is too slow for that, the limit is twice its finality.",
+            "If even the idle network misses that finality, twice its finality is allowed.",
         HelpName = "CONDITIONS",
     };
 

@@ -20,7 +20,7 @@ internal static class PlanCommand
         Without --machines, it also finds the smallest change, the cheapest design, and the design with the most headroom.
 
         Exit code 0 means that the target is already met or can be reached, and 2 that the file or the target is invalid.
-        Exit code 3 means that no design reaches the target, is confirmed by simulation, or lasts for --horizon.
+        Exit code 3 means that no design reaches the target, that simulations confirm none, or that none lasts for --horizon.
         With --machines, exit code 3 means that no design qualifies as a recommendation.
         """;
 

@@ -26,7 +26,7 @@ internal static class ChaosKeys
         "All faults have ended by this time, apart from crashes without a restart.") { DefaultNote = "the end of the load" };
     public static readonly Key<bool> Beyond = new("beyond", new SwitchShape(),
         "Whether faults may exceed what the protocol promises to survive. If not, a quorum of validators always stays undisturbed, " +
-        "and so many keep their data that no acknowledged transaction can be lost.") { Default = "false" };
+        "and enough validators keep their data that no acknowledged transaction can be lost.") { Default = "false" };
 
     public static readonly GroupShape Group = new("the chaos group", Every, Longest, Kinds, From, Until, Beyond);
 }

@@ -51,9 +51,9 @@ internal static class NodeKeys
     public static readonly GroupShape Node = new("the node group", Threads, ThreadStack, ApplyParallelism);
 
     public static readonly Key<ByteCount?> RuntimeBase = new("base", Quantities.OptionalSize.Or("auto", null),
-        "Memory of a process before it does any work. A size states a memory budget, which a simulated process holds in full from the " +
-        "start. `auto`: processes hold what those of the real node would; but 100MB if the scenario states this key or `threadStack` " +
-        "anywhere, or if `costs` lacks `memoryPerProcess`.") { Default = "auto" };
+        "Memory of a process before it does any work. If you give a size, a simulated process takes its whole memory budget at " +
+        "its start. With `auto`, it uses as much as a real process would. But `auto` means 100MB if any container has a size for this " +
+        "key or for `threadStack`, or if `costs` lacks `memoryPerProcess`.") { Default = "auto" };
     public static readonly Key<Either<Duration>> PauseEvery = new("every", LatencyKeys.Latency,
         "Time from the end of a pause to the start of the next.") { IsRequired = true };
     public static readonly Key<Either<Duration>> PauseLength = new("length", LatencyKeys.Latency,

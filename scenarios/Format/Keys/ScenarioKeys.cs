@@ -20,7 +20,7 @@ internal static class ScenarioKeys
     public static readonly Key<string> Description = new("description", TextShape.Free,
         "What the scenario shows.") { DefaultNote = "empty" };
     public static readonly Key<ulong> Seed = new("seed", new SeedShape(),
-        "Seed of all random draws. The same file and seed give the same trace on every machine.") { Default = "42" };
+        "Seed of all random numbers. The same file, seed and program version give the same trace on every machine.") { Default = "42" };
     public static readonly Key<Duration> Warmup = new("warmup", Quantities.Time,
         "Time at the start of the load that the results leave out.") { Default = "5s" };
     public static readonly Key<Duration> Duration = new("duration", Quantities.Time.Positive(),
