@@ -56,6 +56,7 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["faults[](link).bandwidth: unchanged"] = "unlimited",
         ["chaos.from: the end of the warm-up"] = "300ms",
         ["chaos.until: the end of the load"] = "200300ms",
+        ["simulation.segmentSize: 64MiB, as on a live node"] = "64MiB",
         ["live: a cluster on this machine"] = "{ listen: 127.0.0.1 }",
         ["UNCERTAIN.distribution: `loguniform`, or `uniform` if the range starts at 0"] = "loguniform",
     };

@@ -10,6 +10,8 @@ internal static class KeyPlaces
     private const string Ends = "from: validator-1, to: validator-2";
     private const string Disk = "costs={ diskBandwidth: 7MB/s, diskSyncLatency: 3ms }";
 
+    private static readonly string[] FullDetail = ["simulation.detail=full", "workload.accounts.count=1K"];
+
     /// <summary>The start of a key, what replaces it in an override, and the overrides that make the place. The first match counts. What
     /// keys inherit has unusual values, so that a constant cannot pass for it.</summary>
     private static readonly (string Start, string? Path, string[] Overrides)[] Places =
@@ -45,6 +47,8 @@ internal static class KeyPlaces
         ("workload.arrival(trace).", null, ["workload.arrival={ trace: FOLDER/load.csv }", "warmup=300ms", "duration=1s"]),
         ("workload.arrival(closed).", null, ["workload.arrival={ closed: { clients: 2, think: 5ms } }"]),
         ("workload.arrival(rates).", null, ["workload.arrival={ rates: [300, 200] }"]),
+        ("simulation.irregular", null, FullDetail),
+        ("simulation.segmentSize", null, FullDetail),
         ("workload.retry.", null, ["workload.retry={ after: 10ms, max: 2 }", Fault("pause: business-1")]),
         ("workload.operations.", null, ["workload.operations={ model: key-value }"]),
         ("faults[].until", null, ["faults=[{ from: 300ms, every: 200ms, pause: validator-1, for: 50ms }]"]),

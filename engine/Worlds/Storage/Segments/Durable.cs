@@ -83,7 +83,7 @@ internal static class Durable
         }
         fresh.RenameTo(path);
         if (isSynced)
-            path.Parent!.Value.SyncFolder();
+            path.Machine.Files.SyncFolder(Path.GetDirectoryName(path.Text)!);
     }
 
     private static IFile? OpenIfPresent(StorePath path)
