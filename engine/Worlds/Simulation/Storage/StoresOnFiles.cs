@@ -136,7 +136,7 @@ internal sealed class StoresOnFiles : INodeStores
         try
         {
             if (_process.Faults.Interrupt(OpenFolder))
-                _process.Reached(SimulatedRarePaths.StartInterrupted);
+                OnStartInterrupted();
         }
         catch (Exception refusal) when (refusal is StorageException or IOException)
         {
@@ -213,6 +213,15 @@ internal sealed class StoresOnFiles : INodeStores
 
         // As on a live node, a look waits for the one before it.
         void Look(object? state) => look = look.IsCompleted ? retention.LookAsync() : look;
+    }
+
+    /// <summary>If the first sync of a copy fails and the node is killed before it has written the file again, nothing can save that copy
+    /// or record its loss. The operator must repeat it.</summary>
+    private void OnStartInterrupted()
+    {
+        _process.Reached(SimulatedRarePaths.StartInterrupted);
+        if (_backup is not null && Errors.Contains(DiskRequests.Syncs))
+            _disk.Restore(_backup);
     }
 
     private bool IsDueToFault(Exception failure) => Errors.Count > 0 && failure.GetBaseException() is IOException;
