@@ -103,7 +103,7 @@ internal static partial class ReportFolder
     }
 
     /// <summary>Restores the old result, unless another writer has put a newer one in its place.</summary>
-    private static void PutBack(string old, string target)
+    private static void PutBack(string old, string target, int attempt = 1)
     {
         try
         {
@@ -112,6 +112,11 @@ internal static partial class ReportFolder
         catch (IOException) when (Directory.Exists(target))
         {
             Delete(old);
+        }
+        catch (IOException) when (attempt < SwapAttemptsMax)
+        {
+            // The result that was in the way may itself have been moved aside a moment later.
+            PutBack(old, target, attempt + 1);
         }
     }
 
