@@ -53,7 +53,7 @@ public sealed class NodeStorage : IAsyncDisposable
     /// <summary>The highest durable index in the archive; 0 if there is none.</summary>
     public long ArchiveEnd => _archive.Extent.LastIndex;
 
-    /// <summary>Makes a new folder that of a cluster which was founded before its nodes ever ran. Call it before the node starts.</summary>
+    /// <summary>Marks a new folder as belonging to a cluster that is already founded. Call it before the node starts.</summary>
     /// <exception cref="StoreFailedException">The identity cannot be written.</exception>
     public void PresetFounding() => _folder.SaveDiskGeneration(DiskGeneration.Preset);
 

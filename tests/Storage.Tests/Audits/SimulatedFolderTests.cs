@@ -12,7 +12,7 @@ using Aurigraph.Worlds;
 
 namespace Aurigraph.Storage.Tests.Audits;
 
-/// <summary>A simulation in full detail writes the files of a live node, except for those of the state's database.</summary>
+/// <summary>A simulation in full detail writes the same files as a live node, except for the state's database.</summary>
 public sealed class SimulatedFolderTests : IDisposable
 {
     private const string Scenario = """

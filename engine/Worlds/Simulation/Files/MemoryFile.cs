@@ -2,7 +2,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Files;
 
-/// <summary>The content of a simulated file, both as the page cache has it and as the disk has it. The rules are those of Linux: a sync
+/// <summary>The content of a simulated file, both in the page cache and on the disk. It follows the rules of Linux: a sync
 /// writes the dirty pages, and a failed sync marks some as clean although they are not written.</summary>
 internal sealed class MemoryFile
 {
@@ -15,7 +15,7 @@ internal sealed class MemoryFile
     // What the disk has of each page that differs there.
     private readonly SortedDictionary<int, byte[]?> _onDisk = [];
 
-    // Those of these pages that no sync will write, unless they change again.
+    // The pages among them that no sync will write, unless they change again.
     private readonly SortedSet<int> _givenUp = [];
     private long _durableLength;
 

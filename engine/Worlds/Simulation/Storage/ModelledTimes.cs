@@ -5,7 +5,7 @@ using Aurigraph.Storage.Machines;
 
 namespace Aurigraph.Simulation.Storage;
 
-/// <summary>Gives the requests of the real stores the times that those of <see cref="ModelledStores"/> take.</summary>
+/// <summary>Makes a request to the real stores take as long as it would with <see cref="ModelledStores"/>.</summary>
 /// <remarks>Not modelled: the further syncs with which a segment begins, and the time of a start.</remarks>
 internal sealed class ModelledTimes(StoreHardware hardware) : IStoreTimes
 {

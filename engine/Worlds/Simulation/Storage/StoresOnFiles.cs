@@ -18,7 +18,7 @@ using Aurigraph.Worlds;
 
 namespace Aurigraph.Simulation.Storage;
 
-/// <summary>The stores of a node with <c>simulation.detail: full</c>: those of a live node, on files in memory.</summary>
+/// <summary>Runs a live node's stores on files in memory, for <c>simulation.detail: full</c>.</summary>
 internal sealed class StoresOnFiles : INodeStores
 {
     private readonly SimulatedNode _node;
