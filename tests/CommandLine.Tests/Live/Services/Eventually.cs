@@ -1,8 +1,9 @@
 using System.Diagnostics;
+using Aurigraph.CommandLine.Tests.Running;
 
 namespace Aurigraph.CommandLine.Tests.Live.Services;
 
-/// <summary>Waits for conditions, long enough for a busy machine.</summary>
+/// <summary>Waits for conditions as long as for a command, because some of them need a whole live run on a busy machine.</summary>
 internal static class Eventually
 {
     public static Task HoldsAsync(Func<bool> condition, Func<string> what) => HoldsAsync(() => Task.FromResult(condition()), what);
@@ -13,8 +14,8 @@ internal static class Eventually
         using PeriodicTimer pause = new(TimeSpan.FromMilliseconds(50));
         while (!await condition())
         {
-            if (waited.Elapsed > TimeSpan.FromSeconds(60))
-                throw new TimeoutException($"This did not happen within a minute: {what()}");
+            if (waited.Elapsed > CommandProcess.Deadline)
+                throw new TimeoutException($"This did not happen within {CommandProcess.Deadline}: {what()}");
             await pause.WaitForNextTickAsync();
         }
     }
