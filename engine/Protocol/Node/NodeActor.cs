@@ -7,6 +7,7 @@ using Aurigraph.Node.Dissemination;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Readiness;
 using Aurigraph.Node.Streaming;
 using Aurigraph.Units;
 
@@ -20,7 +21,7 @@ internal sealed class NodeActor : UntypedActor
     private readonly NodePorts _ports;
     private readonly NodeLink _link;
 
-    public NodeActor(NodeSettings settings, NodePorts ports, NodeLink link)
+    public NodeActor(NodeSettings settings, NodePorts ports, NodeLink link, ReadinessWatch? readiness)
     {
         _settings = settings;
         _ports = ports;
@@ -38,6 +39,8 @@ internal sealed class NodeActor : UntypedActor
             StartValidator(ports.Log.DiskGeneration);
         else if (settings.Subscribers.Contains(settings.Self) && settings.Follow != StreamContent.None)
             link.StreamSubscriber = Context.ActorOf(Actors.Of(() => new StreamSubscriberActor(settings, ports, link)), "observer");
+        if (readiness is not null)
+            Context.ActorOf(Actors.Of(() => new ReadinessActor(readiness)), "readiness");
     }
 
     /// <inheritdoc/>

@@ -25,15 +25,20 @@ public sealed class NodeEntry
         var link = new NodeLink(settings, ports.Network);
         _link = link;
         _self = settings.Self;
-        _probe = ports.Probe;
-        Props = Actors.Of(() => new NodeActor(settings, ports, link));
+        Peers = ports.Peers is { } peers ? new PeerProtocols(settings, ports, peers, link) : null;
+        NodePorts own = Peers is null ? ports : ports with { Probe = Peers, Witness = Peers.History ?? ports.Witness };
+        _probe = own.Probe;
+        Props = Actors.Of(() => new NodeActor(settings, own, link, Peers?.Readiness));
     }
 
     /// <summary>Creates the node's actor.</summary>
     public Props Props { get; }
 
+    /// <summary>The protocols beside ordering; null without <see cref="NodePorts.Peers"/>.</summary>
+    public PeerProtocols? Peers { get; }
+
     /// <summary>Receives messages from the network.</summary>
-    public INetworkReceiver Receiver => _link;
+    public INetworkReceiver Receiver => (INetworkReceiver?)Peers ?? _link;
 
     /// <summary>Submits client transactions. The node must admit them (see <see cref="NodeSettings.IsOrigin"/>); one that has not started
     /// yet rejects them as unreachable. When the mempool is full, they are refused here, without a message to an actor.</summary>

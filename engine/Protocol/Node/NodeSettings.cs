@@ -54,6 +54,9 @@ public sealed record NodeSettings
     /// <summary>The largest messages. A node that sends a larger one stops.</summary>
     public FrameLimits Frames { get; init; } = FrameLimits.Default;
 
+    /// <summary>Settings for versions, histories and archives.</summary>
+    public PeerSettings Peers { get; init; } = new();
+
     /// <summary>Settings for consensus.</summary>
     public required ReplicaSettings Replica { get; init; }
 

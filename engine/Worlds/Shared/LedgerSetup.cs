@@ -30,6 +30,8 @@ public static class LedgerSetup
         Replica = settings.Replica with { GathersInbox = true },
         Accounts = AccountsOf(experiment),
         IncarnationFloor = NodeIdentity.IncarnationFloor,
+        MayGrow = !experiment.ChangesMembers && settings.Configuration.Learners.Count == 0,
+        Peers = PeersOf(experiment),
     };
 
     /// <summary>Whether a node archives the committed stream with its bodies.</summary>
@@ -47,4 +49,13 @@ public static class LedgerSetup
             experiment.Live.Cluster, settings.Self, container, experiment.Storage, onDisk, experiment.Workload.Accounts.AtStart);
         return stored with { State = stored.State with { WholeAccounts = whole }, Ledger = FolderOf(experiment) };
     }
+
+    private static PeerSettings PeersOf(ExperimentDefinition experiment) => new()
+    {
+        Nodes = [.. experiment.Deployment.AllNodes],
+        Archives =
+            [.. experiment.Deployment.Nodes(NodeRole.Slim).Where(n => experiment.Deployment.ContainerOf(n).Follow == StreamContent.Full)],
+        Admitting = experiment.Workload.SubmitTo,
+        NewestVersion = experiment.Live.ProtocolVersion ?? PeerVersions.Newest,
+    };
 }

@@ -1,3 +1,4 @@
+using Aurigraph.Node.Archives;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
 

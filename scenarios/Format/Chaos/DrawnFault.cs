@@ -135,6 +135,9 @@ internal sealed class DrawnFault : IFaultFields
     public bool Flag(string key, string meaning) => Chance(0.3) && Write(key, true, "true");
 
     /// <inheritdoc/>
+    public bool Planned(string key, string meaning) => false;
+
+    /// <inheritdoc/>
     public T Choice<T>(string key, string meaning, T standard)
         where T : struct, Enum
     {

@@ -12,7 +12,6 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Aurigraph.Benchmarks.Replication;
 
@@ -63,13 +62,11 @@ internal sealed class RaftMember : IMember
             Probe = probe,
         });
         origin.Bind(entry.Receiver);
-        var arrivals = new NodeArrivals(NullLogger.Instance);
-        var meter = new NodeMeter();
+        var arrivals = new NodeArrivals(entry.Receiver);
         var network = new SocketNetwork(
             OwnSettings.Network(self, validators, ports) with { Loop = NodeActorSystem.LoopOf(system) }, arrivals, null,
             what => Console.Error.WriteLine($"{self}: {what.Text}"));
-        late.Bind(network);
-        arrivals.Bind(entry.Receiver, meter);
+        late.Bind(network, network);
         network.Start();
         foreach (NodeId peer in validators.Where(v => v != self))
             network.Connect(peer);

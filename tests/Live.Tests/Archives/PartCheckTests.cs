@@ -1,6 +1,6 @@
 using Aurigraph.Consensus.Log;
 using Aurigraph.Contracts.Tests.Storage;
-using Aurigraph.Live.Archives;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;

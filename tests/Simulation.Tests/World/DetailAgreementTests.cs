@@ -9,11 +9,10 @@ public sealed class DetailAgreementTests(ITestOutputHelper output)
 {
     private const int Seeds = 5;
 
-    public static TheoryData<int> Scenarios => [1, 2, 3, 4, 5, 7, 8, 9, 10];
+    public static TheoryData<int> Scenarios => [.. Enumerable.Range(1, 10)];
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    [InlineData(6, Skip = "Finality is 16 % higher in full detail, which charges the saturated disk more for each of the small batches.")]
     public void Both_levels_of_detail_give_the_same_throughput_and_finality(int number)
     {
         bool isOverloaded = number % 2 == 0;

@@ -1,4 +1,5 @@
 using Aurigraph.Contracts.Tests.Storage;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Archives;
@@ -206,7 +207,11 @@ public sealed class ArchiveGapTests : IDisposable
         {
             ArchiveExcerpt? excerpt = other.FeedArchive(other.RecoverState()).ExcerptFor(gap.First, gap.Last, gap.HashAfter!.Value);
             for (int part = 0; part < partsMax && excerpt is { IsAtEnd: false }; part++)
-                await feed.FillAsync(excerpt.Take(bytesMax: 1));
+            {
+                var durable = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+                feed.Fill(excerpt.Take(bytesMax: 1), durable.SetResult);
+                await durable.Task;
+            }
         }
     }
 

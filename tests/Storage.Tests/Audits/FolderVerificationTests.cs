@@ -3,6 +3,7 @@ using Aurigraph.Consensus.Membership;
 using Aurigraph.Consensus.Snapshots;
 using Aurigraph.Contracts.Tests.Storage;
 using Aurigraph.Experiment;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
@@ -105,7 +106,7 @@ public sealed class FolderVerificationTests : IDisposable
         if (part == "protocol")
         {
             await using NodeStorage running = Open();
-            new StoredVersions(4, 4).Write(LocalMachine.At(_folder.Path));
+            VersionsFile.Write(LocalMachine.At(_folder.Path), new StoredVersions(4, 4));
         }
         bool isFolder = Directory.Exists(Path.Combine(_folder.Path, files));
         if (isFolder)
@@ -142,7 +143,7 @@ public sealed class FolderVerificationTests : IDisposable
     public async Task A_file_that_has_lost_its_end_is_damage_and_stops_a_start(string files, string part)
     {
         await FillAsync("rows");
-        new StoredVersions(4, 4).Write(LocalMachine.At(_folder.Path));
+        VersionsFile.Write(LocalMachine.At(_folder.Path), new StoredVersions(4, 4));
         byte[] bytes = File.ReadAllBytes(First(files));
         File.WriteAllBytes(First(files), bytes[..Math.Min(bytes.Length - 10, 1_500)]);
 

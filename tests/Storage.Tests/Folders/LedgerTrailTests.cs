@@ -1,3 +1,4 @@
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Machines;
@@ -20,7 +21,7 @@ public sealed class LedgerTrailTests : IDisposable
         Save(trail, 1, LedgerTrail.Capacity - 5);
         Save(trail, LedgerTrail.Capacity - 4, Last);
 
-        var read = LedgerTrail.Read(LocalMachine.At(_folder.Path));
+        var read = TrailFile.Read(LocalMachine.At(_folder.Path));
 
         Assert.Equal((-7, Point(Last)), (read.Ledger, read.Head));
         Assert.Equal(Point(11), read.Find(new LogIndex(11)));
@@ -31,13 +32,13 @@ public sealed class LedgerTrailTests : IDisposable
     public void A_trail_that_the_disk_cannot_read_begins_anew()
     {
         // The first page of a process is never mapped, so reading it gives an input/output error.
-        File.CreateSymbolicLink(Path.Combine(_folder.Path, LedgerTrail.FileName), "/proc/self/mem");
+        File.CreateSymbolicLink(Path.Combine(_folder.Path, TrailFile.Name), "/proc/self/mem");
 
-        var trail = LedgerTrail.Read(LocalMachine.At(_folder.Path));
+        var trail = TrailFile.Read(LocalMachine.At(_folder.Path));
         Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
         Save(trail, 1, 3);
 
-        Assert.Equal(Point(3), LedgerTrail.Read(LocalMachine.At(_folder.Path)).Head);
+        Assert.Equal(Point(3), TrailFile.Read(LocalMachine.At(_folder.Path)).Head);
     }
 
     [Fact]
@@ -49,7 +50,7 @@ public sealed class LedgerTrailTests : IDisposable
         bytes[^20] ^= 4;
         File.WriteAllBytes(file, bytes);
 
-        var read = LedgerTrail.Read(LocalMachine.At(_folder.Path));
+        var read = TrailFile.Read(LocalMachine.At(_folder.Path));
 
         Assert.Equal(Point(2), read.Head);
         Assert.Null(read.Find(new LogIndex(3)));
@@ -61,6 +62,6 @@ public sealed class LedgerTrailTests : IDisposable
     {
         for (int index = first; index <= last; index++)
             trail.Add(Point(index));
-        LedgerTrail.Write(LocalMachine.At(_folder.Path), trail.TakeChanges()!.Value);
+        TrailFile.Write(LocalMachine.At(_folder.Path), trail.TakeChanges()!.Value);
     }
 }

@@ -16,6 +16,9 @@ public sealed record CrashFault(
     int Crashes = 1)
     : Fault(At, Every, Until)
 {
+    /// <summary>Whether the target restarts with the newest protocol version, and keeps it from then on.</summary>
+    public bool Upgrades { get; init; }
+
     /// <summary>Reads the fault from a scenario.</summary>
     public static CrashFault Read(IFaultFields fields)
     {
@@ -31,11 +34,15 @@ public sealed record CrashFault(
             "to a new disk without a sync. Only with `simulation.detail: full` does that differ from `kept`.", DiskAfterCrash.Kept);
         int crashes = fields.Times("crashes", "How often it crashes in a row. It runs for `restartAfter` in between, and is down twice " +
             "as long each time.");
+        bool upgrades = fields.Planned("upgrade", "Whether it restarts without `live.protocolVersion`, and so speaks the newest protocol " +
+            "version. Only `simulation.detail: full` has protocol versions.");
+        if (upgrades && restartAfter is null)
+            fields.Refuse("upgrade", "a node is upgraded when it restarts, but this one stays down; add `restartAfter: 1s`");
         if (disk != DiskAfterCrash.Kept && restartAfter is null)
             fields.Refuse("disk", "the state of the disk matters when the node restarts, but this one stays down; add `restartAfter: 1s`");
         if (crashes > 1 && restartAfter is null)
             fields.Refuse("crashes", "a node that stays down crashes only once; add `restartAfter: 1s`");
-        return new CrashFault(at, target, restartAfter, every, until, disk, crashes);
+        return new CrashFault(at, target, restartAfter, every, until, disk, crashes) { Upgrades = upgrades };
     }
 
     /// <inheritdoc/>
@@ -61,7 +68,7 @@ public sealed record CrashFault(
             DiskAfterCrash.Unsynced => " and lost its unsynced writes",
             DiskAfterCrash.Restored => " and was restored from a backup",
             _ => "",
-        };
+        } + (Upgrades ? " and was upgraded" : "");
 
     /// <inheritdoc/>
     public override IEnumerable<(string Code, string Text)> Warnings(ExperimentDefinition experiment)
@@ -72,6 +79,9 @@ public sealed record CrashFault(
                 $"`{target}` crashes every {every} and restarts after {after}: it may still be down at the next crash.");
         if (Every is not null && RestartAfter is null)
             yield return ("faults.no-restart", $"`{target}` crashes repeatedly and is never restarted.");
+        if (Upgrades && (experiment.Live.ProtocolVersion ?? ProtocolVersions.Newest) == ProtocolVersions.Newest)
+            yield return ("faults.nothing-to-upgrade", $"`{target}` is upgraded, but speaks the newest protocol version from the start. " +
+                $"Set `live.protocolVersion: {ProtocolVersions.Newest - 1}`.");
     }
 }
 

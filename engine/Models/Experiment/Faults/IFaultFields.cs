@@ -75,6 +75,9 @@ public interface IFaultFields
     /// <summary>Whether something applies; false by default.</summary>
     bool Flag(string key, string meaning);
 
+    /// <summary>The same for a step that an operator takes on purpose, and that is therefore never drawn at random.</summary>
+    bool Planned(string key, string meaning) => Flag(key, meaning);
+
     /// <summary>One of the values of an enumeration, in lower case.</summary>
     /// <param name="key">Name of the key.</param>
     /// <param name="meaning">Description for documentation and JSON Schema.</param>

@@ -35,7 +35,10 @@ public sealed record NodePorts
     /// <summary>Checks signatures. Null if transactions are not materialised or not signed.</summary>
     public ITransactionVerifier? Signatures { get; init; }
 
-    /// <summary>Follows the ledger. Null in a simulation, where no disk has another history and checkers compare the nodes.</summary>
+    /// <summary>What the <see cref="PeerProtocols"/> need; null for a node that runs none of them.</summary>
+    public PeerPorts? Peers { get; init; }
+
+    /// <summary>Follows the ledger; null if nobody does. A node that compares its history sets this itself.</summary>
     public ILedgerWitness? Witness { get; init; }
 
     /// <summary>Sends answers to clients of the key-value store. By default, answers are discarded.</summary>

@@ -3,7 +3,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Wire;
 
-/// <summary>A live slim node asks another one for the next entries of a gap in its archive. From protocol version 5 on.</summary>
+/// <summary>A slim node asks another one for the next entries of a gap in its archive. From protocol version 5 on.</summary>
 public sealed class ArchiveRequest(LogIndex first, LogIndex last, ulong hashAfter) : NetworkMessage
 {
     /// <summary>The first index that the sender lacks.</summary>

@@ -3,7 +3,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Wire;
 
-/// <summary>A live node asks how far the log is committed, to learn whether it is ready. Only a leader that hears from a quorum answers.
+/// <summary>A node asks how far the log is committed, to learn whether it is ready. Only a leader that hears from a quorum answers.
 /// It is sent only to peers whose handshake says that they know it.</summary>
 public sealed class CommitQuery(VirtualTime askedAt, bool servesClients) : NetworkMessage
 {

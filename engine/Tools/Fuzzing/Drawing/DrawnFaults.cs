@@ -18,7 +18,10 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     public void DrawPlanned()
     {
         List<string> faults =
-            [.. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(), .. new DrawnDiskFaults(swarm, outline).Draw()];
+        [
+            .. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(), .. new DrawnDiskFaults(swarm, outline).Draw(),
+            .. Upgrade(), .. LongCut(),
+        ];
         swarm.Keys.Set("faults", faults);
     }
 
@@ -138,6 +141,32 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     {
         bool canBeSpared = !node.StartsWith("validator", StringComparison.Ordinal) || (Validators == 3 && !outline.NeedsSupermajority);
         return swarm.Pick("disk after the lag", "kept", "torn", canBeSpared ? "wiped" : "kept");
+    }
+
+    /// <summary>The nodes restart one after the other with the newest protocol version. Sometimes one of them is left behind.</summary>
+    private IEnumerable<string> Upgrade()
+    {
+        const string Name = "upgrade";
+        if (!outline.StartsOlder || outline.HasSequencer)
+            yield break;
+        (string Role, Placement Place)[] roles = [("validator", outline.Validators), ("business", outline.Business), ("slim", outline.Slim)];
+        List<string> nodes = [.. roles.SelectMany(r => Enumerable.Range(1, r.Place.Nodes).Select(n => $"{r.Role}-{n}"))];
+        int step = Math.Max(1, outline.LoadMs / swarm.Pick(Name, 2, 4) / nodes.Count);
+        int left = swarm.Chance(Name, 0.2) ? 1 : 0;
+        for (int at = 100 + swarm.Below(Name, outline.LoadMs / 4); nodes.Count > left; at += step)
+        {
+            string node = swarm.Pick(Name, [.. nodes]);
+            nodes.Remove(node);
+            yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {swarm.Pick(Name, 1, 10, 30)}ms, upgrade: true }}";
+        }
+    }
+
+    /// <summary>A business node is cut off for longer than it may stay ready.</summary>
+    private IEnumerable<string> LongCut()
+    {
+        const string Name = "long cut";
+        if (outline.IsFull && swarm.Chance(Name, 0.1))
+            yield return $"{{ at: {100 + swarm.Below(Name, outline.LoadMs / 2)}ms, isolate: business-1, for: {swarm.Pick(Name, 4, 9)}s }}";
     }
 
     private IEnumerable<string> Flapping()

@@ -23,6 +23,7 @@ internal sealed class Outline
         HasSequencer = !isLive && !IsStorm && swarm.Chance("sequencer", 0.03);
         IsFull = mayBeFull && !IsFullSize && swarm.Chance("full detail", 0.85);
         HasDiskFaults = IsFull && !HasSequencer && swarm.Chance("has disk faults", 0.7);
+        StartsOlder = IsFull && swarm.Chance("older version", 0.25);
         NeedsSupermajority = !HasSequencer && swarm.Chance("supermajority", 0.15);
         SubmitTo = !swarm.IsOn("submitTo") ? "business"
             : isLive ? swarm.Pick("submitTo", "validator", "slim") : swarm.Pick("submitTo", "validator", "slim", "leader");
@@ -59,6 +60,9 @@ internal sealed class Outline
 
     /// <summary>Whether it has series of power cuts and failing disks. The nodes must sync then.</summary>
     public bool HasDiskFaults { get; }
+
+    /// <summary>Whether its nodes start with an older protocol version.</summary>
+    public bool StartsOlder { get; }
 
     /// <summary>Whether faults may hit a quorum. All of them then end, and none destroys durable data.</summary>
     public bool IsStorm { get; }

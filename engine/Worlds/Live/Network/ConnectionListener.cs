@@ -5,6 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Live.Network.Shaping;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 

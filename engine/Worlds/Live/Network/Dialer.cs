@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Recovery;
+using Aurigraph.Node.Agreement;
 
 namespace Aurigraph.Live.Network;
 

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Network.Agreement;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Network;

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Aurigraph.Live.Network.Agreement;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
@@ -18,7 +19,7 @@ internal sealed class IncomingLane(
     {
         int announced = BinaryPrimitives.ReadInt32LittleEndian(start);
         if (IsNotice(start))
-            return PeerNotice.Checked(announced);
+            return NoticeFrames.Checked(announced);
         if (announced > maxFrame)
             throw new ConnectionException(RefusalKind.Oversize,
                 $"a frame of {announced} bytes was announced; expected at most {maxFrame}: run the same scenario on both nodes");
@@ -37,7 +38,7 @@ internal sealed class IncomingLane(
     {
         if (IsNotice(frame.Span))
         {
-            Noticed!(PeerNotice.Read(frame.Span[ClientConnection.FrameHeader..]));
+            Noticed!(NoticeFrames.Read(frame.Span[ClientConnection.FrameHeader..]));
             tally.Received(frame.Length);
             ledger.Delivered(frame.Length, early);
             return;
@@ -50,7 +51,7 @@ internal sealed class IncomingLane(
         arrivals.Arrived(new Arrival(peer, envelope.Message, trafficClass, ledger, frame.Length, early));
     }
 
-    private bool IsNotice(ReadOnlySpan<byte> frame) => Noticed is not null && frame[4] == PeerNotice.FrameType;
+    private bool IsNotice(ReadOnlySpan<byte> frame) => Noticed is not null && frame[4] == NoticeFrames.FrameType;
 
     private static WireEnvelope Decode(ReadOnlyMemory<byte> frame, bool copyBodies)
     {

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Recovery;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -74,7 +75,7 @@ internal sealed class PeerLane
     }
 
     /// <summary>Sends a notice. The lane must be up, with a version that has notices.</summary>
-    public SendResult Send(PeerNotice notice) => _queue.Add(PeerNotice.FrameType, notice.ToPayload());
+    public SendResult Send(PeerNotice notice) => _queue.Add(NoticeFrames.FrameType, NoticeFrames.Write(notice));
 
     /// <summary>Starts to connect. Further calls have no effect.</summary>
     public void Start()

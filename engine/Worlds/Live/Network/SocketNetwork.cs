@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Recovery;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -11,7 +11,7 @@ namespace Aurigraph.Live.Network;
 /// <summary>The network of a live node, over TCP. There are two lanes to each peer, control and bulk.
 /// <para>A lane is a TCP connection that its sender opens: messages go one way, credits the other. It begins with a handshake. Strangers,
 /// garbage and invalid frames end their connection and are counted; they never reach the node.</para></summary>
-public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
+public sealed class SocketNetwork : INetworkPort, IPeerLanes, IAsyncDisposable
 {
     private const int ControlBuffer = 64 * 1024;
 
@@ -24,7 +24,6 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     private readonly ConcurrentDictionary<NodeId, EndPoint> _addresses;
     private readonly ConcurrentDictionary<NodeId, bool> _strangers = new();
     private Task _accepting = Task.CompletedTask;
-    private Task _agreeing = Task.CompletedTask;
 
     /// <summary>Configures a node's network. <see cref="Start"/> opens it.</summary>
     /// <param name="options">The node, its address and its limits.</param>
@@ -54,9 +53,6 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     /// <summary>The protocol versions of the node; null if it agrees on none with its peers.</summary>
     public ProtocolStatus? Protocol => _options.Agreement?.Status;
 
-    /// <summary>The largest message on a bulk lane, bytes.</summary>
-    internal long BulkFrameBytes => _options.MaxFrameOf(TrafficClass.Bulk).Bytes;
-
     /// <summary>The pace of the lanes whose peers do not answer.</summary>
     internal RedialPace SilencePace { get; }
 
@@ -69,14 +65,12 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
     {
         _listener.Listen();
         _accepting = WatchAsync(_listener.AcceptAsync, "Accepting connections");
-        if (_options.Agreement is { } agreement)
-            _agreeing = WatchAsync(stop => agreement.RunAsync(Tell, _options.Time, stop), "Agreeing on versions");
     }
 
     /// <summary>Sets the address of a peer, from the next connection on.</summary>
     public void SetAddress(NodeId peer, EndPoint address) => _addresses[peer] = address;
 
-    /// <summary>Connects to a peer before there is something to send to it.</summary>
+    /// <inheritdoc/>
     public void Connect(NodeId peer)
     {
         foreach (PeerLane lane in LanesTo(peer))
@@ -124,18 +118,20 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
         await _stop.CancelAsync().ConfigureAwait(false);
         await _listener.DisposeAsync().ConfigureAwait(false);
         await _accepting.ConfigureAwait(false);
-        await _agreeing.ConfigureAwait(false);
         await Task.WhenAll(_lanes.Values.SelectMany(l => l).Select(l => l.Completion)).ConfigureAwait(false);
         _stop.Dispose();
     }
 
-    /// <summary>The protocol version of the lane to a peer; 0 while it is down.</summary>
-    internal int VersionOf(NodeId peer, TrafficClass trafficClass) =>
+    /// <inheritdoc/>
+    public int VersionOf(NodeId peer, TrafficClass trafficClass) =>
         _lanes.TryGetValue(peer, out PeerLane[]? lanes) ? lanes[(int)trafficClass].Version : 0;
 
-    /// <inheritdoc cref="PeerLane.KnowsQueries"/>
-    internal bool? KnowsQueries(NodeId peer) =>
+    /// <inheritdoc/>
+    public bool? KnowsQueries(NodeId peer) =>
         _lanes.TryGetValue(peer, out PeerLane[]? lanes) ? lanes[(int)TrafficClass.Control].KnowsQueries : null;
+
+    /// <inheritdoc/>
+    public SendResult Tell(NodeId peer, PeerNotice notice) => LanesTo(peer)[(int)TrafficClass.Control].Send(notice);
 
     /// <summary>Breaks the lane to a peer, as a network failure would. It connects again.</summary>
     internal void Break(NodeId peer, TrafficClass trafficClass)
@@ -193,8 +189,6 @@ public sealed class SocketNetwork : INetworkPort, IAsyncDisposable
             Log(new NetworkFailed(failure, $"{what} failed in {_options.Self}: {failure}"));
         }
     }
-
-    private SendResult Tell(NodeId peer, PeerNotice notice) => LanesTo(peer)[(int)TrafficClass.Control].Send(notice);
 
     private PeerLane[] LanesTo(NodeId to)
     {

@@ -3,6 +3,7 @@ using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Threads;
 using Aurigraph.NetworkModels;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 

@@ -1,7 +1,8 @@
 using Aurigraph.Live.Intake;
-using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Node.Agreement;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;

@@ -1,21 +1,19 @@
 using System.Net;
 using Akka.Actor;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Archives;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Journal;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
-using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Nodes.Orders;
-using Aurigraph.Live.Readiness;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
 using Aurigraph.Node;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
@@ -24,6 +22,7 @@ using Aurigraph.Node.Transactions;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -47,6 +46,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
 
     private NodeMeter? _meter; // Set once the node has started.
     private NodeEntry? _entry;
+    private HistoryGuard? _history;
     private SocketNetwork? _network;
     private LoopPause? _pause;
     private volatile bool _hasCrashed;
@@ -154,7 +154,6 @@ internal sealed partial class LiveNode : IAsyncDisposable
         Container container = experiment.Deployment.ContainerOf(Id);
         NodeSettings settings = SettingsOf(experiment, container);
         var meter = new NodeMeter();
-        _ = meter.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
 
         // The journal closes last: the stores write to it until they have closed.
         MappedJournal? file = _options.JournalFolder is { } folderOf ? _opened.Add(new MappedJournal(folderOf(Id))) : null;
@@ -162,7 +161,8 @@ internal sealed partial class LiveNode : IAsyncDisposable
         NodeStorage storage = OpenStorage(stored);
         RequireFramesForLog(storage.Log, settings.Frames);
         LedgerState state = storage.RecoverState();
-        HistoryGuard history = OpenHistory(storage, stored, state, meter);
+        var files = new AgreementFiles(LocalMachine.At(_options.DataFolder(Id)), stored, settings.Peers.NewestVersion);
+        _opened.OnClose(() => _history?.Save());
         meter.StartFrom(state);
         _log.Inform($"starts with release {ProgramRelease.Text} in {_options.DataFolder(Id)}, " + (state.Applied == LogIndex.Zero
             ? "without a checkpoint" : $"from its checkpoint at entry {state.Applied}, state {state.Hash:x16}"));
@@ -179,10 +179,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             probe = new ProbeChain(probe, new OutcomeReports(Id, Executes(settings) ? _shared.Budget.StatusesMax : 0));
         if (feed is not null)
             probe = new ProbeChain(probe, feed);
-        VoterWatch? voters = settings.IsValidator ? new VoterWatch(state, storage.Log) : null;
-        if (voters is not null)
-            probe = new ProbeChain(probe, voters);
-        probe = new ProbeChain(new NodeEventLog(_log, TimeProvider.System), new ProbeChain(history, probe));
+        probe = new ProbeChain(new NodeEventLog(_log, TimeProvider.System), probe);
         probe = new ProbeChain(watch, probe); // First, so that a status that is final has its trace.
         var gate = new AdmissionGate(
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
@@ -203,34 +200,31 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Generator = new SeededGenerator(experiment.Seed).Derive("node", Id.Key ^ MonotonicClock.Instance.Now.Nanoseconds),
             Probe = gate,
             Signatures = _shared.Verifier,
-            Witness = history,
+            Peers = new PeerPorts(_port, new OperatorLog(_log))
+            {
+                Folder = files,
+                Archive = feed is null ? null : new ArchiveContent(feed),
+            },
         });
-        var readiness = new ReadinessWatch(settings, meter, history, voters);
+        if (entry.Peers is not { History: { } history, Agreement: { } agreement } peers)
+            throw new InvariantException(Id, "a node with a data folder runs all protocols");
+        WatchHistory(history, meter);
+        _ = peers.Position.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
         NodeEntrance? entrance = !settings.IsOrigin ? null : new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null)
         {
             Calls = CallMemory.Of(_shared.Budget),
-            IsCutOff = () => readiness.Judge().IsCutOff,
+            IsCutOff = () => peers.Readiness.Judge().IsCutOff,
         };
-        var arrivals = new NodeArrivals(_log)
-        {
-            Archives = feed is null ? null : new ArchiveExchange(experiment, Id, feed, _log),
-            Readiness = readiness,
-        };
-        arrivals.Bind(history.Before(entry.Receiver), meter);
-        var agreement = new NetworkAgreement(
-            experiment, Id, _options.DataFolder(Id), () => storage.Log.DiskGeneration, entry, history, _log);
         SocketNetwork network = OpenNetwork(
-            NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, arrivals,
+            NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, new NodeArrivals(entry.Receiver),
             entrance is null ? null : new ClientSessions(entrance.Submit, (int)settings.Origin.TransactionBytes, _log) { Gate = gate });
-        if (arrivals.Archives is { } archives)
-            _opened.Add(archives).Start(new ArchiveLanes(network, _port), Break);
-        if (settings is { IsValidator: true, MayGrow: true })
-            _ = agreement.ValidatorsAgreed.ContinueWith(_ => entry.SetVoters(settings.Validators), TaskScheduler.Default);
+        foreach (IChore chore in peers.Chores)
+            _opened.Add(new RunningChore(chore, Break));
 
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
         system.ActorOf(entry.Props, "node");
         _entry = entry;
-        var counters = new NodeCounters(meter, readiness, memory, network, storage, _shared.Membership.View, Id);
+        var counters = new NodeCounters(meter, peers, memory, network, storage, _shared.Membership.View, Id);
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         SingleSubmissions? submissions =
@@ -240,7 +234,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         {
             Services = services,
             Archive = feed,
-            Members = voters,
+            Members = peers.Voters,
             Entrance = entrance,
             Accounts = Executes(settings) ? entry.ReadAccount : null,
         };
@@ -265,21 +259,15 @@ internal sealed partial class LiveNode : IAsyncDisposable
         };
 
     /// <summary>A node with another history stops its process only if it is alone there: the others may be a healthy majority.</summary>
-    private HistoryGuard OpenHistory(NodeStorage storage, NodeStorageSettings stored, LedgerState state, NodeMeter meter)
+    private void WatchHistory(HistoryGuard history, NodeMeter meter)
     {
-        LogIndex committed = storage.Log.Recover().State?.ProtocolState?.Commit ?? LogIndex.Zero;
-        string folder = _options.DataFolder(Id);
-        HistoryGuard history = _opened.Add(new HistoryGuard(_options.Experiment, Id, folder, state.Applied, committed, _log)
-        {
-            RecordSettings = () => Storage.Folders.StoredSettings.Write(LocalMachine.At(folder), stored),
-        });
+        _history = history;
         history.FoundForeign += _options.Nodes.Count == 1 ? Break : refusal => _log.Fail($"serves nothing: {refusal.Message}");
         meter.Broken += cause =>
         {
             if (!history.Explains(cause))
                 Break(cause);
         };
-        return history;
     }
 
     private NodeStorage OpenStorage(NodeStorageSettings stored)
@@ -296,8 +284,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         SocketNetwork network = _opened.Add(new SocketNetwork(
             options, _faults is null ? arrivals : new CutArrivals(arrivals, _faults.Paths), sessions, OnNetworkEvent));
         _network = network;
-        _port.Bind(_faults is null ? network : new CutPort(network, _faults.Paths));
-        arrivals.Readiness?.Start(network, _port, options.Loop!);
+        _port.Bind(_faults is null ? network : new CutPort(network, _faults.Paths), network);
         network.Start();
         // Business and slim nodes talk to each other only along a tree. Such a lane connects with its first message.
         foreach (NodeId peer in options.Peers.Keys.Where(p => Id.Role == NodeRole.Validator || p.Role == NodeRole.Validator))

@@ -1,7 +1,7 @@
 using Aurigraph.Live.Membership;
 using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
-using Aurigraph.Live.Readiness;
+using Aurigraph.Node;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage;
 using Aurigraph.Storage.States;
@@ -12,14 +12,14 @@ namespace Aurigraph.Live.Nodes;
 
 /// <summary>Combines the counters of a node's parts.</summary>
 internal sealed class NodeCounters(
-    NodeMeter meter, ReadinessWatch readiness, CountedMemory memory, SocketNetwork network, NodeStorage storage, MembershipView membership,
+    NodeMeter meter, PeerProtocols peers, CountedMemory memory, SocketNetwork network, NodeStorage storage, MembershipView membership,
     NodeId node)
 {
     /// <summary>Reads all measurements for the endpoints.</summary>
     public NodeReading Read()
     {
         NetworkCounts counts = network.Counts;
-        return meter.Read(node, readiness.Judge()) with
+        return meter.Read(node, peers.Position.Current, peers.Readiness.Judge()) with
         {
             Memory = MemoryHeld(),
             SentBytes = Enum.GetValues<TrafficClass>().ToDictionary(

@@ -1,10 +1,10 @@
-using Aurigraph.Live.Readiness;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Readiness;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Nodes;
@@ -24,35 +24,15 @@ internal sealed class NodeMeter : INodeProbe
     private long _final;
     private long _applied;
     private long _repeated;
-    private long _elections;
-    private Term _term;
-    private NodeId _leader;
-    private LogIndex _commitIndex;
-    private Term _commitTerm;
     private LogIndex _appliedIndex;
     private ulong _stateHash = StableHash.Empty;
     private ulong? _balancesHash;
 
     // Of the entry that is being applied. It is shown together with that entry's index.
     private ulong? _nextBalancesHash;
-    private string? _obstacle;
-    private readonly TaskCompletionSource _following = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    /// <summary>Completes when the node knows a leader for the first time.</summary>
-    public Task Following => _following.Task;
 
     /// <summary>Raised when an invariant is violated.</summary>
     public event Action<Exception>? Broken;
-
-    /// <summary>Where the node stands in consensus and in the log.</summary>
-    public NodePosition Position
-    {
-        get
-        {
-            lock (_gate)
-                return new NodePosition(_term, _leader, _commitIndex, _commitTerm, _appliedIndex, _obstacle);
-        }
-    }
 
     /// <summary>Last applied index, and the state hash there.</summary>
     public (LogIndex Index, ulong Hash) State
@@ -90,10 +70,6 @@ internal sealed class NodeMeter : INodeProbe
             case BatchFinal final:
                 OnFinal(final.Batch);
                 break;
-            case Committed { Entries: [.., var last] }:
-                lock (_gate)
-                    (_commitIndex, _commitTerm) = (LogIndex.Max(_commitIndex, last.Index), last.Term);
-                break;
             case Executed executed:
                 lock (_gate)
                     _repeated += executed.Repeated;
@@ -108,13 +84,6 @@ internal sealed class NodeMeter : INodeProbe
             case SnapshotRestored { State: var state }:
                 OnRestored(state);
                 break;
-            case LeaderChanged view:
-                OnLeader(view.Term, view.Leader);
-                break;
-            case MembershipStatusChanged { Status: var status }:
-                lock (_gate)
-                    _obstacle = status.Obstacle;
-                break;
             case NodeFailed failed:
                 Broken?.Invoke(failed.Cause);
                 break;
@@ -123,45 +92,27 @@ internal sealed class NodeMeter : INodeProbe
         }
     }
 
-    /// <summary>A business or slim node learned of a leader.</summary>
-    /// <returns>Whether that is news.</returns>
-    public bool LeaderHeard(Term term, NodeId leader)
-    {
-        bool isNews;
-        lock (_gate)
-        {
-            isNews = (term > _term && term.IsWithinReachOf(_term)) || (term == _term && _leader.IsNone);
-            if (isNews)
-                (_term, _leader, _elections) = (term, leader, _elections + 1);
-        }
-        _following.TrySetResult();
-        return isNews;
-    }
-
-    /// <summary>A validator sends the committed stream to this business or slim node.</summary>
-    public void OnStreamReceived(LogIndex applied) => Commit(applied);
-
     /// <summary>Sets the checkpoint that the node starts from.</summary>
     public void StartFrom(LedgerState state)
     {
         lock (_gate)
-            (_appliedIndex, _stateHash, _commitIndex) = (state.Applied, state.Hash, state.Applied);
+            (_appliedIndex, _stateHash) = (state.Applied, state.Hash);
     }
 
     /// <summary>Reads the measurements known here. The caller fills in the rest.</summary>
-    public NodeReading Read(NodeId self, Standing standing = default)
+    public NodeReading Read(NodeId self, NodePosition position = default, Standing standing = default)
     {
         lock (_gate)
         {
             return new NodeReading
             {
                 State = self.Role != NodeRole.Validator ? "observer"
-                    : _leader == self ? "leader" : _leader.IsNone ? "candidate" : "follower",
-                Term = _term.Value,
-                Leader = _leader,
-                CommitIndex = _commitIndex.Value,
+                    : position.Leader == self ? "leader" : position.Leader.IsNone ? "candidate" : "follower",
+                Term = position.Term.Value,
+                Leader = position.Leader,
+                CommitIndex = LogIndex.Max(position.Commit, _appliedIndex).Value,
                 AppliedIndex = _appliedIndex.Value,
-                Elections = _elections,
+                Elections = position.Elections,
                 StateHash = _stateHash.ToString("x16"),
                 BalancesHash = _balancesHash?.ToString("x16"),
                 TransactionsApplied = _applied,
@@ -203,28 +154,14 @@ internal sealed class NodeMeter : INodeProbe
         }
     }
 
-    private void OnLeader(Term term, NodeId leader)
-    {
-        lock (_gate)
-        {
-            if (!leader.IsNone && (term != _term || leader != _leader))
-                _elections++;
-            (_term, _leader) = (term, leader);
-        }
-        if (!leader.IsNone)
-            _following.TrySetResult();
-    }
-
     private void OnRestored(LedgerState state)
     {
-        Commit(state.Applied);
         lock (_gate)
             (_appliedIndex, _stateHash, _balancesHash, _nextBalancesHash) = (state.Applied, state.Hash, null, null);
     }
 
     private void OnApplied(Applied applied)
     {
-        Commit(applied.Index);
         lock (_gate)
         {
             (_appliedIndex, _stateHash, _balancesHash) = (applied.Index, applied.StateHash, _nextBalancesHash);
@@ -232,12 +169,6 @@ internal sealed class NodeMeter : INodeProbe
                 _applied += reference.Count - _repeated;
             _repeated = 0;
         }
-    }
-
-    private void Commit(LogIndex index)
-    {
-        lock (_gate)
-            _commitIndex = LogIndex.Max(_commitIndex, index);
     }
 
     private void Record(Duration finality)

@@ -1,7 +1,9 @@
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Membership;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
 

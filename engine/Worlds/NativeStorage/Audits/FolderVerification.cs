@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Archives;

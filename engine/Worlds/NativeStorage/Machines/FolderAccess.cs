@@ -18,7 +18,7 @@ internal static partial class FolderAccess
 
     private static readonly string[] Parts =
     [
-        DataFolder.IdentityFile, DataFolder.LockFile, StorageProvider.ProtocolFile, StorageProvider.SettingsFile, LedgerTrail.FileName,
+        DataFolder.IdentityFile, DataFolder.LockFile, StorageProvider.ProtocolFile, StorageProvider.SettingsFile, TrailFile.Name,
         StorageProvider.LogFolder, StorageProvider.StateFolder, StorageProvider.LevelStateFolder, StorageProvider.ArchiveFolder,
     ];
 

@@ -164,6 +164,7 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
         {
             foreach (SimulatedNode node in nodes)
             {
+                node.IsUpgraded |= fault.Upgrades;
                 if (fault.Disk == DiskAfterCrash.Wiped)
                     node.Wipe();
                 else if (fault.Disk == DiskAfterCrash.Unsynced)

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.Machines;
@@ -55,6 +56,30 @@ internal sealed class SimulatedProcess : IStoreMachine
 
     /// <summary>A path on its disk.</summary>
     public StorePath At(string path) => new(this, path);
+
+    /// <summary>Runs a chore until the process ends. Its file calls take no time.</summary>
+    public void Run(IChore chore)
+    {
+        ITimer? timer = null;
+        bool isDue = true;
+        timer = Time.CreateTimer(_ => Advance(), null, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+        chore.Due += Wake;
+
+        void Advance()
+        {
+            isDue = false;
+            var pause = Duration.Max(chore.Advance(), IChore.PauseMin);
+            if (!isDue)
+                timer!.Change(pause.ToTimeSpan(), Timeout.InfiniteTimeSpan);
+        }
+
+        void Wake()
+        {
+            if (!isDue)
+                timer!.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+            isDue = true;
+        }
+    }
 
     /// <summary>Ends all threads and timers.</summary>
     /// <param name="isInMidWrite">Whether the writes that wait are carried out in part. Otherwise none of them has begun.</param>

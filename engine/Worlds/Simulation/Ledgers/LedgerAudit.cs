@@ -1,5 +1,6 @@
 using Aurigraph.Consensus.Log;
 using Aurigraph.Experiment;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
@@ -49,7 +50,7 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
                     Replay(entry);
                 break;
             case BalancesChanged changed when FactsOf(changed.Index) is { } facts && facts.Hash != changed.BalancesHash:
-                note($"{Property}: the balances of {changed.Node} after entry {changed.Index} are not those of the plain model");
+                note($"{Property}: the balances of {changed.Node} after entry {changed.Index} differ from the plain model");
                 break;
             case Executed executed when FactsOf(executed.Index) is { } facts:
                 note(WrongResult(executed, facts) ?? WrongContracts(executed.Node, executed.Index, executed.Contracts));

@@ -14,6 +14,12 @@ public sealed partial class VirtualNetwork
     // The active cuts. Paths are created on first use, so a cut costs nothing for nodes that never talk to each other.
     private readonly List<Func<NetworkNode, NetworkNode, bool>> _cuts = [];
 
+    /// <summary>Raised when a cut has begun or healed.</summary>
+    internal event Action? CutsChanged;
+
+    /// <summary>Raised when the connections between two nodes were reset.</summary>
+    internal event Action<NodeId, NodeId>? WasReset;
+
     /// <summary>Cuts the paths in both directions between nodes that are in groups but share none. A node in several groups is a bridge. A
     /// node in no group reaches all others.</summary>
     /// <param name="groups">At least one group. "rest" must already be resolved to nodes.</param>
@@ -59,6 +65,7 @@ public sealed partial class VirtualNetwork
         (NetworkNode first, NetworkNode second) = (Find(one), Find(other));
         first.Incarnation?.ForgetPeer(other);
         second.Incarnation?.ForgetPeer(one);
+        WasReset?.Invoke(one, other);
     }
 
     /// <summary>Delivers some control messages to a node twice. The newest such fault applies.</summary>
@@ -121,6 +128,7 @@ public sealed partial class VirtualNetwork
         {
             foreach (NetworkPath path in _nodes.SelectMany(n => n.Paths.Values()).Where(p => isCut(p.From, p.To)))
                 path.Cuts += change;
+            CutsChanged?.Invoke();
         }
     }
 }

@@ -45,6 +45,7 @@ internal static class RecoveryJudge
             problems.Add("operations of clients are unanswered");
         problems.AddRange(world.Lagging.Take(3).Select(n => $"{n.Id} has applied entries up to " +
             $"{world.Recorder.Commits.AppliedBy(n.Id).Index} of {world.Recorder.Commits.Committed}"));
+        problems.AddRange(world.Unfinished.Take(3));
         return $"{Property}: {world.Kernel.Now - world.Window.End} after the end of the load, {string.Join("; ", problems)}";
     }
 }

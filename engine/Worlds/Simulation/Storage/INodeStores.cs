@@ -35,6 +35,9 @@ internal interface INodeStores
     /// <summary>Completes what the incarnation that has just opened the stores runs with.</summary>
     (NodeSettings Settings, NodePorts Ports) Complete(NodeSettings settings, NodePorts ports);
 
+    /// <summary>Runs the work of that incarnation that waits for the disk.</summary>
+    void Serve(NodeEntry node);
+
     /// <summary>The process is killed before it has finished opening the stores.</summary>
     void InterruptOpening();
 

@@ -76,6 +76,12 @@ internal sealed class ModelledStores : INodeStores
     public (NodeSettings Settings, NodePorts Ports) Complete(NodeSettings settings, NodePorts ports) => (settings, ports);
 
     /// <inheritdoc/>
+    public void Serve(NodeEntry node)
+    {
+        // Without a data folder, a node has no such work.
+    }
+
+    /// <inheritdoc/>
     public void InterruptOpening()
     {
         // Modelled stores write nothing when they open.

@@ -31,6 +31,7 @@ internal sealed class StoresOnFiles : INodeStores
     private readonly DurabilityAudit _audit = new();
     private SimulatedProcess _process;
     private NodeStorage? _storage;
+    private AgreementFiles? _files;
     private ArchiveFeed? _feed;
     private StoredLog _lastLog = new(null, []);
     private int _processes;
@@ -91,6 +92,8 @@ internal sealed class StoresOnFiles : INodeStores
 
     private ExperimentDefinition Experiment => _world.Experiment;
 
+    private int NewestVersion => _node.IsUpgraded ? PeerVersions.Newest : _settings.Peers.NewestVersion;
+
     /// <inheritdoc/>
     public void SetFreeBytes(long bytes) => _disk.FreeBytes = bytes;
 
@@ -125,8 +128,22 @@ internal sealed class StoresOnFiles : INodeStores
         {
             Log = new BodyReportingLog(Log, settings.Self, ports.Probe, _world.Actors),
             Probe = _feed is null ? ports.Probe : new ProbeChain(ports.Probe, _feed),
+            Peers = ports.Peers! with { Folder = _files, Archive = _feed is null ? null : new ArchiveContent(_feed) },
         };
-        return (_settings with { StartedAt = _process.Time.GetUtcNow().ToUnixTimeMilliseconds() }, _world.Complete(_node.Id, own));
+        NodeSettings started = _settings with
+        {
+            StartedAt = _process.Time.GetUtcNow().ToUnixTimeMilliseconds(),
+            Peers = _settings.Peers with { NewestVersion = NewestVersion },
+        };
+        return (started, _world.Complete(_node.Id, own));
+    }
+
+    /// <inheritdoc/>
+    public void Serve(NodeEntry node)
+    {
+        node.Peers!.History!.FoundForeign += OnFailed;
+        foreach (IChore chore in node.Peers.Chores)
+            _process.Run(chore);
     }
 
     /// <inheritdoc/>
@@ -198,7 +215,7 @@ internal sealed class StoresOnFiles : INodeStores
             _storage.PresetFounding();
         _needsPreset = false;
         LedgerState state = _storage.RecoverState();
-        StoredSettings.Write(Folder, Settings);
+        _files = new AgreementFiles(Folder, Settings, NewestVersion);
         _feed = LedgerSetup.KeepsArchive(_settings) ? _storage.FeedArchive(state) : null;
     }
 

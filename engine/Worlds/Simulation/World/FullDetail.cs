@@ -1,13 +1,12 @@
 using Akka.Actor;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
-using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
-using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Network;
+using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
@@ -18,12 +17,12 @@ namespace Aurigraph.Simulation.World;
 
 /// <summary>What a world has in addition with <c>simulation.detail: full</c>: transactions with bytes, encoded messages, jobs that are
 /// carried out, and a plain model that all nodes are compared with.</summary>
-internal sealed class FullDetail : INodeProbe, IKernelEvent
+internal sealed class FullDetail
 {
     private readonly SimulatedWorld _world;
     private readonly SeededGenerator _draws;
     private readonly DrawnTransactions _transactions;
-    private bool _isProposingSwitch;
+    private readonly ReadinessAudit _readiness;
 
     /// <summary>Adds the detail to a world that has its recorder, but no nodes yet.</summary>
     public FullDetail(SimulatedWorld world, IActorRefProvider actors)
@@ -32,7 +31,10 @@ internal sealed class FullDetail : INodeProbe, IKernelEvent
         _draws = new SeededGenerator(Experiment.Seed).Derive("full detail");
         _transactions = new DrawnTransactions(Experiment, _draws.Derive("transactions"));
         Ledger = new LedgerAudit(Kernel, Experiment, Note);
-        foreach (string property in (string[])[DurabilityAudit.Property, LedgerAudit.Property, LedgerAudit.ArchiveProperty])
+        _readiness = new ReadinessAudit(world, Note);
+        Kernel.Post(_readiness);
+        string[] properties = [DurabilityAudit.Property, LedgerAudit.Property, LedgerAudit.ArchiveProperty, ReadinessAudit.Property];
+        foreach (string property in properties)
             Recorder.Audited.Add(property);
     }
 
@@ -62,7 +64,7 @@ internal sealed class FullDetail : INodeProbe, IKernelEvent
         {
             Network = new EncodingPort(node, ports.Network),
             Compute = new WorkingCompute(ports.Compute, ports.Generator.Derive("jobs"), Actors),
-            Probe = new ProbeChain(ports.Probe, new ProbeChain(Ledger, this)),
+            Probe = new ProbeChain(ports.Probe, new ProbeChain(Ledger, _readiness)),
             Signatures = Experiment.Crypto.Scheme == SignatureScheme.None ? null : new MarkedSignatures(),
         };
     }
@@ -86,24 +88,5 @@ internal sealed class FullDetail : INodeProbe, IKernelEvent
             if (node.Stores is StoresOnFiles { Feed: { } archive })
                 Note(Ledger.CheckArchive(node.Id, archive));
         }
-    }
-
-    /// <summary>The first leader brings the ledger to its newest version.</summary>
-    public void On(NodeEvent nodeEvent)
-    {
-        if (_isProposingSwitch || nodeEvent is not LeaderChanged change || change.Leader != change.Node)
-            return;
-        _isProposingSwitch = true;
-        Kernel.Post(this);
-    }
-
-    /// <summary>Asks the leader for the switch, until that is committed.</summary>
-    public void Fire(long argument)
-    {
-        if (Ledger.HasSwitched)
-            return;
-        if (Recorder.Leadership.Leader is { IsNone: false } leader)
-            _world.Find(leader).Operate(new OperationRequest(LedgerSwitch.Operation, Attempt: 0));
-        Kernel.PostAfter(Experiment.Consensus.ElectionTimeoutMax, this);
     }
 }

@@ -13,6 +13,7 @@ using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Load.Operations;
 using Aurigraph.Simulation.Network;
+using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Threads;
@@ -39,6 +40,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly NodeThreads? _threads;
     private readonly SimulatedDriver? _driver;
     private readonly ClientSocket? _socket;
+    private readonly LaneKeeper? _keeper;
     private ClientPath? _path;
     private readonly long _openMax;
     private readonly ApplyClock _apply = new();
@@ -59,7 +61,7 @@ internal sealed class SimulatedNode : IOperationTarget
         (_kernel, _actors, _network) = (parts.Kernel, parts.Actors, parts.Network);
         (_experiment, _recorder, _clients) = (parts.Experiment, parts.Recorder, parts.Clients);
         _generator = new SeededGenerator(parts.Experiment.Seed).Derive("node", settings.Self.Key);
-        Clock = new NodeClock(parts.Kernel);
+        (Clock, _keeper) = (new NodeClock(parts.Kernel), parts.Lanes);
         NetworkNode = parts.Network.AddNode(settings.Self, container.Network, index, container.Definition.Region);
         (_threads, _driver) = (container.Loops.Count > 0 ? CreateThreads() : null, parts.Driver);
         if (_threads is not null && settings.IsOrigin)
@@ -107,6 +109,15 @@ internal sealed class SimulatedNode : IOperationTarget
 
     /// <summary>The node's clock.</summary>
     public NodeClock Clock { get; }
+
+    /// <summary>The protocols that it runs beside ordering; null while it is down, and in a world without them.</summary>
+    public PeerProtocols? Peers => _entry?.Peers;
+
+    /// <summary>Its lanes; null whenever <see cref="Peers"/> is.</summary>
+    public SimulatedLanes? Lanes { get; private set; }
+
+    /// <summary>Whether it speaks the newest protocol version from its next start on, whatever the scenario holds it at.</summary>
+    public bool IsUpgraded { get; set; }
 
     /// <summary>The activity of the node's state store so far.</summary>
     public StoreUsage Store => _state.Usage;
@@ -185,9 +196,11 @@ internal sealed class SimulatedNode : IOperationTarget
             MempoolCapacity = Mempool.CapacityOf(_settings.Origin),
         };
         _probe = new IncarnationProbe(Id, (INodeProbe?)_admission ?? _recorder);
+        Lanes = _keeper is null ? null : new SimulatedLanes(Id, _starts, _keeper, port, Clock);
         var ports = new NodePorts
         {
-            Network = port,
+            Network = (INetworkPort?)Lanes ?? port,
+            Peers = Lanes is null ? null : new PeerPorts(Lanes, new LoggedLines(Id, _probe)),
             Log = Stores.Log,
             State = Stores.State,
             Archive = Stores.Archive,
@@ -211,7 +224,9 @@ internal sealed class SimulatedNode : IOperationTarget
         };
         (NodeSettings settings, ports) = Stores.Complete(_settings, ports);
         _entry = new NodeEntry(settings, ports);
-        port.Bind(_network.Connect(Id, _entry.Receiver, memory));
+        port.Bind(_network.Connect(Id, Lanes ?? _entry.Receiver, memory));
+        Lanes?.Open(_entry);
+        Stores.Serve(_entry);
         _actor = _actors.System.ActorOf(_entry.Props, _starts == 1 ? Id.ToString() : $"{Id}.{_starts}");
     }
 
@@ -224,6 +239,8 @@ internal sealed class SimulatedNode : IOperationTarget
             return;
         Stores.Close(disk);
         _network.Disconnect(Id);
+        Lanes?.Close();
+        Lanes = null;
         _gate!.IsCut = true;
         Container.Cores.Cancel(Index);
         if (_threads is not null)

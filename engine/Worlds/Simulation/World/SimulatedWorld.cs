@@ -7,6 +7,7 @@ using Aurigraph.Simulation.Faults;
 using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Load.Operations;
 using Aurigraph.Simulation.Network;
+using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
@@ -143,8 +144,13 @@ internal sealed class SimulatedWorld : IDisposable
     /// <summary>The clients of the key-value store; null when the experiment has none.</summary>
     public OperationLoad? Operations { get; private set; }
 
-    /// <summary>Whether nothing is in flight, and all running nodes that follow the log have applied all committed entries.</summary>
-    public bool IsQuiet => Recorder.Transactions.InFlight == 0 && Operations is null or { IsQuiet: true } && !Lagging.Any();
+    /// <summary>Whether nothing is in flight, all running nodes that follow the log have applied all committed entries, and nothing
+    /// is <see cref="Unfinished"/>.</summary>
+    public bool IsQuiet =>
+        Recorder.Transactions.InFlight == 0 && Operations is null or { IsQuiet: true } && !Lagging.Any() && !Unfinished.Any();
+
+    /// <summary>What else a run in full detail must finish in order to recover, as clauses.</summary>
+    public IEnumerable<string> Unfinished => Full is not null && Experiment.MustRecover ? PeerBacklog.Of(this) : [];
 
     /// <summary>The running nodes that follow the log and have not applied all committed entries.</summary>
     public IEnumerable<SimulatedNode> Lagging => Nodes.Where(n => n.IsUp && n.Follows
@@ -176,6 +182,7 @@ internal sealed class SimulatedWorld : IDisposable
             Driver = _driver,
             Gateway = Gateway,
             Full = Full,
+            Lanes = Full is not null || Failover.ChecksReadiness(Experiment) ? new LaneKeeper(Network) : null,
         };
         var settings = new NodeSettingsBuilder(Experiment);
         var containers = new List<SimulatedContainer>();
@@ -212,7 +219,7 @@ internal sealed class SimulatedWorld : IDisposable
     {
         SimulatedNode[] origins = [.. Nodes.Where(n => n.Id.Role == Experiment.Workload.SubmitTo)];
         Action<NodeId, TransactionGroup> submit = Experiment.Workload.ToLeader ? SubmitToLeader
-            : Experiment.Workload.FailsOver ? new Failover(origins, Experiment.Live.Slowdown).Submit : Submit;
+            : Experiment.Workload.FailsOver ? new Failover(Kernel, Experiment, origins).Submit : Submit;
         var load = new TransactionLoad(Kernel, Experiment, [.. origins.Select(o => o.Id)],
             Full is { } full ? (node, group) => submit(node, full.Fill(group)) : submit, seeds);
         Load = load;

@@ -3,6 +3,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Network;
+using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Threads;
@@ -37,6 +38,9 @@ internal sealed record WorldParts(
 
     /// <summary>What the world has in addition in full detail; null otherwise.</summary>
     public FullDetail? Full { get; init; }
+
+    /// <summary>Keeps the lanes between nodes; null if they run none of the <see cref="Node.PeerProtocols"/>.</summary>
+    public LaneKeeper? Lanes { get; init; }
 
     /// <summary>The bodies on the disks of validators.</summary>
     public StoredBodies Bodies { get; } = new();

@@ -1,3 +1,5 @@
+using Aurigraph.Node.Archives;
+
 namespace Aurigraph.Storage.Archives;
 
 /// <summary>What an archive has of another archive's gap: the entries that lead up to the end of the gap without a gap of their own. The

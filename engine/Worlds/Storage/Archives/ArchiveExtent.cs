@@ -1,3 +1,4 @@
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Ledger;
 
 namespace Aurigraph.Storage.Archives;

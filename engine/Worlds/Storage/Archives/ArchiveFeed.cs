@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -70,11 +71,17 @@ public sealed class ArchiveFeed : IArchive, IStateStore, INodeProbe
         ArchiveExcerpt.Of(_archive, FindGaps(), first, last, hashAfter);
 
     /// <summary>Stores checked entries of another archive, with rising indexes.</summary>
-    /// <returns>Completes when they are durable; never if the write fails, which stops the node.</returns>
-    public Task FillAsync(IReadOnlyList<(LogEntry Entry, HashLink? Link)> entries)
+    /// <param name="entries">The entries.</param>
+    /// <param name="durable">Called on the writer's thread when they are durable; never if the write fails, which stops the node.</param>
+    public void Fill(IReadOnlyList<(LogEntry Entry, HashLink? Link)> entries, Action durable)
     {
+        _archive.Folder.Machine.Reached(RarePaths.GapFilled);
         _archive.Fill([.. entries.Select(e => e.Entry)], [.. entries.Select(e => e.Link)]);
-        return OnWriterAsync(() => Interlocked.Add(ref _filled, entries.Count));
+        _archive.WhenDurable(() =>
+        {
+            Interlocked.Add(ref _filled, entries.Count);
+            durable();
+        });
     }
 
     /// <summary>Counts a time for which the node has run towards the age of its full segments. Nothing else makes them older.</summary>

@@ -1,3 +1,4 @@
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;

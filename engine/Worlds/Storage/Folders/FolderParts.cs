@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Aurigraph.Node.Agreement;
 
 namespace Aurigraph.Storage.Folders;
 

@@ -14,7 +14,7 @@ internal static class FoundFiles
     // EINVAL: the file system has nothing to sync.
     private const int NotSupported = 22;
 
-    private static readonly string[] SmallFiles = [StorageProvider.ProtocolFile, StorageProvider.SettingsFile, LedgerTrail.FileName];
+    private static readonly string[] SmallFiles = [StorageProvider.ProtocolFile, StorageProvider.SettingsFile, TrailFile.Name];
 
     /// <summary>Syncs the files and folders of a locked data folder, and the names that lead to it. The identity and the names in the
     /// folder itself are left out, because opening the folder has replaced the identity, and synced those names with it.</summary>

@@ -1,3 +1,4 @@
+using Aurigraph.Node.Agreement;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Storage.States;
 using Aurigraph.Units;
@@ -24,7 +25,7 @@ internal static class MissingParts
     /// <exception cref="DataFolderException">The file is garbled or lost.</exception>
     public static StoredVersions? RequireProtocol(StorePath folder, FolderParts parts)
     {
-        StoredVersions? versions = StoredVersions.Read(folder);
+        StoredVersions? versions = VersionsFile.Read(folder);
         return versions is null && parts.HasProtocol
             ? throw new DataFolderException(
                 FolderError.Unrecognised, folder.Child(StorageProvider.ProtocolFile),

@@ -12,7 +12,8 @@ namespace Aurigraph.Storage.Logs;
 /// Entries are held in memory, bodies are not.</summary>
 internal sealed class DurableLogStore : ILogStore, IDisposable
 {
-    private const long RecordBytes = 128;
+    /// <summary>The header of a record.</summary>
+    private const long RecordBytes = 32;
 
     private readonly Lock _gate = new();
     private readonly LogContents _contents = new();

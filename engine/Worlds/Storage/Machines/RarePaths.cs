@@ -24,7 +24,13 @@ public static class RarePaths
     /// <summary>A start finds the clock well behind the last use of its folder.</summary>
     public const string ClockBehind = "clock behind at a start";
 
+    /// <summary>Entries of another archive fill a gap.</summary>
+    public const string GapFilled = "gap filled";
+
+    /// <summary>A node that has data agrees on a newer protocol version.</summary>
+    public const string VersionRaised = "protocol version raised";
+
     /// <summary>All of them.</summary>
     public static IReadOnlyList<string> All { get; } =
-        [SegmentReused, SegmentUnfinished, WriteTorn, StartSyncFailed, CatalogUsed, ArchiveExpired, ClockBehind];
+        [SegmentReused, SegmentUnfinished, WriteTorn, StartSyncFailed, CatalogUsed, ArchiveExpired, ClockBehind, GapFilled, VersionRaised];
 }

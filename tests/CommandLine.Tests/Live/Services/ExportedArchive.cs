@@ -5,6 +5,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Services;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
@@ -83,7 +84,9 @@ internal sealed class ExportedArchive : IAsyncDisposable
         ArchiveExcerpt? excerpt = null;
         await Eventually.HoldsAsync(
             () => (excerpt = other._feed.ExcerptFor(gap.First, gap.Last, gap.HashAfter!.Value)) is not null, () => $"it has {gap}");
-        await _feed.FillAsync(excerpt!.Take(long.MaxValue));
+        var durable = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _feed.Fill(excerpt!.Take(long.MaxValue), durable.SetResult);
+        await durable.Task;
     }
 
     /// <summary>Starts the export anew.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Aurigraph.Node.Archives;
 using Aurigraph.Storage.Archives;
 
 namespace Aurigraph.Live.Endpoints.Health;

@@ -1,0 +1,20 @@
+namespace Aurigraph.Units;
+
+/// <summary>The versions of the protocol between nodes, and what each of them adds.</summary>
+public static class PeerVersions
+{
+    /// <summary>The oldest version that this release speaks.</summary>
+    public const int Oldest = 3;
+
+    /// <summary>The newest version that this release speaks.</summary>
+    public const int Newest = 5;
+
+    /// <summary>The first version in which nodes tell each other what they have agreed on.</summary>
+    public const int WithNotices = 4;
+
+    /// <summary>The first version in which nodes compare their histories, and the state hash may cover the content of batches.</summary>
+    public const int WithHistories = 5;
+
+    /// <summary>The first version in which slim nodes send each other parts of their archives.</summary>
+    public const int WithArchiveParts = 5;
+}

@@ -1,0 +1,230 @@
+using Akka.Actor;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Membership;
+using Aurigraph.Node.Operations;
+using Aurigraph.Node.Ports;
+using Aurigraph.Units;
+
+namespace Aurigraph.Node.Agreement;
+
+/// <summary>Carries out the <see cref="AgreementRules"/> for one node: stores its versions, and tells its peers of them and of its
+/// history. Thread-safe.</summary>
+public sealed class NetworkAgreement : IChore
+{
+    /// <summary>How often the node tries again what has failed, and saves its trail.</summary>
+    private static readonly Duration RetryAfter = Duration.FromSeconds(1);
+
+    private readonly Lock _gate = new();
+    private readonly NoticePace _pace;
+    private readonly TaskCompletionSource<long> _ledger = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly AgreementRules _rules;
+    private readonly NodeSettings _settings;
+    private readonly NodePorts _ports;
+    private readonly PeerPorts _peers;
+    private readonly IAgreementStore _folder;
+    private readonly NodeLink _node;
+    private readonly HistoryGuard _history;
+    private readonly bool _wasFounded;
+    private StoredVersions _stored;
+    private int _admitted;
+    private bool _hasRequestedVoters;
+    private long _ownLedger;
+    private (Term Term, VirtualTime At) _proposedSwitch;
+    private string? _lastFailure;
+
+    /// <summary>Begins with what a node has agreed on so far.</summary>
+    /// <param name="settings">The settings of the node.</param>
+    /// <param name="ports">Its clock, and its log, which knows the founders.</param>
+    /// <param name="peers">Its lanes, and the log for its operator.</param>
+    /// <param name="folder">Its data folder.</param>
+    /// <param name="node">Learns which validators all nodes know, and proposes the <see cref="LedgerSwitch"/>.</param>
+    /// <param name="history">Compares its history with those of its peers.</param>
+    internal NetworkAgreement(
+        NodeSettings settings, NodePorts ports, PeerPorts peers, IAgreementStore folder, NodeLink node, HistoryGuard history)
+    {
+        (_settings, _ports, _peers, _folder, _node, _history) = (settings, ports, peers, folder, node, history);
+        _pace = new NoticePace(settings.Self, settings.Slowdown);
+        NodeId[] others = [.. settings.Peers.Nodes.Where(n => n != settings.Self)];
+        _rules = new AgreementRules(others, Newest, settings.Validators.Count, settings.Peers.Admitting);
+        _stored = folder.Versions;
+        _wasFounded = settings.IsValidator && ports.Log.DiskGeneration.IsFounded;
+        LearnFounders();
+        history.Changed += Wake;
+    }
+
+    /// <inheritdoc/>
+    public event Action? Due;
+
+    /// <summary>The versions that the node speaks with peers now.</summary>
+    public VersionRange Range
+    {
+        get
+        {
+            lock (_gate)
+                return new VersionRange(Math.Max(PeerVersions.Oldest, _stored.Promised), Newest);
+        }
+    }
+
+    /// <summary>The versions now, and who is waited for.</summary>
+    public ProtocolStatus Status
+    {
+        get
+        {
+            lock (_gate)
+                return new(Range.Oldest, Newest, _stored.State, _settings.IsValidator ? [.. _rules.Awaited(_stored)] : []);
+        }
+    }
+
+    /// <summary>Completes with a number that tells this ledger from all others, also from those of the same cluster name. A validator
+    /// knows it from its founders, and the other nodes hear it from a validator.</summary>
+    public Task<long> Ledger => _ledger.Task;
+
+    private int Newest => _settings.Peers.NewestVersion;
+
+    /// <inheritdoc cref="AgreementRules.LaneUp"/>
+    public void LaneUp(NodeId peer, int version) => Change(() =>
+    {
+        _rules.LaneUp(peer, version);
+        _pace.Forget(peer);
+    });
+
+    /// <inheritdoc cref="AgreementRules.LaneDown"/>
+    public void LaneDown(NodeId peer)
+    {
+        _history.Lost(peer);
+        Change(() => _rules.LaneDown(peer));
+    }
+
+    /// <summary>A peer has opened a lane to this node, and has sent nothing on it yet.</summary>
+    /// <param name="peer">The peer.</param>
+    /// <param name="incarnation">Tells this start of the peer from others.</param>
+    /// <param name="version">The version of the lane.</param>
+    public void Greeted(NodeId peer, long incarnation, int version) =>
+        _history.Greeted(peer, incarnation, compares: version >= PeerVersions.WithHistories);
+
+    /// <summary>A peer sent a notice. The promises of one with another history are those of another network.</summary>
+    public void Heard(NodeId peer, PeerNotice notice)
+    {
+        if (!_history.Heard(peer, notice))
+        {
+            Wake();
+            return;
+        }
+        if (notice.Ledger != 0)
+            _ledger.TrySetResult(notice.Ledger);
+        Change(() => _rules.Heard(peer, notice));
+    }
+
+    /// <inheritdoc/>
+    public Duration Advance()
+    {
+        VirtualTime now = _ports.Clock.Now;
+        LearnFounders();
+        _history.Judge();
+        RaiseVersions();
+        Tell(now);
+        Admit();
+        ProposeSwitch(now);
+        _history.Save();
+        return _history.IsComparing ? NoticePace.Soon : RetryAfter;
+    }
+
+    private void Wake() => Due?.Invoke();
+
+    private void Change(Action change)
+    {
+        lock (_gate)
+            change();
+        Wake();
+    }
+
+    /// <summary>Takes what the disk of a validator knows of the founders. Other nodes have none to go by.</summary>
+    private void LearnFounders()
+    {
+        if (_ownLedger != 0 || !_settings.IsValidator || _ports.Log.DiskGeneration is not { Founders: { } founders } disk)
+            return;
+        // Founders draw their disk generations at random. The lowest bit keeps the number from being 0.
+        _ownLedger = founders.Aggregate(0L, (mixed, founder) => mixed ^ founder.DiskGeneration) | 1;
+        _ledger.TrySetResult(_ownLedger);
+        _history.Found(_ownLedger);
+        lock (_gate)
+            _rules.IsFounder = !_wasFounded && disk.NumberOf(_settings.Self) == disk.Number;
+    }
+
+    /// <summary>A folder whose history is in doubt stays as it is, so that the release that wrote it still opens it.</summary>
+    private void RaiseVersions()
+    {
+        StoredVersions next;
+        lock (_gate)
+            next = _rules.Next(_stored);
+        if (next == _stored || _history.Obstacle is not null)
+            return;
+        try
+        {
+            _folder.WriteVersions(next);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            if (failure.Message != _lastFailure)
+                _peers.Log.Warn($"cannot record protocol version {next.Promised} in {_folder.Place}, and keeps trying: {failure.Message}");
+            _lastFailure = failure.Message;
+            return;
+        }
+        if (next.State > _stored.State)
+            _peers.Log.Inform($"all nodes speak protocol version {next.State}; the network uses it from now on, and cannot go back");
+        lock (_gate)
+            _stored = next;
+    }
+
+    private void Tell(VirtualTime now)
+    {
+        KeyValuePair<NodeId, int>[] lanes;
+        lock (_gate)
+            lanes = [.. _rules.Connected.Where(c => c.Value >= PeerVersions.WithNotices)];
+        foreach ((NodeId peer, int version) in lanes)
+        {
+            (HistoryNotice Notice, bool IsAwaited)? history = version >= PeerVersions.WithHistories ? _history.NoticeFor(peer) : null;
+            var notice = new PeerNotice(_stored.Promised, _stored.State, _settings.Validators.Count)
+            {
+                Ledger = _ownLedger,
+                History = history?.Notice,
+            };
+            lock (_gate)
+            {
+                // The lane may be another one by now, of an older release.
+                if (_rules.Connected.GetValueOrDefault(peer) != version || !_pace.Take(peer, notice, history?.IsAwaited == true, now))
+                    continue;
+            }
+            if (_peers.Lanes.Tell(peer, notice) != SendResult.Full)
+                continue;
+            lock (_gate)
+                _pace.Forget(peer);
+        }
+    }
+
+    /// <summary>A leader begins ledger version 3 once all nodes have promised to know it. It repeats that until the entry is applied,
+    /// because a leader under load may refuse it.</summary>
+    private void ProposeSwitch(VirtualTime now)
+    {
+        if (_stored.State < PeerVersions.WithHistories || _history.LeadsWithoutSwitch is not { } term
+            || (term == _proposedSwitch.Term && now - _proposedSwitch.At < RetryAfter))
+            return;
+        _proposedSwitch = (term, now);
+        _node.Replica.Tell(new OperationRequest(LedgerSwitch.Operation, Attempt: 0));
+    }
+
+    private void Admit()
+    {
+        int? known;
+        bool areAgreed;
+        lock (_gate)
+            (known, areAgreed) = (_rules.KnownValidators, _rules.AreValidatorsAgreed());
+        if (known is { } count && count != _admitted)
+            _node.AdmitValidators(_admitted = count);
+        // No node wants another validator any more, so those that the scenario has dropped may go.
+        if (!areAgreed || _hasRequestedVoters || _settings is not { IsValidator: true, MayGrow: true })
+            return;
+        _hasRequestedVoters = true;
+        _node.SetVoters(_settings.Validators);
+    }
+}

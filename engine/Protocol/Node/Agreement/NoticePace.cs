@@ -1,0 +1,44 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Node.Agreement;
+
+/// <summary>Decides when a peer gets the next notice. Under load a node's head changes all the time, so that alone is rarely a
+/// reason. Pure.</summary>
+/// <param name="self">The sender.</param>
+/// <param name="slowdown">The factor of a scale model.</param>
+internal sealed class NoticePace(NodeId self, double slowdown)
+{
+    /// <summary>The time between notices while a comparison is open.</summary>
+    public static readonly Duration Soon = Duration.FromMilliseconds(100);
+
+    /// <summary>Validators go on comparing: entries in their logs that were not committed when they met may differ, too.</summary>
+    private readonly Duration _routine = Duration.FromSeconds(5 * slowdown);
+    private readonly Dictionary<NodeId, (PeerNotice Notice, VirtualTime At)> _told = [];
+
+    /// <summary>A peer may not have got the last notice.</summary>
+    public void Forget(NodeId peer) => _told.Remove(peer);
+
+    /// <summary>Returns whether a notice is due, and if so, counts it as sent.</summary>
+    /// <param name="peer">The receiver.</param>
+    /// <param name="notice">What it would be told.</param>
+    /// <param name="isAwaited">Whether one of the two nodes waits for a comparison.</param>
+    /// <param name="now">The time.</param>
+    public bool Take(NodeId peer, PeerNotice notice, bool isAwaited, VirtualTime now)
+    {
+        if (_told.TryGetValue(peer, out (PeerNotice Notice, VirtualTime At) last) && Gist(last.Notice) == Gist(notice))
+        {
+            bool areValidators = self.Role == NodeRole.Validator && peer.Role == NodeRole.Validator;
+            bool isTime = isAwaited ? now - last.At >= Soon / 2 : areValidators && now - last.At >= _routine;
+            if (notice == last.Notice || !isTime)
+                return false;
+        }
+        _told[peer] = (notice, now);
+        return true;
+    }
+
+    /// <summary>What a peer must learn at once: all but the points and the exact commit index.</summary>
+    private static (PeerNotice Notice, bool Echoes, bool Leads) Gist(PeerNotice notice) => notice.History is { } history
+        ? (notice with { History = history with { Head = default, Echo = default, LeaderCommit = default } },
+            history.Echo.Index > LogIndex.Zero, history.LeaderCommit > LogIndex.Zero)
+        : (notice, false, false);
+}

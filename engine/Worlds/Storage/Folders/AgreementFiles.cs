@@ -1,0 +1,58 @@
+using Aurigraph.Node.Agreement;
+using Aurigraph.Node.Ports;
+using Aurigraph.Units;
+
+namespace Aurigraph.Storage.Folders;
+
+/// <summary>The small files in which a data folder keeps what its node has agreed on with its network.</summary>
+public sealed class AgreementFiles : IAgreementStore
+{
+    private readonly StorePath _folder;
+    private readonly NodeStorageSettings _settings;
+
+    /// <summary>Reads the files.</summary>
+    /// <param name="folder">The data folder, which must be open.</param>
+    /// <param name="settings">The settings with which it was opened.</param>
+    /// <param name="newest">The newest protocol version that the node speaks.</param>
+    /// <exception cref="DataFolderException">A file cannot be read, or the node has promised a version that it would not speak
+    /// now.</exception>
+    public AgreementFiles(StorePath folder, NodeStorageSettings settings, int newest)
+    {
+        (_folder, _settings) = (folder, settings);
+        Versions = VersionsFile.Read(folder) ?? new StoredVersions(PeerVersions.Oldest, PeerVersions.Oldest);
+        if (Versions.Promised > newest)
+            throw new DataFolderException(FolderError.NewerFormat, folder,
+                $"the network has moved on to protocol version {Versions.Promised}, but this node would speak at most version {newest}",
+                Versions.Promised > PeerVersions.Newest
+                    ? $"Use a newer release than {ProgramRelease.Text}"
+                    : "Remove `live.protocolVersion`; a network cannot go back");
+        Trail = TrailFile.Read(folder);
+    }
+
+    /// <inheritdoc/>
+    public string Place => _folder;
+
+    /// <inheritdoc/>
+    public StoredVersions Versions { get; }
+
+    /// <inheritdoc/>
+    public LedgerTrail Trail { get; }
+
+    /// <inheritdoc/>
+    public void WriteVersions(StoredVersions versions)
+    {
+        if (Trail.Head.Index > LogIndex.Zero)
+            _folder.Machine.Reached(RarePaths.VersionRaised);
+        VersionsFile.Write(_folder, versions);
+    }
+
+    /// <inheritdoc/>
+    public void WriteTrail((long Offset, byte[] Bytes) changes) => TrailFile.Write(_folder, changes);
+
+    /// <inheritdoc/>
+    public void WriteSettings() => StoredSettings.Write(_folder, _settings);
+
+    /// <inheritdoc/>
+    public Exception OtherHistory(string problem, string remedy) =>
+        new DataFolderException(FolderError.OtherHistory, _folder, problem, remedy);
+}

@@ -1,0 +1,39 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using Aurigraph.Node.Agreement;
+using Aurigraph.Storage.Segments;
+
+namespace Aurigraph.Storage.Folders;
+
+/// <summary>The file in which a data folder keeps its <see cref="StoredVersions"/>.</summary>
+internal static partial class VersionsFile
+{
+    private const string FileName = "protocol";
+
+    /// <summary>Reads the versions of a data folder; null if the node has agreed on none.</summary>
+    /// <exception cref="DataFolderException">The file cannot be read.</exception>
+    public static StoredVersions? Read(StorePath folder)
+    {
+        StorePath file = folder.Child(FileName);
+        if (!file.IsFile)
+            return null;
+        Match lines = Lines().Match(file.ReadText(DataFolder.NoteBytesMax));
+        return lines.Success
+            ? new StoredVersions(Number(lines.Groups["promised"]), Number(lines.Groups["state"]))
+            : throw new DataFolderException(
+                FolderError.Unrecognised, file, "the protocol versions of the node cannot be read",
+                "Copy this file from the data folder of another node of the network");
+    }
+
+    /// <summary>Writes the versions into a data folder, durably.</summary>
+    /// <exception cref="IOException">The file cannot be written.</exception>
+    public static void Write(StorePath folder, StoredVersions versions) => Durable.Replace(
+        folder.Child(FileName),
+        Encoding.UTF8.GetBytes(FormattableString.Invariant($"promised: {versions.Promised}\nstate: {versions.State}\n")));
+
+    private static int Number(Group digits) => int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
+
+    [GeneratedRegex(@"\Apromised: (?<promised>[0-9]{1,4})\nstate: (?<state>[0-9]{1,4})\n", RegexOptions.CultureInvariant, Timeout.Infinite)]
+    private static partial Regex Lines();
+}
