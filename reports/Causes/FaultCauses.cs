@@ -76,19 +76,15 @@ internal sealed class FaultCauses(Evidence run)
         if (!Cuts.Contains(fault.Kind) || cutOff.Length == 0)
             return Plain(fault, "held up the transactions");
         // In a partition, the named nodes may be those that still have their quorum.
-        bool canStop = fault.Kind == Cuts[0] && cutOff.Length < admitting.Length && cutOff[0].Role == NodeRole.Business;
-        const string Effect = "separated an admitting node from the leader. Its clients stayed with it, because it was still running";
-        if (!canStop || !OutlastsFailover(fault))
+        bool canTurn = fault.Kind == Cuts[0] && cutOff.Length < admitting.Length && cutOff[0].Role == NodeRole.Business;
+        const string Effect = "separated an admitting node from the leader. Its clients stayed with it";
+        if (run.Experiment.Workload.FailsOver && cutOff.Length < admitting.Length)
+            return Plain(fault, $"{Effect}, because a load balancer needs some seconds to see that a node is not ready");
+        if (!canTurn || !OutlastsFailover(fault))
             return Plain(fault, Effect);
-        var noticed = Duration.FromMilliseconds(Math.Ceiling(fault.StartMs) + 500);
-        string down = fault.EndMs < run.Experiment.LoadTime.Milliseconds
-            ? $", restartAfter: {Duration.FromMilliseconds(Math.Ceiling(fault.EndMs - fault.StartMs))}" : "";
-        IEnumerable<string> stops =
-            cutOff.Select((node, i) => $"faults[{run.Experiment.Faults.Count + i}]={{at: {noticed}, crash: {node}{down}}}");
         return Evidence.Found(CauseKinds.Cut, $"{Named(fault)} {Effect}.",
-            "Restore the connection, or stop the nodes that are cut off so that their clients turn to others. "
-                + "Better hardware does not help.",
-            run.ListsFaults ? [.. stops, .. run.Experiment.Workload.FailsOver ? Array.Empty<string>() : [Failover]] : []);
+            "Restore the connection, or let clients turn to another node, as behind a load balancer. Better hardware does not help.",
+            Failover);
     }
 
     /// <summary>For a fault that no setting makes up for.</summary>

@@ -23,7 +23,7 @@ internal static class SimulationKeys
     public static readonly Key<double> Irregular = new("irregular", Quantities.Probability,
         "With `detail: full`: the share of transactions that are no plain payment. They repeat an earlier one, reuse or skip nonces, " +
         "pay a large amount, name an unknown account, deploy a contract, or have a forged signature. The same share of submissions " +
-        "also asks a node for a balance.")
+        "also asks a node for a balance. With ordered nonces, a further client sends about 20 transfers a second by the manual's recipe.")
     {
         DefaultNote = "0",
     };

@@ -94,9 +94,8 @@ internal static class WorkloadKeys
         "Whether clients of a public protocol use TLS. Live nodes then need `live.certificates`, and take no transactions in plain text.")
         { DefaultNote = "`false`" };
     public static readonly Key<bool> Failover = new("failover", new SwitchShape(),
-        "Whether the clients of a node that is down turn to the other admitting nodes after " +
-        $"{NumberFormat.Span(GatewayChecks.FailoverDelay.Seconds)}, as behind the gateway of a rollout. " +
-        "Until then, or without it, their transactions are rejected.") { DefaultNote = "`false`" };
+        "Whether clients turn to the other admitting nodes, as behind the gateway of a rollout, when their node has been down for " +
+        $"{NumberFormat.Span(GatewayChecks.FailoverDelay.Seconds)} or is not ready. Without it, they stay with their node.") { DefaultNote = "`false`" };
 
     public static readonly Key<ByteCount> TransactionSize = new("transactionSize",
         Quantities.Size.Between(new ByteCount(1), new ByteCount(100_000_000)),

@@ -174,10 +174,10 @@ internal static class ArchiveGrowth
                 [archive.EntryAt(index)], [new HashLink((ulong)index - 1, (ulong)index)], archive.Body.Length, ActorRefs.Nobody, index);
             if (index % 10 != 0)
                 continue;
-            await feed.AgeAsync(TimeSpan.FromSeconds(1)).ConfigureAwait(false);
+            await feed.AgeAsync(() => TimeSpan.FromSeconds(1)).ConfigureAwait(false);
             await feed.ExpireAsync(TimeSpan.Zero, index - archive.Segments + 1, _ => { }).ConfigureAwait(false);
         }
-        await feed.AgeAsync(TimeSpan.Zero).ConfigureAwait(false);
+        await feed.AgeAsync(() => TimeSpan.Zero).ConfigureAwait(false);
         return SegmentsPerRound / watch.Elapsed.TotalSeconds;
     }
 

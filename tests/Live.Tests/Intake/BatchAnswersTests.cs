@@ -1,5 +1,6 @@
 using Aurigraph.Live.Grpc;
 using Aurigraph.Live.Intake;
+using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 using Aurigraph.V11;

@@ -4,6 +4,7 @@ using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Statuses;
 using Aurigraph.Live.Tests.Endpoints;
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;

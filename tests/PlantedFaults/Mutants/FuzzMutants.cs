@@ -38,6 +38,7 @@ internal static class FuzzMutants
         OfNode("a change of members starts no checkpoint while balances are on disk",
             new Edit("Ledger/LedgerCheckpoints.cs", " && ports.State.Balances is null)", ")")),
         .. StorageMutants.All,
+        .. PeerMutants.All,
     ];
 
     private static Mutant OfNode(string name, params Edit[] edits) => new(name, "engine/Protocol/Node", edits);

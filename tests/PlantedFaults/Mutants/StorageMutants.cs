@@ -45,7 +45,7 @@ internal static class StorageMutants
             "if (found.LastSeen - now > ClockTolerance)\n                throw new StoreFailedException(path, \"the clock is behind\", null!);\n"
             + "            var folder = new DataFolder(path, found, held, time);"),
         Of("an archive ages by the time of day", "Archives/ArchiveRetention.cs",
-            "archive.AgeAsync(passed);", "archive.AgeAsync(step > TimeSpan.Zero ? passed + step : passed);"),
+            "archive.AgeAsync(TakePassed);", "archive.AgeAsync(() => step > TimeSpan.Zero ? TakePassed() + step : TakePassed());"),
     ];
 
     private static Mutant Of(string name, params Edit[] edits) => new(name, "engine/Worlds/Storage", edits);

@@ -20,4 +20,21 @@ public sealed class FailoverTests
             workload: { arrival: constant, client: { failover: {{failover}} }, stages: [ { rate: 3K/s, for: rest } ] }
             faults: [ { at: 1s, crash: business-2 } ]
             """).Throughput.CommittedTps);
+
+    [Theory]
+    [InlineData("false", 2_000)]
+    [InlineData("true", 3_000)]
+    public void With_failover_clients_leave_a_node_that_is_cut_off(string failover, double committed) =>
+        Given.Within(0.02, committed, Given.Unjudged($$"""
+            warmup: 8s
+            duration: 1s
+            drain: 500ms
+            deployment:
+              containers:
+                - { role: validator, count: 3, cores: 2, memory: 1GB }
+                - { role: business, count: 3, cores: 2, memory: 1GB }
+            costs: free
+            workload: { arrival: constant, client: { failover: {{failover}} }, stages: [ { rate: 3K/s, for: rest } ] }
+            faults: [ { at: 1s, isolate: business-2, for: 20s } ]
+            """).Throughput.CommittedTps);
 }

@@ -219,8 +219,8 @@ public sealed class ArchiveGapTests : IDisposable
     {
         await using NodeStorage storage = Open(folder);
         ArchiveFeed feed = storage.FeedArchive(storage.RecoverState());
-        await feed.AgeAsync(TimeSpan.Zero);
-        await feed.AgeAsync(TimeSpan.FromDays(daysLater));
+        await feed.AgeAsync(() => TimeSpan.Zero);
+        await feed.AgeAsync(() => TimeSpan.FromDays(daysLater));
         await feed.ExpireAsync(TimeSpan.FromHours(1), needed, _ => { });
     }
 }

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Intake;
+using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;

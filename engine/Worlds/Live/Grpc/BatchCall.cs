@@ -29,7 +29,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
 
     private readonly NodeEntrance _entrance = node.View.Entrance ?? throw new ArgumentException("The node admits nothing.", nameof(node));
     private readonly NodeIdentity _identity = node.View.Identity;
-    private readonly StreamOrder _order = new(node.View.Identity.OrdersNonces, node.Settings);
+    private readonly StreamRefusals _order = new(node.View.Identity.OrdersNonces, node.Settings);
 
     private int Size => _identity.TransactionSize + _identity.SignatureSize;
 
@@ -90,7 +90,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         (int length, Refusal? fault) = Alike(batch.Transactions.Span[(first * Size)..]);
         if (fault is null && _order.CountOvertaking(batch.Transactions.Span.Slice(first * Size, length * Size), Size) is > 0 and int ahead)
         {
-            (length, fault) = (ahead, StreamOrder.Overtaking);
+            (length, fault) = (ahead, StreamRefusals.Overtaking);
             _entrance.Refuse(ahead, RejectionReason.Overloaded);
         }
         if (fault is null)

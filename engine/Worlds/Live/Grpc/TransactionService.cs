@@ -52,7 +52,7 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
             node.Intake.RequirePermission(context.GetHttpContext());
             using IDisposable room = _memory.TryOpenStream(CallMemory.SingleStreamBytes) ?? throw NoMemory();
             using ClientStream<SubmitRequest> requests = new(node, requestStream, context);
-            StreamOrder order = new(node.View.Identity.OrdersNonces, node.Settings);
+            StreamRefusals order = new(node.View.Identity.OrdersNonces, node.Settings);
             Queue<Task<SubmitResult>> window = new();
             Task answered = Task.CompletedTask;
             try
@@ -125,7 +125,7 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
 
     /// <summary>Submits or refuses one request of a stream.</summary>
     /// <exception cref="RequestRefusedException">The stream ends.</exception>
-    private Task<SubmitResult> Decide(SubmitRequest request, StreamOrder order, ServerCallContext context, out bool overtakes)
+    private Task<SubmitResult> Decide(SubmitRequest request, StreamRefusals order, ServerCallContext context, out bool overtakes)
     {
         overtakes = false;
         byte[] transaction;
@@ -141,11 +141,11 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
         if (!overtakes)
             return ResultOfAsync(transaction, order, context);
         node.View.Entrance?.Refuse(1, RejectionReason.Overloaded);
-        return Refused(StreamOrder.Overtaking);
+        return Refused(StreamRefusals.Overtaking);
     }
 
     /// <summary>A node without room refuses before this returns, so the order learns of it before the next request is read.</summary>
-    private async Task<SubmitResult> ResultOfAsync(byte[] transaction, StreamOrder order, ServerCallContext context)
+    private async Task<SubmitResult> ResultOfAsync(byte[] transaction, StreamRefusals order, ServerCallContext context)
     {
         try
         {

@@ -1,6 +1,7 @@
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
+using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Load;
@@ -25,8 +26,8 @@ public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<Transac
     /// <summary>Why the node turns transactions away if they get no room.</summary>
     public RejectionReason Obstacle => isServing() ? RejectionReason.Overloaded : RejectionReason.Unreachable;
 
-    /// <summary>Passes on the single transactions that have arrived and wait for others; null if there can be none.</summary>
-    internal Action? PassOnWaiting { get; set; }
+    /// <summary>Holds the single transactions that have arrived and wait for others; null if there can be none.</summary>
+    internal ArrivalOrder<TrackedTransaction>? Order { get; set; }
 
     private static VirtualTime Now => MonotonicClock.Instance.Now;
 
@@ -61,13 +62,14 @@ public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<Transac
     /// <summary>The same for transactions that already have their room.</summary>
     public void SubmitReserved(TransactionGroup group)
     {
-        // Their clients have had an answer, and may have sent this group because of it.
-        PassOnWaiting?.Invoke();
-        SubmitGathered(group);
+        if (Order is { } order)
+            order.Submit(group);
+        else
+            SubmitInTurn(group);
     }
 
-    /// <summary>The same for the single transactions that have waited longest.</summary>
-    internal void SubmitGathered(TransactionGroup group)
+    /// <summary>The same for transactions whose turn has come.</summary>
+    internal void SubmitInTurn(TransactionGroup group)
     {
         if (isServing())
             submit(group);

@@ -1,10 +1,11 @@
 using System.Buffers.Binary;
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Akka.Dispatch;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
+using Aurigraph.Node.Batches;
+using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -17,12 +18,10 @@ internal sealed class SingleSubmissions : IRunnable
     private readonly NodeEntrance _entrance;
     private readonly ITransactionVerifier? _verifier;
     private readonly Action<VirtualTime, IRunnable> _runOnLoop;
+    private readonly ArrivalOrder<TrackedTransaction> _arrived;
 
-    // Each has its room in the node, which bounds the queue.
-    private readonly ConcurrentQueue<TrackedTransaction> _arrived = new();
-
-    // Held from taking transactions out of the queue until the node has them, and for the groups of the statuses.
-    private readonly Lock _passing = new();
+    // Held for the groups of the statuses.
+    private readonly Lock _groups = new();
     private int _isScheduled;
     private bool _isSweepDue;
 
@@ -35,7 +34,7 @@ internal sealed class SingleSubmissions : IRunnable
         NodeEntrance entrance, StatusTable statuses, ITransactionVerifier? verifier, Action<VirtualTime, IRunnable> runOnLoop)
     {
         (_entrance, Statuses, _verifier, _runOnLoop) = (entrance, statuses, verifier, runOnLoop);
-        entrance.PassOnWaiting = PassOnAll;
+        entrance.Order = _arrived = new ArrivalOrder<TrackedTransaction>(Gather, entrance.SubmitInTurn, Granularity.SubmissionMax);
     }
 
     public StatusTable Statuses { get; }
@@ -66,7 +65,7 @@ internal sealed class SingleSubmissions : IRunnable
     /// <summary>Submits what has arrived. Only for the node's loop.</summary>
     public void Run()
     {
-        int count = PassOnGroup();
+        int count = _arrived.PassOn();
         Sweep();
         if (count == 0)
         {
@@ -83,36 +82,17 @@ internal sealed class SingleSubmissions : IRunnable
 
     void IThreadPoolWorkItem.Execute() => Run();
 
-    private void PassOnAll()
+    private TransactionGroup Gather(TrackedTransaction[] members)
     {
-        lock (_passing)
-        {
-            // Those that arrive meanwhile may wait.
-            for (int left = _arrived.Count; left > 0; left -= Granularity.SubmissionMax)
-                PassOnGroup();
-        }
-    }
-
-    /// <summary>Gives the node those that have waited longest, and returns their number.</summary>
-    private int PassOnGroup()
-    {
-        lock (_passing)
-        {
-            List<TrackedTransaction> members = [];
-            while (members.Count < Granularity.SubmissionMax && _arrived.TryDequeue(out TrackedTransaction? next))
-                members.Add(next);
-            if (members.Count == 0)
-                return 0;
-            var group = new GatheredGroup(Statuses, [.. members]);
+        var group = new GatheredGroup(Statuses, members);
+        lock (_groups)
             Statuses.Keep(group);
-            _entrance.SubmitGathered(group.ToSubmit());
-            return members.Count;
-        }
+        return group.ToSubmit();
     }
 
     private void Enqueue(TrackedTransaction arrived)
     {
-        _arrived.Enqueue(arrived);
+        _arrived.Add(arrived);
         Statuses.Shared?.Share(arrived);
         Schedule();
     }
@@ -126,7 +106,7 @@ internal sealed class SingleSubmissions : IRunnable
     /// <summary>Statuses must make room for batches also if no further single transaction arrives.</summary>
     private void Sweep()
     {
-        lock (_passing)
+        lock (_groups)
         {
             if (!Statuses.ForgetExpired() || _isSweepDue)
                 return;

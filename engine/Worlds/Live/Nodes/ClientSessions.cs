@@ -3,6 +3,7 @@ using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Worlds.Load;

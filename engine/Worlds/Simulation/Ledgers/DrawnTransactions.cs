@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Simulation.Clients;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
 using Aurigraph.Worlds.Load;
@@ -25,6 +26,7 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
     private readonly AccountDraw _accounts = new(experiment.Workload.Accounts, draws.Derive("accounts"));
     private readonly int _unsigned = (int)experiment.Workload.TransactionSize.Bytes;
     private readonly int _size = (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+    private readonly long? _reservedPayer = RecipeClient.PayerOf(experiment);
     private readonly Dictionary<long, ulong> _nonces = [];
     private readonly List<Transfer> _earlier = [];
 
@@ -38,7 +40,7 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         NonceReused,
         NonceLeap,
         LargeAmount,
-        UnknownAccount,
+        Invalid,
         Deployment,
         Forged,
     }
@@ -63,7 +65,8 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
 
     private void Write(Span<byte> transaction)
     {
-        long payer = _accounts.Next();
+        long drawn = _accounts.Next();
+        long payer = drawn == _reservedPayer ? 0 : drawn;
         var regular = new Transfer(payer, _accounts.Next(), 1 + draws.NextInt64(AmountMax), NextNonce(payer, 1));
         Irregularity? kind = _earlier.Count > 0 && IsIrregular() ? (Irregularity)draws.NextInt64((long)Irregularity.Forged + 1) : null;
         if (kind == Irregularity.Deployment && ContractDeployment.Room(_unsigned) is > 0 and int room)
@@ -76,7 +79,7 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         transfer.Write(transaction);
         if (kind == Irregularity.Forged && _mayForge)
             MarkedSignatures.Forge(transaction);
-        if (kind == Irregularity.UnknownAccount)
+        if (kind == Irregularity.Invalid)
             return;
         if (_earlier.Count < RememberedMax)
             _earlier.Add(transfer);
@@ -84,14 +87,15 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
             _earlier[(int)draws.NextInt64(RememberedMax)] = transfer;
     }
 
+    /// <summary>No account number is too high: endpoints refuse those, and a start takes one in its log for a wrong scenario.</summary>
     private Transfer Changed(Transfer regular, Irregularity? kind) => kind switch
     {
         Irregularity.Repeated => Earlier(),
         Irregularity.NonceReused => Earlier() with { To = regular.To, Amount = regular.Amount },
         Irregularity.NonceLeap => regular with { Nonce = NextNonce(regular.From, 1 + draws.NextInt64(NonceLeapMax)) },
         Irregularity.LargeAmount => regular with { Amount = draws.NextInt64(2 * LedgerSetup.InitialBalance) },
-        Irregularity.UnknownAccount when regular.Amount % 2 == 0 => regular with { From = experiment.Workload.Accounts.Count },
-        Irregularity.UnknownAccount => regular with { To = experiment.Workload.Accounts.Count },
+        Irregularity.Invalid when regular.Amount % 2 == 0 => regular with { From = -1 },
+        Irregularity.Invalid => regular with { Amount = -regular.Amount },
         _ => regular,
     };
 }

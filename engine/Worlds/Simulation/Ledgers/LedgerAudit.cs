@@ -67,6 +67,9 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
     public void OnState(NodeId node, LedgerState state) =>
         note(node.Role == NodeRole.Slim ? null : WrongContracts(node, state.Applied, state.Contracts));
 
+    /// <inheritdoc cref="PlainLedger.EntryOf"/>
+    public LogIndex? EntryOf(long payer, ulong nonce) => _plain.EntryOf(payer, nonce) is { } index ? new LogIndex(index) : null;
+
     /// <summary>A node answers a question about an account.</summary>
     public void OnReading(NodeId node, long account, AccountReading reading)
     {

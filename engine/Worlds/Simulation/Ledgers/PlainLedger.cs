@@ -15,7 +15,7 @@ internal sealed class PlainLedger(AccountSettings accounts)
     private readonly Dictionary<long, List<AccountVersion>> _versions = [];
 
     // The executed transactions: by payer and nonce if nonces are ordered, otherwise by all four fields.
-    private readonly Dictionary<Head, (Head Head, TransferOutcome Outcome, long Number)> _executed = [];
+    private readonly Dictionary<Head, Executed> _executed = [];
     private readonly HashSet<string> _contracts = new(StringComparer.Ordinal);
     private long _executions;
 
@@ -40,9 +40,13 @@ internal sealed class PlainLedger(AccountSettings accounts)
         TransferOutcome outcome = Pay(index, head);
         if (outcome == TransferOutcome.NoTransfer)
             _contracts.Add(Convert.ToHexString(transaction.Slice(Head.Size, head.CodeLength)));
-        _executed[key] = (head, outcome, ++_executions);
+        _executed[key] = new Executed(head, outcome, ++_executions, index);
         return new TransferResult(outcome);
     }
+
+    /// <summary>With ordered nonces, the entry that has executed a transaction; null if none has.</summary>
+    public long? EntryOf(long payer, ulong nonce) =>
+        _executed.TryGetValue(new Head(payer, 0, 0, nonce), out Executed found) ? found.Index : null;
 
     /// <summary>The versions of an account from the one that it had after an entry on.</summary>
     public IEnumerable<AccountVersion> VersionsSince(long account, long index)
@@ -59,7 +63,7 @@ internal sealed class PlainLedger(AccountSettings accounts)
 
     private TransferOutcome? WhySkipped(Head head, Head key)
     {
-        bool isKnown = _executed.TryGetValue(key, out (Head Head, TransferOutcome Outcome, long Number) earlier);
+        bool isKnown = _executed.TryGetValue(key, out Executed earlier);
         if (!accounts.HasNonces)
             return isKnown && earlier.Number > _executions - RememberedTransfers ? TransferOutcome.Repeated : null;
         if (!Exists(head.Payer))
@@ -71,7 +75,7 @@ internal sealed class PlainLedger(AccountSettings accounts)
 
     private EarlierTransfer Earlier(Head head, Head key)
     {
-        if (!_executed.TryGetValue(key, out (Head Head, TransferOutcome Outcome, long Number) earlier))
+        if (!_executed.TryGetValue(key, out Executed earlier))
             return EarlierTransfer.Unknown;
         return earlier.Head != head ? EarlierTransfer.Other
             : earlier.Outcome == TransferOutcome.Applied ? EarlierTransfer.Applied
@@ -103,6 +107,9 @@ internal sealed class PlainLedger(AccountSettings accounts)
         else
             versions.Add(next);
     }
+
+    /// <summary>An executed transaction, with its place among all of them and the index of its entry.</summary>
+    private readonly record struct Executed(Head Head, TransferOutcome Outcome, long Number, long Index);
 
     /// <summary>The first bytes of a transaction. A deployment has a negative payee, whose low three bytes are its code's length.</summary>
     private readonly record struct Head(long Payer, long Payee, long Amount, ulong Nonce)

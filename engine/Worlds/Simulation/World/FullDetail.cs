@@ -3,6 +3,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Clients;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Network;
@@ -36,6 +37,11 @@ internal sealed class FullDetail
         string[] properties = [DurabilityAudit.Property, LedgerAudit.Property, LedgerAudit.ArchiveProperty, ReadinessAudit.Property];
         foreach (string property in properties)
             Recorder.Audited.Add(property);
+        if (RecipeClient.PayerOf(Experiment) is null)
+            return;
+        Client = new RecipeClient(world, Ledger, _draws.Derive("client"), Note);
+        Kernel.Post(Client);
+        Recorder.Audited.Add(RecipeClient.Property);
     }
 
     /// <summary>The experiment that is run.</summary>
@@ -52,6 +58,12 @@ internal sealed class FullDetail
 
     /// <summary>Compares the nodes with the plain model.</summary>
     public LedgerAudit Ledger { get; }
+
+    /// <summary>The client that follows the recipe; null if the experiment has none.</summary>
+    public RecipeClient? Client { get; }
+
+    /// <summary>What protocols and clients have yet to do although nothing is in their way, as clauses.</summary>
+    public IEnumerable<string> Backlog => Client?.Backlog is { } open ? PeerBacklog.Of(_world).Prepend(open) : PeerBacklog.Of(_world);
 
     /// <summary>Records a violation, if there is one and safety is checked.</summary>
     public void Note(string? violation) => Recorder.Safety.Note(Experiment.SafetyChecks ? violation : null);

@@ -9,6 +9,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Actors;
+using Aurigraph.Simulation.Clients;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Load.Operations;
@@ -19,6 +20,7 @@ using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 using Aurigraph.Worlds.Load;
 using Aurigraph.Worlds.Recording;
 
@@ -41,6 +43,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly SimulatedDriver? _driver;
     private readonly ClientSocket? _socket;
     private readonly LaneKeeper? _keeper;
+    private readonly bool _hasDoor;
     private ClientPath? _path;
     private readonly long _openMax;
     private readonly ApplyClock _apply = new();
@@ -62,6 +65,7 @@ internal sealed class SimulatedNode : IOperationTarget
         (_experiment, _recorder, _clients) = (parts.Experiment, parts.Recorder, parts.Clients);
         _generator = new SeededGenerator(parts.Experiment.Seed).Derive("node", settings.Self.Key);
         (Clock, _keeper) = (new NodeClock(parts.Kernel), parts.Lanes);
+        _hasDoor = parts.Full?.Client is not null && settings.IsOrigin;
         NetworkNode = parts.Network.AddNode(settings.Self, container.Network, index, container.Definition.Region);
         (_threads, _driver) = (container.Loops.Count > 0 ? CreateThreads() : null, parts.Driver);
         if (_threads is not null && settings.IsOrigin)
@@ -115,6 +119,9 @@ internal sealed class SimulatedNode : IOperationTarget
 
     /// <summary>Its lanes; null whenever <see cref="Peers"/> is.</summary>
     public SimulatedLanes? Lanes { get; private set; }
+
+    /// <summary>The endpoints of its latest incarnation; null unless the world has a <see cref="RecipeClient"/> that may use it.</summary>
+    public ClientDoor? Door { get; private set; }
 
     /// <summary>Whether it speaks the newest protocol version from its next start on, whatever the scenario holds it at.</summary>
     public bool IsUpgraded { get; set; }
@@ -191,11 +198,13 @@ internal sealed class SimulatedNode : IOperationTarget
         IMemoryPort memory = Container.Memory.Open(Index);
         var port = new DeferredPort();
         _gate = new ClientGate(_clients);
-        _admission = _socket is null ? null : new AdmissionGate(Id, _openMax, AdmissionGate.HorizonOf(_experiment), _recorder)
+        Door = _hasDoor ? new ClientDoor(_kernel, Id, group => Admit(group)) : null;
+        INodeProbe watchers = Door is null ? _recorder : new ProbeChain(_recorder, Door);
+        _admission = _socket is null ? null : new AdmissionGate(Id, _openMax, AdmissionGate.HorizonOf(_experiment), watchers)
         {
             MempoolCapacity = Mempool.CapacityOf(_settings.Origin),
         };
-        _probe = new IncarnationProbe(Id, (INodeProbe?)_admission ?? _recorder);
+        _probe = new IncarnationProbe(Id, (INodeProbe?)_admission ?? watchers);
         Lanes = _keeper is null ? null : new SimulatedLanes(Id, _starts, _keeper, port, Clock);
         var ports = new NodePorts
         {

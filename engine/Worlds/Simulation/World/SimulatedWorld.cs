@@ -150,7 +150,7 @@ internal sealed class SimulatedWorld : IDisposable
         Recorder.Transactions.InFlight == 0 && Operations is null or { IsQuiet: true } && !Lagging.Any() && !Unfinished.Any();
 
     /// <summary>What else a run in full detail must finish in order to recover, as clauses.</summary>
-    public IEnumerable<string> Unfinished => Full is not null && Experiment.MustRecover ? PeerBacklog.Of(this) : [];
+    public IEnumerable<string> Unfinished => Full is not null && Experiment.MustRecover ? Full.Backlog : [];
 
     /// <summary>The running nodes that follow the log and have not applied all committed entries.</summary>
     public IEnumerable<SimulatedNode> Lagging => Nodes.Where(n => n.IsUp && n.Follows

@@ -85,8 +85,10 @@ public sealed class ArchiveFeed : IArchive, IStateStore, INodeProbe
     }
 
     /// <summary>Counts a time for which the node has run towards the age of its full segments. Nothing else makes them older.</summary>
+    /// <param name="passed">Returns that time. It is called on the writer's thread, so that a wait for the disk does not count for the
+    /// segments that fill up right after it.</param>
     /// <returns>Completes when that is durable; never if it fails, which stops the node.</returns>
-    public Task AgeAsync(TimeSpan passed) => OnWriterAsync(() => _archive.Age(passed));
+    public Task AgeAsync(Func<TimeSpan> passed) => OnWriterAsync(() => _archive.Age(passed()));
 
     /// <summary>Deletes the oldest segments. What they held, and any gap before their end, no longer counts as missing.
     /// What another archive has been taking since the last call stays, because its export may need that.</summary>

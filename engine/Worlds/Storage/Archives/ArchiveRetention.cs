@@ -16,6 +16,7 @@ public sealed class ArchiveRetention(ArchiveFeed archive, Duration? retention, F
     private static readonly TimeSpan StepMin = TimeSpan.FromMinutes(1);
 
     private (long Timestamp, DateTimeOffset TimeOfDay) _looked = (time.GetTimestamp(), time.GetUtcNow());
+    private long _agedAt = time.GetTimestamp();
 
     /// <summary>The time from one look to the next.</summary>
     public TimeSpan Interval { get; } =
@@ -34,7 +35,7 @@ public sealed class ArchiveRetention(ArchiveFeed archive, Duration? retention, F
         TimeSpan passed = time.GetElapsedTime(_looked.Timestamp, now.Timestamp);
         TimeSpan step = now.TimeOfDay - _looked.TimeOfDay - passed;
         _looked = now;
-        Task aged = archive.AgeAsync(passed);
+        Task aged = archive.AgeAsync(TakePassed);
         if (retention is not { } kept)
             return aged;
         if (step.Duration() >= StepMin)
@@ -42,5 +43,11 @@ public sealed class ArchiveRetention(ArchiveFeed archive, Duration? retention, F
                 + $"{(long)step.Duration().TotalSeconds} s. The retention counts only the time for which the node runs, so this deletes "
                 + "nothing. Check the clock");
         return archive.ExpireAsync(kept.ToTimeSpan(), neededFrom(), Deleting);
+    }
+
+    private TimeSpan TakePassed()
+    {
+        (long before, _agedAt) = (_agedAt, time.GetTimestamp());
+        return time.GetElapsedTime(before, _agedAt);
     }
 }

@@ -7,6 +7,7 @@ using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Tests.Endpoints;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
+using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 using Aurigraph.V11;

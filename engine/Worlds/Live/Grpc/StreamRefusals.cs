@@ -1,20 +1,19 @@
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
-using Aurigraph.Node.Transactions;
+using Aurigraph.Node.Intake;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Grpc;
 
-/// <summary>Keeps the transactions of a stream from overtaking one that the node has refused for lack of room: with ordered nonces they
-/// would make its nonce too old. The stream takes nothing until the client sends that transaction again. Not thread-safe.</summary>
+/// <summary>Words the refusals with which a gRPC stream keeps its <see cref="StreamOrder"/>. Not thread-safe.</summary>
 /// <param name="ordersNonces">Whether the network orders nonces. Otherwise nothing is held back.</param>
 /// <param name="settings">The clock, and how long a client has to send the transaction again.</param>
-internal sealed class StreamOrder(bool ordersNonces, EndpointSettings settings)
+internal sealed class StreamRefusals(bool ordersNonces, EndpointSettings settings)
 {
     private const string Advice = "send the first transaction that was refused again later, and then all that followed it, in their order";
 
-    private (long Payer, ulong Nonce)? _awaited;
+    private readonly StreamOrder _order = new();
     private long _refusedAt;
 
     /// <summary>The refusal of transactions that would overtake another.</summary>
@@ -26,7 +25,8 @@ internal sealed class StreamOrder(bool ordersNonces, EndpointSettings settings)
     {
         if (!ordersNonces || !RejectionReplies.IsTemporary(refusal))
             return refusal;
-        (_awaited, _refusedAt) = (KeyOf(transaction), settings.Clock.GetTimestamp());
+        _order.OnRefused(transaction);
+        _refusedAt = settings.Clock.GetTimestamp();
         return refusal with { Expected = Advice };
     }
 
@@ -38,21 +38,9 @@ internal sealed class StreamOrder(bool ordersNonces, EndpointSettings settings)
     /// refused for ever.</exception>
     public int CountOvertaking(ReadOnlySpan<byte> transactions, int size)
     {
-        if (_awaited is not { } awaited)
-            return 0;
-        int count = 0;
-        while (count * size < transactions.Length && KeyOf(transactions[(count * size)..]) != awaited)
-            count++;
-        if (count == 0)
-            _awaited = null;
-        else if (settings.Clock.GetElapsedTime(_refusedAt) >= settings.KeepAliveTimeout)
+        int count = _order.CountOvertaking(transactions, size);
+        if (count > 0 && settings.Clock.GetElapsedTime(_refusedAt) >= settings.KeepAliveTimeout)
             throw new RequestRefusedException(Overtaking with { Expected = $"in a new stream, {Advice}" });
         return count;
-    }
-
-    private static (long Payer, ulong Nonce) KeyOf(ReadOnlySpan<byte> transaction)
-    {
-        var head = Transfer.Read(transaction);
-        return (head.From, head.Nonce);
     }
 }

@@ -1,12 +1,11 @@
-using Aurigraph.Live.Intake;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
+using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
-using Aurigraph.Units;
 
-namespace Aurigraph.Live.Tests.Intake;
+namespace Aurigraph.Node.Tests.Intake;
 
 public sealed class OutcomeReportsTests
 {

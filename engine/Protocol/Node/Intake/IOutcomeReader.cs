@@ -1,11 +1,10 @@
-using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 
-namespace Aurigraph.Live.Intake;
+namespace Aurigraph.Node.Intake;
 
 /// <summary>A submitter that also wants to know what the ledger did with its transactions.</summary>
-internal interface IOutcomeReader : ISubmitter
+public interface IOutcomeReader : ISubmitter
 {
     /// <summary>Follows each <see cref="ISubmitter.OnFinal"/> once, with the same transactions. Must not block.</summary>
     /// <param name="first">Index of the first one among those submitted together.</param>

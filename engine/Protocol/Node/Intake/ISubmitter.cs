@@ -1,6 +1,6 @@
 using Aurigraph.Node.Ports;
 
-namespace Aurigraph.Live.Nodes;
+namespace Aurigraph.Node.Intake;
 
 /// <summary>Receives the outcome of transactions that were submitted together. Called on the node's threads, once for each transaction that
 /// became final or was rejected while the node ran. Must not block.</summary>

@@ -2,10 +2,10 @@ using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 
-namespace Aurigraph.Live.Nodes;
+namespace Aurigraph.Node.Intake;
 
 /// <summary>Reports the outcome of transactions to those who submitted them.</summary>
-internal sealed class SubmitterProbe : INodeProbe
+public sealed class SubmitterProbe : INodeProbe
 {
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)

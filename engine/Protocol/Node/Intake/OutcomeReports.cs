@@ -5,14 +5,14 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
-namespace Aurigraph.Live.Intake;
+namespace Aurigraph.Node.Intake;
 
 /// <summary>Tells each <see cref="IOutcomeReader"/> the results of its transactions. A node may learn that a batch is final before or
 /// after it executes it. Both come in the order of the batches, on the node's loop, so two queues are merged.</summary>
 /// <param name="self">The node.</param>
 /// <param name="waitingMax">Most final transactions that wait for a lagging ledger; the oldest then get no result. 0 on a node that
 /// executes nothing.</param>
-internal sealed class OutcomeReports(NodeId self, long waitingMax) : INodeProbe
+public sealed class OutcomeReports(NodeId self, long waitingMax) : INodeProbe
 {
     private readonly Queue<FinalGroup> _final = new();
     private readonly Queue<PassedBatch> _executed = new();

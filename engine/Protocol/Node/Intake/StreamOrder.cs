@@ -1,0 +1,35 @@
+using Aurigraph.Node.Transactions;
+
+namespace Aurigraph.Node.Intake;
+
+/// <summary>Keeps the transactions of a client's stream from overtaking one that the node has refused for lack of room: with ordered nonces
+/// they would make its nonce too old. The stream takes nothing until the client sends that transaction again. Pure.</summary>
+public sealed class StreamOrder
+{
+    private (long Payer, ulong Nonce)? _awaited;
+
+    /// <summary>The node has refused the next transaction of the stream, and may take it later.</summary>
+    public void OnRefused(ReadOnlySpan<byte> transaction) => _awaited = KeyOf(transaction);
+
+    /// <summary>Returns how many of the next transactions must be refused, because they would overtake another. The one after them may be
+    /// submitted.</summary>
+    /// <param name="transactions">At least one transaction, one after the other.</param>
+    /// <param name="size">The size of each in bytes.</param>
+    public int CountOvertaking(ReadOnlySpan<byte> transactions, int size)
+    {
+        if (_awaited is not { } awaited)
+            return 0;
+        int count = 0;
+        while (count * size < transactions.Length && KeyOf(transactions[(count * size)..]) != awaited)
+            count++;
+        if (count == 0)
+            _awaited = null;
+        return count;
+    }
+
+    private static (long Payer, ulong Nonce) KeyOf(ReadOnlySpan<byte> transaction)
+    {
+        var head = Transfer.Read(transaction);
+        return (head.From, head.Nonce);
+    }
+}

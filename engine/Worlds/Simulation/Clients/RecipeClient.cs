@@ -1,0 +1,117 @@
+using Aurigraph.Experiment;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
+using Aurigraph.Simulation.Ledgers;
+using Aurigraph.Simulation.Time;
+using Aurigraph.Simulation.World;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Clients;
+
+/// <summary>A client beside the load that follows the recipe of docs/guide/clients.md with a payer of its own. It sends its open transfers
+/// again to another node whenever a stream ends, and checks every answer that it gets.</summary>
+/// <param name="world">The world.</param>
+/// <param name="ledger">Knows what was really executed.</param>
+/// <param name="draws">The source of randomness.</param>
+/// <param name="note">Takes a violation.</param>
+internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, SeededGenerator draws, Action<string?> note) : IKernelEvent
+{
+    /// <summary>The name of the property.</summary>
+    public const string Property = "client";
+
+    /// <summary>The most transfers that the recipe allows to be open.</summary>
+    public const int OpenMax = 64;
+
+    /// <summary>Every transfer whose nonce is a multiple of this asks for more than any account has.</summary>
+    private const ulong UncoveredEvery = 5;
+
+    private const int NewTransfersMax = 3;
+
+    /// <summary>A gateway, or the client's own network, ends streams at any time.</summary>
+    private const double LossChance = 0.05;
+
+    private static readonly Duration Interval = Duration.FromMilliseconds(100);
+    private static readonly Duration Patience = Duration.FromSeconds(5);
+
+    private readonly SortedSet<ulong> _open = [];
+    private RecipeStream? _stream;
+    private VirtualTime _answeredAt;
+    private ulong _lastNonce;
+    private int _turn;
+
+    /// <summary>Describes the open transfers as a clause; null if there are none, or no node could settle them now.</summary>
+    public string? Backlog => _open.Count > 0 && world.Recorder.Leadership.CanCommit && OpenDoors().Length > 0
+        ? $"a client that follows the recipe has not learned the outcome of its transfer {_open.Min}" : null;
+
+    private ExperimentDefinition Experiment => world.Experiment;
+
+    private long Payer => PayerOf(Experiment)!.Value;
+
+    /// <summary>The account that the client pays from; null if the experiment has no such client. It needs ordered nonces, nodes that
+    /// report outcomes, and a load that does not count answers.</summary>
+    public static long? PayerOf(ExperimentDefinition experiment) => experiment is
+    {
+        Simulation.Irregular: > 0,
+        Storage.Nonces: NonceRule.Ordered,
+        Workload: { SubmitTo: not NodeRole.Slim, Closed: null, Retry: null, Accounts.Count: > 1 and long accounts },
+    } ? accounts - 1 : null;
+
+    /// <summary>Makes new transfers while the load lasts, and sends all that are due.</summary>
+    public void Fire(long argument)
+    {
+        VirtualTime now = world.Kernel.Now;
+        world.Kernel.PostAfter(Interval * Experiment.Live.Slowdown, this);
+        bool isLoading = now < world.Window.End;
+        _answeredAt = _open.Count == 0 ? now : _answeredAt;
+        for (long more = isLoading ? 1 + draws.NextInt64(NewTransfersMax) : 0; more > 0 && HasRoom(); more--)
+            _open.Add(++_lastNonce);
+        bool isLost = (isLoading && draws.NextDouble() < LossChance) || now - _answeredAt >= Patience * Experiment.Live.Slowdown;
+        if (isLost || _stream is null or { HasEnded: true })
+            (_stream, _answeredAt) = (OpenStream(), now);
+        _stream?.Send(_open);
+    }
+
+    /// <summary>Returns the transfer with a nonce.</summary>
+    public byte[] BytesOf(ulong nonce)
+    {
+        byte[] bytes = new byte[(Experiment.Workload.TransactionSize + Experiment.Crypto.SignatureSize).Bytes];
+        new Transfer(Payer, 0, nonce % UncoveredEvery == 0 ? long.MaxValue : 1, nonce).Write(bytes);
+        return bytes;
+    }
+
+    /// <summary>Records a violation.</summary>
+    public void Note(string violation) => note($"{Property}: {violation}");
+
+    /// <summary>Takes an answer, also from a stream that the client has left.</summary>
+    public void OnResult(RecipeStream stream, ulong nonce, TransferResult result)
+    {
+        _answeredAt = world.Kernel.Now;
+        if (result.Outcome == TransferOutcome.Unknown)
+        {
+            stream.End();
+            return;
+        }
+        bool isCovered = nonce % UncoveredEvery != 0;
+        EarlierTransfer earlier = isCovered ? EarlierTransfer.Applied : EarlierTransfer.Uncovered;
+        bool isRight = result.IsSkipped
+            ? result.Earlier == EarlierTransfer.Unknown || result.Earlier == earlier
+            : result.Outcome == (isCovered ? TransferOutcome.Applied : TransferOutcome.Uncovered);
+        if (!isRight || ledger.EntryOf(Payer, nonce) is not { } entry)
+            Note($"{stream.Door.Node} reports {result.Outcome} after {result.Earlier} for transfer {nonce}, which is not true");
+        else if (result is { IsSkipped: true, Earlier: EarlierTransfer.Unknown } && MustRemember(stream.Door, entry))
+            Note($"{stream.Door.Node} cannot tell the outcome of transfer {nonce}, which it has executed in entry {entry}");
+        // Where a node rightly cannot tell, the client looks the transfer up in the export.
+        _open.Remove(nonce);
+    }
+
+    private bool HasRoom() => _open.Count == 0 || _lastNonce + 1 < _open.Min + OpenMax;
+
+    private bool MustRemember(ClientDoor door, LogIndex entry) =>
+        door.ExecutesFrom <= entry && world.Recorder.Transactions.Submitted <= RecentTransfers.Capacity;
+
+    private ClientDoor[] OpenDoors() =>
+        [.. world.Nodes.Where(n => n.Door is { IsClosed: false } && n.Peers!.Readiness.Judge().NotReady is null).Select(n => n.Door!)];
+
+    private RecipeStream? OpenStream() =>
+        OpenDoors() is [_, ..] doors ? new RecipeStream(this, doors[++_turn % doors.Length], draws) : null;
+}
