@@ -21,6 +21,7 @@ public static class IgnoredSettings
         new("deployment.quotaPeriod", e => e.Deployment.QuotaPeriod != Duration.FromMilliseconds(100), "the period is 100ms"),
         new("machine", e => e.Machine is not { CoreSpeed: 1, CryptoSpeed: 1 }, "the cores of this machine keep their speed"),
         new("network", e => !e.Live.EmulateNetwork && HasNarrowLinks(e), "bandwidths apply only with --emulate-network"),
+        new("network.compression.ratio", e => e.Network.Compression is not null, "messages become as small as Snappy makes them"),
         new("node.applyParallelism", e => e.ApplyParallelism > 1, "a node applies one transaction after the other"),
         new("runtime.pauses", e => e.Pauses is not null, "a process pauses only for its own garbage collection"),
         new("runtime.startup", e => e.Startup > Duration.Zero, "a node starts as fast as it can"),

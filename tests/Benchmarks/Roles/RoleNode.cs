@@ -61,7 +61,7 @@ internal sealed class RoleNode : INetworkPort, IArrivals, INodeProbe
         _neighbours = neighbours;
         SocketNetworkOptions options = SocketOptions(experiment);
         var network = new SocketNetwork(options, this, null, OnNetworkEvent);
-        _sockets.Bind(network);
+        _sockets.Bind(network, network);
         network.Start();
         foreach (NodeId peer in options.Peers.Keys)
             network.Connect(peer);

@@ -11,7 +11,7 @@ public sealed class DeferredNetworkTests
     {
         await using var pair = new Pair();
         var port = new DeferredNetwork();
-        port.Bind(pair.NetworkA);
+        port.Bind(pair.NetworkA, pair.NetworkA);
         port.Send(Pair.B, Inbox.Message(1), TrafficClass.Control);
         port.Close();
         port.Send(Pair.B, Inbox.Message(2), TrafficClass.Control);

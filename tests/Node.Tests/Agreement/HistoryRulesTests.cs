@@ -125,14 +125,14 @@ public sealed class HistoryRulesTests
         other.Rules.Greeted(one.Id, one.Incarnation, compares: true);
     }
 
-    /// <summary>Exchanges notices, as bytes, until each side has answered the other's answer.</summary>
+    /// <summary>Exchanges notices until each side has answered the other's answer.</summary>
     private static void Meet(Member one, Member other)
     {
         Greet(one, other);
         for (int turn = 0; turn < 6; turn++, (one, other) = (other, one))
         {
             var notice = new PeerNotice(5, 5, 3) { History = one.Rules.NoticeFor(other.Id) };
-            other.Rules.Heard(one.Id, PeerNotice.Read(notice.ToPayload()));
+            other.Rules.Heard(one.Id, notice);
             other.Rules.Judge();
         }
     }

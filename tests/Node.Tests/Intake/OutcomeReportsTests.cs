@@ -4,6 +4,7 @@ using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
+using TransferOutcome = Aurigraph.Node.Ledger.TransferOutcome;
 
 namespace Aurigraph.Node.Tests.Intake;
 

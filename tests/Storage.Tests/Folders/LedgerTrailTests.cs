@@ -21,7 +21,7 @@ public sealed class LedgerTrailTests : IDisposable
         Save(trail, 1, LedgerTrail.Capacity - 5);
         Save(trail, LedgerTrail.Capacity - 4, Last);
 
-        var read = TrailFile.Read(LocalMachine.At(_folder.Path));
+        LedgerTrail read = TrailFile.Read(LocalMachine.At(_folder.Path));
 
         Assert.Equal((-7, Point(Last)), (read.Ledger, read.Head));
         Assert.Equal(Point(11), read.Find(new LogIndex(11)));
@@ -34,7 +34,7 @@ public sealed class LedgerTrailTests : IDisposable
         // The first page of a process is never mapped, so reading it gives an input/output error.
         File.CreateSymbolicLink(Path.Combine(_folder.Path, TrailFile.Name), "/proc/self/mem");
 
-        var trail = TrailFile.Read(LocalMachine.At(_folder.Path));
+        LedgerTrail trail = TrailFile.Read(LocalMachine.At(_folder.Path));
         Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
         Save(trail, 1, 3);
 
@@ -50,7 +50,7 @@ public sealed class LedgerTrailTests : IDisposable
         bytes[^20] ^= 4;
         File.WriteAllBytes(file, bytes);
 
-        var read = TrailFile.Read(LocalMachine.At(_folder.Path));
+        LedgerTrail read = TrailFile.Read(LocalMachine.At(_folder.Path));
 
         Assert.Equal(Point(2), read.Head);
         Assert.Null(read.Find(new LogIndex(3)));

@@ -14,10 +14,11 @@ public sealed class NodeRefusalsTests
 
     [Theory]
     [InlineData("anyone could join the cluster", "live.listen=0.0.0.0")]
-    [InlineData("workload.submitTo", "live.basePort=9000", "workload.submitTo=leader")]
+    [InlineData("workload.transactionSize", "live.basePort=9000", "workload.transactionSize=16B")]
+    [InlineData(null, "live.basePort=9000", "workload.submitTo=leader", "faults=[{ at: 1s, slow: leader, cpu: 50%, for: 1s }]")]
     [InlineData(null, "live.listen=0.0.0.0", "live.secret=cluster.secret")]
     [InlineData(null, "live.listen=127.0.0.1")]
-    [InlineData(null, "workload.submitTo=leader")]
+    [InlineData(null, "workload.transactionSize=16B")]
     public void A_scenario_for_nodes_that_they_would_refuse_gets_a_warning(string? cause, params string[] overrides)
     {
         ScenarioReading reading = ScenarioReader.ReadText(Plain, "plain.yaml", overrides);

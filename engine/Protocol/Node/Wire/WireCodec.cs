@@ -14,8 +14,8 @@ namespace Aurigraph.Node.Wire;
 /// digest; a second CRC-32C in the fields of each part covers them. Neither checksum protects against forgery; TLS does.</para>
 /// <para>Bodies inside appends are the exception: the leader has checked their digests, so followers only look for damage on the way. The
 /// checksum of such a frame is XORed with the CRC-32C of the list of its bodies' CRC-32Cs (docs/internals/consensus.md).</para>
-/// <para>Only materialised messages can be encoded, not the descriptions that simulations use. Encoding never copies bodies; decoding does
-/// only on request. The state of a snapshot and its configuration of members are part of the snapshot's own bytes.</para></summary>
+/// <para>Only materialised messages can be encoded, not the descriptions that simulations use. Bodies are copied only on
+/// request. The state of a snapshot and its configuration of members are part of the snapshot's own bytes.</para></summary>
 public static partial class WireCodec
 {
     /// <summary>The version of the layout of frames. What a node may send in them follows from the protocol version, on which the two
@@ -59,6 +59,22 @@ public static partial class WireCodec
         BinaryPrimitives.WriteUInt32LittleEndian(span[ChecksumAt..], checksum);
         head.Advance(headSize);
         return headSize;
+    }
+
+    /// <summary>Encodes a message in one piece, with copies of its bodies. See <see cref="Encode"/> for the errors.</summary>
+    public static void EncodeWhole(NodeId from, NodeId to, NetworkMessage message, IBufferWriter<byte> frame)
+    {
+        var head = new ArrayBufferWriter<byte>();
+        List<WireBody> bodies = [];
+        Encode(from, to, message, head, bodies);
+        int copied = 0;
+        foreach ((int at, ReadOnlyMemory<byte> body) in bodies)
+        {
+            frame.Write(head.WrittenSpan[copied..at]);
+            frame.Write(body.Span);
+            copied = at;
+        }
+        frame.Write(head.WrittenSpan[copied..]);
     }
 
     /// <summary>Returns the length of a frame from its first bytes. Checks only length and version.</summary>

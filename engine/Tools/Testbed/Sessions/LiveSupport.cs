@@ -15,40 +15,43 @@ public static class LiveSupport
         .Select(c => ProcessBudget.Shortage(experiment, c))
         .OfType<string>();
 
-    /// <summary>Returns an error for each unsupported setting.</summary>
+    /// <summary>Returns an error for each setting that a live run does not support.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="inProcess">Whether all nodes run in one process.</param>
     public static IEnumerable<string> Faults(ExperimentDefinition experiment, bool inProcess)
     {
         if (inProcess && experiment.Live.CoreShare < 1)
             yield return "live.coreShare: containers cannot be limited when all nodes run in one process; remove --in-process, or use 1";
+        foreach (string error in OfNodes(experiment).Concat(OfLoad(experiment)).Concat(LiveFaultSupport.Unsupported(experiment, inProcess)))
+            yield return error;
+    }
+
+    /// <summary>Returns an error for each setting that a node cannot run with. The load and the faults do not concern it.</summary>
+    public static IEnumerable<string> OfNodes(ExperimentDefinition experiment)
+    {
         if (experiment.Workload.TransactionSize.Bytes < Transfer.MinSize)
             yield return $"workload.transactionSize: {experiment.Workload.TransactionSize} cannot hold a transfer; " +
                 $"live runs need at least {Transfer.MinSize}B";
         if (experiment.Workload.Accounts.Count > MaxAccounts)
             yield return $"workload.accounts.count: {experiment.Workload.Accounts.Count} balances do not fit into the memory and " +
                 $"snapshots of a node; live runs support at most {MaxAccounts}";
+        if (experiment.Workload.UsesTls && experiment.Live.Certificates is null)
+            yield return "workload.client.tls: nodes need a certificate for that; set `live.certificates`, or remove the key";
+        if (!experiment.Consensus.Protocol.ToleratesFailures && experiment.FirstMembers.Skip(1).Any())
+            yield return $"consensus.protocol: `{experiment.Consensus.Protocol.Name}` loses acknowledged transactions if one " +
+                "validator loses its disk; live runs need another protocol, or a single validator";
+    }
+
+    private static IEnumerable<string> OfLoad(ExperimentDefinition experiment)
+    {
         if (experiment.Workload.Closed is not null)
             yield return "workload.arrival: clients that wait for answers (`closed`) are not supported yet in live runs; " +
                 "use `poisson` or `constant`";
-        if (experiment.Workload.UsesTls && experiment.Live.Certificates is null)
-            yield return "workload.client.tls: nodes need a certificate for that; set `live.certificates`, or remove the key";
         if (experiment.Workload.ToLeader)
             yield return "workload.submitTo: `leader` is not supported yet in live runs; use `validator`";
-        if (experiment.Batching.Policy == BatchingPolicy.Waiting)
-            yield return "batching.policy: `waiting` is not supported yet in live runs; use `age`";
         if (experiment.Workload.Retry is not null)
             yield return "workload.retry: not supported yet in live runs; use `none`";
         if (experiment.Workload.Operations is not null)
             yield return "workload.operations: not supported yet in live runs; use `none`";
-        if (experiment.Network.MessageBatching.MaxDelay > Units.Duration.Zero)
-            yield return "network.messageBatching: not supported yet in live runs; use a `maxDelay` of 0ms";
-        if (experiment.Network.Compression is not null)
-            yield return "network.compression: not supported yet in live runs; use the codec `none`";
-        if (!experiment.Consensus.Protocol.ToleratesFailures && experiment.FirstMembers.Skip(1).Any())
-            yield return $"consensus.protocol: `{experiment.Consensus.Protocol.Name}` loses acknowledged transactions if one " +
-                "validator loses its disk; live runs need another protocol, or a single validator";
-        foreach (string error in LiveFaultSupport.Unsupported(experiment, inProcess))
-            yield return error;
     }
 }

@@ -12,7 +12,7 @@ public static class NodeRefusals
     {
         if (reading is not { LeavesPortsOpen: false, Experiment: { } experiment })
             return [];
-        return LiveSupport.Faults(experiment, inProcess: false).Prepend(experiment.Live.ExposureOf("nodes")).OfType<string>()
+        return LiveSupport.OfNodes(experiment).Prepend(experiment.Live.ExposureOf("nodes")).OfType<string>()
             .Select(cause => new ScenarioWarning("live.node-refuses", $"`node` refuses this scenario: {cause.TrimEnd('.')}."));
     }
 }

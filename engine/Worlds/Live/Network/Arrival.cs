@@ -21,7 +21,7 @@ public readonly struct Arrival
     /// <summary>The lane it arrived on.</summary>
     public TrafficClass Class { get; }
 
-    /// <summary>Its size on the wire: its <see cref="NetworkMessage.WireSize"/>.</summary>
+    /// <summary>Its size on the wire: its <see cref="NetworkMessage.WireSize"/>, unless it was compressed.</summary>
     public long Bytes { get; }
 
     /// <summary>Confirms that the node has the message. The sender may then send as many bytes again. Call it once, from any

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Aurigraph.Live.Network.Agreement;
+using Aurigraph.Live.Network.Packing;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
@@ -23,14 +24,7 @@ internal sealed class IncomingLane(
         if (announced > maxFrame)
             throw new ConnectionException(RefusalKind.Oversize,
                 $"a frame of {announced} bytes was announced; expected at most {maxFrame}: run the same scenario on both nodes");
-        try
-        {
-            return WireCodec.LengthOf(start, maxFrame);
-        }
-        catch (WireFormatException fault)
-        {
-            throw Refuse(fault);
-        }
+        return IsPacked(start) && announced > ClientConnection.FrameHeader ? announced : LengthOfMessage(start);
     }
 
     /// <inheritdoc/>
@@ -43,13 +37,51 @@ internal sealed class IncomingLane(
             ledger.Delivered(frame.Length, early);
             return;
         }
-        WireEnvelope envelope = Decode(frame, !isOwned);
-        if (envelope.From != peer || envelope.To != self)
-            throw new ConnectionException(RefusalKind.Frame,
-                $"a frame is addressed from {envelope.From} to {envelope.To}; expected {peer} to {self}");
+        NetworkMessage last = IsPacked(frame.Span) ? DeliverAllButLast(frame.Span, ledger) : MessageIn(frame, copyBodies: !isOwned);
         tally.Received(frame.Length);
-        arrivals.Arrived(new Arrival(peer, envelope.Message, trafficClass, ledger, frame.Length, early));
+        arrivals.Arrived(new Arrival(peer, last, trafficClass, ledger, frame.Length, early));
     }
+
+    /// <summary>Unpacks a compressed frame. Its last message is returned, and carries the credit for all of them.</summary>
+    private NetworkMessage DeliverAllButLast(ReadOnlySpan<byte> packed, CreditLedger ledger)
+    {
+        ReadOnlyMemory<byte> rest = PackedFrames.Unpack(packed[ClientConnection.FrameHeader..], maxFrame);
+        for (bool isFirst = true; ; isFirst = false)
+        {
+            int length = rest.Length < WireFormat.Frame ? int.MaxValue : LengthOfMessage(rest.Span);
+            if (length > rest.Length)
+                throw new ConnectionException(RefusalKind.Frame, "a compressed frame ends in the middle of a message");
+            // A body must not keep the other messages in memory.
+            NetworkMessage message = MessageIn(rest[..length], copyBodies: !isFirst || length < rest.Length);
+            rest = rest[length..];
+            if (rest.IsEmpty)
+                return message;
+            arrivals.Arrived(new Arrival(peer, message, trafficClass, ledger, bytes: 0, early: 0));
+        }
+    }
+
+    private NetworkMessage MessageIn(ReadOnlyMemory<byte> frame, bool copyBodies)
+    {
+        WireEnvelope envelope = Decode(frame, copyBodies);
+        return envelope.From == peer && envelope.To == self
+            ? envelope.Message
+            : throw new ConnectionException(RefusalKind.Frame,
+                $"a frame is addressed from {envelope.From} to {envelope.To}; expected {peer} to {self}");
+    }
+
+    private int LengthOfMessage(ReadOnlySpan<byte> start)
+    {
+        try
+        {
+            return WireCodec.LengthOf(start, maxFrame);
+        }
+        catch (WireFormatException fault)
+        {
+            throw Refuse(fault);
+        }
+    }
+
+    private static bool IsPacked(ReadOnlySpan<byte> frame) => frame[4] == PackedFrames.FrameType;
 
     private bool IsNotice(ReadOnlySpan<byte> frame) => Noticed is not null && frame[4] == NoticeFrames.FrameType;
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Aurigraph.Live.Network.Agreement;
+using Aurigraph.Live.Network.Packing;
 using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
@@ -22,6 +23,7 @@ internal sealed class PeerLane
     private readonly NodeId _peer;
     private readonly TrafficClass _class;
     private readonly SendQueue _queue;
+    private readonly LanePacker? _packer;
     private readonly BackOff _backOff;
     private readonly Redial _redial;
     private readonly long _maxFrame;
@@ -38,6 +40,9 @@ internal sealed class PeerLane
     {
         (_network, _options, _peer, _class) = (network, options, peer, trafficClass);
         _queue = new SendQueue(options.PeerBuffer.Bytes);
+        // The release that brought queries also brought compressed frames.
+        if (options.Packing is { } packing)
+            _packer = new LanePacker(options, packing, peer, trafficClass, _queue, () => IsConnected && _knowsQueries);
         _maxFrame = options.MaxFrameOf(trafficClass).Bytes;
         _backOff = new BackOff(options.BackOffMin, options.BackOffMax, Random.Shared.NextDouble);
         _redial = new Redial(network.SilencePace, options.Time);
@@ -68,7 +73,7 @@ internal sealed class PeerLane
                 $"A {message.GetType().Name} has {message.WireSize} bytes, more than the largest frame of its class with {_maxFrame}: "
                 + "put less into one message, or raise the limit.",
                 nameof(message));
-        SendResult result = _queue.Add(_options.Self, _peer, message);
+        SendResult result = _packer?.Send(message) ?? _queue.Add(_options.Self, _peer, message);
         if (Volatile.Read(ref _started) == 0)
             Start();
         return result;

@@ -59,10 +59,7 @@ internal sealed class SendQueue(long bound)
         {
             if (!HasRoom(size))
                 return SendResult.Full;
-            _bodies.Clear();
-            _head.ResetWrittenCount();
-            WireCodec.Encode(from, to, message, _head, _bodies);
-            AddFrame(_head.WrittenSpan, size);
+            AddMessage(from, to, message);
         }
         _signal.Set();
         return SendResult.Accepted;
@@ -76,16 +73,36 @@ internal sealed class SendQueue(long bound)
         {
             if (!HasRoom(size))
                 return SendResult.Full;
-            _bodies.Clear();
-            Span<byte> head = stackalloc byte[ClientConnection.FrameHeader];
-            BinaryPrimitives.WriteInt32LittleEndian(head, size);
-            head[4] = type;
-            if (!payload.IsEmpty)
-                _bodies.Add(new WireBody(ClientConnection.FrameHeader, payload));
-            AddFrame(head, size);
+            AddPayload(type, payload);
         }
         _signal.Set();
         return SendResult.Accepted;
+    }
+
+    /// <summary>Whether a message has room, after some bytes that wait elsewhere. If not, that counts as a refusal.</summary>
+    public bool Admits(long size, long waiting)
+    {
+        lock (_gate)
+            return HasRoom(size, waiting);
+    }
+
+    /// <summary>Adds messages that <see cref="Admits"/> has let in, so that they are sent together.</summary>
+    public void AddAdmitted(NodeId from, NodeId to, IEnumerable<NetworkMessage> messages)
+    {
+        lock (_gate)
+        {
+            foreach (NetworkMessage message in messages)
+                AddMessage(from, to, message);
+        }
+        _signal.Set();
+    }
+
+    /// <summary>The same for a frame that stands for such messages.</summary>
+    public void AddAdmitted(byte type, ReadOnlyMemory<byte> payload)
+    {
+        lock (_gate)
+            AddPayload(type, payload);
+        _signal.Set();
     }
 
     /// <summary>Moves the next bytes, at most <paramref name="maxBytes"/>, into <paramref name="pieces"/>. Call <see cref="Sent"/> before
@@ -155,13 +172,33 @@ internal sealed class SendQueue(long bound)
         }
     }
 
-    private bool HasRoom(long size)
+    private bool HasRoom(long size, long waiting = 0)
     {
-        if (_queued == 0 || _queued + size <= bound)
+        if (_queued + waiting == 0 || _queued + waiting + size <= bound)
             return true;
         _refused = true;
         _refusals++;
         return false;
+    }
+
+    private void AddMessage(NodeId from, NodeId to, NetworkMessage message)
+    {
+        _bodies.Clear();
+        _head.ResetWrittenCount();
+        WireCodec.Encode(from, to, message, _head, _bodies);
+        AddFrame(_head.WrittenSpan, message.WireSize);
+    }
+
+    private void AddPayload(byte type, ReadOnlyMemory<byte> payload)
+    {
+        int size = ClientConnection.FrameHeader + payload.Length;
+        _bodies.Clear();
+        Span<byte> head = stackalloc byte[ClientConnection.FrameHeader];
+        BinaryPrimitives.WriteInt32LittleEndian(head, size);
+        head[4] = type;
+        if (!payload.IsEmpty)
+            _bodies.Add(new WireBody(ClientConnection.FrameHeader, payload));
+        AddFrame(head, size);
     }
 
     /// <summary>Queues a frame, with its bodies between the parts of its head. Many small bodies thus form one piece.</summary>

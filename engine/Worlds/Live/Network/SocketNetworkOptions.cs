@@ -1,5 +1,6 @@
 using System.Net;
 using Aurigraph.Live.Network.Agreement;
+using Aurigraph.Live.Network.Packing;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Threads;
 using Aurigraph.NetworkModels;
@@ -82,6 +83,9 @@ public sealed record SocketNetworkOptions
 
     /// <summary>Agrees on versions and validators with the peers; null for a network that only carries messages.</summary>
     internal NetworkAgreement? Agreement { get; init; }
+
+    /// <summary>How messages are batched and compressed; null if they are neither.</summary>
+    internal PackingOptions? Packing { get; init; }
 
     /// <summary>The protocol versions that the node speaks with peers now.</summary>
     internal VersionRange Versions => Agreement?.Range ?? VersionRange.OfRelease;

@@ -1,8 +1,12 @@
 using System.Net;
+using Akka.Dispatch;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Network.Packing;
 using Aurigraph.Live.Network.Shaping;
+using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
+using Aurigraph.NetworkModels;
 using Aurigraph.Node;
 using Aurigraph.Node.Admission;
 using Aurigraph.Node.Ledger;
@@ -73,12 +77,15 @@ internal sealed partial class LiveNode
             $"Set `network.peerBuffer` to {FrameLimits.For(new ByteCount(largest)).Bytes}B on all nodes, until the logs are compacted");
     }
 
-    private SocketNetworkOptions NetworkOptions(ExperimentDefinition experiment, AddressBook addresses, NodeCredentials credentials)
+    private SocketNetworkOptions NetworkOptions(
+        ExperimentDefinition experiment, AddressBook addresses, NodeCredentials credentials, EventLoop loop)
     {
         FrameLimits frames = NodeSettingsBuilder.FramesOf(experiment);
         return new SocketNetworkOptions
         {
             Self = Id,
+            Loop = loop,
+            Packing = PackingOf(experiment.Network, loop),
             Listen = new IPEndPoint(IPAddress.Parse(experiment.Live.Listen), addresses.Peers(Id).Port),
             Peers = addresses.All.Keys.Where(p => p != Id).ToDictionary(p => p, p => EndPointOf(addresses.Peers(p))),
             Cluster = experiment.Live.Cluster,
@@ -99,6 +106,12 @@ internal sealed partial class LiveNode
             ClientLatency = experiment.Live.EmulateNetwork ? experiment.Workload.ClientLatency : Duration.Zero,
         };
     }
+
+    private static PackingOptions? PackingOf(NetworkModel network, EventLoop loop) =>
+        network is { MessageBatching.MaxDelay.Nanoseconds: 0, Compression: null }
+            ? null
+            : new PackingOptions(network.MessageBatching, network.Compression?.Above,
+                (delay, flush) => loop.PostAt(MonotonicClock.Instance.Now + delay, new ActionRunnable(flush)));
 
     private NodeIdentity Identity(ExperimentDefinition experiment, AddressBook addresses, NodeSettings settings) => new()
     {

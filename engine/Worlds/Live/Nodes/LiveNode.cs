@@ -217,7 +217,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             IsCutOff = () => peers.Readiness.Judge().IsCutOff,
         };
         SocketNetwork network = OpenNetwork(
-            NetworkOptions(experiment, addresses, credentials) with { Loop = loop, Agreement = agreement }, new NodeArrivals(entry.Receiver),
+            NetworkOptions(experiment, addresses, credentials, loop) with { Agreement = agreement }, new NodeArrivals(entry.Receiver),
             entrance is null ? null : new ClientSessions(entrance.Submit, (int)settings.Origin.TransactionBytes, _log) { Gate = gate });
         foreach (IChore chore in peers.Chores)
             _opened.Add(new RunningChore(chore, Break));

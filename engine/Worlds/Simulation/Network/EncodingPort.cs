@@ -11,9 +11,6 @@ namespace Aurigraph.Simulation.Network;
 /// <param name="network">Carries the decoded messages.</param>
 internal sealed class EncodingPort(NodeId self, INetworkPort network) : INetworkPort
 {
-    private readonly ArrayBufferWriter<byte> _head = new();
-    private readonly List<WireBody> _bodies = [];
-
     /// <inheritdoc/>
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass) =>
         network.Send(to, WireCodec.Decode(Encode(to, message)).Message, trafficClass);
@@ -21,22 +18,10 @@ internal sealed class EncodingPort(NodeId self, INetworkPort network) : INetwork
     /// <inheritdoc/>
     public long UndeliveredTo(NodeId peer) => network.UndeliveredTo(peer);
 
-    private byte[] Encode(NodeId to, NetworkMessage message)
+    private ReadOnlyMemory<byte> Encode(NodeId to, NetworkMessage message)
     {
-        _head.ResetWrittenCount();
-        _bodies.Clear();
-        WireCodec.Encode(self, to, message, _head, _bodies);
-        byte[] frame = new byte[message.WireSize];
-        Span<byte> rest = frame;
-        int copied = 0;
-        foreach ((int at, ReadOnlyMemory<byte> body) in _bodies)
-        {
-            _head.WrittenSpan[copied..at].CopyTo(rest);
-            body.Span.CopyTo(rest[(at - copied)..]);
-            rest = rest[(at - copied + body.Length)..];
-            copied = at;
-        }
-        _head.WrittenSpan[copied..].CopyTo(rest);
-        return frame;
+        var frame = new ArrayBufferWriter<byte>((int)message.WireSize);
+        WireCodec.EncodeWhole(self, to, message, frame);
+        return frame.WrittenMemory;
     }
 }

@@ -1,11 +1,12 @@
 using System.Diagnostics;
-using Aurigraph.CommandLine.Tests.Running;
 
 namespace Aurigraph.CommandLine.Tests.Live.Services;
 
-/// <summary>Waits for conditions as long as for a command, because some of them need a whole live run on a busy machine.</summary>
+/// <summary>Waits for conditions for minutes, because some of them need a whole live run on a busy machine.</summary>
 internal static class Eventually
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+
     public static Task HoldsAsync(Func<bool> condition, Func<string> what) => HoldsAsync(() => Task.FromResult(condition()), what);
 
     public static async Task HoldsAsync(Func<Task<bool>> condition, Func<string> what)
@@ -14,8 +15,8 @@ internal static class Eventually
         using PeriodicTimer pause = new(TimeSpan.FromMilliseconds(50));
         while (!await condition())
         {
-            if (waited.Elapsed > CommandProcess.Deadline)
-                throw new TimeoutException($"This did not happen within {CommandProcess.Deadline}: {what()}");
+            if (waited.Elapsed > Patience)
+                throw new TimeoutException($"This did not happen within {Patience}: {what()}");
             await pause.WaitForNextTickAsync();
         }
     }
