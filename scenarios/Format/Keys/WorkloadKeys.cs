@@ -95,7 +95,10 @@ internal static class WorkloadKeys
         { DefaultNote = "`false`" };
     public static readonly Key<bool> Failover = new("failover", new SwitchShape(),
         "Whether clients turn to the other admitting nodes, as behind the gateway of a rollout, when their node has been down for " +
-        $"{NumberFormat.Span(GatewayChecks.FailoverDelay.Seconds)} or is not ready. Without it, they stay with their node.") { DefaultNote = "`false`" };
+        $"{NumberFormat.Span(GatewayChecks.FailoverDelay.Seconds)} or is not ready. Without it, they stay with their node.")
+    {
+        DefaultNote = "`false`",
+    };
 
     public static readonly Key<ByteCount> TransactionSize = new("transactionSize",
         Quantities.Size.Between(new ByteCount(1), new ByteCount(100_000_000)),

@@ -16,8 +16,7 @@ internal static class PeerMutants
         Of("a client gets the outcomes of other transactions of the batch", "Intake/OutcomeReports.cs", "offset += group.Count;", ""),
         Of("a notice that a broken lane has lost is not sent again", "Agreement/NetworkAgreement.cs",
             "_rules.LaneUp(peer, version);\n        _pace.Forget(peer);", "_rules.LaneUp(peer, version);"),
-        Of("only the first peer is asked for a gap", "Archives/GapFilling.cs", "foreach (NodeId peer in _peers)",
-            "foreach (NodeId peer in _peers.Take(1))"),
+        Of("an archive asks nobody for its gap", "Archives/GapFilling.cs", "_peersLeft.Enqueue(peer);", "_ = peer;"),
     ];
 
     private static Mutant Of(string name, string file, string find, string replace) =>

@@ -27,7 +27,20 @@ internal sealed class DrawnDiskFaults(Swarm swarm, Outline outline)
         // Only an archive that has filled some segments can lose them to a wrong date.
         if (outline.HasDiskFaults && outline.Slim.Nodes > 0 && swarm.Chance("late date", 0.5))
             faults.Add($"{{ at: {outline.LoadMs - 600}ms, clock: slim-1, ahead: 31d, for: 500ms }}");
-        return faults;
+        return [.. faults, .. CutsWhileWriting()];
+    }
+
+    /// <summary>One validator after the other loses power, when writes have piled up before its hanging disk.</summary>
+    private IEnumerable<string> CutsWhileWriting()
+    {
+        const int Hang = 100;
+        const int Pause = 130;
+        for (int turn = 0, at = 400; outline.HasCutsWhileWriting && at < outline.LoadMs - Hang; turn++, at += Pause)
+        {
+            string node = $"validator-{1 + (turn % outline.Validators.Nodes)}";
+            yield return $"{{ at: {at}ms, stall: {node}, for: {Hang}ms }}";
+            yield return $"{{ at: {at + Hang - 1}ms, crash: {node}, restartAfter: 1ms, disk: unsynced }}";
+        }
     }
 
     /// <summary>One node, or all of them.</summary>

@@ -149,7 +149,8 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
         const string Name = "upgrade";
         if (!outline.StartsOlder || outline.HasSequencer)
             yield break;
-        (string Role, Placement Place)[] roles = [("validator", outline.Validators), ("business", outline.Business), ("slim", outline.Slim)];
+        (string Role, Placement Place)[] roles =
+            [("validator", outline.Validators), ("business", outline.Business), ("slim", outline.Slim)];
         List<string> nodes = [.. roles.SelectMany(r => Enumerable.Range(1, r.Place.Nodes).Select(n => $"{r.Role}-{n}"))];
         int step = Math.Max(1, outline.LoadMs / swarm.Pick(Name, 2, 4) / nodes.Count);
         int left = swarm.Chance(Name, 0.2) ? 1 : 0;

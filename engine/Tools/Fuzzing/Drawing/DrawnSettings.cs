@@ -42,7 +42,10 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             return;
         }
         swarm.Always("simulation.detail", "full");
-        swarm.Always("simulation.segmentSize", "1KB", "2KB", "8KB", "8KB", "30KB", "200KB");
+        if (outline.HasCutsWhileWriting)
+            swarm.Always("simulation.segmentSize", "2KB", "4KB");
+        else
+            swarm.Always("simulation.segmentSize", "1KB", "2KB", "8KB", "8KB", "30KB", "200KB");
         swarm.Always("simulation.irregular", 0, 0.1, 0.3, 0.6);
         if (outline.StartsOlder)
             swarm.Always("live.protocolVersion", ProtocolVersions.Oldest, ProtocolVersions.Newest - 1);
@@ -119,7 +122,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("consensus.maxUncommittedBytes", outline.RoomFor(4), outline.RoomFor(40), "5GB");
         swarm.Sometimes("consensus.appendDelay", "1ms", "5ms", "10ms");
         swarm.Sometimes("consensus.promotionLag", 1, 10);
-        if (outline.HasEarlyLoss)
+        if (outline.HasEarlyLoss || outline.HasCutsWhileWriting)
             swarm.Always("consensus.retainedEntries", 1);
         else if (swarm.Chance("short log", outline.HasDiskFaults ? 0.7 : 0.35))
             swarm.Always("consensus.retainedEntries", 1, 10, 50);
@@ -165,10 +168,12 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
 
     private void Storage()
     {
-        string state = swarm.Pick("state", "disk", "disk", "changes", "whole", "ordered", "ordered");
+        string state = outline.State;
         if (state != "disk")
             swarm.Always("storage.state", "memory");
-        if (state is "whole" or "ordered")
+        if (outline.HasCutsWhileWriting)
+            swarm.Always("storage.checkpointInterval", "50ms");
+        else if (state is "whole" or "ordered")
             swarm.Always("storage.checkpointInterval", "50ms", "200ms", "1s", "5s", "30s");
         swarm.Always("storage.nonces", state == "ordered" ? "ordered" : "any");
         swarm.Sometimes("storage.engine", "leveldb", state is "disk" or "changes" ? "memory" : "rocksdb");

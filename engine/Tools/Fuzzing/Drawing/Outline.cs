@@ -23,6 +23,8 @@ internal sealed class Outline
         HasSequencer = !isLive && !IsStorm && swarm.Chance("sequencer", 0.03);
         IsFull = mayBeFull && !IsFullSize && swarm.Chance("full detail", 0.85);
         HasDiskFaults = IsFull && !HasSequencer && swarm.Chance("has disk faults", 0.7);
+        State = swarm.Pick("state", "disk", "disk", "changes", "whole", "ordered", "ordered");
+        HasCutsWhileWriting = HasDiskFaults && State is "whole" or "ordered" && swarm.Chance("cuts while writing", 0.5);
         StartsOlder = IsFull && swarm.Chance("older version", 0.25);
         NeedsSupermajority = !HasSequencer && swarm.Chance("supermajority", 0.15);
         SubmitTo = !swarm.IsOn("submitTo") ? "business"
@@ -60,6 +62,14 @@ internal sealed class Outline
 
     /// <summary>Whether it has series of power cuts and failing disks. The nodes must sync then.</summary>
     public bool HasDiskFaults { get; }
+
+    /// <summary>Where balances are kept: on <c>disk</c>, or in memory with checkpoints of <c>changes</c>, <c>whole</c> ones, or whole ones
+    /// and <c>ordered</c> nonces.</summary>
+    public string State { get; }
+
+    /// <summary>Whether validators often lose power while they write. They then compact their logs segment by segment, so that a new
+    /// segment reuses the file that was given up last.</summary>
+    public bool HasCutsWhileWriting { get; }
 
     /// <summary>Whether its nodes start with an older protocol version.</summary>
     public bool StartsOlder { get; }
