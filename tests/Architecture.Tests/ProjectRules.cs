@@ -49,7 +49,7 @@ internal static class ProjectRules
         [NativeStorage] = new(false, [Storage], ["RocksDB"]),
         [Live] = new(false, [Shared, NativeStorage],
             ["Akka.Cluster", "BouncyCastle.Cryptography", "Grpc.AspNetCore", "Npgsql", "NSec.Cryptography",
-                "OpenTelemetry.Exporter.OpenTelemetryProtocol", "StackExchange.Redis"]),
+                "OpenTelemetry.Exporter.OpenTelemetryProtocol", "Snappier", "StackExchange.Redis"]),
         ["reports"] = new(false, [Measurement, Experiment, Capacity],
             ["CsvHelper", "HarfBuzzSharp.NativeAssets.Linux", "MathNet.Numerics", "Parquet.Net", "ScottPlot", "SkiaSharp",
                 "SkiaSharp.HarfBuzz", "SkiaSharp.NativeAssets.Linux.NoDependencies", "Spectre.Console"]),

@@ -92,7 +92,8 @@ internal static class ArchiveGrowth
         string folder = Path.Combine(Path.GetDirectoryName(scenario)!, $"{segments}x{shape.SegmentBytes}");
         var archive = new Archive(folder, settings, shape, segments);
         var unsynced = new SegmentLogSettings { SegmentBytes = shape.SegmentBytes, IsSynced = false, ClosesOldFiles = true };
-        using (var log = SegmentLog.Open(LocalMachine.At(Path.Combine(archive.Folder, "archive")), unsynced, new StorageCounters(), SegmentFolder.Empty))
+        using (var log =
+            SegmentLog.Open(LocalMachine.At(Path.Combine(archive.Folder, "archive")), unsynced, new StorageCounters(), SegmentFolder.Empty))
         {
             var record = new RecordWriter();
             var body = RecordContent.Of(archive.Body);

@@ -15,7 +15,8 @@ public sealed class DurableLogStoreTests : LogStoreContract, IDisposable
     private readonly StorageCounters _counters = new();
     private readonly List<RecoveryNote> _notes = [];
     private readonly DataFolder _owner = DataFolder.Open(
-        LocalMachine.At(Directory.CreateTempSubdirectory("log-owner-").FullName), "contract", NodeId.Validator(1), null, TimeProvider.System);
+        LocalMachine.At(Directory.CreateTempSubdirectory("log-owner-").FullName), "contract", NodeId.Validator(1), null,
+            TimeProvider.System);
     private DurableLogStore _store;
 
     public DurableLogStoreTests() => _store = Open();

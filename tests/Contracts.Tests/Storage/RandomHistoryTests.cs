@@ -50,7 +50,8 @@ public sealed class RandomHistoryTests
         private readonly Completions _answers = new();
         private readonly List<RecoveryNote> _notes = [];
         private readonly DataFolder _owner = DataFolder.Open(
-            LocalMachine.At(Directory.CreateTempSubdirectory("log-owner-").FullName), "contract", NodeId.Validator(1), null, TimeProvider.System);
+            LocalMachine.At(Directory.CreateTempSubdirectory("log-owner-").FullName), "contract", NodeId.Validator(1), null,
+                TimeProvider.System);
         private DurableLogStore _store;
         private long _term = 1;
         private long _begin;

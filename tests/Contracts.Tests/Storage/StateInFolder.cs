@@ -22,7 +22,8 @@ internal sealed class StateInFolder(Func<string, StateStoreSettings, IKeyValueDa
     /// <summary>The error that stopped the store; null while it works.</summary>
     public Exception? Failure { get; private set; }
 
-    public IStateStore Store => _store ??= new DatabaseStateStore(LocalMachine.At(_folder), open(_folder, Settings), Settings, Counters, failure =>
+    public IStateStore Store =>
+        _store ??= new DatabaseStateStore(LocalMachine.At(_folder), open(_folder, Settings), Settings, Counters, failure =>
         Failure ??= failure);
 
     public void Close()

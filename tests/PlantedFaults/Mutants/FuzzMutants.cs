@@ -30,11 +30,15 @@ internal static class FuzzMutants
         new("a write without a vote erases the stored vote", "engine/Worlds/Simulation",
             new Edit("Storage/VirtualLogStore.cs", "_state = write.ProtocolState ?? _state;", "_state = write.ProtocolState;")),
         OfNode("the batches that a snapshot or checkpoint covers are never credited",
-            new Edit("Bodies/BodyExchange.cs", "if (_credits.Cover(last))", "if (last.Sequence < 0)") { Project = "engine/Protocol/Ordering" },
+            new Edit("Bodies/BodyExchange.cs", "if (_credits.Cover(last))", "if (last.Sequence < 0)")
+            {
+                Project = "engine/Protocol/Ordering",
+            },
             new Edit("Dissemination/OriginActor.cs", "if (!_blocked || _open.Count > 0 ||", "if (!_blocked || _open.Count >= 0 ||")),
         OfNode("an outage lengthens the wait for a silent validator",
             new Edit("Dissemination/OriginWindow.cs", "if (InFlight == 0)\n", "if (InFlight < 0)\n"),
-            new Edit("Dissemination/OriginActor.cs", "Duration.Min(_window.BlockTimeout, _window.ElectionTimeout)", "_window.BlockTimeout")),
+            new Edit("Dissemination/OriginActor.cs", "Duration.Min(_window.BlockTimeout, _window.ElectionTimeout)",
+                "_window.BlockTimeout")),
         .. StorageMutants.All,
         .. PeerMutants.All,
     ];

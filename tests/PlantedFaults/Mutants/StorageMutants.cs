@@ -42,7 +42,8 @@ internal static class StorageMutants
             "if (IsComplete)\n            folder.SyncFolder();", ""),
         Of("a node refuses a folder that was last used at a later time", "Folders/DataFolder.cs",
             "var folder = new DataFolder(path, found, held, time);",
-            "if (found.LastSeen - now > ClockTolerance)\n                throw new StoreFailedException(path, \"the clock is behind\", null!);\n"
+            "if (found.LastSeen - now > ClockTolerance)\n"
+            + "                throw new StoreFailedException(path, \"the clock is behind\", null!);\n"
             + "            var folder = new DataFolder(path, found, held, time);"),
         Of("an archive ages by the time of day", "Archives/ArchiveRetention.cs",
             "archive.AgeAsync(TakePassed);", "archive.AgeAsync(() => step > TimeSpan.Zero ? TakePassed() + step : TakePassed());"),

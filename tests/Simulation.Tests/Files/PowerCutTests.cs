@@ -74,7 +74,8 @@ public sealed class PowerCutTests
     }
 
     /// <summary>All that a power cut may leave of a durable file of ones, after some calls.</summary>
-    private static IEnumerable<string> Outcomes(Func<MemoryFile, SeededGenerator, Func<string>> calls) => Enumerable.Range(1, 200).Select(seed =>
+    private static IEnumerable<string> Outcomes(Func<MemoryFile, SeededGenerator, Func<string>> calls) =>
+        Enumerable.Range(1, 200).Select(seed =>
     {
         (MemoryFile file, SeededGenerator draws) = (new(), new((ulong)seed));
         file.Write(Sectors(1), 0);

@@ -75,8 +75,10 @@ public sealed class FullDetailTests
         """).Consensus.Voters);
 
     [Theory]
-    [InlineData("simulation: { detail: full }\nworkload: { accounts: { count: 1K }, stages: [ { rate: 5M/s, for: rest } ] }", "the limit is 2")]
-    [InlineData("simulation: { detail: full }\nworkload: { transactionSize: 8B, stages: [ { rate: 1/s, for: rest } ] }", "at least 32 bytes")]
+    [InlineData("simulation: { detail: full }\nworkload: { accounts: { count: 1K }, stages: [ { rate: 5M/s, for: rest } ] }",
+        "the limit is 2")]
+    [InlineData("simulation: { detail: full }\nworkload: { transactionSize: 8B, stages: [ { rate: 1/s, for: rest } ] }",
+        "at least 32 bytes")]
     [InlineData(Load + "simulation: { irregular: 10% }", "needs `simulation.detail: full`")]
     [InlineData(Load + "faults: [ { at: 1s, clock: slim-1, ahead: 1d, for: 1s } ]", "need `simulation.detail: full`")]
     public void What_a_level_of_detail_cannot_do_is_refused(string keys, string reason)

@@ -251,7 +251,8 @@ public sealed class FolderVerificationTests : IDisposable
         return file;
     }
 
-    private NodeStorage Open() => StorageProvider.Open(LocalMachine.At(_folder.Path), _settings, failure => throw failure, TimeProvider.System);
+    private NodeStorage Open() =>
+        StorageProvider.Open(LocalMachine.At(_folder.Path), _settings, failure => throw failure, TimeProvider.System);
 
     /// <summary>Writes four entries and checkpoints. The restart after the second moves the first checkpoints into a table.</summary>
     private async Task FillAsync(string layout, long lastBalanceError = 0)

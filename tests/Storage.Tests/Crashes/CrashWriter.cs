@@ -31,7 +31,8 @@ internal sealed class CrashWriter : IDisposable
     private CrashWriter(string folder)
     {
         _storage =
-            StorageProvider.Open(LocalMachine.At(folder), CrashHistory.Settings, failure => Environment.FailFast(failure.ToString()), TimeProvider.System);
+            StorageProvider.Open(LocalMachine.At(folder), CrashHistory.Settings,
+                failure => Environment.FailFast(failure.ToString()), TimeProvider.System);
         _printer = new Printer(Acknowledged);
     }
 

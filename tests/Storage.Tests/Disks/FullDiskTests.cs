@@ -14,7 +14,8 @@ public sealed class FullDiskTests : IDisposable
     private readonly TemporaryFolder _aside = new();
     private readonly DataFolder _owner;
 
-    public FullDiskTests() => _owner = DataFolder.Open(LocalMachine.At(_aside.Path), "full", NodeId.Validator(1), null, TimeProvider.System);
+    public FullDiskTests() =>
+        _owner = DataFolder.Open(LocalMachine.At(_aside.Path), "full", NodeId.Validator(1), null, TimeProvider.System);
 
     public void Dispose()
     {
@@ -62,7 +63,8 @@ public sealed class FullDiskTests : IDisposable
         using var failed = new FailureProbe();
         var settings = new NodeStorageSettings { Cluster = "full", Node = NodeId.Validator(1), SegmentSize = new ByteCount(65_536),
             State = new() { IsCompressed = false } };
-        NodeStorage storage = StorageProvider.Open(LocalMachine.At(Path.Combine(disk.Path, "node")), settings, failed.Take, TimeProvider.System);
+        NodeStorage storage =
+            StorageProvider.Open(LocalMachine.At(Path.Combine(disk.Path, "node")), settings, failed.Take, TimeProvider.System);
         var answers = new Completions();
         var accounts = new Aurigraph.Node.Ledger.AccountBook(new(200_000, 5));
         for (int account = 0; account < 200_000; account += 512)
@@ -83,7 +85,8 @@ public sealed class FullDiskTests : IDisposable
         using var failed = new FailureProbe();
         var answers = new Completions();
         List<BatchBody> acknowledged = [];
-        using (var log = new DurableLogStore(_owner, LocalMachine.At(folder), new SegmentLogSettings { SegmentBytes = 1 << 20 }, new StorageCounters(),
+        using (var log =
+            new DurableLogStore(_owner, LocalMachine.At(folder), new SegmentLogSettings { SegmentBytes = 1 << 20 }, new StorageCounters(),
             new List<RecoveryNote>(), failed.Take))
         {
             for (int sequence = 1; !failed.IsSet; sequence++)

@@ -175,11 +175,13 @@ public sealed class DataFolderTests : IDisposable
 
     [Fact]
     public void A_folder_where_no_node_ran_has_nothing_to_read() =>
-        Assert.Equal(FolderError.Missing, Assert.Throws<DataFolderException>(() => DataFolder.OpenStopped(LocalMachine.At(Path), _time)).Error);
+        Assert.Equal(FolderError.Missing,
+            Assert.Throws<DataFolderException>(() => DataFolder.OpenStopped(LocalMachine.At(Path), _time)).Error);
 
     [Fact]
     public void The_name_of_a_cluster_must_be_one_line() =>
-        Assert.Throws<ArgumentException>(() => DataFolder.Open(LocalMachine.At(Path), "a\nnode: validator-9", NodeId.Validator(3), null, _time));
+        Assert.Throws<ArgumentException>(() =>
+            DataFolder.Open(LocalMachine.At(Path), "a\nnode: validator-9", NodeId.Validator(3), null, _time));
 
     private string Identity => System.IO.Path.Combine(Path, "identity");
 

@@ -49,7 +49,8 @@ public sealed class PowerLossTests
 
     private SimulatedProcess Start(SeededGenerator draws) => new(_kernel, _disk, times: null!, draws, () => Duration.Zero);
 
-    /// <summary>Records are numbered from 1. Each start must find a run of numbers from the first that is needed to the last durable.</summary>
+    /// <summary>Records are numbered from 1. Each start must find a run of numbers from the first that is needed to the last
+    /// durable.</summary>
     private void Live(SeededGenerator draws)
     {
         _disk = new MemoryDisk();
@@ -90,7 +91,8 @@ public sealed class PowerLossTests
                 int count = 1 + (int)draws.NextInt64(3);
                 long segment = 0;
                 for (int i = 1; i <= count; i++)
-                    segment = log.Append(RecordKind.Incarnation, Encoding.UTF8.GetBytes($"{durable + i}".PadRight((int)draws.NextInt64(3_000))));
+                    segment = log.Append(RecordKind.Incarnation,
+                        Encoding.UTF8.GetBytes($"{durable + i}".PadRight((int)draws.NextInt64(3_000))));
                 log.Commit();
                 durable += count;
                 if (draws.NextInt64(3) > 0)

@@ -59,7 +59,8 @@ public sealed class SegmentLogTests : IDisposable
     public void Small_and_large_contents_keep_their_order_when_a_commit_exceeds_the_buffer()
     {
         byte[][] contents = [.. Enumerable.Range(0, 600).Select(i => Enumerable.Repeat((byte)i, i % 7 == 0 ? 5_000 : 3_001).ToArray())];
-        using (var log = SegmentLog.Open(LocalMachine.At(_folder.Path), new() { SegmentBytes = 4 << 20 }, _counters, new RecordCollector(), _notes))
+        using (var log =
+            SegmentLog.Open(LocalMachine.At(_folder.Path), new() { SegmentBytes = 4 << 20 }, _counters, new RecordCollector(), _notes))
         {
             foreach (byte[] content in contents)
                 log.Append(RecordKind.Body, "x"u8, [RecordContent.Of(content)], new ContentAddress[1]);

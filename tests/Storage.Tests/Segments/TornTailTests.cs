@@ -21,7 +21,8 @@ public sealed class TornTailTests : IDisposable
         var counters = new StorageCounters();
         List<long> ends = [];
         using (var log =
-            SegmentLog.Open(LocalMachine.At(_given.Path), new SegmentLogSettings { SegmentBytes = 4_096 }, counters, new RecordCollector(), []))
+            SegmentLog.Open(LocalMachine.At(_given.Path), new SegmentLogSettings { SegmentBytes = 4_096 }, counters, new RecordCollector(),
+                []))
         {
             long before = counters.BytesWritten;
             foreach (string[] group in new[] { ["one"], new[] { "two", "three" } })

@@ -138,7 +138,8 @@ public sealed class WholeCheckpointTests : IDisposable
     public void A_data_folder_keeps_the_rule_for_nonces_that_it_began_with(bool isOrdered)
     {
         using var folder = new TemporaryFolder();
-        DataFolder Open(bool ordered) => DataFolder.Open(LocalMachine.At(folder.Path), "net", NodeId.Validator(1), null, TimeProvider.System, ordered);
+        DataFolder Open(bool ordered) =>
+            DataFolder.Open(LocalMachine.At(folder.Path), "net", NodeId.Validator(1), null, TimeProvider.System, ordered);
         Open(isOrdered).Dispose();
         Assert.Equal(FolderError.OtherNonces, Assert.Throws<DataFolderException>(() => Open(!isOrdered)).Error);
         Open(isOrdered).Dispose();
