@@ -38,7 +38,7 @@ public sealed class NetworkAgreement : IChore
     /// <param name="peers">Its lanes, and the log for its operator.</param>
     /// <param name="folder">Its data folder.</param>
     /// <param name="node">Learns which validators all nodes know, and proposes the <see cref="LedgerSwitch"/>.</param>
-    /// <param name="history">Compares its history with those of its peers.</param>
+    /// <param name="history">Checks that its peers have the same history.</param>
     internal NetworkAgreement(
         NodeSettings settings, NodePorts ports, PeerPorts peers, IAgreementStore folder, NodeLink node, HistoryGuard history)
     {
@@ -75,7 +75,7 @@ public sealed class NetworkAgreement : IChore
         }
     }
 
-    /// <summary>Completes with a number that tells this ledger from all others, also from those of the same cluster name. A validator
+    /// <summary>Completes with a number that identifies this ledger, even among ledgers with the same cluster name. A validator
     /// knows it from its founders, and the other nodes hear it from a validator.</summary>
     public Task<long> Ledger => _ledger.Task;
 
@@ -102,7 +102,7 @@ public sealed class NetworkAgreement : IChore
     public void Greeted(NodeId peer, long incarnation, int version) =>
         _history.Greeted(peer, incarnation, compares: version >= PeerVersions.WithHistories);
 
-    /// <summary>A peer sent a notice. The promises of one with another history are those of another network.</summary>
+    /// <summary>A peer sent a notice. If the peer has another history, its promises are ignored.</summary>
     public void Heard(NodeId peer, PeerNotice notice)
     {
         if (!_history.Heard(peer, notice))

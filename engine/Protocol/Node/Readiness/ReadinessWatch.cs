@@ -34,7 +34,7 @@ public sealed class ReadinessWatch
     /// <param name="ports">Its clock and its network.</param>
     /// <param name="lanes">Tell which peers know queries.</param>
     /// <param name="position">Knows where the node stands.</param>
-    /// <param name="history">Knows whether its history is that of its network; null if that is not compared.</param>
+    /// <param name="history">Knows whether it has the same history as its network; null if that is not checked.</param>
     /// <param name="voters">Knows the members; null unless the node is a validator.</param>
     internal ReadinessWatch(
         NodeSettings settings, NodePorts ports, IPeerLanes lanes, PositionWatch position, HistoryGuard? history, VoterWatch? voters)
