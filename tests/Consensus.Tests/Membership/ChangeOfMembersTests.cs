@@ -29,6 +29,17 @@ public sealed class ChangeOfMembersTests
     }
 
     [Fact]
+    public void The_commit_of_a_change_is_written_although_nothing_else_is_due()
+    {
+        SingleCore leader = Leader();
+        leader.Change(MemberChangeKind.Remove, 3);
+        Commit(leader);
+        Assert.Equal(leader.Core.CommitIndex, leader.Persist().ProtocolState!.Commit);
+        leader.ApplyAll();
+        Assert.Equal(0, leader.WritesUnderWay);
+    }
+
+    [Fact]
     public void A_change_is_refused_until_the_previous_one_is_applied()
     {
         SingleCore leader = Leader();

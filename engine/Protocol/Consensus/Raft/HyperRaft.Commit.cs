@@ -68,10 +68,17 @@ public sealed partial class HyperRaft
         _hasCommitUpdate = true;
     }
 
+    /// <summary>The commit of a configuration change is written at once. Voters that forgot it in a restart would count the old members,
+    /// and a quorum of the new ones might elect nobody.</summary>
     private void CommitTo(LogIndex index)
     {
         if (index > _log.LastIndex)
             throw InvariantBroken($"index {index} was committed, but the log ends before it");
-        _commit = LogIndex.Max(_commit, index);
+        while (_commit < index)
+        {
+            _commit = _commit.Next;
+            if (_log[_commit].Payload is ConfigurationChange)
+                _durability.KeepCommit(_commit);
+        }
     }
 }

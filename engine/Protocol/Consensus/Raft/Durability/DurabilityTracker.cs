@@ -33,6 +33,9 @@ internal sealed class DurabilityTracker
     // The write that carries the last snapshot; 0 if there was none.
     private long _snapshotWrite;
 
+    // The disk must be given a commit index that is at least this. Never decreases.
+    private LogIndex _commitToKeep;
+
     public DurabilityTracker(HardState restoredState, LogIndex restoredLast)
     {
         _issuedState = restoredState;
@@ -59,10 +62,14 @@ internal sealed class DurabilityTracker
     /// <summary>Whether a snapshot that replaced the log is not durable yet.</summary>
     public bool IsRestoring => _unissuedSnapshot is not null || _snapshotWrite > _completedWrites;
 
-    /// <summary>Whether there is something to write: a snapshot, entries, or a new term or vote. A new
-    /// commit index alone is not written.</summary>
+    /// <summary>Whether there is something to write: a snapshot, entries, or a new term or vote. A new commit index alone is
+    /// written only after <see cref="KeepCommit"/>.</summary>
     public bool IsDue(Term term, NodeId votedFor, LogIndex last) =>
-        _unissuedSnapshot is not null || FirstUnissued <= last || _issuedState.Term != term || _issuedState.VotedFor != votedFor;
+        _unissuedSnapshot is not null || FirstUnissued <= last || _issuedState.Term != term || _issuedState.VotedFor != votedFor
+        || _issuedState.Commit < _commitToKeep;
+
+    /// <summary>Notes that a restart must find an index committed.</summary>
+    public void KeepCommit(LogIndex index) => _commitToKeep = LogIndex.Max(_commitToKeep, index);
 
     /// <summary>Notes that the log dropped its entries from an index on.</summary>
     public void Truncated(LogIndex from)
