@@ -56,6 +56,8 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         Deployment? deployment = DeploymentChecks.Fits(root, context) ? DeploymentBuilder.Build(root) : null;
         if (storage is not null)
             StorageBuilder.Check(storage, root.GetOr(ScenarioKeys.Workload, null), deployment, context);
+        if (workload is not null && storage is not null)
+            WorkloadBuilder.CheckResending(workload, storage, context);
         IReadOnlyList<Threshold> thresholds = ScenarioChecks.Run(root, deployment, context);
         if (context.Errors.Count > 0 || deployment is null)
             return null;

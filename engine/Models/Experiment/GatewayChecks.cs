@@ -21,4 +21,7 @@ public static class GatewayChecks
     /// <summary>The longest time until the gateway gives up a node whose machine is gone: a pause and a vain attempt to connect for
     /// each check.</summary>
     public static Duration FailoverDelay { get; } = Interval * (2L * Failures);
+
+    /// <summary>Whether the clients of a run check readiness. A run without faults saves the messages of that protocol.</summary>
+    public static bool AreRun(ExperimentDefinition experiment) => experiment is { Workload.FailsOver: true, Faults.Count: > 0 };
 }

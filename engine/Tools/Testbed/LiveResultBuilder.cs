@@ -34,7 +34,11 @@ internal sealed class LiveResultBuilder(
             Partial: facts.Partial,
             TraceHash: state.Hash.ToString("x16"),
             Wall: new WallClock(facts.WallSeconds, null, null, null),
-            Throughput: figures.Throughput(facts.Audit, facts.CommittedUnacknowledged, run.End) with { Lost = facts.Lost },
+            Throughput: figures.Throughput(facts.Audit, facts.CommittedUnacknowledged, run.End) with
+            {
+                Lost = facts.Lost,
+                GoodputTps = experiment.Workload.Retry?.Timeout is null ? null : hosts.All.Sum(h => h.State.GoodputTps),
+            },
             Nodes: Nodes(),
             Containers: containers,
             Hosts: [.. hosts.All.Where(h => h.Machine.Id is not null).Select(h => Host(h, containers))],

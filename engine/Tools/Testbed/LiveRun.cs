@@ -122,7 +122,13 @@ public sealed class LiveRun : IAsyncDisposable
     private IEnumerable<Warning> Notes() => _options.Hosts is null
         ? IgnoredSettings.OfLiveRun(_experiment).Prepend(NetworkNotes.OfRun(_experiment)).OfType<Warning>()
         : IgnoredSettings.OfLiveRun(_experiment with { Deployment = _experiment.Deployment with { Hosts = [] } })
-            .Prepend(_experiment.Live.EmulateNetwork ? NetworkNotes.OfRun(_experiment) : null).OfType<Warning>();
+            .Prepend(_experiment.Live.EmulateNetwork ? NetworkNotes.OfRun(_experiment) : null).Append(FailoverNote()).OfType<Warning>();
+
+    private Warning? FailoverNote() =>
+        GatewayChecks.AreRun(_experiment) && _experiment.Deployment.Nodes(_experiment.Workload.SubmitTo).GroupBy(_hosts.Of).Skip(1).Any()
+            ? new Warning("live.failover-within-host",
+                "Each host has a load driver of its own, so clients fail over only to nodes of their host.")
+            : null;
 
     private Task OnAllAsync(Func<IRunHost, Task> action) => Task.WhenAll(_hosts.All.Select(action));
 

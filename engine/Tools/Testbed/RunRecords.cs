@@ -8,6 +8,7 @@ using Aurigraph.Testbed.Hosts;
 using Aurigraph.Testbed.Processes;
 using Aurigraph.Testbed.Replay;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Clients.Operations;
 
 namespace Aurigraph.Testbed;
 
@@ -61,6 +62,7 @@ internal sealed class RunRecords
             await new LogAudit(_experiment, _hosts, replay.Recorder, replay.Up).RunAsync(_faults.Damaged).ConfigureAwait(false);
         foreach (string violation in findings.AllViolations().Concat(_faults.Violations))
             replay.Recorder.Safety.Note(violation);
+        OperationFigures? operations = JudgeOperations(replay);
         var hosts = new HostFindings(_hosts.All, start);
         var usage = new ProcessorUsage(replay.Usage,
             _drivers.Where(_ => _options.Command is not null).ToDictionary(d => d.Key.Machine.Id ?? "", d => d.Value), replay.IdleCores);
@@ -79,10 +81,19 @@ internal sealed class RunRecords
             Warnings =
             [
                 .. Unsent(), .. hosts.Warnings(replay.Unproven), .. limits.SelectMany(l => l.Warnings), .. _faults.Warnings, .. Warnings,
-                .. BudgetCuts.Warnings(_experiment), .. findings.Warnings(), .. Lateness(),
+                .. BudgetCuts.Warnings(_experiment), .. findings.Warnings(), .. Lateness(), .. HistoryJudge.Warnings(operations),
             ],
         }).Build();
-        return new LiveOutcome(result with { Cluster = hosts.Figures }, usage);
+        return new LiveOutcome(result.With(operations) with { Cluster = hosts.Figures }, usage);
+    }
+
+    private OperationFigures? JudgeOperations(RunReplay replay)
+    {
+        if (_hosts.All is not [LocalHost { Driver.Operations: { } load }])
+            return null;
+        (OperationFigures figures, string? violation) = HistoryJudge.Judge(load, _experiment.SafetyChecks, _experiment.UndecidedFails);
+        replay.Recorder.Safety.Note(violation);
+        return figures;
     }
 
     private HostJournals JournalsOf(IRunHost host)

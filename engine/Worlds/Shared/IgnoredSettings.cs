@@ -29,7 +29,6 @@ public static class IgnoredSettings
         new("simulation.irregular", e => e.Simulation.Irregular > 0, "the load driver sends only plain payments"),
         new("simulation.segmentSize", e => e.Simulation.SegmentSize != SimulationSettings.Default.SegmentSize, "segments have 64MiB"),
         new("storage.writeAmplification", e => e.Storage.WriteAmplification is not null, "the state store writes what it needs"),
-        new("workload.client.failover", e => e.Workload.FailsOver && e.Faults.Count > 0, "the load driver stays with each node"),
         new("workload.client.latency", e => e.Workload is { Protocol: not ClientProtocol.Driver, ClientLatency.Nanoseconds: > 0 },
             "HTTP and gRPC are not delayed"),
     ];

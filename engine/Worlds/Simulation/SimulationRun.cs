@@ -6,6 +6,7 @@ using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
+using Aurigraph.Worlds.Clients.Operations;
 using Aurigraph.Worlds.Events;
 using Aurigraph.Worlds.Recording;
 
@@ -97,6 +98,7 @@ public static class SimulationRun
             world.Full?.CheckArchives();
         if (complete && world.Experiment.MustRecover)
             world.Recorder.Safety.Note(RecoveryJudge.Violation(world));
+        world.Load.GiveUp();
         return (complete, operations);
     }
 

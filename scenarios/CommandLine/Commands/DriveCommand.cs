@@ -63,7 +63,9 @@ internal static class DriveCommand
             string[] changes = [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)];
             if (ScenarioLoading.Load(parsed.GetValue(file)!, CommonArguments.Overrides(changes, parsed.GetValue(seed))) is not { } scenario)
                 return ExitCode.Usage;
-            if (LiveSession.Refusals(scenario) is { Count: > 0 } refusals)
+            string[] refusals =
+                [.. LiveSession.Refusals(scenario), .. LiveSupport.OfRunningNodes(scenario.Experiment).Select(e => $"{scenario.File}: {e}")];
+            if (refusals.Length > 0)
                 return Terminal.Refuse(refusals);
             ExperimentDefinition experiment = scenario.Experiment;
             NodeId[] admitting = [.. experiment.Deployment.Nodes(experiment.Workload.SubmitTo)];

@@ -28,6 +28,7 @@ internal static class WorkloadBuilder
         Protocol = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.Protocol, ClientProtocol.Driver),
         UsesTls = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.ClientTls, false),
         FailsOver = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.Failover, false),
+        Resends = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.Resend, false),
         SubmitTo = workload.Get(WorkloadKeys.SubmitTo).Role,
         ToLeader = workload.Get(WorkloadKeys.SubmitTo).ToLeader,
         Accounts = Accounts(workload.Get(WorkloadKeys.Accounts)),
@@ -41,6 +42,20 @@ internal static class WorkloadBuilder
         {
             Existing = accounts.Get(WorkloadKeys.AccountsExisting),
         };
+
+    /// <summary>Adds an error if clients that send transactions again could pay twice.</summary>
+    public static void CheckResending(KeyValues workload, KeyValues storage, ReadContext context)
+    {
+        if (workload.GetOr(WorkloadKeys.Client, null) is not { } client || !client.GetOr(WorkloadKeys.Resend, false))
+            return;
+        if (storage.GetOr(NodeKeys.Nonces, NonceRule.Any) != NonceRule.Ordered)
+            Refuse("a transfer that is sent again can be paid twice unless nonces are ordered; set `storage.nonces: ordered`");
+        else if (workload.GetOr(WorkloadKeys.Retry, null)?.Group is not null)
+            Refuse("`workload.retry` makes a new transaction of each one that fails, so the same one cannot be sent again; remove `retry`");
+
+        void Refuse(string why) =>
+            context.Errors.Add(client.At(WorkloadKeys.Resend), client.PathOf(WorkloadKeys.Resend), $"{why}, or remove this key");
+    }
 
     /// <summary>Replaces a trace file by its rates, so that a resolved scenario is self-contained.</summary>
     public static void Complete(KeyValues workload, KeyValues root, ReadContext context)

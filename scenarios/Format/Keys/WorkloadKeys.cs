@@ -99,6 +99,9 @@ internal static class WorkloadKeys
     {
         DefaultNote = "`false`",
     };
+    public static readonly Key<bool> Resend = new("resend", new SwitchShape(),
+        "Whether clients keep each transaction until it is final or rejected, and send the same one again if their node is lost. " +
+        "It needs `storage.nonces: ordered`, so that nothing is paid twice.") { DefaultNote = "`false`" };
 
     public static readonly Key<ByteCount> TransactionSize = new("transactionSize",
         Quantities.Size.Between(new ByteCount(1), new ByteCount(100_000_000)),
@@ -113,7 +116,7 @@ internal static class WorkloadKeys
         new EitherShape<string>(NoneAlone, new GroupShape("a retry", RetryAfter, RetryMax, RetryTimeout) { Flow = true }),
         "What clients do after a rejection or a time-out. A repeated transaction counts as a new one.") { Default = "none" };
     public static readonly Key<KeyValues> Client = new("client",
-        new GroupShape("the client group", ClientLatency, ClientHost, Failover, Protocol, ClientTls) { Flow = true },
+        new GroupShape("the client group", ClientLatency, ClientHost, Failover, Resend, Protocol, ClientTls) { Flow = true },
         "Connection between clients and their node.") { Default = "{}" };
     public static readonly Key<SubmitTarget> SubmitTo = new("submitTo",
         new ChoiceShape<SubmitTarget>(("validator", new(NodeRole.Validator)), ("business", new(NodeRole.Business)),

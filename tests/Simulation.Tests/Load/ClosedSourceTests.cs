@@ -3,6 +3,7 @@ using Aurigraph.Node.Batches;
 using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Clients;
 using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Simulation.Tests.Load;
@@ -52,7 +53,8 @@ public sealed class ClosedSourceTests
     {
         var stage = new LoadStage(Duration.Zero, Duration.FromSeconds(1), new Rate(rate), new Rate(rate));
         var clock = new ArrivalClock([stage], 1, ArrivalProcess.Constant, 1, new SeededGenerator(1));
-        return new ClosedSource(_kernel, clock, clients, Duration.FromMilliseconds(1), Duration.FromMilliseconds(latencyMs), Arrive);
+        return new ClosedSource(
+            new SimulatedClientClock(_kernel), clock, clients, Duration.FromMilliseconds(1), Duration.FromMilliseconds(latencyMs), Arrive);
     }
 
     private void Arrive(TransactionGroup group)

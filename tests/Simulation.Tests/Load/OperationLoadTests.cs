@@ -3,10 +3,10 @@ using Aurigraph.Checkers.Linearizability.Histories;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Operations;
-using Aurigraph.Simulation.Load.Operations;
-using Aurigraph.Simulation.Recording;
+using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Clients.Operations;
 
 namespace Aurigraph.Simulation.Tests.Load;
 
@@ -160,7 +160,7 @@ public sealed class OperationLoadTests
         OperationLoad? load = null;
         for (int i = 0; i < 3; i++)
             _validators.Add(new ScriptedValidator(NodeId.Validator(i + 1), _kernel, _validators, leader, a => load!.Answer(a)));
-        load = new OperationLoad(_kernel,
+        load = new OperationLoad(new SimulatedClientClock(_kernel),
             new Experiment.ClientOperations(model, 5, 3, Duration.FromMilliseconds(20), Duration.FromMilliseconds(400)),
             Duration.FromMilliseconds(0.2), VirtualTime.Zero + Second * 10L, _validators, new SeededGenerator(1));
         return load;

@@ -1,7 +1,7 @@
 using Aurigraph.Node.Operations;
-using Aurigraph.Simulation.Load.Operations;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Clients.Operations;
 
 namespace Aurigraph.Simulation.Tests.Load;
 

@@ -1,7 +1,7 @@
 using Aurigraph.Checkers.Linearizability;
 using Aurigraph.Checkers.Linearizability.Histories;
 using Aurigraph.Measurement;
-using Aurigraph.Simulation.Recording;
+using Aurigraph.Worlds.Clients.Operations;
 
 namespace Aurigraph.Simulation.Tests.World;
 

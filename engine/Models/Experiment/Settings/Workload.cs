@@ -27,6 +27,9 @@ public sealed record Workload
     /// <see cref="GatewayChecks.FailoverDelay"/>.</summary>
     public bool FailsOver { get; init; }
 
+    /// <summary>Whether clients keep a transaction that has no answer, and send the same one again. It needs ordered nonces.</summary>
+    public bool Resends { get; init; }
+
     /// <summary>The role of the nodes that admit transactions.</summary>
     public required NodeRole SubmitTo { get; init; }
 

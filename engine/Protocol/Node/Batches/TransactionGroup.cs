@@ -83,7 +83,7 @@ public sealed class TransactionGroup
     /// <summary>Returns a part of the group.</summary>
     /// <param name="from">Position of the first transaction, from 0.</param>
     /// <param name="count">Number of transactions; at least 1.</param>
-    internal TransactionGroup Part(int from, int count)
+    public TransactionGroup Part(int from, int count)
     {
         int size = Content.Length / Count;
         return new TransactionGroup(_scheduled[from..(from + count)], _first + from, Content.Slice(from * size, count * size), Submitter)

@@ -27,8 +27,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         Load();
         if (outline.IsLive)
             RealProcesses();
-        else
-            SimulatedClients();
+        Clients();
         Detail();
     }
 
@@ -249,7 +248,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         string burst = $"{{ burst: {{ factor: {factor}, on: {400 / factor}ms, off: {200 * factor}ms }} }}";
         string closed = $"{{ closed: {{ clients: {swarm.Pick("clients", 2, 50)}, think: {swarm.Pick("think", 1, 30)}ms, " +
             $"timeout: {swarm.Pick("patience", 100, 1_000)}ms }} }}";
-        swarm.Sometimes("workload.arrival", "constant", burst, outline.IsLive ? burst : closed);
+        swarm.Sometimes("workload.arrival", "constant", burst, closed);
     }
 
     private void RealProcesses()
@@ -258,12 +257,16 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("live.protocolVersion", ProtocolVersions.Oldest, ProtocolVersions.Newest - 1, ProtocolVersions.Newest);
     }
 
-    private void SimulatedClients()
+    private void Clients()
     {
         if (swarm.Sometimes("workload.retry.after", "10ms", "200ms") is not null)
         {
             swarm.Always("workload.retry.max", 1, 2);
             swarm.Sometimes("workload.retry.timeout", "300ms", "1s");
+        }
+        else if (outline.State == "ordered")
+        {
+            swarm.Sometimes("workload.client.resend", true, true, true, false);
         }
         if (!swarm.Chance("operations", outline.IsFullSize ? 0.2 : 0.6))
             return;

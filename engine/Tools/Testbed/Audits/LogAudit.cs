@@ -58,8 +58,11 @@ internal sealed class LogAudit(ExperimentDefinition experiment, ProcessGroup<IRu
             return findings;
         IEnumerable<NodeId> archives = experiment.Deployment.Containers.Where(DiskFootprint.Archives).SelectMany(c => c.Nodes);
         IEnumerable<string> folders = archives.Where(up.Contains).Prepend(holder).Select(host.DataOf);
-        var sum = new TransferSum(experiment, host.Sources, _acknowledged);
-        if (sum.BalancesHash(findings.ByBatch.Committed, committed, folders) is not { } expected)
+        var sum = new TransferSum(experiment, host.Driver?.Sources ?? [], _acknowledged);
+        // Clients that send transfers again commit some twice, so only their own answers tell which were paid.
+        ulong? hash = !experiment.Workload.Resends ? sum.BalancesHash(findings.ByBatch.Committed, committed, folders)
+            : host.Driver is { KnowsAllResults: true } ? sum.BalancesHash(_acknowledged.Sum(r => r.Count), committed, []) : null;
+        if (hash is not { } expected)
             return findings;
         recorder.Audited.Add(TransferSum.Property);
         string error = $"{TransferSum.Property}: they give hash {expected:x16}, but {balances.Node} has {balances.BalancesHash:x16} "

@@ -65,7 +65,8 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
     });
 
     /// <inheritdoc/>
-    public LiveFaultApplier? For(SlowFault fault) => null;
+    public LiveFaultApplier? For(SlowFault fault) => fault.Cpu < 1 ? null
+        : (run, now) => TroubleDisksAsync(run, fault, fault.Target, now, fault.For, DiskFaults.Sound with { Speed = fault.Disk });
 
     /// <inheritdoc/>
     public LiveFaultApplier? For(PauseFault fault) => (run, now) => run.OnTargetAsync(fault, fault.Target, now, (nodes, at) =>
@@ -89,12 +90,12 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
 
     /// <inheritdoc/>
     public LiveFaultApplier? For(StallFault fault) => (run, now) =>
-        TroubleDisksAsync(run, fault, fault.Target, now, fault.For, DiskTroubles.Hangs);
+        TroubleDisksAsync(run, fault, fault.Target, now, fault.For, new DiskOrder(DiskTroubles.Hangs));
 
     /// <inheritdoc/>
     public LiveFaultApplier? For(DiskErrorFault fault) => fault.Requests == DiskRequests.Syncs ? null
         : (run, now) => TroubleDisksAsync(run, fault, fault.Target, now, fault.For,
-            fault.Requests == DiskRequests.Writes ? DiskTroubles.Full : DiskTroubles.Unreadable);
+            new DiskOrder(fault.Requests == DiskRequests.Writes ? DiskTroubles.Full : DiskTroubles.Unreadable));
 
     /// <inheritdoc/>
     public LiveFaultApplier? For(ClockFault fault) => null;
@@ -158,7 +159,7 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
     }
 
     private static Task TroubleDisksAsync(
-        LiveFaults run, Fault fault, string target, Duration now, Duration length, DiskTroubles troubles) =>
+        LiveFaults run, Fault fault, string target, Duration now, Duration length, DiskOrder troubles) =>
         run.OnTargetAsync(fault, target, now, (nodes, at) =>
         {
             run.Note(fault, nodes, at);

@@ -30,7 +30,7 @@ public static class LiveFaultSupport
             CrashFault { Disk: DiskAfterCrash.Restored } => "`disk: restored` matters only before a power failure",
             CrashFault => "`disk: unsynced` needs a power failure, and a killed process loses no write that it has made",
             DiskErrorFault => "`requests: syncs` needs a disk that fails behind the page cache",
-            SlowFault => "the cores and disks of this machine cannot be slowed down for one node",
+            SlowFault => "the cores of this machine cannot be slowed down for one node; `slow` with `disk` alone can run",
             ClockFault => "all nodes use the clock of this machine",
             MemoryFault => "taking memory would disturb all nodes on this machine",
             DuplicateFault => "TCP delivers no message twice",

@@ -1,7 +1,6 @@
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Measurement;
-using Aurigraph.Storage.Faults;
 using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Faults;
@@ -50,22 +49,22 @@ internal sealed partial class LiveFaults
     }
 
     /// <summary>Something is wrong with the disks of nodes from now on.</summary>
-    public async Task BeginDiskTroublesAsync(IReadOnlyList<NodeId> nodes, DiskTroubles troubles)
+    public async Task BeginDiskTroublesAsync(IReadOnlyList<NodeId> nodes, DiskOrder troubles)
     {
         foreach (NodeId node in nodes)
         {
             _disks.Begin(node, troubles);
-            await SendAsync(node, new DiskOrder(_disks.Of(node))).ConfigureAwait(false);
+            await SendAsync(node, _disks.Of(node)).ConfigureAwait(false);
         }
     }
 
     /// <summary>Ends what <see cref="BeginDiskTroublesAsync"/> began, and starts the nodes that stopped because of it.</summary>
-    public async Task EndDiskTroublesAsync(IReadOnlyList<NodeId> nodes, DiskTroubles troubles)
+    public async Task EndDiskTroublesAsync(IReadOnlyList<NodeId> nodes, DiskOrder troubles)
     {
         foreach (NodeId node in nodes)
         {
             _disks.End(node, troubles);
-            await SendAsync(node, new DiskOrder(_disks.Of(node))).ConfigureAwait(false);
+            await SendAsync(node, _disks.Of(node)).ConfigureAwait(false);
         }
         Start([.. nodes.Where(_disks.CanStartAgain)]);
     }

@@ -4,7 +4,6 @@ using Aurigraph.Experiment.Faults;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Events;
-using Aurigraph.Storage.Faults;
 using Aurigraph.Testbed.Hosts;
 using Aurigraph.Testbed.Processes;
 using Aurigraph.Units;
@@ -256,8 +255,8 @@ internal sealed partial class LiveFaults
             await SendAsync(node, new VotersOrder(_members.TargetVoters)).ConfigureAwait(false);
         if (Network.RulesOf(node, _now) is { Count: > 0 } rules)
             await SendAsync(node, new PathsOrder(rules)).ConfigureAwait(false);
-        if (_disks.Of(node) is not DiskTroubles.None and var troubles)
-            await SendAsync(node, new DiskOrder(troubles)).ConfigureAwait(false);
+        if (_disks.Of(node) is var troubles && troubles != DiskFaults.Sound)
+            await SendAsync(node, troubles).ConfigureAwait(false);
     }
 
     /// <summary>Tells all running validators which voters the cluster should have. The others are told after they start.</summary>

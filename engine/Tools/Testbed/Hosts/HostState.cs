@@ -24,6 +24,9 @@ public sealed record HostState(VirtualTime Now)
     /// <summary>Transactions that are neither final nor rejected.</summary>
     public long Open { get; init; }
 
+    /// <summary>Transactions per second that became final in the window before their time-out; null if clients wait for ever.</summary>
+    public double? GoodputTps { get; init; }
+
     /// <summary>Longest delay between a due time and its submission.</summary>
     public Duration Lateness { get; init; }
 

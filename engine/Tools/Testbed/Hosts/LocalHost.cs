@@ -6,7 +6,6 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Time;
-using Aurigraph.Live.Transactions;
 using Aurigraph.Measurement;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.Machines;
@@ -65,6 +64,7 @@ public sealed class LocalHost : IRunHost
         Unsent = _driver?.Unsent ?? 0,
         Refused = _driver?.Refused ?? 0,
         Open = _driver?.Open ?? 0,
+        GoodputTps = _driver?.GoodputTps,
         Lateness = _driver?.Lateness ?? Duration.Zero,
         DriverCpu = new Duration((long)Environment.CpuUsage.TotalTime.TotalNanoseconds),
     };
@@ -78,8 +78,8 @@ public sealed class LocalHost : IRunHost
     /// <inheritdoc/>
     public IReadOnlyList<string> Logs => _launches.Logs;
 
-    /// <summary>What has made the transactions of its driver.</summary>
-    internal IReadOnlyList<TransferSource> Sources => _driver?.Sources ?? [];
+    /// <summary>Its driver; null if it has no node that admits transactions.</summary>
+    internal LoadDriver? Driver => _driver;
 
     /// <summary>The data folder of a node.</summary>
     internal string DataOf(NodeId node) => _folder.DataOf(node);

@@ -33,7 +33,8 @@ public static class LiveSession
     public static IReadOnlyList<string> Refusals(LoadedScenario scenario, bool inProcess = false, bool onCluster = false) =>
     [
         .. LiveSupport.Faults(scenario.Experiment, inProcess).Concat(LiveSupport.MemoryShortages(scenario.Experiment))
-            .Concat(onCluster ? HostFit.Unplaced(scenario.Experiment.Deployment) : []).Select(f => $"{scenario.File}: {f}"),
+            .Concat(onCluster ? HostFit.Unplaced(scenario.Experiment.Deployment).Concat(LiveSupport.OnCluster(scenario.Experiment)) : [])
+            .Select(f => $"{scenario.File}: {f}"),
     ];
 
     /// <summary>Runs a scenario, and judges the result.</summary>

@@ -22,7 +22,7 @@ public static class LiveSupport
     {
         if (inProcess && experiment.Live.CoreShare < 1)
             yield return "live.coreShare: containers cannot be limited when all nodes run in one process; remove --in-process, or use 1";
-        foreach (string error in OfNodes(experiment).Concat(OfLoad(experiment)).Concat(LiveFaultSupport.Unsupported(experiment, inProcess)))
+        foreach (string error in OfNodes(experiment).Concat(LiveFaultSupport.Unsupported(experiment, inProcess)))
             yield return error;
     }
 
@@ -42,16 +42,20 @@ public static class LiveSupport
                 "validator loses its disk; live runs need another protocol, or a single validator";
     }
 
-    private static IEnumerable<string> OfLoad(ExperimentDefinition experiment)
+    /// <summary>Returns an error for each setting of the load that the hosts of a cluster do not support. Each has a driver of its own, for
+    /// its own nodes.</summary>
+    public static IEnumerable<string> OnCluster(ExperimentDefinition experiment)
     {
-        if (experiment.Workload.Closed is not null)
-            yield return "workload.arrival: clients that wait for answers (`closed`) are not supported yet in live runs; " +
-                "use `poisson` or `constant`";
         if (experiment.Workload.ToLeader)
-            yield return "workload.submitTo: `leader` is not supported yet in live runs; use `validator`";
-        if (experiment.Workload.Retry is not null)
-            yield return "workload.retry: not supported yet in live runs; use `none`";
+            yield return "workload.submitTo: each host of a cluster loads its own nodes; use `validator`, or run without --cluster";
         if (experiment.Workload.Operations is not null)
-            yield return "workload.operations: not supported yet in live runs; use `none`";
+            yield return "workload.operations: the hosts of a cluster do not share one history; use `none`, or run without --cluster";
+    }
+
+    /// <summary>Returns an error for each setting of the load that cannot be sent to nodes which already run.</summary>
+    public static IEnumerable<string> OfRunningNodes(ExperimentDefinition experiment)
+    {
+        if (experiment.Workload.Operations is not null)
+            yield return "workload.operations: their history must begin with an empty store; use `none`, or `run --live`";
     }
 }

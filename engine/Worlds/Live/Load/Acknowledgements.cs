@@ -37,14 +37,15 @@ public sealed class Acknowledgements
             return _ranges[known..];
     }
 
-    /// <summary>Returns the transactions of several drivers in as few ranges as possible.</summary>
+    /// <summary>Returns the transactions of several drivers in as few ranges as possible. One that was sent and
+    /// acknowledged twice appears once.</summary>
     internal static IReadOnlyList<(ulong First, long Count)> Joined(IEnumerable<Acknowledgements> drivers)
     {
         List<(ulong First, long Count)> joined = [];
         foreach ((ulong first, int count) in drivers.SelectMany(d => d.Ranges).Order())
         {
-            if (joined is [.., var last] && last.First + (ulong)last.Count == first)
-                joined[^1] = (last.First, last.Count + count);
+            if (joined is [.., var last] && last.First + (ulong)last.Count >= first)
+                joined[^1] = (last.First, Math.Max(last.Count, (long)(first - last.First) + count));
             else
                 joined.Add((first, count));
         }

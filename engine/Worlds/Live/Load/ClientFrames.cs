@@ -28,6 +28,12 @@ internal static class ClientFrames
     /// rejected as overloaded.</summary>
     public const byte Grant = 5;
 
+    /// <summary>Driver to validator, only with <c>workload.operations</c>: a request of the key-value store.</summary>
+    public const byte Operate = 6;
+
+    /// <summary>Validator to driver: the answer to such a request.</summary>
+    public const byte Operated = 7;
+
     /// <summary>The first protocol version that has <see cref="Offer"/> and <see cref="Grant"/>.</summary>
     public const int VersionWithOffers = 5;
 

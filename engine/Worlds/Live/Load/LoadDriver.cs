@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Load.Channels;
+using Aurigraph.Live.Load.Clients;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
@@ -8,17 +9,23 @@ using Aurigraph.Measurement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
+using Aurigraph.Worlds.Clients;
+using Aurigraph.Worlds.Clients.Operations;
 using Aurigraph.Worlds.Journal;
-using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Load;
 
-/// <summary>Submits the load of a scenario to running nodes. The load is open: each transaction is submitted when it is due and measured
-/// from then, even if the driver or a node falls behind. Only what the driver would submit more than <see cref="LatenessMax"/> late is left
-/// out. Arrivals are the same as in a simulation with the same seed.</summary>
+/// <summary>Submits the load of a scenario to running nodes. Each transaction is submitted when it is due and measured from then, even if
+/// the driver or a node falls behind. Only what the driver would submit more than <see cref="LatenessMax"/> late is left out. Arrivals are
+/// the same as in a simulation with the same seed.
+/// <para>A plain open load has a thread for each node. Any other is decided by <see cref="LiveClients"/>.</para></summary>
 public sealed class LoadDriver : IAsyncDisposable
 {
-    private readonly List<OriginDriver> _origins = [];
+    private readonly SortedDictionary<NodeId, OriginDriver> _drivers = [];
+    private readonly ExperimentDefinition _experiment;
+    private readonly NodeId[] _admitting;
+    private readonly LiveClients? _clients;
+    private readonly bool _isPlain;
     private readonly Duration _warmup;
     private readonly Duration _loadTime;
     private VirtualTime _start;
@@ -40,9 +47,7 @@ public sealed class LoadDriver : IAsyncDisposable
     {
         (_warmup, _loadTime) = (experiment.Warmup, experiment.LoadTime);
         NodeId[] origins = [.. targets.Keys.Order()];
-        IReadOnlyList<LoadStage> curve = LoadCurve.Of(experiment.Workload);
-        double[] shares = NodeShares.Of(origins.Length, experiment.Workload.Imbalance);
-        var seeds = new SeededGenerator(experiment.Seed);
+        (_experiment, _admitting) = (experiment, origins);
         CertificateFiles? certificates = experiment.Live.Certificates;
         Security = certificates is null
             ? null
@@ -69,14 +74,21 @@ public sealed class LoadDriver : IAsyncDisposable
         {
             if (own?.Contains(origins[i]) == false)
                 continue;
-            var clock = new ArrivalClock(
-                curve, shares[i], experiment.Workload.Arrival, (i + 1.0) / origins.Length, seeds.Derive("arrivals", origins[i].Key));
             PayerLane? lane = isOrdered ? new PayerLane(lanes.IndexOf(origins[i]), lanes.Count, TimeProvider.System.GetUtcNow()) : null;
             var source = new TransferSource(experiment, Keys, (driver * 1024) + (uint)i + 1, lane);
             Sources.Add(source);
-            _origins.Add(new OriginDriver(
-                origins[i], ChannelTo(origins[i], targets[origins[i]], experiment, options), clock, source, options.MaxFrame, journal,
+            _drivers.Add(origins[i], new OriginDriver(
+                origins[i], ChannelTo(origins[i], targets[origins[i]], options), source, options.MaxFrame, journal,
                 Acknowledged, LatenessMax * experiment.Live.Slowdown, log));
+        }
+        Workload workload = experiment.Workload;
+        // Without a journal, the nodes belong to no run, and may fail although the scenario has no faults.
+        bool watches = workload.ToLeader || GatewayChecks.AreRun(experiment) || (workload.FailsOver && journal is null);
+        _isPlain = !watches && workload is { Closed: null, Retry: null, Resends: false };
+        if (!_isPlain || workload.Operations is not null)
+        {
+            _clients = new LiveClients(experiment, options,
+                _drivers.Keys.Where(_ => watches).ToDictionary(node => node, node => new ReadinessWatch(node, HttpOf(node, targets[node]))));
         }
     }
 
@@ -90,19 +102,29 @@ public sealed class LoadDriver : IAsyncDisposable
     public Acknowledgements Acknowledged { get; } = new();
 
     /// <summary>Transactions submitted so far.</summary>
-    public long Submitted => _origins.Sum(o => o.Submitted);
+    public long Submitted => _drivers.Values.Sum(o => o.Submitted);
 
     /// <summary>Transactions rejected so far, by nodes or because a node could not be reached.</summary>
-    public long Refused => _origins.Sum(o => o.Refused);
+    public long Refused => _drivers.Values.Sum(o => o.Refused);
 
-    /// <summary>Transactions that are neither final nor rejected, on nodes that the driver is connected to.</summary>
-    public long Open => _origins.Sum(o => o.Open);
+    /// <summary>Transactions that are neither final nor rejected, on nodes that the driver is connected to or held to be sent
+    /// again. It is also above 0 while an operation is in progress.</summary>
+    public long Open => _drivers.Values.Sum(o => o.Open) + (_clients?.Waiting ?? 0);
 
     /// <summary>Longest delay between a due time and its submission since the start.</summary>
-    public Duration Lateness => _origins.Select(o => o.Lateness).DefaultIfEmpty(Duration.Zero).Max();
+    public Duration Lateness => _drivers.Values.Select(o => o.Lateness).DefaultIfEmpty(Duration.Zero).Max();
 
     /// <summary>Transactions that were due so far, and were left out because the driver was too late. They are not submitted.</summary>
-    public long Unsent => _origins.Sum(o => o.Unsent);
+    public long Unsent => _drivers.Values.Sum(o => o.Unsent);
+
+    /// <inheritdoc cref="TransactionLoad.GoodputTps"/>
+    public double? GoodputTps => _clients?.GoodputTps;
+
+    /// <summary>The clients of the key-value store, once the driver has stopped; null if there are none.</summary>
+    internal OperationLoad? Operations => _clients?.Operations;
+
+    /// <summary>Whether clients send transactions again, and had an answer for each when the driver disconnected.</summary>
+    internal bool KnowsAllResults { get; private set; }
 
     private AccountKeys? Keys { get; }
 
@@ -113,7 +135,13 @@ public sealed class LoadDriver : IAsyncDisposable
     public Task ConnectAsync(CancellationToken cancellation) => ConnectAsync(attempts: 1, cancellation);
 
     /// <summary>The same, with up to so many attempts for each node that does not answer in time.</summary>
-    public Task ConnectAsync(int attempts, CancellationToken cancellation) => Task.WhenAll(_origins.Select(async origin =>
+    public async Task ConnectAsync(int attempts, CancellationToken cancellation)
+    {
+        await ConnectOriginsAsync(attempts, cancellation).ConfigureAwait(false);
+        _clients?.Connect();
+    }
+
+    private Task ConnectOriginsAsync(int attempts, CancellationToken cancellation) => Task.WhenAll(_drivers.Values.Select(async origin =>
     {
         for (int attempt = 1; ; attempt++)
         {
@@ -137,15 +165,18 @@ public sealed class LoadDriver : IAsyncDisposable
     {
         VirtualTime until = MonotonicClock.Instance.Now + patience;
         if (Keys is not null)
-            Parallel.ForEach(_origins, o => o.Prepare((int)(transactions / _origins.Count) + 1, until));
+            Parallel.ForEach(_drivers.Values, o => o.Prepare((int)(transactions / _drivers.Count) + 1, until));
     }
 
     /// <summary>Submits the load from an instant on, until it ends or <see cref="Stop"/> is called.</summary>
     public void Start(VirtualTime start)
     {
         _start = start;
-        foreach (OriginDriver origin in _origins)
-            origin.Start(start, start + _warmup, start + _loadTime);
+        foreach (OriginDriver origin in _drivers.Values)
+            origin.Measure(start + _warmup, start + _loadTime);
+        foreach (ClientShare share in _isPlain ? ClientShare.Of(_experiment.Workload, _admitting, new SeededGenerator(_experiment.Seed)) : [])
+            _drivers.GetValueOrDefault(share.Node)?.Start(share.Arrivals, start, start + _loadTime);
+        _clients?.Start(start, _admitting, _isPlain ? [] : _drivers, LatenessMax * _experiment.Live.Slowdown);
     }
 
     /// <summary>Returns the measurements so far.</summary>
@@ -154,7 +185,7 @@ public sealed class LoadDriver : IAsyncDisposable
         var finality = new LatencyHistogram();
         var refused = new SortedDictionary<string, long>(StringComparer.Ordinal);
         long offered = 0, acknowledged = 0;
-        foreach (OriginDriver origin in _origins)
+        foreach (OriginDriver origin in _drivers.Values)
         {
             origin.Read(figures =>
             {
@@ -184,7 +215,7 @@ public sealed class LoadDriver : IAsyncDisposable
     public LatencyHistogram TakeRecentFinality()
     {
         var recent = new LatencyHistogram();
-        foreach (OriginDriver origin in _origins)
+        foreach (OriginDriver origin in _drivers.Values)
         {
             origin.Read(figures =>
             {
@@ -199,9 +230,12 @@ public sealed class LoadDriver : IAsyncDisposable
     /// too. It returns at most <see cref="LatenessMax"/> after that end.</summary>
     public void Finish()
     {
-        foreach (OriginDriver origin in _origins)
+        foreach (OriginDriver origin in _drivers.Values)
             origin.Finish();
-        Stop();
+        _clients?.Finish();
+        // Clients go on while the run drains, and need new connections for that.
+        if (_clients is null)
+            Stop();
     }
 
     /// <summary>Stops submitting.</summary>
@@ -209,34 +243,41 @@ public sealed class LoadDriver : IAsyncDisposable
     {
         if (_stopped == VirtualTime.Never)
             _stopped = MonotonicClock.Instance.Now;
-        foreach (OriginDriver origin in _origins)
+        _clients?.Stop();
+        foreach (OriginDriver origin in _drivers.Values)
             origin.Stop();
     }
 
     /// <summary>Stops submitting and disconnects. No acknowledgement is counted after that.</summary>
     public Task DisconnectAsync()
     {
+        KnowsAllResults = _experiment.Workload.Resends && _stopped == VirtualTime.Never && Open == 0;
         Stop();
-        return Task.WhenAll(_origins.Select(o => o.DisconnectAsync()));
+        return Task.WhenAll(_drivers.Values.Select(o => o.DisconnectAsync()));
     }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         Stop();
-        foreach (OriginDriver origin in _origins)
+        foreach (OriginDriver origin in _drivers.Values)
             await origin.DisposeAsync().ConfigureAwait(false);
+        if (_clients is not null)
+            await _clients.DisposeAsync().ConfigureAwait(false);
         Keys?.Dispose();
         Security?.Dispose();
     }
 
+    private OpenChannel ChannelTo(NodeId node, NodeAddress target, ClientOptions options) =>
+        _experiment.Workload.Protocol == ClientProtocol.Driver
+            ? DriverChannel.To(node, LiveNode.EndPointOf(target), options)
+            : HttpOf(node, target).OpenAsync;
+
     /// <summary>A node's HTTP port follows its port for drivers.</summary>
-    private OpenChannel ChannelTo(NodeId node, NodeAddress target, ExperimentDefinition experiment, ClientOptions options)
+    private PublicEndpoint HttpOf(NodeId node, NodeAddress target)
     {
-        if (experiment.Workload.Protocol == ClientProtocol.Driver)
-            return DriverChannel.To(node, LiveNode.EndPointOf(target), options);
-        string? token = experiment.Live.Token is { } file ? NodeCredentials.TokenOf(file) : null;
+        string? token = _experiment.Live.Token is { } file ? NodeCredentials.TokenOf(file) : null;
         NodeAddress http = target with { Port = Math.Min(target.Port + 1, ushort.MaxValue) };
-        return new PublicEndpoint(experiment, node, http, token, experiment.Workload.UsesTls ? Security : null).OpenAsync;
+        return new PublicEndpoint(_experiment, node, http, token, _experiment.Workload.UsesTls ? Security : null);
     }
 }

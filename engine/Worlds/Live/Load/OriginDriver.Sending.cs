@@ -60,28 +60,37 @@ internal sealed partial class OriginDriver
     {
         if (room > 0)
             Send(room < scheduled.Length ? scheduled[..room] : scheduled, asksFirst);
-        if (room >= scheduled.Length)
-            return;
-        Count(scheduled[room..]);
-        lock (_gate)
-        {
-            Interlocked.Add(ref _openCount, scheduled.Length - room);
-            Withdraw(scheduled.Length - room);
-        }
+        if (room < scheduled.Length)
+            Refuse(scheduled[room..], RejectionReason.Overloaded);
+        NoteLateness(MonotonicClock.Instance.Now - new VirtualTime(scheduled[0]));
     }
 
     private void Send(long[] scheduled, bool asksFirst)
     {
         (Submission? submission, byte[] frame) = asksFirst ? (null, []) : Make(scheduled);
+        TrySend(scheduled, submission, frame);
+    }
+
+    /// <summary>Submits transactions, or offers them if there is no submission. If that fails, they count as rejected.</summary>
+    private bool TrySend(long[] scheduled, Submission? submission, byte[] frame)
+    {
         TransactionGroup group = Count(scheduled);
         lock (_gate)
         {
             Interlocked.Add(ref _openCount, scheduled.Length);
             if (submission is null ? TryOffer(scheduled) : TrySubmit(submission, frame))
-                return;
+                return true;
             CountRefused(RejectionReason.Unreachable, scheduled.Length);
         }
         _journal?.On(new Rejected(_node, RejectionReason.Unreachable, group, scheduled.Length));
+        return false;
+    }
+
+    /// <summary>Notes how long after their due time transactions were sent.</summary>
+    public void NoteLateness(Duration late)
+    {
+        if (late.Nanoseconds > _lateness)
+            Interlocked.Exchange(ref _lateness, late.Nanoseconds);
     }
 
     /// <summary>From here on, transactions count as submitted, so each must get an outcome.</summary>
@@ -90,9 +99,6 @@ internal sealed partial class OriginDriver
         var group = new TransactionGroup(scheduled);
         _journal?.On(new Submitted(_node, group));
         Interlocked.Add(ref _submitted, scheduled.Length);
-        long late = MonotonicClock.Instance.Now.Nanoseconds - scheduled[0];
-        if (late > _lateness)
-            Interlocked.Exchange(ref _lateness, late);
         lock (_gate)
             _figures.OnSubmitted(scheduled);
         return group;
@@ -173,18 +179,24 @@ internal sealed partial class OriginDriver
         Interlocked.Add(ref _refused, count);
     }
 
-    /// <summary>Makes the frame of a submission with the next transactions, first those created in advance.</summary>
+    /// <summary>Makes the frame of a submission with the next transactions.</summary>
     private (Submission Submission, byte[] Frame) Make(long[] scheduled)
     {
         var submission = new Submission(_node, ++_number, _nonce, scheduled);
-        _nonce += (ulong)scheduled.Length;
         byte[] head = ClientFrames.WriteSubmit(submission.Number, scheduled);
         byte[] frame = GC.AllocateUninitializedArray<byte>(head.Length + (scheduled.Length * _source.Size));
         head.CopyTo(frame, 0);
-        int ahead = Math.Min(frame.Length - head.Length, _prepared.Length);
-        _prepared.Span[..ahead].CopyTo(frame.AsSpan(head.Length));
-        _prepared = _prepared[ahead..];
-        _source.Write(frame.AsSpan(head.Length + ahead));
+        WriteNext(frame.AsSpan(head.Length));
         return (submission, frame);
+    }
+
+    /// <summary>Writes the next transactions, first those created in advance.</summary>
+    private void WriteNext(Span<byte> content)
+    {
+        _nonce += (ulong)(content.Length / _source.Size);
+        int ahead = Math.Min(content.Length, _prepared.Length);
+        _prepared.Span[..ahead].CopyTo(content);
+        _prepared = _prepared[ahead..];
+        _source.Write(content[ahead..]);
     }
 }

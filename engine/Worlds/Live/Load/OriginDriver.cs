@@ -22,7 +22,6 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
 
     private readonly NodeId _node;
     private readonly OpenChannel _connect;
-    private readonly ArrivalClock _clock;
     private readonly TransferSource _source;
     private readonly JournalProbe? _journal;
     private readonly Acknowledgements _acknowledged;
@@ -48,11 +47,11 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
     private bool _hasEnded;
 
     public OriginDriver(
-        NodeId node, OpenChannel connect, ArrivalClock clock, TransferSource source, ByteCount frameMax,
+        NodeId node, OpenChannel connect, TransferSource source, ByteCount frameMax,
         JournalProbe? journal, Acknowledgements acknowledged, Duration latenessMax, Action<string> log)
     {
         (_latenessMax, _offers) = (latenessMax, new Offers(asksFor: latenessMax));
-        (_node, _connect, _clock, _source, _journal, _acknowledged, _log) = (node, connect, clock, source, journal, acknowledged, log);
+        (_node, _connect, _source, _journal, _acknowledged, _log) = (node, connect, source, journal, acknowledged, log);
         _nonce = source.FirstNonce;
         _openMax = Math.Min(Granularity.SubmissionMax, ClientFrames.TransactionsIn(source.Size, frameMax));
     }
@@ -89,14 +88,16 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
         _prepared = prepared.AsMemory(0, length);
     }
 
-    /// <summary>Starts submitting.</summary>
+    /// <summary>Sets the measurement window.</summary>
+    public void Measure(VirtualTime from, VirtualTime until) => _figures.Begin(from, until);
+
+    /// <summary>Starts submitting a load of its own.</summary>
+    /// <param name="arrivals">The due times, from the start.</param>
     /// <param name="start">Start of the load.</param>
-    /// <param name="from">Start of the measurement window.</param>
-    /// <param name="until">End of the measurement window.</param>
-    public void Start(VirtualTime start, VirtualTime from, VirtualTime until)
+    /// <param name="until">Its end.</param>
+    public void Start(ArrivalClock arrivals, VirtualTime start, VirtualTime until)
     {
-        _figures.Begin(from, until);
-        var schedule = new LoadSchedule(_clock, start, until, _latenessMax);
+        var schedule = new LoadSchedule(arrivals, start, until, _latenessMax);
         _thread = new Thread(() => Run(schedule, until + _latenessMax)) { IsBackground = true, Name = $"load {_node}" };
         _thread.Start();
     }
@@ -155,6 +156,7 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
             if (--submission.Open <= 0)
                 _open.Remove(number);
             Interlocked.Decrement(ref _openCount);
+            Abandoned?.Invoke(1);
         }
     }
 
@@ -169,7 +171,8 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
             _connection = null;
             _open.Clear();
             _offers.Clear();
-            Interlocked.Exchange(ref _openCount, 0);
+            long abandoned = Interlocked.Exchange(ref _openCount, 0);
+            Abandoned?.Invoke(abandoned);
             if (_stop.IsCancellationRequested)
                 return;
             _log($"the connection to {_node} ended{(why is null ? "" : $": {why}")}; reconnecting");
@@ -214,6 +217,7 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
             if (rejected is { } reason)
             {
                 _figures.OnRefused(reason, count);
+                submission.Answers?.OnRejected(first, count, reason);
                 if (reason == RejectionReason.Overloaded)
                     _offers.OnOverloaded(MonotonicClock.Instance.Now);
             }
@@ -221,6 +225,7 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
             {
                 _acknowledged.Add(submission.FirstNonce + (ulong)first, count);
                 _figures.OnAcknowledged(submission.Scheduled.AsSpan(first, count), MonotonicClock.Instance.Now);
+                submission.Answers?.OnFinal(first, count);
             }
         }
         Interlocked.Add(ref _openCount, -count);

@@ -1,3 +1,4 @@
+using Aurigraph.Node.Intake;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Load;
@@ -23,6 +24,9 @@ internal sealed class Submission(NodeId node, long number, ulong firstNonce, lon
 
     /// <summary>Due time of each transaction, in nanoseconds of the monotonic clock.</summary>
     public long[] Scheduled { get; } = scheduled;
+
+    /// <summary>Gets the answers too; null if no client waits for them.</summary>
+    public ISubmitter? Answers { get; set; }
 
     /// <summary>Number of transactions that are neither acknowledged nor rejected.</summary>
     public int Open { get; set; } = scheduled.Length;

@@ -14,10 +14,16 @@ namespace Aurigraph.Live.Nodes;
 /// <summary>Passes submissions of load drivers to the node, and tells the driver when transactions are final or rejected. If the answers
 /// fill the buffer, the driver has fallen behind and its connection is closed, because no answer may be lost on an open
 /// connection.</summary>
-internal sealed class ClientSessions(Action<TransactionGroup> submit, int transactionSize, ILogger log) : IClientArrivals
+/// <param name="submit">Gives transactions to the node; null if it admits none.</param>
+/// <param name="transactionSize">The size of a transaction with its signature, in bytes.</param>
+/// <param name="log">Gets the reasons for closing a connection.</param>
+internal sealed class ClientSessions(Action<TransactionGroup>? submit, int transactionSize, ILogger log) : IClientArrivals
 {
     /// <summary>Decides about offers; null to grant them all.</summary>
     public AdmissionGate? Gate { get; init; }
+
+    /// <summary>Takes a request of the key-value store; null if the node serves none.</summary>
+    public Action<ClientConnection, ReadOnlyMemory<byte>>? Operate { get; init; }
 
     /// <inheritdoc/>
     public void Opened(ClientConnection connection) => connection.State = new Promises();
@@ -27,8 +33,12 @@ internal sealed class ClientSessions(Action<TransactionGroup> submit, int transa
     {
         try
         {
-            if (frame.Type == ClientFrames.Submit)
-                OnSubmission(connection, frame.Payload);
+            if (frame.Type == ClientFrames.Operate && Operate is not null)
+                Operate(connection, frame.Payload);
+            else if (submit is null)
+                throw new FormatException("This node admits no transactions; see `workload.submitTo`.");
+            else if (frame.Type == ClientFrames.Submit)
+                submit(ReadSubmission(connection, frame.Payload));
             else if (frame.Type == ClientFrames.Offer)
                 OnOffer(connection, ClientFrames.ReadCount(frame.Payload.Span));
             else
@@ -58,13 +68,13 @@ internal sealed class ClientSessions(Action<TransactionGroup> submit, int transa
             connection.Dispose();
     }
 
-    private void OnSubmission(ClientConnection connection, ReadOnlyMemory<byte> payload)
+    private TransactionGroup ReadSubmission(ClientConnection connection, ReadOnlyMemory<byte> payload)
     {
         (long number, long[] scheduled, ReadOnlyMemory<byte> content) = ClientFrames.ReadSubmit(payload, transactionSize);
         RequireNoDeployment(content.Span);
         var promises = (Promises)connection.State!;
         promises.Transactions = Math.Max(0, promises.Transactions - scheduled.Length);
-        submit(new TransactionGroup(scheduled, content, new Session(connection, number)));
+        return new TransactionGroup(scheduled, content, new Session(connection, number));
     }
 
     private void OnOffer(ClientConnection connection, int count)

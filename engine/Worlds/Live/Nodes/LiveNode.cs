@@ -97,8 +97,8 @@ internal sealed partial class LiveNode : IAsyncDisposable
             case PathsOrder { Rules: var rules }:
                 _faults?.Paths.Set(rules);
                 break;
-            case DiskOrder { Troubles: var troubles }:
-                _faults?.Disk.Set(troubles);
+            case DiskOrder { Troubles: var troubles, Speed: var speed }:
+                _faults?.Disk.Set(troubles, speed);
                 break;
             case PauseOrder { IsPaused: var isPaused } when _faults is not null:
                 _pause?.Set(isPaused);
@@ -189,6 +189,8 @@ internal sealed partial class LiveNode : IAsyncDisposable
             MempoolCapacity = MempoolCapacityOf(settings.Origin, container),
         };
         var memory = new CountedMemory(CountedShare(container));
+        OperationSessions? operations =
+            settings.IsValidator && experiment.Workload.Operations is { } stated ? new OperationSessions(stated.Clients) : null;
         var entry = new NodeEntry(BehindGate(settings), new NodePorts
         {
             Network = _port,
@@ -201,6 +203,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Generator = new SeededGenerator(experiment.Seed).Derive("node", Id.Key ^ MonotonicClock.Instance.Now.Nanoseconds),
             Probe = gate,
             Signatures = _shared.Verifier,
+            Clients = (IClientPort?)operations ?? NoClients.Instance,
             Peers = new PeerPorts(_port, new OperatorLog(_log))
             {
                 Folder = files,
@@ -218,7 +221,12 @@ internal sealed partial class LiveNode : IAsyncDisposable
         };
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials, loop) with { Agreement = agreement }, new NodeArrivals(entry.Receiver),
-            entrance is null ? null : new ClientSessions(entrance.Submit, (int)settings.Origin.TransactionBytes, _log) { Gate = gate });
+            entrance is null && operations is null ? null
+                : new ClientSessions(entrance is null ? null : entrance.Submit, (int)settings.Origin.TransactionBytes, _log)
+                {
+                    Gate = gate,
+                    Operate = operations is null ? null : (from, payload) => entry.Operate(operations.Read(from, payload.Span)),
+                });
         foreach (IChore chore in peers.Chores)
             _opened.Add(new RunningChore(chore, Break));
 

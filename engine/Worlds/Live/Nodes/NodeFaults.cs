@@ -10,5 +10,5 @@ internal sealed class NodeFaults
     public PathRules Paths { get; } = new();
 
     /// <summary>Makes its disk fail or hang.</summary>
-    public DiskGate Disk { get; } = new();
+    public DiskGate Disk { get; } = new() { Clock = TimeProvider.System };
 }

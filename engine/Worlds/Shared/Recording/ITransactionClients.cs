@@ -1,4 +1,5 @@
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
 namespace Aurigraph.Worlds.Recording;
@@ -7,12 +8,12 @@ namespace Aurigraph.Worlds.Recording;
 /// react in separate events.</summary>
 public interface ITransactionClients
 {
-    /// <summary>A node rejected some transactions of a group.</summary>
-    void OnRejected(NodeId node, TransactionGroup group, int transactions);
+    /// <summary>A node rejected the last transactions of a group.</summary>
+    void OnRejected(NodeId node, TransactionGroup group, int transactions, RejectionReason reason);
 
-    /// <summary>A batch of a node became final.</summary>
-    void OnFinal(NodeId node, OriginBatch batch);
+    /// <summary>Transactions of a node became final.</summary>
+    void OnFinal(NodeId node, IEnumerable<TransactionGroup> groups);
 
-    /// <summary>A node died with admitted transactions that were not final yet.</summary>
+    /// <summary>A node died, or the connection to it ended, with transactions that were not final yet.</summary>
     void OnAbandoned(NodeId node, long transactions);
 }

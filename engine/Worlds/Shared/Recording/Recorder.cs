@@ -139,7 +139,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 return true;
             case Rejected rejected:
                 Transactions.OnRejected(rejected, now);
-                Clients?.OnRejected(rejected.Node, rejected.Group, rejected.Transactions);
+                Clients?.OnRejected(rejected.Node, rejected.Group, rejected.Transactions, rejected.Reason);
                 return true;
             default:
                 return false;
@@ -163,7 +163,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 Transactions.OnFinal(final.Node, batch, final.Stamp, now);
                 Commits.OnFinal(batch);
                 Acknowledgements.OnFinal(batch.Reference!);
-                Clients?.OnFinal(final.Node, batch);
+                Clients?.OnFinal(final.Node, batch.Groups);
                 break;
             case Proposed proposed:
                 Commits.OnProposed(proposed.Index, now);

@@ -5,6 +5,7 @@ using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
+using Aurigraph.Worlds.Clients.Operations;
 using Aurigraph.Worlds.Recording;
 
 namespace Aurigraph.Simulation.Recording;
@@ -35,11 +36,9 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             Resources: world.Resources.Series(),
             Faults: world.Faults.Spans(_end),
             OtherResources: [.. ApplyLanes(containers), .. world.Usage.Parts]));
-        return result with
+        return result.With(operations) with
         {
             FinalityCorrected = _recorder.Transactions.FinalityCorrected(world.Experiment.Workload, _end)?.ToDistribution(),
-            Safety = result.Safety with { Checked = Checked() },
-            Operations = operations,
             Steadiness = result.Steadiness! with { Fills = world.Fills.Series(), Lags = world.Lags.Series() },
             Standstills = [.. result.Standstills.Select(span => span with { Checkpointing = Checkpointing(span) })],
             FullDisks = world.Disks.Full,
@@ -75,11 +74,6 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             yield return new Bottleneck("apply", where, (end.Nodes[i].Apply - start.Nodes[i].Apply).Nanoseconds / length);
         }
     }
-
-    /// <summary>The checked properties. Linearizability is among them only if the checker reached a verdict.</summary>
-    private IReadOnlyList<string> Checked() => operations is { Verdict: "linearizable" or "not linearizable" }
-        ? [.. _recorder.Checked, HistoryJudge.Property]
-        : _recorder.Checked;
 
     /// <summary>Committed transactions that were never reported as final, because the incarnation that submitted them had ended.</summary>
     private long Unacknowledged(AuditResult audit) => audit.Unacknowledged

@@ -3,6 +3,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
+using Aurigraph.Worlds.Clients.Operations;
 using Aurigraph.Worlds.Recording;
 
 namespace Aurigraph.Simulation.Recording;
@@ -41,13 +42,7 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
         warnings.AddRange(world.Faults.Warnings);
         warnings.AddRange(IgnoredSettings.OfSimulation(world.Experiment));
         Stalls(warnings);
-        if (operations is { LimitOption: { } option })
-        {
-            string count = Counted.Of(operations.Invoked, "operation");
-            warnings.Add(new Warning("operations.undecided",
-                $"The history of {count} was too complex to check. Use fewer clients or a shorter run, or check history.txt with " +
-                $"`aurigraph-sim linearizability` and a higher {option}."));
-        }
+        warnings.AddRange(HistoryJudge.Warnings(operations));
         if (!world.Recorder.Leadership.CanCommit && containers.All(c => c.MemoryKills == 0))
             warnings.Add(new Warning("consensus.no-leader", "No leader had a quorum behind it when the run ended."));
         return warnings;

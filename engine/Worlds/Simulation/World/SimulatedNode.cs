@@ -12,7 +12,6 @@ using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Clients;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Load;
-using Aurigraph.Simulation.Load.Operations;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.Recording;
@@ -21,6 +20,7 @@ using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
+using Aurigraph.Worlds.Clients.Operations;
 using Aurigraph.Worlds.Load;
 using Aurigraph.Worlds.Recording;
 

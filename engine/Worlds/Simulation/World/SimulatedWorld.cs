@@ -1,11 +1,9 @@
 using Akka.Actor;
 using Aurigraph.Checkers;
 using Aurigraph.Experiment;
-using Aurigraph.Node.Batches;
 using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Faults;
 using Aurigraph.Simulation.Load;
-using Aurigraph.Simulation.Load.Operations;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.Recording;
@@ -13,6 +11,8 @@ using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
+using Aurigraph.Worlds.Clients;
+using Aurigraph.Worlds.Clients.Operations;
 using Aurigraph.Worlds.Events;
 using Aurigraph.Worlds.Recording;
 
@@ -147,7 +147,8 @@ internal sealed class SimulatedWorld : IDisposable
     /// <summary>Whether nothing is in flight, all running nodes that follow the log have applied all committed entries, and nothing
     /// is <see cref="Unfinished"/>.</summary>
     public bool IsQuiet =>
-        Recorder.Transactions.InFlight == 0 && Operations is null or { IsQuiet: true } && !Lagging.Any() && !Unfinished.Any();
+        Recorder.Transactions.InFlight == 0 && Load.Held == 0 && Operations is null or { IsQuiet: true }
+        && !Lagging.Any() && !Unfinished.Any();
 
     /// <summary>What else a run in full detail must finish in order to recover, as clauses.</summary>
     public IEnumerable<string> Unfinished => Full is not null && Experiment.MustRecover ? Full.Backlog : [];
@@ -182,7 +183,7 @@ internal sealed class SimulatedWorld : IDisposable
             Driver = _driver,
             Gateway = Gateway,
             Full = Full,
-            Lanes = Full is not null || Failover.ChecksReadiness(Experiment) ? new LaneKeeper(Network) : null,
+            Lanes = Full is not null || GatewayChecks.AreRun(Experiment) ? new LaneKeeper(Network) : null,
         };
         var settings = new NodeSettingsBuilder(Experiment);
         var containers = new List<SimulatedContainer>();
@@ -217,17 +218,14 @@ internal sealed class SimulatedWorld : IDisposable
 
     private void StartLoad(SeededGenerator seeds)
     {
-        SimulatedNode[] origins = [.. Nodes.Where(n => n.Id.Role == Experiment.Workload.SubmitTo)];
-        Action<NodeId, TransactionGroup> submit = Experiment.Workload.ToLeader ? SubmitToLeader
-            : Experiment.Workload.FailsOver ? new Failover(Kernel, Experiment, origins).Submit : Submit;
-        var load = new TransactionLoad(Kernel, Experiment, [.. origins.Select(o => o.Id)],
-            Full is { } full ? (node, group) => submit(node, full.Fill(group)) : submit, seeds);
-        Load = load;
-        Recorder.Clients = load.WaitsForAnswers ? load : null;
+        var time = new SimulatedClientClock(Kernel);
+        NodeId[] origins = [.. Nodes.Select(n => n.Id).Where(id => id.Role == Experiment.Workload.SubmitTo)];
+        Load = new TransactionLoad(time, new SimulatedOrigins(this), Experiment, origins, seeds);
+        Recorder.Clients = Load.WaitsForAnswers ? Load : null;
         if (Experiment.Workload.Operations is { } operations)
         {
             Operations = new OperationLoad(
-                Kernel,
+                time,
                 operations,
                 Experiment.Workload.ClientLatency,
                 Window.End,
@@ -237,18 +235,6 @@ internal sealed class SimulatedWorld : IDisposable
                 Slowdown = Experiment.Live.Slowdown,
             };
         }
-    }
-
-    private void Submit(NodeId id, TransactionGroup group) => Find(id).Submit(group);
-
-    /// <summary>Submits transactions to the current leader. If there is none, they are rejected at the node they were addressed
-    /// to.</summary>
-    private void SubmitToLeader(NodeId entryNode, TransactionGroup group)
-    {
-        if (Recorder.Leadership.Leader is { IsNone: false } leader)
-            Find(leader).Submit(group);
-        else
-            Find(entryNode).Refuse(group);
     }
 
     /// <summary>Crashes a node that broke an invariant. This is an event of its own, because the node may have failed inside a

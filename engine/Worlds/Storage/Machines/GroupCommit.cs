@@ -18,10 +18,11 @@ public sealed class GroupCommit(string place, Action commit, Action<Exception> f
     /// <summary>Makes a group durable. After an exception, the thread must call <see cref="Fail"/> and write nothing more.</summary>
     public void Write(ReadOnlySpan<IQueuedWrite> group)
     {
-        disk?.BeforeWrite();
+        long started = disk?.BeforeWrite() ?? 0;
         foreach (IQueuedWrite write in group)
             write.Stage();
         commit();
+        disk?.AfterWrite(started);
     }
 
     /// <summary>Replies to a group that <see cref="Write"/> has made durable.</summary>

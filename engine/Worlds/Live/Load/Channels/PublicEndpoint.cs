@@ -64,9 +64,12 @@ internal sealed class PublicEndpoint(
         }
     }
 
+    /// <summary>Makes a client for the node's HTTP port, without a time-out. The caller disposes of it.</summary>
+    public HttpClient NewHttpClient() => Client(http.Port);
+
     private async Task<int> FindPortAsync(CancellationToken cancellation)
     {
-        using HttpClient client = Client(http.Port);
+        using HttpClient client = NewHttpClient();
         string text = await client.GetStringAsync(new Uri("/api/v11/info", UriKind.Relative), cancellation).ConfigureAwait(false);
         var info = JsonNode.Parse(text) as JsonObject;
         if (info?["network"] is not JsonObject network || $"{network["node_id"]}" != node.ToString()

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Units;
@@ -29,6 +30,9 @@ public abstract record NodeOrder
             [HandOverOrder.Name, _] when NodesIn(words) is [{ Role: NodeRole.Validator } to] => new HandOverOrder(to),
             [ResetOrder.Name, _] when NodesIn(words) is [var peer] => new ResetOrder(peer),
             [DiskOrder.Name, var troubles] when Enum.TryParse(troubles, out DiskTroubles found) => new DiskOrder(found),
+            [DiskOrder.Name, var troubles, var factor] when Enum.TryParse(troubles, out DiskTroubles found)
+                && double.TryParse(factor, CultureInfo.InvariantCulture, out double speed) && speed is > 0 and <= 1 =>
+                new DiskOrder(found) { Speed = speed },
             [PauseOrder.Name, var state] when bool.TryParse(state, out bool isPaused) => new PauseOrder(isPaused),
             [PathsOrder.Name, ..] when RulesIn(words) is { } rules => new PathsOrder(rules),
             _ => null,

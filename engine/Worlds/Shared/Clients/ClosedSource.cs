@@ -1,20 +1,17 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
-using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Load;
 
-namespace Aurigraph.Simulation.Load;
+namespace Aurigraph.Worlds.Clients;
 
 /// <summary>The clients of one node that wait for an answer before they submit again (closed load). The offered rate limits them: it is
 /// divided into evenly spaced slots. A client that is ready takes the next slot, which becomes the scheduled time of its transaction. Slots
 /// that nobody takes are lost. Above 10,000 slots per second, transactions are submitted in groups, as for an open load.</summary>
 /// <remarks>Clients are identical, so the class only counts them.</remarks>
-internal sealed class ClosedSource : IKernelEvent
+internal sealed class ClosedSource
 {
-    private const long GroupDue = 0;
-
-    private readonly Kernel _kernel;
+    private readonly IClientClock _time;
     private readonly ArrivalClock _clock;
     private readonly Duration _span;
     private readonly Duration _clientLatency;
@@ -25,16 +22,16 @@ internal sealed class ClosedSource : IKernelEvent
     private TransactionGroup? _due;
 
     /// <summary>Starts with all clients ready.</summary>
-    /// <param name="kernel">Provides time and events.</param>
+    /// <param name="time">Provides time.</param>
     /// <param name="clock">Provides the slots.</param>
     /// <param name="clients">The number of clients; not negative.</param>
     /// <param name="span">The longest time span of a group.</param>
     /// <param name="clientLatency">Latency from client to node.</param>
     /// <param name="submit">Called with the transactions that arrive at the node.</param>
     public ClosedSource(
-        Kernel kernel, ArrivalClock clock, int clients, Duration span, Duration clientLatency, Action<TransactionGroup> submit)
+        IClientClock time, ArrivalClock clock, int clients, Duration span, Duration clientLatency, Action<TransactionGroup> submit)
     {
-        (_kernel, _clock, _span, _clientLatency, _submit) = (kernel, clock, span, clientLatency, submit);
+        (_time, _clock, _span, _clientLatency, _submit) = (time, clock, span, clientLatency, submit);
         _turn = clock.Next();
         _ready = clients;
         Prepare();
@@ -44,32 +41,31 @@ internal sealed class ClosedSource : IKernelEvent
     public void ReadyAfter(Duration delay, long clients)
     {
         if (clients > 0)
-            _kernel.PostAt(_kernel.Now + delay, this, clients);
+            _time.After(delay, () => OnReady(clients));
     }
 
-    /// <inheritdoc/>
-    public void Fire(long argument)
+    private void OnReady(long clients)
     {
-        if (argument != GroupDue)
-        {
-            _ready += argument;
-            Prepare();
-            return;
-        }
+        _ready += clients;
+        Prepare();
+    }
+
+    private void OnDue()
+    {
         TransactionGroup due = _due!;
         _due = null;
         Prepare();
         if (_clientLatency == Duration.Zero)
             _submit(due);
         else
-            _kernel.PostAt(_kernel.Now + _clientLatency, new Delivery(due, _submit));
+            _time.After(_clientLatency, () => _submit(due));
     }
 
     private void Prepare()
     {
         if (_due is not null || _ready == 0)
             return;
-        while (_turn < _kernel.Now)
+        while (_turn < _time.Now)
             _turn = _clock.Next();
         if (_turn == VirtualTime.Never)
             return;
@@ -86,11 +82,6 @@ internal sealed class ClosedSource : IKernelEvent
         _ready -= _gathered.Count;
         _due = new TransactionGroup([.. _gathered]);
         _gathered.Clear();
-        _kernel.PostAt(last, this, GroupDue);
-    }
-
-    private sealed class Delivery(TransactionGroup group, Action<TransactionGroup> submit) : IKernelEvent
-    {
-        public void Fire(long argument) => submit(group);
+        _time.At(last, OnDue);
     }
 }

@@ -1,14 +1,13 @@
 using Aurigraph.Checkers.Linearizability;
 using Aurigraph.Checkers.Linearizability.Histories;
 using Aurigraph.Measurement;
-using Aurigraph.Simulation.Load.Operations;
 using Aurigraph.Units;
 
-namespace Aurigraph.Simulation.Recording;
+namespace Aurigraph.Worlds.Clients.Operations;
 
 /// <summary>Checks the history of the key-value store's clients. It checks the text that goes into the result, so a reader of that file can
 /// repeat the check.</summary>
-internal static class HistoryJudge
+public static class HistoryJudge
 {
     /// <summary>The name of the property in the list of checked properties.</summary>
     public const string Property = "linearizability";
@@ -45,6 +44,25 @@ internal static class HistoryJudge
             FailsRun = result?.Limit is not null && undecidedFails,
             History = text,
         }, result?.Violation is { } violation ? Sentence(violation) : null);
+    }
+
+    /// <summary>Adds the figures of operations to a result. Linearizability counts as checked only if the checker reached a
+    /// verdict.</summary>
+    public static RunResult With(this RunResult result, OperationFigures? operations) => result with
+    {
+        Operations = operations,
+        Safety = operations is { Verdict: "linearizable" or "not linearizable" }
+            ? result.Safety with { Checked = [.. result.Safety.Checked, Property] }
+            : result.Safety,
+    };
+
+    /// <summary>A warning if the checker has reached one of its limits.</summary>
+    public static IEnumerable<Warning> Warnings(OperationFigures? operations)
+    {
+        if (operations is { LimitOption: { } option })
+            yield return new Warning("operations.undecided",
+                $"The history of {Counted.Of(operations.Invoked, "operation")} was too complex to check. Use fewer clients or a shorter " +
+                $"run, or check history.txt with `aurigraph-sim linearizability` and a higher {option}.");
     }
 
     /// <summary>Checks a recorded history.</summary>

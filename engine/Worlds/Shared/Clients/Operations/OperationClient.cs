@@ -1,9 +1,7 @@
-using Aurigraph.Experiment;
 using Aurigraph.Node.Operations;
-using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
-namespace Aurigraph.Simulation.Load.Operations;
+namespace Aurigraph.Worlds.Clients.Operations;
 
 /// <summary>
 /// A client of the key-value store. It runs one operation at a time and pauses in between. Reads go to the validators in turn, writes to
@@ -12,7 +10,7 @@ namespace Aurigraph.Simulation.Load.Operations;
 /// effect only once. After its timeout it gives up. A read has then failed, and so has a write that was refused every time. The outcome of
 /// any other write is unknown; the client then continues as a new process, because the old one never returns.
 /// </summary>
-internal sealed class OperationClient : IKernelEvent
+internal sealed class OperationClient
 {
     /// <summary>A client without an answer sends a request again after this fraction of its timeout: 1 / 4.</summary>
     private const int AttemptsInTimeout = 4;
@@ -22,7 +20,7 @@ internal sealed class OperationClient : IKernelEvent
 
     private readonly int _id;
     private readonly OperationLoad _load;
-    private readonly ClientOperations _settings;
+    private readonly Experiment.ClientOperations _settings;
     private readonly SeededGenerator _draws;
     private long _process;
     private long _number;
@@ -34,7 +32,7 @@ internal sealed class OperationClient : IKernelEvent
     private VirtualTime _givesUpAt;
     private StoreOperation? _pending;
 
-    public OperationClient(int id, OperationLoad load, ClientOperations settings, SeededGenerator draws)
+    public OperationClient(int id, OperationLoad load, Experiment.ClientOperations settings, SeededGenerator draws)
     {
         _id = id;
         _load = load;
@@ -45,38 +43,8 @@ internal sealed class OperationClient : IKernelEvent
         Think();
     }
 
-    private enum Wake
-    {
-        Begin,
-        Retry,
-        AttemptIsOver,
-        GiveUp,
-    }
-
     /// <summary>Whether an operation is in progress.</summary>
     public bool IsWaiting => _pending is not null;
-
-    /// <inheritdoc/>
-    public void Fire(long argument)
-    {
-        (Wake wake, long about) = ((Wake)(argument & 3), argument >> 2);
-        switch (wake)
-        {
-            case Wake.Begin:
-                Begin();
-                break;
-            case Wake.Retry when IsWaiting && about == _attempt:
-                Ask();
-                break;
-            case Wake.AttemptIsOver when IsWaiting && about == _attempt:
-                Turn();
-                Ask();
-                break;
-            case Wake.GiveUp when IsWaiting && about == _number:
-                GiveUp();
-                break;
-        }
-    }
 
     /// <summary>Handles an answer. Answers to earlier operations are ignored.</summary>
     public void OnAnswer(OperationAnswer answer)
@@ -102,8 +70,8 @@ internal sealed class OperationClient : IKernelEvent
             Turn();
         // Shortly before the timeout, another request would get no answer in time and would only make the outcome unknown.
         Duration pause = PauseAfterRefusal * _load.Slowdown;
-        if (_load.Kernel.Now + pause + pause < _givesUpAt)
-            WakeAfter(pause, Wake.Retry, _attempt);
+        if (_load.Time.Now + pause + pause < _givesUpAt)
+            AskAgainAfter(pause, turns: false);
     }
 
     private void Begin()
@@ -114,8 +82,9 @@ internal sealed class OperationClient : IKernelEvent
         _unanswered = 0;
         _target = _pending.Kind == StoreOperationKind.Read ? ++_turn % _load.Targets : _leader;
         _load.History.Invoke(_process, _pending);
-        _givesUpAt = _load.Kernel.Now + _settings.Timeout;
-        WakeAfter(_settings.Timeout, Wake.GiveUp, _number);
+        _givesUpAt = _load.Time.Now + _settings.Timeout;
+        long number = _number;
+        _load.Time.After(_settings.Timeout, () => GiveUp(number));
         Ask();
     }
 
@@ -124,7 +93,21 @@ internal sealed class OperationClient : IKernelEvent
         _attempt++;
         _unanswered++;
         _load.Send(_target, new OperationRequest(_pending!, _attempt));
-        WakeAfter(_settings.Timeout / AttemptsInTimeout, Wake.AttemptIsOver, _attempt);
+        AskAgainAfter(_settings.Timeout / AttemptsInTimeout, turns: true);
+    }
+
+    /// <summary>Repeats the current request later, unless it has ended or was repeated meanwhile.</summary>
+    private void AskAgainAfter(Duration delay, bool turns)
+    {
+        long attempt = _attempt;
+        _load.Time.After(delay, () =>
+        {
+            if (!IsWaiting || attempt != _attempt)
+                return;
+            if (turns)
+                Turn();
+            Ask();
+        });
     }
 
     private void Turn()
@@ -134,9 +117,10 @@ internal sealed class OperationClient : IKernelEvent
             _leader = _target;
     }
 
-    private void GiveUp()
+    private void GiveUp(long number)
     {
-        StoreOperation operation = _pending!;
+        if (_pending is not { } operation || number != _number)
+            return;
         if (operation.Kind == StoreOperationKind.Read)
         {
             _load.History.Fail(_process, operation, "timed-out");
@@ -159,7 +143,5 @@ internal sealed class OperationClient : IKernelEvent
         Think();
     }
 
-    private void Think() => WakeAfter(new Duration((long)(_settings.Think.Nanoseconds * _draws.NextStandardExponential())), Wake.Begin, 0);
-
-    private void WakeAfter(Duration delay, Wake wake, long about) => _load.Kernel.PostAfter(delay, this, (about << 2) | (long)wake);
+    private void Think() => _load.Time.After(new Duration((long)(_settings.Think.Nanoseconds * _draws.NextStandardExponential())), Begin);
 }

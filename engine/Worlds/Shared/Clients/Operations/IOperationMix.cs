@@ -2,7 +2,7 @@ using Aurigraph.Checkers.Linearizability.Histories;
 using Aurigraph.Node.Operations;
 using Aurigraph.Units;
 
-namespace Aurigraph.Simulation.Load.Operations;
+namespace Aurigraph.Worlds.Clients.Operations;
 
 /// <summary>Generates client operations for one data model and writes their history lines.</summary>
 internal interface IOperationMix

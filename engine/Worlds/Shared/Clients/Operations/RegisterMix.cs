@@ -4,7 +4,7 @@ using Aurigraph.Checkers.Linearizability.Models;
 using Aurigraph.Node.Operations;
 using Aurigraph.Units;
 
-namespace Aurigraph.Simulation.Load.Operations;
+namespace Aurigraph.Worlds.Clients.Operations;
 
 /// <summary>Operations on one register: half are reads, a quarter writes and a quarter compare-and-sets. Each value is written only once,
 /// so a read shows which write it saw. A compare-and-set expects the value that a client saw last, so that many succeed.</summary>

@@ -1,11 +1,12 @@
 using Aurigraph.Node.Operations;
 using Aurigraph.Units;
 
-namespace Aurigraph.Simulation.Load.Operations;
+namespace Aurigraph.Worlds.Clients.Operations;
 
 /// <summary>A validator as clients see it.</summary>
-internal interface IOperationTarget
+public interface IOperationTarget
 {
+    /// <summary>Its name.</summary>
     NodeId Id { get; }
 
     /// <summary>Handles a client's request. A node that is down does not answer.</summary>

@@ -2,7 +2,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 
-namespace Aurigraph.Simulation.Load.Operations;
+namespace Aurigraph.Simulation.Load;
 
 /// <summary>Passes answers from one incarnation of a node to clients, until the incarnation ends.</summary>
 internal sealed class ClientGate(Func<IClientPort?> clients) : IClientPort

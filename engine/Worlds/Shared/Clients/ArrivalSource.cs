@@ -1,20 +1,20 @@
-using Aurigraph.Experiment;
 using System.Runtime.InteropServices;
+using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
-using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Load;
 
-namespace Aurigraph.Simulation.Load;
+namespace Aurigraph.Worlds.Clients;
 
 /// <summary>Submits the transactions of one node when they are due (open load). Above 10,000 per second it submits them in groups, when the
 /// last of a group is due; each keeps its own scheduled time. A group spans at most a quarter of min(quantum, maxDelay / 10), which changes
 /// no percentile by 1 %.
-/// <para>For this project's node, the number of submissions matters. They follow the load driver of live runs instead: it pauses after
-/// each, and submits what has become due meanwhile.</para></summary>
-internal sealed class ArrivalSource : IKernelEvent
+/// <para>For this project's node, the number of submissions matters. They then follow the load driver, which pauses after
+/// each and submits what has become due meanwhile.</para></summary>
+internal sealed class ArrivalSource
 {
-    private readonly Kernel _kernel;
+    private readonly IClientClock _time;
+    private readonly Action _fire;
     private readonly ArrivalClock _clock;
     private readonly Duration _span;
     private readonly Duration _clientLatency;
@@ -26,10 +26,10 @@ internal sealed class ArrivalSource : IKernelEvent
     private TransactionGroup? _due;
 
     public ArrivalSource(
-        Kernel kernel, ArrivalClock clock, Duration span, bool pauses, Duration clientLatency, Action<TransactionGroup> submit)
+        IClientClock time, ArrivalClock clock, Duration span, bool pauses, Duration clientLatency, Action<TransactionGroup> submit)
     {
         _pauses = pauses;
-        _kernel = kernel;
+        (_time, _fire) = (time, Fire);
         _clock = clock;
         _span = span;
         _clientLatency = clientLatency;
@@ -38,8 +38,7 @@ internal sealed class ArrivalSource : IKernelEvent
         Prepare();
     }
 
-    /// <inheritdoc/>
-    public void Fire(long argument)
+    private void Fire()
     {
         TransactionGroup due = _due!;
         Prepare();
@@ -64,6 +63,6 @@ internal sealed class ArrivalSource : IKernelEvent
         }
         _due = new TransactionGroup(CollectionsMarshal.AsSpan(_gathered).ToArray());
         _gathered.Clear();
-        _kernel.PostAt(last + _clientLatency, this);
+        _time.At(last + _clientLatency, _fire);
     }
 }

@@ -3,7 +3,7 @@ using Aurigraph.Checkers.Linearizability.Models;
 using Aurigraph.Node.Operations;
 using Aurigraph.Units;
 
-namespace Aurigraph.Simulation.Load.Operations;
+namespace Aurigraph.Worlds.Clients.Operations;
 
 /// <summary>Operations on several keys, chosen evenly: 4 of 8 are gets, 3 are appends and 1 is a put, which keeps the values short. Each
 /// word is written only once, so a get shows which appends it saw, and in which order.</summary>

@@ -1,7 +1,7 @@
 using Aurigraph.Checkers.Linearizability.Histories;
 using Aurigraph.Node.Operations;
 
-namespace Aurigraph.Simulation.Load.Operations;
+namespace Aurigraph.Worlds.Clients.Operations;
 
 /// <summary>The history of all client operations in order: one line for each invocation and each return.</summary>
 internal sealed class OperationHistory(IOperationMix mix)

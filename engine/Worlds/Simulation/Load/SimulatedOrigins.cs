@@ -1,0 +1,58 @@
+using Aurigraph.Experiment;
+using Aurigraph.Node.Batches;
+using Aurigraph.Simulation.World;
+using Aurigraph.Units;
+using Aurigraph.Worlds.Clients;
+
+namespace Aurigraph.Simulation.Load;
+
+/// <summary>The admitting nodes of a simulation, as its clients see them.</summary>
+internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
+{
+    /// <inheritdoc/>
+    public Duration Latency => world.Experiment.Workload.ClientLatency;
+
+    /// <inheritdoc/>
+    public Duration SendingTime => world.Experiment.Workload.ClientHost is null ? Duration.Zero
+        : new Duration((long)(Costs.Of(NodeCost.WakeUpLatency) + Costs.Of(NodeCost.DriverPerSubmission)));
+
+    /// <inheritdoc/>
+    public bool Pauses => Costs.IsStated;
+
+    /// <inheritdoc/>
+    public bool ChecksReadiness => GatewayChecks.AreRun(world.Experiment);
+
+    /// <inheritdoc/>
+    public NodeId Leader => world.Recorder.Leadership.Leader;
+
+    private NodeCosts Costs => world.Experiment.Costs.Node;
+
+    /// <inheritdoc/>
+    public bool Serves(NodeId node) => true;
+
+    /// <inheritdoc/>
+    public bool IsConnected(NodeId node) => world.Find(node).IsUp;
+
+    /// <inheritdoc/>
+    public bool? IsReady(NodeId node) => world.Find(node) is { Peers: { } peers } found
+        ? !found.Container.Cores.IsPaused(found.Index) && peers.Readiness.Judge().NotReady is null
+        : null;
+
+    /// <inheritdoc/>
+    /// <remarks>A node that never ran has been down for ever.</remarks>
+    public Duration? DownFor(NodeId node) =>
+        world.Find(node) is { IsUp: false } down ? down.TimeSinceCrash ?? new Duration(long.MaxValue) : null;
+
+    /// <inheritdoc/>
+    public bool LeavesOut(TransactionGroup group) => false;
+
+    /// <inheritdoc/>
+    public TransactionGroup Make(NodeId node, TransactionGroup group) =>
+        world.Full is { } full && group.Content.IsEmpty ? full.Fill(group) : group;
+
+    /// <inheritdoc/>
+    public void Send(NodeId node, TransactionGroup group) => world.Find(node).Submit(Make(node, group));
+
+    /// <inheritdoc/>
+    public void Refuse(NodeId node, TransactionGroup group) => world.Find(node).Refuse(Make(node, group));
+}
