@@ -49,7 +49,8 @@ internal sealed class FaultCauses(Evidence run)
         {
             return Evidence.Found(CauseKinds.NodeDown,
                 $"{Cause} A load balancer needs {NumberFormat.Span(FailoverDelay.Seconds)} to send them to another node, if one is up.",
-                "Restart the node sooner, or let clients try again with `workload.retry`.", Restarts());
+                run.Experiment.Workload.Resends ? "Restart the node sooner."
+                    : "Restart the node sooner, or let clients try again with `workload.retry`.", Restarts());
         }
         if (admitting.Length > 1)
             return Evidence.Found(CauseKinds.NodeDown, Cause, "Let clients turn to another node, as behind a load balancer.", Failover);

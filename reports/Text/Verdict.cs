@@ -58,7 +58,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             RunFinding.NodesBehind =>
                 $"{subject} committed {committed} TPS, but {NodesBehind.Of(result)!.Clause}.{NotFinal(result)}{FullDisks(result)}",
             _ when fails => $"{subject} committed {committed} {ofOffered}.{NotFinal(result)}{FullDisks(result)}",
-            _ => Sustained(result, system) + FullDisks(result)
+            _ => Sustained(result, experiment, system) + FullDisks(result)
                 + (result.Stranded is { } stranded && result.FullDisks.Count == 0 ? $" But {stranded.Finding}" : ""),
         };
     }
@@ -90,7 +90,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             + $"{(killed == 1 ? "was" : "were")} killed ({NumberFormat.Plural(RunJudgement.Kills(result), "kill")})";
     }
 
-    private static string Sustained(RunResult result, string system)
+    private static string Sustained(RunResult result, ExperimentDefinition experiment, string system)
     {
         Throughput t = result.Throughput;
         string edge = RatesLookEqual(t)
@@ -101,7 +101,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             ? $" (less than the {NumberFormat.Short(t.OfferedTps)} offered, because some became final after the window)"
             : "";
         return $"{system} sustained {NumberFormat.Short(t.CommittedTps)} TPS{edge} and {Losses(t)}. 95 % of the transactions were final "
-            + $"within {Bound.Of(result.Finality, "p95")}.{Failures(t)}{NotFinal(result)}";
+            + $"within {Bound.Of(result.Finality, "p95")}.{Failures(t)}{Resent(t, experiment)}{NotFinal(result)}";
     }
 
     /// <summary>Whether rounding hides the difference between the offered and the committed rate.</summary>
@@ -121,6 +121,10 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     private static string Failures(Throughput t) =>
         (t.Rejected > 0 ? $" It rejected {NumberFormat.Count(t.Rejected)} of {NumberFormat.Short(t.Submitted)} transactions." : "")
         + (t.Abandoned > 0 ? $" {Counted.With(t.Abandoned, "transaction", "was", "were")} abandoned when an admitting node failed." : "");
+
+    private static string Resent(Throughput t, ExperimentDefinition experiment) =>
+        experiment.Workload.Resends && t.Abandoned + t.Rejections.GetValueOrDefault("unreachable") > 0
+            ? " Clients kept what a lost node had not answered, to send it again." : "";
 
     private static string Standstill(RunResult result, ExperimentDefinition experiment)
     {

@@ -102,7 +102,7 @@ public sealed class LiveRunTests
             LiveScenario.Text + "\nfaults: [ { at: 2s, slow: leader, cpu: 0.5, for: 1s } ]\n");
         CommandOutcome outcome = await folder.RunAsync("run", "live.yaml", "--live");
         outcome.Exits(2);
-        Assert.Contains("slow at 2s: the cores and disks of this machine cannot be slowed down for one node; live runs support only",
+        Assert.Contains("slow at 2s: the cores of this machine cannot be slowed down for one node; remove `cpu`",
             outcome.Error, StringComparison.Ordinal);
         Assert.Equal(["live.yaml"], folder.Entries);
     }

@@ -15,8 +15,8 @@ internal delegate Task LiveFaultApplier(LiveFaults run, Duration now);
 internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
 {
     /// <summary>The supported kinds, for messages. A test compares them with the methods below.</summary>
-    public const string Supported = "`crash`, `restart`, `partition`, `isolate`, `pause`, `stall`, `diskError`, `link`, `reset`, `join`, "
-        + "`leave` and `transfer`";
+    public const string Supported = "`crash`, `restart`, `partition`, `isolate`, `slow`, `pause`, `stall`, `diskError`, `link`, `reset`, "
+        + "`join`, `leave` and `transfer`";
 
     /// <summary>The only instance.</summary>
     public static LiveFaultAppliers Instance { get; } = new();

@@ -24,13 +24,14 @@ public static class LiveFaultSupport
             return "live runs can pause processes only on Linux and macOS";
         if (fault.ApplierIn(LiveFaultAppliers.Instance) is not null)
             return null;
+        if (fault is SlowFault)
+            return "the cores of this machine cannot be slowed down for one node; remove `cpu`, and slow down only the `disk`";
         string reason = fault switch
         {
             CrashFault { Upgrades: true } => "all nodes of a live run start from one scenario, so none can be upgraded",
             CrashFault { Disk: DiskAfterCrash.Restored } => "`disk: restored` matters only before a power failure",
             CrashFault => "`disk: unsynced` needs a power failure, and a killed process loses no write that it has made",
             DiskErrorFault => "`requests: syncs` needs a disk that fails behind the page cache",
-            SlowFault => "the cores of this machine cannot be slowed down for one node; `slow` with `disk` alone can run",
             ClockFault => "all nodes use the clock of this machine",
             MemoryFault => "taking memory would disturb all nodes on this machine",
             DuplicateFault => "TCP delivers no message twice",

@@ -39,6 +39,14 @@ internal sealed partial class OriginDriver
     /// <summary>Counts transactions that were due, but too late to be sent.</summary>
     public void LeaveOut(int count) => Interlocked.Add(ref _unsent, count);
 
+    /// <summary>Notes that transactions with these due times are about to be submitted for a second time.</summary>
+    public void NoteCopies(long[] scheduled)
+    {
+        _journal?.On(new Resubmitted(_node, new TransactionGroup(scheduled)));
+        lock (_gate)
+            _figures.OnResubmitted(scheduled);
+    }
+
     /// <summary>Submits transactions.</summary>
     /// <param name="scheduled">Their due times by the monotonic clock, in nanoseconds and ascending.</param>
     /// <param name="content">Consecutive transfers that any driver has made with ordered nonces; empty to make the next ones.</param>

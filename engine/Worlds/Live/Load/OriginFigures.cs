@@ -36,6 +36,9 @@ internal sealed class OriginFigures
             OfferedInWindow += IsInWindow(due) ? 1 : 0;
     }
 
+    /// <summary>Takes back the offer of transactions, because they will be submitted again.</summary>
+    public void OnResubmitted(long[] scheduled) => OfferedInWindow -= scheduled.Count(IsInWindow);
+
     /// <summary>Counts rejected transactions.</summary>
     public void OnRefused(RejectionReason reason, long count) => _refused[(int)reason] += count;
 

@@ -43,6 +43,9 @@ public interface IClientNetwork
     /// <summary>Submits transactions, and makes their bytes if they have none yet.</summary>
     void Send(NodeId node, TransactionGroup group);
 
+    /// <summary>Notes that the transactions which are sent next were sent before, so that they count as offered only once.</summary>
+    void NoteCopies(NodeId node, TransactionGroup group);
+
     /// <summary>Counts transactions that cannot be sent as submitted to a node, and as rejected because it is unreachable.</summary>
     void Refuse(NodeId node, TransactionGroup group);
 }

@@ -84,7 +84,7 @@ internal sealed class ResendingStream(
     /// <summary>The run ends. Transfers that were never sent count as rejected; the first of each copy has been counted.</summary>
     public void GiveUp()
     {
-        foreach ((TransactionGroup group, _) in _held.Where(held => !held.IsCopy))
+        foreach ((TransactionGroup group, _) in _held.Where(held => !held.IsCopy).ToArray())
             network.Refuse(home, group);
         _held.Clear();
         Held = 0;
@@ -96,6 +96,8 @@ internal sealed class ResendingStream(
         _sent.Enqueue(sent);
         (_sentTo, _hasSentCopies) = (node, _hasSentCopies || isCopy);
         _unanswered += group.Count;
+        if (isCopy)
+            network.NoteCopies(node, group);
         network.Send(node, new TransactionGroup(group.Scheduled.ToArray(), group.Content, sent));
     }
 

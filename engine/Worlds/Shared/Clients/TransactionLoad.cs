@@ -57,6 +57,11 @@ public sealed class TransactionLoad : ITransactionClients
     /// <summary>The number of transactions that clients hold until they can send them to a node.</summary>
     public long Held => _streams.Values.Sum(stream => stream.Held);
 
+    /// <summary>Counts the held transactions that a node could take now. Call it only at the end of a run: it moves the turn of a
+    /// failover.</summary>
+    public long CountSendable() =>
+        _streams.Where(s => Choose(s.Key) is { IsNone: false } node && _network.IsConnected(node)).Sum(s => s.Value.Held);
+
     /// <summary>Ends the run. Held transactions that were never sent count as rejected.</summary>
     public void GiveUp()
     {
@@ -92,7 +97,7 @@ public sealed class TransactionLoad : ITransactionClients
     {
         if (_workload.Resends)
             OnLost(node);
-        else if (_workload is { Retry: null or { Timeout: null }, Closed: { } closed } && _closed.TryGetValue(node, out ClosedSource? source))
+        else if (_workload.Retry?.Timeout is null && _workload.Closed is { } closed && _closed.TryGetValue(node, out ClosedSource? source))
             source.ReadyAfter(closed.Timeout, transactions);
     }
 

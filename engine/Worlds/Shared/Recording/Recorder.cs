@@ -132,6 +132,9 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
             case Submitted submitted:
                 Transactions.OnSubmitted(submitted.Group);
                 return true;
+            case Resubmitted again:
+                Transactions.OnResubmitted(again.Group);
+                return true;
             case Admitted admitted:
                 if (!Standstills.IsWaiting)
                     _tail.MayStandStill();

@@ -32,6 +32,13 @@ public sealed class SecondSeries
             At(time).Offered++;
     }
 
+    /// <summary>Takes back the offer of transactions, because they will be offered again.</summary>
+    public void Withdrawn(ReadOnlySpan<long> scheduled)
+    {
+        foreach (long time in scheduled)
+            At(time).Offered--;
+    }
+
     /// <summary>Transactions were admitted.</summary>
     public void Admitted(VirtualTime now, long count) => At(now.Nanoseconds).Admitted += count;
 

@@ -120,6 +120,14 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
         _outstanding.Due(group.Scheduled);
     }
 
+    /// <summary>Transactions are about to be submitted again. Each is offered only once, and nobody waits for its first attempt.</summary>
+    public void OnResubmitted(TransactionGroup group)
+    {
+        _offeredInWindow -= DueTimes.Within(group.Scheduled, window).Length;
+        _seconds.Withdrawn(group.Scheduled);
+        _outstanding.Settled(group.Scheduled);
+    }
+
     /// <summary>Transactions were admitted.</summary>
     public void OnAdmitted(NodeId node, long transactions, VirtualTime now)
     {

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Events;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Clients;
@@ -52,6 +53,9 @@ internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
 
     /// <inheritdoc/>
     public void Send(NodeId node, TransactionGroup group) => world.Find(node).Submit(Make(node, group));
+
+    /// <inheritdoc/>
+    public void NoteCopies(NodeId node, TransactionGroup group) => world.Recorder.On(new Resubmitted(node, group));
 
     /// <inheritdoc/>
     public void Refuse(NodeId node, TransactionGroup group) => world.Find(node).Refuse(Make(node, group));

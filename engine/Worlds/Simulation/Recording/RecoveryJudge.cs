@@ -41,13 +41,16 @@ internal static class RecoveryJudge
             problems.Add("there is no leader");
         if (world.Recorder.Transactions.InFlight is > 0 and var waiting)
             problems.Add($"{Counted.With(waiting, "transaction", "is", "are")} neither final nor rejected");
-        if (world.Load.Held is > 0 and var held)
+        if (world.Load.CountSendable() is > 0 and var held)
             problems.Add($"clients still hold {Counted.Of(held, "transaction")}");
         if (world.Operations is { IsQuiet: false })
             problems.Add("operations of clients are unanswered");
         problems.AddRange(world.Lagging.Take(3).Select(n => $"{n.Id} has applied entries up to " +
             $"{world.Recorder.Commits.AppliedBy(n.Id).Index} of {world.Recorder.Commits.Committed}"));
         problems.AddRange(world.Unfinished.Take(3));
+        // Clients may rightly hold transactions for a node that stays down.
+        if (problems.Count == 0)
+            return null;
         return $"{Property}: {world.Kernel.Now - world.Window.End} after the end of the load, {string.Join("; ", problems)}";
     }
 }

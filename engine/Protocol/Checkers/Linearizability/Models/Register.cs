@@ -25,7 +25,10 @@ public sealed class Register(RegisterValue initial) : ISequentialModel<RegisterV
     public bool IsRepeatable(RegisterInput input) => true;
 
     /// <inheritdoc/>
-    public bool CanShow(RegisterInput request, RegisterInput later, RegisterAnswer answer) => true;
+    /// <remarks>A value shows only in an answer that names it, or in a compare-and-set that expects it. The next write removes every other
+    /// trace of it.</remarks>
+    public bool CanShow(RegisterInput request, RegisterInput later, RegisterAnswer answer) => !IsReadOnly(request)
+        && (answer.Held == request.Value || (later.Function == RegisterFunction.CompareAndSet && later.Expected == request.Value));
 
     /// <inheritdoc/>
     public bool IsLasting(RegisterInput input) => false;

@@ -86,6 +86,9 @@ internal sealed class DrivenOrigins(
     }
 
     /// <inheritdoc/>
+    public void NoteCopies(NodeId node, TransactionGroup group) => drivers[node].NoteCopies(DueTimesOf(group));
+
+    /// <inheritdoc/>
     public void Refuse(NodeId node, TransactionGroup group)
     {
         drivers[node].Refuse(DueTimesOf(group), RejectionReason.Unreachable);
