@@ -63,8 +63,8 @@ internal static class DriveCommand
             string[] changes = [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)];
             if (ScenarioLoading.Load(parsed.GetValue(file)!, CommonArguments.Overrides(changes, parsed.GetValue(seed))) is not { } scenario)
                 return ExitCode.Usage;
-            string[] refusals =
-                [.. LiveSession.Refusals(scenario), .. LiveSupport.OfRunningNodes(scenario.Experiment).Select(e => $"{scenario.File}: {e}")];
+            IEnumerable<string> ofLoad = LiveSupport.OfRunningNodes(scenario.Experiment).Select(error => $"{scenario.File}: {error}");
+            string[] refusals = [.. LiveSession.Refusals(scenario), .. ofLoad];
             if (refusals.Length > 0)
                 return Terminal.Refuse(refusals);
             ExperimentDefinition experiment = scenario.Experiment;

@@ -43,8 +43,8 @@ public sealed class LiveClientTests
     private static async Task<JsonElement> RunAsync(params string[] settings)
     {
         using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);
-        (await folder.RunAsProcessAsync(["run", "live.yaml", "--live", "--in-process", .. settings.SelectMany(s => (string[])["--set", s])]))
-            .Exits(0);
+        string[] changes = [.. settings.SelectMany(setting => (string[])["--set", setting])];
+        (await folder.RunAsProcessAsync(["run", "live.yaml", "--live", "--in-process", .. changes])).Exits(0);
         JsonElement summary = LiveScenario.Summary(folder);
         LiveScenario.AllIsThere(summary);
         return summary;

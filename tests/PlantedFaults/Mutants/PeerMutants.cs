@@ -1,6 +1,6 @@
 namespace Aurigraph.PlantedFaults.Tests.Mutants;
 
-/// <summary>Faults in readiness, versions, histories, the filling of gaps, the choice of a publisher and the intake of transactions.</summary>
+/// <summary>Faults in readiness, versions, histories, the filling of gaps, publishers and the intake of transactions.</summary>
 internal static class PeerMutants
 {
     public static IReadOnlyList<Mutant> All { get; } =

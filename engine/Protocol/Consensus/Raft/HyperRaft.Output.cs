@@ -21,7 +21,7 @@ public sealed partial class HyperRaft
     // Reasons of decisions since the last Drain.
     private List<string> _notes = [];
 
-    /// <summary>Whether entries, a snapshot, the term, the vote or the commit of a configuration change are not given to the disk yet.</summary>
+    /// <summary>Whether entries, a snapshot, the term, the vote or the commit of a change are not given to the disk yet.</summary>
     private bool IsWriteDue => _durability.IsDue(_term, _votedFor, _log.LastIndex);
 
     /// <inheritdoc/>

@@ -18,7 +18,7 @@ internal sealed class DiskFaults
 
     /// <summary>What is wrong with the disk of a node now.</summary>
     public DiskOrder Of(NodeId node) => _active.Where(a => a.Node == node).Aggregate(Sound,
-        (all, a) => new DiskOrder(all.Troubles | a.Fault.Troubles) { Speed = all.Speed * a.Fault.Speed });
+        (all, a) => new DiskOrder(all.Troubles | a.Fault.Troubles) { Speed = Math.Min(all.Speed, a.Fault.Speed) });
 
     /// <summary>A fault begins.</summary>
     public void Begin(NodeId node, DiskOrder fault)

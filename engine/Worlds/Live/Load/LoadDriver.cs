@@ -87,8 +87,9 @@ public sealed class LoadDriver : IAsyncDisposable
         _isPlain = !watches && workload is { Closed: null, Retry: null, Resends: false };
         if (!_isPlain || workload.Operations is not null)
         {
-            _clients = new LiveClients(experiment, options,
-                _drivers.Keys.Where(_ => watches).ToDictionary(node => node, node => new ReadinessWatch(node, HttpOf(node, targets[node]))));
+            NodeId[] watched = watches ? [.. _drivers.Keys] : [];
+            _clients = new LiveClients(
+                experiment, options, watched.ToDictionary(n => n, n => new ReadinessWatch(n, HttpOf(n, targets[n]))));
         }
     }
 
@@ -174,7 +175,8 @@ public sealed class LoadDriver : IAsyncDisposable
         _start = start;
         foreach (OriginDriver origin in _drivers.Values)
             origin.Measure(start + _warmup, start + _loadTime);
-        foreach (ClientShare share in _isPlain ? ClientShare.Of(_experiment.Workload, _admitting, new SeededGenerator(_experiment.Seed)) : [])
+        ClientShare[] plain = _isPlain ? ClientShare.Of(_experiment.Workload, _admitting, new SeededGenerator(_experiment.Seed)) : [];
+        foreach (ClientShare share in plain)
             _drivers.GetValueOrDefault(share.Node)?.Start(share.Arrivals, start, start + _loadTime);
         _clients?.Start(start, _admitting, _isPlain ? [] : _drivers, LatenessMax * _experiment.Live.Slowdown);
     }

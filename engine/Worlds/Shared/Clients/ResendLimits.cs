@@ -8,7 +8,7 @@ namespace Aurigraph.Worlds.Clients;
 /// <param name="Pause">The time until the next attempt after a loss or a rejection.</param>
 internal readonly record struct ResendLimits(long HeldMax, Duration Pause)
 {
-    /// <summary>A round takes no further group once it has this many transfers, so that a backlog does not overload the next node.</summary>
+    /// <summary>A round takes no further group once it has this many transfers, so that a backlog does not overload a node.</summary>
     public const int RoundMax = 5_000;
 
     private const long HeldBytesMax = 64_000_000;

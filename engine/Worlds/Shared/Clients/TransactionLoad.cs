@@ -121,7 +121,7 @@ public sealed class TransactionLoad : ITransactionClients
             _closed.Add(share.Node, new ClosedSource(_time, share.Arrivals, share.Clients, span, _network.Latency, SubmitHere));
     }
 
-    /// <summary>The node that gets the transactions which are addressed to a node now; none while there is no leader to submit to.</summary>
+    /// <summary>The node that gets the transactions which are addressed to a node now; none if clients find no leader.</summary>
     private NodeId Choose(NodeId addressed) => _workload.ToLeader ? _network.Leader : _failover?.Choose(addressed) ?? addressed;
 
     private void Submit(NodeId addressed, TransactionGroup group)

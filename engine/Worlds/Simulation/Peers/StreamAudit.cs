@@ -31,7 +31,7 @@ internal sealed class StreamAudit(SimulatedWorld world, Action<string?> note) : 
             else if (!_behind.TryGetValue(node.Id, out (LogIndex Applied, VirtualTime Since) seen) || seen.Applied != applied)
                 _behind[node.Id] = (applied, now);
             else if (now - seen.Since > (StandstillMax * world.Experiment.Live.Slowdown) + world.Experiment.Observers.MaxDelay)
-                note($"{RecoveryJudge.Property}: {node.Id} has stayed at entry {applied} for {now - seen.Since}, although a quorum has more");
+                note($"{RecoveryJudge.Property}: {node.Id} has stayed at entry {applied} for {now - seen.Since}, behind a quorum");
         }
         world.Kernel.PostAfter(Interval * world.Experiment.Live.Slowdown, this);
     }

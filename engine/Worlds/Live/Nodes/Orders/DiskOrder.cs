@@ -21,5 +21,7 @@ public sealed record DiskOrder(DiskTroubles Troubles) : NodeOrder
 
     /// <inheritdoc/>
     protected override IEnumerable<string> Arguments =>
-        [((int)Troubles).ToString(CultureInfo.InvariantCulture), .. Speed < 1 ? [Speed.ToString(CultureInfo.InvariantCulture)] : (string[])[]];
+        Speed < 1 ? [TroublesText, Speed.ToString(CultureInfo.InvariantCulture)] : [TroublesText];
+
+    private string TroublesText => ((int)Troubles).ToString(CultureInfo.InvariantCulture);
 }
