@@ -20,7 +20,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
         List<string> faults =
         [
             .. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(), .. new DrawnDiskFaults(swarm, outline).Draw(),
-            .. Upgrade(), .. LongCut(), .. Straggler(),
+            .. Upgrade(), .. LongCut(),
         ];
         swarm.Keys.Set("faults", faults);
     }
@@ -168,16 +168,6 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
         const string Name = "long cut";
         if (outline.IsFull && swarm.Chance(Name, 0.1))
             yield return $"{{ at: {100 + swarm.Below(Name, outline.LoadMs / 2)}ms, isolate: business-1, for: {swarm.Pick(Name, 4, 9)}s }}";
-    }
-
-    /// <summary>A follower still answers, but needs seconds for each transaction. Its subscribers must turn to another validator.</summary>
-    private IEnumerable<string> Straggler()
-    {
-        const string Name = "straggler";
-        if (!outline.IsFull || outline.HasSequencer || outline.IsStorm || Validators < 3 || !swarm.Chance(Name, 0.06))
-            yield break;
-        swarm.Keys.Set("costs.applyPerTransaction", "2ms");
-        yield return $"{{ at: {500 + swarm.Below(Name, outline.LoadMs / 4)}ms, slow: follower, cpu: 0.0005, for: 22s }}";
     }
 
     private IEnumerable<string> Flapping()

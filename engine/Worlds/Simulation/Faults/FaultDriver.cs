@@ -41,9 +41,6 @@ internal sealed class FaultDriver
     /// <summary>When the last fault so far ends that makes a node or a link slower without stopping it.</summary>
     public VirtualTime SlowedUntil { get; private set; }
 
-    /// <summary>When the last fault so far ends that does anything but slow down validators.</summary>
-    public VirtualTime DisturbedUntil { get; private set; }
-
     /// <summary>The faults that had an effect. Those still in force end at the given instant.</summary>
     public IReadOnlyList<FaultSpan> Spans(VirtualTime end) =>
         [.. _records.Spans(end).Concat(_members.Spans.Select(s => s with { EndMs = Math.Min(s.EndMs, end.Milliseconds) }))
@@ -84,8 +81,6 @@ internal sealed class FaultDriver
         _world.Recorder.On(began);
         if (fault is SlowFault or StallFault or LinkFault or ClockFault or MemoryFault)
             SlowedUntil = VirtualTime.Max(SlowedUntil, began.End);
-        if (fault is not SlowFault || nodes.Any(node => node.Id.Role != NodeRole.Validator))
-            DisturbedUntil = VirtualTime.Max(DisturbedUntil, began.End);
         if (began.End > _kernel.Now && began.End < VirtualTime.Never)
             At(began.End, () => _world.Recorder.On(new FaultEnded(began.Node, began.What)));
     }
