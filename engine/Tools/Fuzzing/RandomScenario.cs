@@ -50,6 +50,8 @@ public static class RandomScenario
         var faults = new DrawnFaults(swarm, outline);
         faults.DrawPlanned();
         swarm.Always("safety.liveness", "on");
+        if (outline.HasStraggler)
+            return ReadKeys();
         string planned = swarm.Keys.ToYaml();
         faults.DrawChaos();
         ScenarioReading reading = ReadKeys();

@@ -29,6 +29,16 @@ public class LinearizabilityCheckerTests
         Assert.Empty(violation.Concurrent);
     }
 
+    [Theory]
+    [InlineData(7, Verdict.Linearizable)]
+    [InlineData(99, Verdict.NotLinearizable)]
+    public void Many_pending_writes_that_nobody_reads_do_not_exhaust_the_search(long read, Verdict verdict)
+    {
+        IEnumerable<Operation<RegisterInput, RegisterAnswer>> pending = Enumerable.Range(1, 60).Select(n => PendingWrite(n, n));
+
+        Assert.Equal(verdict, Check([.. pending, Write(61, 62, 0), Read(63, 64, 0), Read(65, 66, read)]).Verdict);
+    }
+
     [Fact]
     public void A_lost_update_is_found()
     {

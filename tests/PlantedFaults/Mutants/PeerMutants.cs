@@ -1,6 +1,6 @@
 namespace Aurigraph.PlantedFaults.Tests.Mutants;
 
-/// <summary>Faults in readiness, versions, histories, the filling of gaps and the intake of transactions.</summary>
+/// <summary>Faults in readiness, versions, histories, the filling of gaps, publishers and the intake of transactions.</summary>
 internal static class PeerMutants
 {
     public static IReadOnlyList<Mutant> All { get; } =
@@ -17,6 +17,8 @@ internal static class PeerMutants
         Of("a notice that a broken lane has lost is not sent again", "Agreement/NetworkAgreement.cs",
             "_rules.LaneUp(peer, version);\n        _pace.Forget(peer);", "_rules.LaneUp(peer, version);"),
         Of("an archive asks nobody for its gap", "Archives/GapFilling.cs", "_peersLeft.Enqueue(peer);", "_ = peer;"),
+        Of("a subscriber stays with a validator that lags", "Streaming/PublisherChoice.cs", "if (ahead.IsNone)\n",
+            "if (ahead.IsNone || now > VirtualTime.Zero)\n"),
     ];
 
     private static Mutant Of(string name, string file, string find, string replace) =>

@@ -28,6 +28,7 @@ internal static class StorageMutants
         Of("a start syncs the last records without writing them again", Files,
             "Durable.WriteAgain(segment.File, provenEnd, end);", "_ = provenEnd;"),
         Of("a start does not sync the files of its stores", Found, "Durable.SyncIfPresent(file);", "_ = file;"),
+        Of("a start does not sync a store with many files", Found, " && folder.Machine.Files.TrySyncAll(folder))", ")"),
         Of("a start does not sync its small files", Found, "Durable.SyncIfPresent(path.Child(file));", "_ = file;"),
         Of("a start does not sync the folders above its own", Found, "SyncParent(parent);", "_ = parent;"),
         Of("a file whose sync failed at the start is not written again", Durable, "WriteAgain(writable, 0, writable.Length);", ""),

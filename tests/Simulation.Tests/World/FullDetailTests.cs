@@ -59,6 +59,19 @@ public sealed class FullDetailTests
         faults: [ { at: 1500ms, crash: hall, disk: unsynced, restartAfter: 50ms } ]
         """).Safety.Violations);
 
+    [Theory]
+    [InlineData("any", "", "set `storage.nonces: ordered`")]
+    [InlineData("ordered", ", retry: { after: 1s, max: 1 }", "remove `retry`")]
+    public void Resending_is_refused_where_it_could_pay_twice(string nonces, string retry, string remedy)
+    {
+        ScenarioReading reading = ScenarioReader.ReadText("schema: aurigraph.sim/1\nname: refused\n" + Network + $$"""
+            storage: { state: memory, checkpointInterval: 1s, nonces: {{nonces}} }
+            workload: { accounts: { count: 200 }, stages: [ { rate: 1/s, for: rest } ], client: { resend: true }{{retry}} }
+            """, "refused.yaml");
+
+        Assert.Contains(remedy, Assert.Single(reading.Errors).ToString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_validator_joins_an_idle_network_whose_balances_are_on_disk() => Assert.Equal(4, Given.Result("""
         warmup: 1s

@@ -17,7 +17,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     /// <summary>Draws the entries of <c>faults</c>.</summary>
     public void DrawPlanned()
     {
-        List<string> faults =
+        List<string> faults = outline.HasStraggler ? [Straggler()] :
         [
             .. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(), .. new DrawnDiskFaults(swarm, outline).Draw(),
             .. Upgrade(), .. LongCut(),
@@ -168,6 +168,13 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
         const string Name = "long cut";
         if (outline.IsFull && swarm.Chance(Name, 0.1))
             yield return $"{{ at: {100 + swarm.Below(Name, outline.LoadMs / 2)}ms, isolate: business-1, for: {swarm.Pick(Name, 4, 9)}s }}";
+    }
+
+    /// <summary>Applying the load takes a fifth of a thread. The follower still answers, but needs 20 s for each second of it.</summary>
+    private string Straggler()
+    {
+        swarm.Keys.Set("costs.applyPerTransaction", $"{200_000 / outline.Rate}us");
+        return $"{{ at: {(2 * outline.TimeoutMs) + swarm.Below("straggler", 200)}ms, slow: follower, cpu: 0.01, for: 14s }}";
     }
 
     private IEnumerable<string> Flapping()

@@ -30,6 +30,8 @@ internal sealed class Outline
         SubmitTo = !swarm.IsOn("submitTo") ? "business"
             : isLive ? swarm.Pick("submitTo", "validator", "slim") : swarm.Pick("submitTo", "validator", "slim", "leader");
         (Validators, Business, Slim) = isLive ? FewNodes(swarm) : Nodes(swarm);
+        bool canSpareOne = !HasSequencer && Validators.Nodes >= (NeedsSupermajority ? 4 : 3);
+        HasStraggler = IsFull && canSpareOne && !IsStorm && !HasDiskFaults && !StartsOlder && swarm.Chance("straggler", 0.35);
         if (isLive)
         {
             (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 700, 1_000), 6_000);
@@ -82,6 +84,9 @@ internal sealed class Outline
 
     /// <summary>Whether one validator leaves before the outage, and misses enough entries to need a snapshot.</summary>
     public bool HasEarlyLoss { get; }
+
+    /// <summary>Whether its only fault is a follower that falls far behind, so that subscribers must turn to another validator.</summary>
+    public bool HasStraggler { get; }
 
     /// <summary>Whether the protocol is the sequencer, which survives no crash and holds no elections.</summary>
     public bool HasSequencer { get; }

@@ -19,6 +19,7 @@ internal sealed class FaultDriver
     private readonly FaultSchedule<Action> _schedule;
     private readonly Dictionary<NodeId, (VirtualTime UpAt, VirtualTime FrozenUntil)> _starting = [];
     private readonly MemberPlan _members;
+    private bool _hasBegun;
 
     public FaultDriver(Kernel kernel, SimulatedWorld world)
     {
@@ -40,6 +41,9 @@ internal sealed class FaultDriver
 
     /// <summary>When the last fault so far ends that makes a node or a link slower without stopping it.</summary>
     public VirtualTime SlowedUntil { get; private set; }
+
+    /// <summary>The validator that a <c>slow</c> fault has hit, if that is the only fault so far; otherwise none.</summary>
+    public NodeId Straggler { get; private set; }
 
     /// <summary>The faults that had an effect. Those still in force end at the given instant.</summary>
     public IReadOnlyList<FaultSpan> Spans(VirtualTime end) =>
@@ -81,6 +85,8 @@ internal sealed class FaultDriver
         _world.Recorder.On(began);
         if (fault is SlowFault or StallFault or LinkFault or ClockFault or MemoryFault)
             SlowedUntil = VirtualTime.Max(SlowedUntil, began.End);
+        Straggler = !_hasBegun && fault is SlowFault && nodes is [{ Id.Role: NodeRole.Validator } only] ? only.Id : NodeId.None;
+        _hasBegun = true;
         if (began.End > _kernel.Now && began.End < VirtualTime.Never)
             At(began.End, () => _world.Recorder.On(new FaultEnded(began.Node, began.What)));
     }

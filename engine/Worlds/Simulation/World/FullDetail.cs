@@ -34,6 +34,8 @@ internal sealed class FullDetail
         Ledger = new LedgerAudit(Kernel, Experiment, Note);
         _readiness = new ReadinessAudit(world, Note);
         Kernel.Post(_readiness);
+        if (Experiment.MustRecover)
+            Kernel.Post(new StreamAudit(world, Note));
         string[] properties = [DurabilityAudit.Property, LedgerAudit.Property, LedgerAudit.ArchiveProperty, ReadinessAudit.Property];
         foreach (string property in properties)
             Recorder.Audited.Add(property);

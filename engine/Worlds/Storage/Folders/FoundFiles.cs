@@ -42,6 +42,8 @@ internal static class FoundFiles
             return;
         foreach (StorePath file in folder.Children(name => folder.Child(name).IsFile))
             Durable.SyncIfPresent(file);
+        // Each store syncs its folder again before it acknowledges anything. This sync is only for a native database, which replaces
+        // files while it opens.
         folder.SyncFolder();
     }
 
