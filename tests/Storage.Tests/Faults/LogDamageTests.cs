@@ -25,6 +25,15 @@ public sealed class LogDamageTests : IDisposable
     }
 
     [Fact]
+    public async Task An_unfinished_segment_does_not_prove_that_the_record_before_it_was_durable()
+    {
+        await WriteAsync(records: 1);
+        await File.WriteAllBytesAsync(Path.Combine(_folder.Path, StorageProvider.LogFolder, "000000000002.segment"), new byte[4096]);
+
+        Assert.False(LogDamage.FlipBit(LocalMachine.At(_folder.Path)));
+    }
+
+    [Fact]
     public async Task A_torn_write_is_ignored_and_nothing_durable_is_lost()
     {
         await WriteAsync();
@@ -41,11 +50,11 @@ public sealed class LogDamageTests : IDisposable
         Assert.False(LogDamage.TearWrite(LocalMachine.At(_folder.Path)));
     }
 
-    /// <summary>Writes three records, each after the one before is durable.</summary>
-    private async Task WriteAsync()
+    /// <summary>Writes records, each after the one before is durable.</summary>
+    private async Task WriteAsync(int records = 3)
     {
         await using NodeStorage storage = Open();
-        for (int incarnation = 1; incarnation <= 3; incarnation++)
+        for (int incarnation = 1; incarnation <= records; incarnation++)
         {
             storage.Log.RaiseIncarnation(incarnation, _answers, incarnation);
             Assert.Equal(incarnation, _answers.Next());

@@ -12,7 +12,7 @@ public static class LogDamage
     /// <returns>Whether there was such a record. If not, nothing was changed.</returns>
     public static bool FlipBit(StorePath dataFolder)
     {
-        (StorePath Path, long At, RecordHeader Header)[][] segments = [.. SegmentsOf(dataFolder).Select(RecordsOf)];
+        (StorePath Path, long At, RecordHeader Header)[][] segments = [.. SegmentsOf(dataFolder).Where(HasOwnHeader).Select(RecordsOf)];
         if (segments.Length == 0)
             return false;
         // A segment is durable before the next one begins. In the last one, later records say what was durable before them.
@@ -53,6 +53,14 @@ public static class LogDamage
 
     private static StorePath[] SegmentsOf(StorePath dataFolder) =>
         dataFolder.Child(StorageProvider.LogFolder).Children(name => name.EndsWith(Segment.Extension, StringComparison.Ordinal));
+
+    /// <summary>A crash can leave a last file without a header, or with the one from before its reuse. Such a file proves nothing about
+    /// the segment before it.</summary>
+    private static bool HasOwnHeader(StorePath path)
+    {
+        using IFile file = path.Open(FileUse.Read);
+        return path.Name == Segment.NameOf(NumberOf(file));
+    }
 
     private static (StorePath Path, long At, RecordHeader Header)[] RecordsOf(StorePath path)
     {
