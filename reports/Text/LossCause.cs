@@ -115,6 +115,8 @@ internal static class LossCause
 
     private static string Remainder(Throughput t)
     {
+        if (t is { Rejected: 0, InFlight: 0, Abandoned: 0, Lost: 0 })
+            return "the rest became final only after the measurement";
         if (t.Rejected == 0)
             return $"{Counted.With(t.InFlight, "transaction", "was", "were")} still in flight";
         long overloaded = t.Rejections.GetValueOrDefault("overloaded");

@@ -124,7 +124,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
 
     private static string Resent(Throughput t, ExperimentDefinition experiment) =>
         experiment.Workload.Resends && t.Abandoned + t.Rejections.GetValueOrDefault("unreachable") > 0
-            ? " Clients kept what a lost node had not answered, to send it again." : "";
+            ? " Clients keep such transactions and send them again, and the ledger skips a copy of one that it has paid." : "";
 
     private static string Standstill(RunResult result, ExperimentDefinition experiment)
     {

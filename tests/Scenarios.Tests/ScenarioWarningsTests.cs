@@ -57,6 +57,7 @@ public sealed class ScenarioWarningsTests
     [InlineData("storage.disk-below-load", "costs.diskBandwidth=1MB/s")]
     [InlineData("faults.after-load", "faults=[ { at: 36s, crash: leader } ]")]
     [InlineData("faults.overlap", "faults=[ { from: 1s, every: 1s, crash: leader, restartAfter: 2s } ]")]
+    [InlineData("faults.no-effect", "faults=[ { at: 1s, crash: validator-1, restartAfter: 1s, disk: restored } ]")]
     [InlineData("faults.nothing-to-upgrade", "faults=[ { at: 1s, crash: validator-1, restartAfter: 1s, upgrade: true } ]")]
     [InlineData("faults.no-restart", "faults=[ { from: 1s, every: 1s, crash: validator-1 } ]")]
     [InlineData("faults.restart-of-running", "faults=[ { at: 1s, restart: validator-1 } ]")]

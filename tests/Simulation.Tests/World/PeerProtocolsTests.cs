@@ -35,6 +35,15 @@ public sealed class PeerProtocolsTests
     }
 
     [Fact]
+    public void A_run_warns_of_the_nodes_that_an_upgrade_has_left_out() => Assert.StartsWith(
+        "validator-2 and 5 other nodes were not upgraded from protocol version 4.",
+        Given.Result(Full + """
+            live: { protocolVersion: 4 }
+            faults: [ { at: 1s, crash: validator-1, restartAfter: 50ms, upgrade: true } ]
+            """).Warnings.Single(w => w.Code == "faults.upgrade-unfinished").Message,
+        StringComparison.Ordinal);
+
+    [Fact]
     public void A_slim_node_that_lost_its_disk_gets_its_archive_from_another() => Assert.Contains("has filled in", LogOf(Full + """
         consensus: { retainedEntries: 1 }
         faults: [ { at: 2s, crash: slim-1, restartAfter: 500ms, disk: wiped } ]

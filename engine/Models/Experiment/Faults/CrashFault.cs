@@ -27,7 +27,7 @@ public sealed record CrashFault(
         Duration? restartAfter = fields.Time("restartAfter", "Time from the crash to the restart.", "no restart");
         DiskAfterCrash disk = fields.Choice("disk",
             "Disk at the restart. `kept`: everything durable is still there. `torn`: so are some of the writes that were in progress. " +
-            "`unsynced`: the power fails. With `simulation.detail: full`, a drawn part of what was not synced is lost; otherwise, with " +
+            "`unsynced`: the power fails. With `simulation.detail: full`, a random part of what was not synced is lost; otherwise, with " +
             "`storage.sync: none`, all writes of the last 30 s are. " +
             "`damaged`: a bit of the log has flipped; the node finds that and refuses to start. `wiped`: the disk is empty, as after a " +
             "replacement, and a validator rejoins as a new member. `restored`: the data folder is backed up after the crash, and copied " +
@@ -79,6 +79,9 @@ public sealed record CrashFault(
                 $"`{target}` crashes every {every} and restarts after {after}: it may still be down at the next crash.");
         if (Every is not null && RestartAfter is null)
             yield return ("faults.no-restart", $"`{target}` crashes repeatedly and is never restarted.");
+        if (Disk == DiskAfterCrash.Restored && experiment.Simulation.Detail != SimulationDetail.Full)
+            yield return ("faults.no-effect", $"`{target}` is restored from a backup, but there are no files to restore, so its disk " +
+                "is simply kept. Set `simulation.detail: full`.");
         if (Upgrades && (experiment.Live.ProtocolVersion ?? ProtocolVersions.Newest) == ProtocolVersions.Newest)
             yield return ("faults.nothing-to-upgrade", $"`{target}` is upgraded, but speaks the newest protocol version from the start. " +
                 $"Set `live.protocolVersion: {ProtocolVersions.Newest - 1}`.");

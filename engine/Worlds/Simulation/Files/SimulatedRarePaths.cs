@@ -20,7 +20,7 @@ public static class SimulatedRarePaths
     public const string ContentLost = "power cut lost sectors";
 
     /// <summary>A power cut undoes the creation, renaming or deletion of a file.</summary>
-    public const string NameLost = "power cut lost a name";
+    public const string NameLost = "power cut lost a file name";
 
     /// <summary>All of them, and the <see cref="RarePaths"/> of the stores.</summary>
     public static IReadOnlyList<string> All { get; } =

@@ -40,12 +40,25 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
                 $"{Counted.With(inFlight, "transaction", "was", "were")} still in flight when the run ended."));
         }
         warnings.AddRange(world.Faults.Warnings);
+        UnfinishedUpgrade(warnings);
         warnings.AddRange(IgnoredSettings.OfSimulation(world.Experiment));
         Stalls(warnings);
         warnings.AddRange(HistoryJudge.Warnings(operations));
         if (!world.Recorder.Leadership.CanCommit && containers.All(c => c.MemoryKills == 0))
             warnings.Add(new Warning("consensus.no-leader", "No leader had a quorum behind it when the run ended."));
         return warnings;
+    }
+
+    private void UnfinishedUpgrade(List<Warning> warnings)
+    {
+        if (world.Full is null || world.Experiment.Live.ProtocolVersion is not { } older || older == ProtocolVersions.Newest)
+            return;
+        NodeId[] left = [.. world.Nodes.Where(n => !n.IsUpgraded).Select(n => n.Id)];
+        if (left.Length == 0 || left.Length == world.Nodes.Count)
+            return;
+        string nodes = left.Length == 1 ? $"{left[0]} was" : $"{left[0]} and {Counted.Of(left.Length - 1, "other node")} were";
+        warnings.Add(new Warning("faults.upgrade-unfinished", $"{nodes} not upgraded from protocol version {older}. " +
+            $"The network moves on to version {ProtocolVersions.Newest} only when all of its nodes speak it."));
     }
 
     private void Omission(List<Warning> warnings)
