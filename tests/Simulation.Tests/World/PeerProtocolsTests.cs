@@ -40,7 +40,7 @@ public sealed class PeerProtocolsTests
         Given.Result(Full + """
             live: { protocolVersion: 4 }
             faults: [ { at: 1s, crash: validator-1, restartAfter: 50ms, upgrade: true } ]
-            """).Warnings.Single(w => w.Code == "faults.upgrade-unfinished").Message,
+            """).Warnings.Single(w => w.Code == "faults.upgrade-unfinished").Text,
         StringComparison.Ordinal);
 
     [Fact]
