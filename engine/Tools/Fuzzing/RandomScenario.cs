@@ -50,7 +50,7 @@ public static class RandomScenario
         var faults = new DrawnFaults(swarm, outline);
         faults.DrawPlanned();
         swarm.Always("safety.liveness", "on");
-        if (outline.HasStraggler)
+        if (outline.HasStraggler || outline.IsBusy)
             return ReadKeys();
         string planned = swarm.Keys.ToYaml();
         faults.DrawChaos();

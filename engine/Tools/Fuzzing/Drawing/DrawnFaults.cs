@@ -17,7 +17,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     /// <summary>Draws the entries of <c>faults</c>.</summary>
     public void DrawPlanned()
     {
-        List<string> faults = outline.HasStraggler ? [Straggler()] :
+        List<string> faults = outline.IsBusy ? [] : outline.HasStraggler ? [Straggler()] :
         [
             .. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(), .. new DrawnDiskFaults(swarm, outline).Draw(),
             .. Upgrade(), .. LongCut(),

@@ -29,6 +29,17 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             RealProcesses();
         Clients();
         Detail();
+        if (outline.IsBusy)
+            RoomForTransfers();
+    }
+
+    /// <summary>Small batches and segments would make a busy seed slow, and a client needs irregular transfers to run at all.</summary>
+    private void RoomForTransfers()
+    {
+        swarm.Keys.Set("batching.maxTransactions", 100_000);
+        swarm.Keys.Set("batching.maxDelay", "50ms");
+        swarm.Keys.Set("simulation.segmentSize", "1MB");
+        swarm.Keys.Set("simulation.irregular", 0.01);
     }
 
     /// <summary>Small segments and a short retention make the rare paths of the stores common.</summary>

@@ -6,7 +6,7 @@ internal sealed class Outline
     /// <summary>The largest signature, that of ML-DSA-87, rounded up.</summary>
     private const int SignatureBytesMax = 5_000;
 
-    /// <summary>More transactions a second cost time and reach nothing new.</summary>
+    /// <summary>More transactions a second cost time, and only a busy seed needs them.</summary>
     private const int RateMax = 400;
 
     /// <summary>Draws the choices.</summary>
@@ -32,11 +32,18 @@ internal sealed class Outline
         (Validators, Business, Slim) = isLive ? FewNodes(swarm) : Nodes(swarm);
         bool canSpareOne = !HasSequencer && Validators.Nodes >= (NeedsSupermajority ? 4 : 3);
         HasStraggler = IsFull && canSpareOne && !IsStorm && !HasDiskFaults && !StartsOlder && swarm.Chance("straggler", 0.35);
+        IsBusy = IsFull && State == "ordered" && SubmitTo == "business" && Validators.Nodes <= 5 && Business.Nodes <= 3
+            && !HasSequencer && !HasDiskFaults && !HasStraggler && !IsStorm && swarm.Chance("busy", 0.7);
         if (isLive)
         {
             (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 700, 1_000), 6_000);
             TransactionBytes = swarm.Pick("transaction", 64_000, 250_000, 1_000_000);
             Rate = swarm.Pick("bytes a second", 12_000_000, 20_000_000) / TransactionBytes;
+        }
+        else if (IsBusy)
+        {
+            (TimeoutMs, LoadMs, TransactionBytes, Rate) = (300, 4_000, 32, 7_000);
+            swarm.KeepDefaults();
         }
         else if (IsFullSize)
         {
@@ -87,6 +94,10 @@ internal sealed class Outline
 
     /// <summary>Whether its only fault is a follower that falls far behind, so that subscribers must turn to another validator.</summary>
     public bool HasStraggler { get; }
+
+    /// <summary>Whether it has no faults, but so many real transfers that a node can forget their outcomes before a client asks for
+    /// them.</summary>
+    public bool IsBusy { get; }
 
     /// <summary>Whether the protocol is the sequencer, which survives no crash and holds no elections.</summary>
     public bool HasSequencer { get; }

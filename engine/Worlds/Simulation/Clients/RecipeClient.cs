@@ -33,9 +33,13 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
     private static readonly Duration Interval = Duration.FromMilliseconds(100);
     private static readonly Duration Patience = Duration.FromSeconds(5);
 
+    /// <summary>How long the client is gone after a lost stream, in a network that executes very many transfers meanwhile.</summary>
+    private static readonly Duration Absence = Duration.FromSeconds(3);
+
     private readonly SortedSet<ulong> _open = [];
     private RecipeStream? _stream;
     private VirtualTime _answeredAt;
+    private VirtualTime _awayUntil;
     private ulong _lastNonce;
     private int _turn;
 
@@ -44,6 +48,11 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
         ? $"a client that follows the recipe has not learned the outcome of its transfer {_open.Min}" : null;
 
     private ExperimentDefinition Experiment => world.Experiment;
+
+    private double PlannedRate => Experiment.Workload.PeakRate * Experiment.Live.Slowdown;
+
+    /// <summary>Only then can an absence show that a node keeps too few outcomes.</summary>
+    private bool IsBusy => PlannedRate * Absence.Seconds > RecentTransfers.Capacity;
 
     private long Payer => PayerOf(Experiment)!.Value;
 
@@ -61,6 +70,8 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
     {
         VirtualTime now = world.Kernel.Now;
         world.Kernel.PostAfter(Interval * Experiment.Live.Slowdown, this);
+        if (now < _awayUntil)
+            return;
         bool isLoading = now < world.Window.End;
         _answeredAt = _open.Count == 0 ? now : _answeredAt;
         for (long more = isLoading ? 1 + draws.NextInt64(NewTransfersMax) : 0; more > 0 && HasRoom(); more--)
@@ -69,6 +80,8 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
         if (isLost || _stream is null or { HasEnded: true })
             (_stream, _answeredAt) = (OpenStream(), now);
         _stream?.Send(_open);
+        if (isLost && IsBusy && isLoading)
+            (_stream, _awayUntil) = (null, now + (Absence * Experiment.Live.Slowdown));
     }
 
     /// <summary>Returns the transfer with a nonce.</summary>
@@ -82,9 +95,11 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
     /// <summary>Records a violation.</summary>
     public void Note(string violation) => note($"{Property}: {violation}");
 
-    /// <summary>Takes an answer, also from a stream that the client has left.</summary>
+    /// <summary>Takes an answer, also from a stream that the client has left, unless the client is away.</summary>
     public void OnResult(RecipeStream stream, ulong nonce, TransferResult result)
     {
+        if (world.Kernel.Now < _awayUntil)
+            return;
         _answeredAt = world.Kernel.Now;
         if (result.Outcome == TransferOutcome.Unknown)
         {
@@ -106,8 +121,12 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
 
     private bool HasRoom() => _open.Count == 0 || _lastNonce + 1 < _open.Min + OpenMax;
 
-    private bool MustRemember(ClientDoor door, LogIndex entry) =>
-        door.ExecutesFrom <= entry && world.Recorder.Transactions.Submitted <= RecentTransfers.Capacity;
+    private bool MustRemember(ClientDoor door, LogIndex entry)
+    {
+        bool keepsPlanned = OutcomeMemory.IsKeptBy(Experiment, door.Node.Role) && !world.Find(door.Node).LacksRoomForOutcomes;
+        double promised = Math.Max(RecentTransfers.Capacity, keepsPlanned ? OutcomeMemory.Seconds * PlannedRate : 0);
+        return door.ExecutesFrom <= entry && world.Recorder.Transactions.Submitted <= promised;
+    }
 
     private ClientDoor[] OpenDoors() =>
         [.. world.Nodes.Where(n => n.Door is { IsClosed: false } && n.Peers!.Readiness.Judge().NotReady is null).Select(n => n.Door!)];

@@ -58,6 +58,12 @@ internal sealed class SimulatedNode : IOperationTarget
 
     public SimulatedNode(NodeSettings settings, SimulatedContainer container, int index, WorldParts parts)
     {
+        if (parts.Full is not null && OutcomeMemory.IsKeptBy(parts.Experiment, settings.Self.Role))
+        {
+            ProcessBudget budget = parts.BudgetOf(container.Definition);
+            settings = settings with { KeptOutcomes = budget.KeptOutcomes };
+            LacksRoomForOutcomes = OutcomeMemory.Shortfall(parts.Experiment, budget) is not null;
+        }
         _settings = settings;
         Container = container;
         Index = index;
@@ -125,6 +131,9 @@ internal sealed class SimulatedNode : IOperationTarget
 
     /// <summary>Whether it speaks the newest protocol version from its next start on, whatever the scenario holds it at.</summary>
     public bool IsUpgraded { get; set; }
+
+    /// <summary>Whether its memory holds the outcomes of transfers for less than <see cref="OutcomeMemory.Seconds"/>.</summary>
+    public bool LacksRoomForOutcomes { get; }
 
     /// <summary>The activity of the node's state store so far.</summary>
     public StoreUsage Store => _state.Usage;
