@@ -77,6 +77,12 @@ public sealed class ResumptionTests
         "consensus.electionTimeout=50ms", "consensus.heartbeat=10ms", "duration=4s", "workload.stages[0].rate=2/s", cause);
 
     [Fact]
+    public void Sending_a_long_log_to_the_followers_of_a_new_leader_is_no_finding() => Assert.Null(Run(
+        "consensus={ electionTimeout: 300ms, heartbeat: 75ms, preVote: false, maxInflightAppends: 1, maxAppendEntries: 1 }",
+        "batching={ maxTransactions: 1, window: 10MB }", "network.default.latency=15ms", "duration=3s",
+        "faults=[{ at: 1s, isolate: follower, for: 3s }]").Finding);
+
+    [Fact]
     public void A_connected_quorum_that_elects_nobody_is_a_finding() => Assert.Equal(
         "resumption", Run("network.default.latency=3s", "consensus.preVote=false", "drain=60s").Finding?.Property);
 

@@ -1,4 +1,5 @@
 using Aurigraph.Simulation.Recording;
+using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
@@ -32,7 +33,7 @@ internal sealed class StreamAudit(SimulatedWorld world, Action<string?> note) : 
     private void Look(NodeId straggler)
     {
         (VirtualTime now, LogIndex slow, LogIndex front) = (world.Kernel.Now, AppliedBy(straggler), AppliedByQuorum());
-        foreach (NodeId node in world.Nodes.Where(n => n.IsUp && n.Follows && n.Id.Role != NodeRole.Validator).Select(n => n.Id))
+        foreach (NodeId node in world.Nodes.Where(MustKeepUp).Select(n => n.Id))
         {
             LogIndex applied = AppliedBy(node);
             // A node that is even further behind is too slow itself.
@@ -47,6 +48,10 @@ internal sealed class StreamAudit(SimulatedWorld world, Action<string?> note) : 
         }
         _slowAtLastLook = slow;
     }
+
+    /// <summary>An archive rightly stays if only its validator still has the next entries: a snapshot would leave a gap.</summary>
+    private static bool MustKeepUp(SimulatedNode node) =>
+        node is { IsUp: true, Follows: true, Id.Role: not NodeRole.Validator, Stores: StoresOnFiles { Feed: null } };
 
     private LogIndex AppliedBy(NodeId node) => world.Recorder.Commits.AppliedBy(node).Index;
 

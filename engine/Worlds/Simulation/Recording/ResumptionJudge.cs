@@ -25,6 +25,9 @@ internal sealed class ResumptionJudge
     private long _progress;
     private Duration _waited;
 
+    // The entries that the followers had stored at the last look that found transactions waiting in vain.
+    private long _replicated;
+
     // Null unless the last look found transactions waiting in vain.
     private HardwareActivity? _activity;
 
@@ -60,7 +63,10 @@ internal sealed class ResumptionJudge
         }
 
         (HardwareActivity? before, _activity) = (_activity, new HardwareActivity(_world));
-        if (before is null || _activity.IsBusySince(before) || IsCatchingUp(validators))
+        (long replicatedBefore, _replicated) = (_replicated, Replicated(validators));
+        // A new leader commits nothing until a quorum has all its older entries, however slowly the settings let it send them.
+        bool isReplicating = Recorder.Leadership.CanCommit && _replicated > replicatedBefore;
+        if (before is null || _activity.IsBusySince(before) || IsCatchingUp(validators) || isReplicating)
             return null;
         _waited += _step;
         double wait = (_waited - _timers).Seconds / _timeout.Seconds;
@@ -98,6 +104,9 @@ internal sealed class ResumptionJudge
     /// <summary>Without a leader, nobody can catch up, so the time of an election always counts.</summary>
     private bool IsCatchingUp(SimulatedNode[] validators) => Recorder.Leadership.CanCommit
         && !HasQuorum(validators.Where(v => Recorder.Commits.AppliedBy(v.Id).Index >= Recorder.Commits.Committed));
+
+    private long Replicated(SimulatedNode[] validators) => validators.Where(v => v.Id != Recorder.Leadership.Leader)
+        .Sum(v => v.Stores.Durable.Entries is [.., var last] ? last.Index.Value : 0);
 
     private bool HasQuorum(IEnumerable<SimulatedNode> validators) =>
         validators.Select(v => v.Id).Intersect(Recorder.Members.Counted).Take(Recorder.Members.Quorum).Count() == Recorder.Members.Quorum;
