@@ -1,5 +1,6 @@
 using Aurigraph.Contracts.Tests.Storage;
 using Aurigraph.Storage.Faults;
+using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.Tests.Given;
 using Aurigraph.Units;
@@ -25,12 +26,22 @@ public sealed class LogDamageTests : IDisposable
     }
 
     [Fact]
-    public async Task An_unfinished_segment_does_not_prove_that_the_record_before_it_was_durable()
+    public async Task A_flipped_bit_is_noticed_also_if_a_crash_has_left_an_unfinished_segment()
     {
-        await WriteAsync(records: 1);
+        // Only an orderly stop notes the end of the log in the identity, so the test puts back the one from the start.
+        string identity = Path.Combine(_folder.Path, DataFolder.IdentityFile);
+        byte[] atStart;
+        await using (NodeStorage storage = Open())
+        {
+            atStart = await File.ReadAllBytesAsync(identity);
+            storage.Log.RaiseIncarnation(1, _answers, 1);
+            Assert.Equal(1, _answers.Next());
+        }
+        await File.WriteAllBytesAsync(identity, atStart);
         await File.WriteAllBytesAsync(Path.Combine(_folder.Path, StorageProvider.LogFolder, "000000000002.segment"), new byte[4096]);
 
-        Assert.False(LogDamage.FlipBit(LocalMachine.At(_folder.Path)));
+        Assert.True(LogDamage.FlipBit(LocalMachine.At(_folder.Path)));
+        Assert.Throws<CorruptStoreException>(Open);
     }
 
     [Fact]
@@ -50,11 +61,11 @@ public sealed class LogDamageTests : IDisposable
         Assert.False(LogDamage.TearWrite(LocalMachine.At(_folder.Path)));
     }
 
-    /// <summary>Writes records, each after the one before is durable.</summary>
-    private async Task WriteAsync(int records = 3)
+    /// <summary>Writes three records, each after the one before is durable.</summary>
+    private async Task WriteAsync()
     {
         await using NodeStorage storage = Open();
-        for (int incarnation = 1; incarnation <= records; incarnation++)
+        for (int incarnation = 1; incarnation <= 3; incarnation++)
         {
             storage.Log.RaiseIncarnation(incarnation, _answers, incarnation);
             Assert.Equal(incarnation, _answers.Next());
