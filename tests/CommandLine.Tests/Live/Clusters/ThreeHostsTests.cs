@@ -98,6 +98,8 @@ public sealed class ThreeHostsTests(ITestOutputHelper output) : IDisposable
         Assert.True(_workers[2].HasSaid("were acknowledged"));
         await ClusterFolder.UntilAsync(
             () => Hosts.All(host => Directory.GetFileSystemEntries(_folder.Files[$"h{host}"]).Length == 0), "their files are deleted");
+        await ClusterFolder.UntilAsync(
+            () => Directory.GetDirectories(_folder.Files["results"], ".live-*").Length == 0, "the files of the coordinator are deleted");
     }
 
     /// <summary>With AURIGRAPH_COSTS, the path of this machine's cost table, it runs long enough to show the projection's error.</summary>
