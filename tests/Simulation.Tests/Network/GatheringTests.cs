@@ -128,6 +128,16 @@ public sealed class GatheringTests
     }
 
     [Fact]
+    public void A_compressed_message_counts_as_undelivered_with_the_size_that_it_takes_in_memory()
+    {
+        NetworkModel model = NetworkBench.With(latencyMs: 2) with { Compression = new Compression(new ByteCount(1000), 0.25) };
+        NetworkBench bench = new NetworkBench(model).Apart(2);
+        bench.Send(1, 2, 4000, TrafficClass.Bulk);
+        bench.Run(1);
+        Assert.Equal(4000, bench.Port(1).UndeliveredTo(NodeId.Validator(2)));
+    }
+
+    [Fact]
     public void A_small_message_is_not_compressed()
     {
         NetworkModel model = NetworkBench.With(latencyMs: 2) with { Compression = new Compression(new ByteCount(1000), 0.5) };

@@ -42,6 +42,13 @@ public sealed class FullDetailTests
     }
 
     [Fact]
+    public void A_node_whose_start_fails_in_the_last_instant_of_a_disk_error_starts_again() => Assert.InRange(Given.Result(Full + """
+        faults:
+          - { from: 500ms, every: 200ms, until: 2s, crash: business-1, restartAfter: 30ms }
+          - { from: 500ms, every: 200ms, until: 2s, diskError: business-1, requests: writes, for: 30ms }
+        """).Health.Restarts, 8, 16);
+
+    [Fact]
     public void The_same_seed_gives_the_same_run()
     {
         const string scenario = Full + """

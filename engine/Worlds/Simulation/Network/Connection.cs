@@ -53,11 +53,12 @@ internal sealed partial class Connection : IKernelEvent
     /// <summary>The buffer that takes the sender's messages.</summary>
     internal SendBuffer Buffer { get; }
 
-    /// <summary>Bytes that are queued, or sent and not credited.</summary>
+    /// <summary>Bytes that are queued, or sent and not credited. The sender's memory is charged for them before compression, so that size
+    /// counts.</summary>
     internal long Undelivered()
     {
         _window.Collect(_kernel.Now);
-        return Buffer.Bytes + _window.Used;
+        return _network.BeforeCompression(Buffer.Bytes + _window.Used);
     }
 
     /// <summary>Messages that were sent and neither delivered nor lost, and their bytes.</summary>

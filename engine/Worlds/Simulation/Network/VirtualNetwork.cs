@@ -174,6 +174,9 @@ public sealed partial class VirtualNetwork
     /// <summary>The size on the wire of a message with the given size before compression; at least 1.</summary>
     internal long OnWire(long bytes) => Compresses(bytes) ? Math.Max(1, (long)Math.Ceiling(bytes * _model.Compression!.Ratio)) : bytes;
 
+    /// <summary>The largest size that bytes on the wire can have had before compression.</summary>
+    internal long BeforeCompression(long onWire) => _model.Compression is { } compression ? (long)(onWire / compression.Ratio) : onWire;
+
     /// <summary>Whether a message of this size is compressed.</summary>
     internal bool Compresses(long bytes) => _model.Compression is { } compression && bytes >= compression.Above.Bytes;
 }

@@ -318,7 +318,10 @@ internal sealed class SimulatedNode : IOperationTarget
         Stores.Errors.Remove(requests);
         bool wasStopped = _isStoppedByDisk && Stores.Errors.Count == 0;
         _isStoppedByDisk &= !wasStopped;
-        return wasStopped && !IsUp;
+        // The failure may have come in this very instant, so that its event has yet to stop the node.
+        if (wasStopped && IsUp)
+            Crash();
+        return wasStopped;
     }
 
     /// <summary>Asks the node to hand over leadership.</summary>
@@ -430,6 +433,11 @@ internal sealed class SimulatedNode : IOperationTarget
 
     private sealed class DiskFailure(SimulatedNode node) : IKernelEvent
     {
-        public void Fire(long argument) => node.Crash();
+        public void Fire(long argument)
+        {
+            // If the fault has ended meanwhile, another incarnation runs.
+            if (node._isStoppedByDisk)
+                node.Crash();
+        }
     }
 }
