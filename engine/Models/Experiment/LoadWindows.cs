@@ -56,6 +56,10 @@ public static class LoadWindows
     /// has left. Their own windows do not protect it, because they follow from their memory.</summary>
     public static ByteCount OfPublisher(Container validators) => new(SparePerNode(validators) / 4);
 
+    /// <summary>Bytes of pulled bodies that a validator may have on their way to all others together: a quarter of the memory that it has
+    /// left.</summary>
+    public static ByteCount OfPulls(Container validators) => new(SparePerNode(validators) / 4);
+
     /// <summary>Bytes of appends that a leader may have unanswered to one follower: the connection window. Above 4 MB, it is cut so that
     /// all followers that a majority can do without take at most a quarter of the memory that the leader has left.</summary>
     public static ByteCount OfAppends(ExperimentDefinition experiment, Container validators, int members) => new(Math.Min(

@@ -17,6 +17,9 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     private readonly NodeList _origins = settings.Origins;
     private readonly NodeList _subscribers = settings.Subscribers;
 
+    // By validator. Several actors send at once.
+    private readonly long[] _bulkBytesSent = new long[settings.Validators.Count];
+
     private IReadOnlyList<NodeId>? _requestedVoters;
     private AdmitValidators? _admitted;
 
@@ -90,7 +93,7 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
         }
         long largest = settings.Frames.Of(trafficClass).Bytes;
         if (message.WireSize <= largest)
-            return network.Send(to, message, trafficClass);
+            return Transmit(to, message, trafficClass);
         return message switch
         {
             Proposal { Body: null } proposal => SendInParts(to, proposal.References, part => new Proposal(part, null), trafficClass),
@@ -100,6 +103,21 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
         };
     }
 
+    /// <summary>Bytes of all bulk messages that the network has accepted for a validator since this node started.</summary>
+    public long BulkBytesSentTo(NodeId validator) => Interlocked.Read(ref _bulkBytesSent[_validators.IndexOf(validator)]);
+
+    /// <summary>How many of <see cref="BulkBytesSentTo"/> were delivered, or lost with their connection.</summary>
+    public long BulkBytesDeliveredTo(NodeId validator) =>
+        BulkBytesSentTo(validator) - (validator == _self ? 0 : network.UndeliveredTo(validator));
+
+    private SendResult Transmit(NodeId to, NetworkMessage message, TrafficClass trafficClass)
+    {
+        SendResult result = network.Send(to, message, trafficClass);
+        if (result == SendResult.Accepted && trafficClass == TrafficClass.Bulk && _validators.IndexOf(to) is >= 0 and int place)
+            Interlocked.Add(ref _bulkBytesSent[place], message.WireSize);
+        return result;
+    }
+
     /// <summary>Sends a long list of references as several messages. After a refusal the caller sends the whole list again; receivers
     /// ignore what they have.</summary>
     private SendResult SendInParts(
@@ -107,7 +125,7 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     {
         foreach (BatchReference[] part in references.Chunk(settings.Frames.References))
         {
-            if (network.Send(to, messageOf(part), trafficClass) == SendResult.Full)
+            if (Transmit(to, messageOf(part), trafficClass) == SendResult.Full)
                 return SendResult.Full;
         }
         return SendResult.Accepted;

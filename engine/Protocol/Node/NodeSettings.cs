@@ -198,6 +198,10 @@ public sealed record ReplicaSettings : ConsensusSettings
     /// <summary>Bytes of the committed stream that may be undelivered to all subscribers together. Each has an equal share.</summary>
     public ByteCount StreamBudget { get; init; } = new(long.MaxValue);
 
+    /// <summary>Bytes of pulled bodies that may be undelivered to all validators together. Each may always have one body on its
+    /// way.</summary>
+    public ByteCount PullBudget { get; init; } = new(long.MaxValue);
+
     /// <summary>The maximum number of transactions in a leader's log that it has not applied, over all origins. Further references wait at
     /// the leader. 0 means no limit.</summary>
     public int MaxInFlight { get; init; }

@@ -52,6 +52,40 @@ public sealed class ReplicaActorBodiesTests : IDisposable
     }
 
     [Fact]
+    public void A_pull_is_not_answered_twice_while_the_body_is_on_its_way()
+    {
+        _node.Push(First);
+        _node.Network.Delivered[Given.V3] = 0;
+        _node.Receive(Given.V3, new BodyPull([First]));
+        _node.Receive(Given.V3, new BodyPull([First]));
+        Assert.Single(_node.Sent<BodyPush>(Given.V3));
+        _node.Network.Delivered[Given.V3] = 1;
+        _node.Receive(Given.V3, new BodyPull([First]));
+        Assert.Equal(2, _node.Sent<BodyPush>(Given.V3).Count);
+    }
+
+    [Fact]
+    public void Pulled_bodies_share_one_budget_but_each_validator_gets_one_at_a_time()
+    {
+        NodeSettings usual = Given.Node(Given.V2);
+        using var node = new NodeBench(usual with { Replica = usual.Replica with { PullBudget = new ByteCount(3 * First.Bytes) } });
+        BatchReference[] all = [.. Enumerable.Range(1, 5).Select(sequence => Given.Reference(Given.B1, sequence))];
+        foreach (BatchReference reference in all)
+            node.Push(reference);
+        (node.Network.Delivered[Given.V1], node.Network.Delivered[Given.V3]) = (0, 0);
+
+        node.Receive(Given.V3, new BodyPull(all));
+        node.Receive(Given.V1, new BodyPull(all));
+        node.Run(20);
+        Assert.Equal((1, 3), (node.Sent<BodyPush>(Given.V1).Count, node.Sent<BodyPush>(Given.V3).Count));
+
+        node.Network.Delivered.Remove(Given.V1);
+        node.Run(20);
+        Assert.Equal(all, node.Sent<BodyPush>(Given.V1).Select(p => p.Body.Reference));
+        Assert.Equal(3, node.Sent<BodyPush>(Given.V3).Count);
+    }
+
+    [Fact]
     public void A_restarted_validator_serves_every_body_that_its_log_names()
     {
         _node.Push(First);

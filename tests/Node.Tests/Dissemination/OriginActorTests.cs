@@ -344,6 +344,24 @@ public sealed class OriginActorTests : IDisposable
     }
 
     [Fact]
+    public void A_pulled_body_is_sent_again_only_when_the_last_copy_has_left_the_connection()
+    {
+        SubmitBatches(1);
+        _node.Forget();
+        _node.Network.Delivered[Given.V2] = 0;
+        var pull = new BodyPull([Given.Reference(Given.B1, 1)]);
+        _node.Receive(Given.V2, pull);
+        _node.Receive(Given.V2, pull);
+        Assert.Single(_node.Sent<BodyPush>(Given.V2));
+
+        // Later bodies keep the connection busy.
+        SubmitBatches(2);
+        _node.Network.Delivered[Given.V2] = 1;
+        _node.Receive(Given.V2, pull);
+        Assert.Equal([1L, 2, 3, 1], _node.Sent<BodyPush>(Given.V2).Select(p => p.Body.Reference.Id.Sequence));
+    }
+
+    [Fact]
     public void Requested_bodies_that_the_network_refuses_follow_once_when_there_is_room()
     {
         SubmitBatches(3);

@@ -13,6 +13,13 @@ internal sealed class RecordedNetwork(NodeId self, Kernel kernel) : INetworkPort
     /// <summary>Peers and traffic classes whose buffer is full.</summary>
     public HashSet<(NodeId Peer, TrafficClass Class)> Full { get; } = [];
 
+    /// <summary>For each peer whose link is slow: how many of the bulk messages in <see cref="Sent"/> have reached it.</summary>
+    public Dictionary<NodeId, int> Delivered { get; } = [];
+
+    public long UndeliveredTo(NodeId peer) => Delivered.TryGetValue(peer, out int delivered)
+        ? Sent.Where(s => s.To == peer && s.Class == TrafficClass.Bulk).Skip(delivered).Sum(s => s.Message.WireSize)
+        : 0;
+
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass)
     {
         Assert.NotEqual(self, to);

@@ -6,7 +6,7 @@ namespace Aurigraph.Node.Consensus;
 /// <para>A validator that lags requests a whole window, which is more than a connection queues. It can use a body only after all earlier
 /// ones, so none may be dropped or overtaken. Requests wait as references, and only the first few bodies are in memory.</para></summary>
 /// <param name="find">Looks for a body. If there is one, it calls <see cref="Expect"/> before it returns.</param>
-/// <param name="trySend">Sends a body; false if the connection is full.</param>
+/// <param name="trySend">Sends a body; false if there is no room for it now.</param>
 internal sealed class BodySupply(Action<BatchReference> find, Func<BatchBody, bool> trySend)
 {
     /// <summary>Most bytes that are being read or wait for the connection. A larger body goes alone.</summary>

@@ -24,7 +24,7 @@ internal sealed class OrderingShell
     private readonly MembershipPlanner _members;
     private readonly IActorRef _self;
     private readonly ActorTimer[] _timers;
-    private readonly Dictionary<NodeId, BodySupply> _supplies = [];
+    private readonly PullAnswers _answers;
     private DiskGeneration _life;
     private int _bodyWrites;
 
@@ -35,6 +35,7 @@ internal sealed class OrderingShell
         (_settings, _ports, _link, _core, _ordering, _members) = (settings, ports, link, core, ordering, members);
         _life = settings.DiskGeneration;
         _self = context.Self;
+        _answers = new PullAnswers(settings, link, context, (asker, reference) => ordering.BodiesRequested(asker, [reference]));
         _timers = [.. Enum.GetValues<OrderingTimer>().Select(t => new ActorTimer(context, () => TimerElapsed(t)))];
     }
 
@@ -54,7 +55,7 @@ internal sealed class OrderingShell
                 _ordering.BodySkipped(skipped.Id, Now);
                 return true;
             case BodyPull pull:
-                SupplyOf(from).Request(pull.References);
+                _answers.Request(from, pull.References);
                 return true;
             case Proposal proposal:
                 _ordering.ProposalReceived(from, proposal.References, proposal.Body, Now);
@@ -68,7 +69,7 @@ internal sealed class OrderingShell
     }
 
     /// <summary>The connection to a peer has room again.</summary>
-    public void OnDrained(NodeId peer) => _supplies.GetValueOrDefault(peer)?.Continue();
+    public void OnDrained(NodeId peer) => _answers.OnDrained(peer);
 
     /// <summary>Carries out an output.</summary>
     public void Execute(OrderingOutput output)
@@ -92,10 +93,10 @@ internal sealed class OrderingShell
                 Fetch(fetch.Reference);
                 break;
             case SendStoredBody send:
-                Read(send.Reference, SupplyOf(send.To).Expect(send.Reference));
+                Read(send.Reference, _answers.Expect(send.To, send.Reference));
                 break;
             case SendBody send:
-                SupplyOf(send.To).Expect(send.Body.Reference)(send.Body);
+                _answers.Expect(send.To, send.Body.Reference)(send.Body);
                 break;
             case AskOwnOrigin ask:
                 _link.Origin.Tell(new Received(ask.Asker, new BodyPull(ask.References)));
@@ -187,15 +188,6 @@ internal sealed class OrderingShell
     /// <summary>Reads a body from disk. The result is null if the body was compacted.</summary>
     private void Read(BatchReference reference, Action<BatchBody?> next) =>
         _ports.Log.ReadBodies([reference], _self, bodies => new Continuation(() => next(bodies.Count > 0 ? bodies[0] : null)));
-
-    private BodySupply SupplyOf(NodeId asker)
-    {
-        if (_supplies.TryGetValue(asker, out BodySupply? supply))
-            return supply;
-        return _supplies[asker] = new BodySupply(
-            reference => _ordering.BodiesRequested(asker, [reference]),
-            body => _link.Send(asker, new BodyPush(body, pulled: true), TrafficClass.Bulk) == SendResult.Accepted);
-    }
 
     private void Renew(LogIndex lost)
     {

@@ -34,6 +34,7 @@ internal sealed class OriginActor : UntypedActor
 
     // For each validator, the sequences of requested bodies that its connection has not taken yet. Each is there once.
     private readonly Dictionary<NodeId, List<long>> _owedBodies = [];
+    private readonly Dictionary<NodeId, PulledBodies> _pulledBodies = [];
 
     private readonly RetransmissionTimer _retransmission;
     private OriginWindow _window;
@@ -357,8 +358,10 @@ internal sealed class OriginActor : UntypedActor
     {
         if (!_owedBodies.TryGetValue(asker, out List<long>? owed))
             _owedBodies[asker] = owed = [];
+        if (!_pulledBodies.TryGetValue(asker, out PulledBodies? sent))
+            _pulledBodies[asker] = sent = new PulledBodies(_link, asker);
         HashSet<long> earlier = [.. owed];
-        owed.AddRange(pull.References.Where(r => r.Id.Incarnation == _incarnation && !earlier.Contains(r.Id.Sequence))
+        owed.AddRange(sent.NotUnderWay(pull.References).Where(r => r.Id.Incarnation == _incarnation && !earlier.Contains(r.Id.Sequence))
             .Select(r => r.Id.Sequence));
         SendOwedBodies(asker);
     }
@@ -372,8 +375,7 @@ internal sealed class OriginActor : UntypedActor
         int done = 0;
         foreach (long sequence in owed)
         {
-            if (_open.FirstOrDefault(b => b.Reference!.Id.Sequence == sequence) is { } batch
-                && _link.Send(asker, new BodyPush(Body(batch), pulled: true), TrafficClass.Bulk) == SendResult.Full)
+            if (_open.FirstOrDefault(b => b.Reference!.Id.Sequence == sequence) is { } batch && !_pulledBodies[asker].TrySend(Body(batch)))
                 break;
             done++;
         }
