@@ -22,12 +22,19 @@ public sealed class NodeStorage : IAsyncDisposable
     private readonly DurableArchive _archive;
     private readonly ITimer _touchTimer;
 
+    // The files that were there when the folder was opened, which made their names durable.
+    private readonly bool _foundProtocol;
+    private readonly bool _foundSettings;
+    private volatile AgreementFiles? _agreement;
+
     internal NodeStorage(
         DataFolder folder, NodeStorageSettings settings, DurableLogStore log, IStateStore state, DurableArchive archive,
         StorageCounters counters, IReadOnlyList<RecoveryNote> notes, TimeProvider time, Action<Exception> failed)
     {
         (_folder, _log, State, _archive, Counters, RecoveryNotes) = (folder, log, state, archive, counters, notes);
         (_settings, _failed) = (settings, failed);
+        _foundProtocol = folder.Path.Child(StorageProvider.ProtocolFile).IsFile;
+        _foundSettings = folder.Path.Child(StorageProvider.SettingsFile).IsFile;
         folder.Touch(Parts());
         _touchTimer = time.CreateTimer(_ => Touch(), null, TouchInterval, TouchInterval);
     }
@@ -80,6 +87,12 @@ public sealed class NodeStorage : IAsyncDisposable
         return state;
     }
 
+    /// <summary>Reads what the node has agreed on with its network. Call it once.</summary>
+    /// <param name="newest">The newest protocol version that the node speaks.</param>
+    /// <exception cref="DataFolderException">A file cannot be read, or the node has promised a version that it would not speak
+    /// now.</exception>
+    public AgreementFiles OpenAgreement(int newest) => _agreement = new AgreementFiles(_folder.Path, _settings, newest);
+
     /// <summary>Returns what a slim node that receives bodies uses in place of <see cref="Archive"/> and <see cref="State"/>.</summary>
     /// <param name="recovered">The state that the node starts from.</param>
     public ArchiveFeed FeedArchive(LedgerState recovered) => new(_archive, State, recovered);
@@ -94,11 +107,12 @@ public sealed class NodeStorage : IAsyncDisposable
         _folder.Dispose();
     }
 
-    /// <summary>Without syncs, a power loss may take what was written, so the end of the log is not recorded then.</summary>
+    /// <summary>Without syncs, a power loss may take what was written, so the end of the log is not recorded then. A new file counts
+    /// only when its writer says so: the folder shows its name before that is durable.</summary>
     private FolderParts Parts() => new(
         _settings.Sync == SyncMode.Batch ? _log.CommittedTo : default, State.IsDurable,
-        _folder.Identity.Parts.HasProtocol || _folder.Path.Child(StorageProvider.ProtocolFile).IsFile,
-        _archive.Extent.LastIndex, _folder.Path.Child(StorageProvider.SettingsFile).IsFile);
+        _foundProtocol || _agreement is { HasWrittenVersions: true },
+        _archive.Extent.LastIndex, _foundSettings || _agreement is { HasWrittenSettings: true });
 
     private void Touch()
     {

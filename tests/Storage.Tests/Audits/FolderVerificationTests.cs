@@ -106,7 +106,7 @@ public sealed class FolderVerificationTests : IDisposable
         if (part == "protocol")
         {
             await using NodeStorage running = Open();
-            VersionsFile.Write(LocalMachine.At(_folder.Path), new StoredVersions(4, 4));
+            running.OpenAgreement(PeerVersions.Newest).WriteVersions(new StoredVersions(4, 4));
         }
         bool isFolder = Directory.Exists(Path.Combine(_folder.Path, files));
         if (isFolder)

@@ -158,11 +158,10 @@ internal sealed partial class LiveNode : IAsyncDisposable
 
         // The journal closes last: the stores write to it until they have closed.
         MappedJournal? file = _options.JournalFolder is { } folderOf ? _opened.Add(new MappedJournal(folderOf(Id))) : null;
-        NodeStorageSettings stored = StorageSettingsOf(container, settings);
-        NodeStorage storage = OpenStorage(stored);
+        NodeStorage storage = OpenStorage(StorageSettingsOf(container, settings));
         RequireFramesForLog(storage.Log, settings.Frames);
         LedgerState state = storage.RecoverState();
-        var files = new AgreementFiles(LocalMachine.At(_options.DataFolder(Id)), stored, settings.Peers.NewestVersion);
+        AgreementFiles files = storage.OpenAgreement(settings.Peers.NewestVersion);
         _opened.OnClose(() => _history?.Save());
         meter.StartFrom(state);
         _log.Inform($"starts with release {ProgramRelease.Text} in {_options.DataFolder(Id)}, " + (state.Applied == LogIndex.Zero

@@ -215,7 +215,7 @@ internal sealed class StoresOnFiles : INodeStores
             _storage.PresetFounding();
         _needsPreset = false;
         LedgerState state = _storage.RecoverState();
-        _files = new AgreementFiles(Folder, Settings, NewestVersion);
+        _files = _storage.OpenAgreement(NewestVersion);
         _feed = LedgerSetup.KeepsArchive(_settings) ? _storage.FeedArchive(state) : null;
     }
 

@@ -9,14 +9,10 @@ public sealed class AgreementFiles : IAgreementStore
 {
     private readonly StorePath _folder;
     private readonly NodeStorageSettings _settings;
+    private volatile bool _hasWrittenVersions;
+    private volatile bool _hasWrittenSettings;
 
-    /// <summary>Reads the files.</summary>
-    /// <param name="folder">The data folder, which must be open.</param>
-    /// <param name="settings">The settings with which it was opened.</param>
-    /// <param name="newest">The newest protocol version that the node speaks.</param>
-    /// <exception cref="DataFolderException">A file cannot be read, or the node has promised a version that it would not speak
-    /// now.</exception>
-    public AgreementFiles(StorePath folder, NodeStorageSettings settings, int newest)
+    internal AgreementFiles(StorePath folder, NodeStorageSettings settings, int newest)
     {
         (_folder, _settings) = (folder, settings);
         Versions = VersionsFile.Read(folder) ?? new StoredVersions(PeerVersions.Oldest, PeerVersions.Oldest);
@@ -38,19 +34,30 @@ public sealed class AgreementFiles : IAgreementStore
     /// <inheritdoc/>
     public LedgerTrail Trail { get; }
 
+    /// <summary>Whether a write of the versions has become durable. Thread-safe.</summary>
+    internal bool HasWrittenVersions => _hasWrittenVersions;
+
+    /// <summary>Whether a write of the settings has become durable. Thread-safe.</summary>
+    internal bool HasWrittenSettings => _hasWrittenSettings;
+
     /// <inheritdoc/>
     public void WriteVersions(StoredVersions versions)
     {
         if (Trail.Head.Index > LogIndex.Zero)
             _folder.Machine.Reached(RarePaths.VersionRaised);
         VersionsFile.Write(_folder, versions);
+        _hasWrittenVersions = true;
     }
 
     /// <inheritdoc/>
     public void WriteTrail((long Offset, byte[] Bytes) changes) => TrailFile.Write(_folder, changes);
 
     /// <inheritdoc/>
-    public void WriteSettings() => StoredSettings.Write(_folder, _settings);
+    public void WriteSettings()
+    {
+        StoredSettings.Write(_folder, _settings);
+        _hasWrittenSettings = true;
+    }
 
     /// <inheritdoc/>
     public Exception OtherHistory(string problem, string remedy) =>

@@ -108,16 +108,15 @@ public sealed class DataFolder : IDisposable
     }
 
     /// <summary>Records that the folder is in use now.</summary>
-    /// <param name="parts">What the folder holds now; null if that has not changed.</param>
+    /// <param name="parts">What is durable in the folder now; null if that has not changed.</param>
     public void Touch(FolderParts? parts = null)
     {
         lock (_gate)
         {
             if (_closed)
                 return;
-            FolderParts before = Identity.Parts;
-            Identity = Identity with { LastSeen = _time.GetUtcNow(), Parts = parts ?? before };
-            Write(namesNewFile: (before.HasProtocol, before.HasSettings) != (Identity.Parts.HasProtocol, Identity.Parts.HasSettings));
+            Identity = Identity with { LastSeen = _time.GetUtcNow(), Parts = parts ?? Identity.Parts };
+            Write();
         }
     }
 
@@ -167,13 +166,10 @@ public sealed class DataFolder : IDisposable
     private static DiskGeneration NewDiskGeneration(StorePath path, IReadOnlyList<Founder>? founders, DateTimeOffset now) =>
         new((path.Machine.DrawNumber() & long.MaxValue) | 1, founders, Math.Max(0, now.ToUnixTimeMilliseconds()));
 
-    private void Write(bool namesNewFile = false)
+    private void Write()
     {
         try
         {
-            // Another thread may have renamed that file a moment ago. The identity must not outlast its name.
-            if (namesNewFile)
-                Path.SyncFolder();
             Durable.Replace(Path.Child(IdentityFile), Encoding.UTF8.GetBytes(Identity.ToText()));
         }
         catch (Exception failure) when (StoreFailedException.IsCause(failure))
