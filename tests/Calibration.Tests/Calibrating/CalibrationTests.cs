@@ -75,6 +75,7 @@ public class CalibrationTests
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void Costs_fitted_to_some_networks_project_the_CPU_time_of_another()
     {
         CostTable timed = Read("signed").Costs with { Node = NodeCosts.None, MessageConstantNs = 3_000 };

@@ -15,6 +15,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     private const string SlowDisk = "{ id: slow, cores: 2, memory: 2GB, disk: { bandwidth: 200KB/s } }";
 
     [Fact]
+    [Trait("Category", "slow")]
     public void An_archive_fills_its_disk_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(slim: ", disk: { size: 350MB }");
@@ -29,6 +30,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void An_archive_with_a_retention_stays_within_the_disk_that_the_horizon_asks_for()
     {
         const string Retention = "storage: { retention: 10s }";
@@ -40,6 +42,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void Logs_fill_the_disk_of_their_host_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(", host: a", hosts: "{ id: a, cores: 8, memory: 8GB, disk: { size: 1400MB } }");
@@ -52,6 +55,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void A_compacted_log_stays_within_the_disk_that_the_horizon_asks_for()
     {
         const string Short = "consensus: { retainedEntries: 200 }";
@@ -63,6 +67,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void A_log_fills_its_memory_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(
@@ -76,6 +81,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void A_log_that_is_never_compacted_leaves_no_room_for_bodies_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(
@@ -103,6 +109,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void Logs_fill_the_memory_of_their_host_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(
@@ -117,6 +124,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void A_business_node_with_slow_cores_falls_out_of_the_log_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(more: """
@@ -141,6 +149,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void A_slim_node_that_needs_long_for_one_window_falls_out_when_the_horizon_says()
     {
         ExperimentDefinition design = Design(slim: ", host: slow", hosts: SlowDisk, more: "consensus: { retainedEntries: 100 }");
@@ -152,6 +161,7 @@ public sealed class HorizonTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void A_slim_node_with_a_slow_disk_falls_out_of_the_log_when_the_horizon_says()
     {
         ExperimentDefinition design =

@@ -16,6 +16,7 @@ public sealed class DesignSearchTests
     [Theory]
     [InlineData(PlanAim.SmallestChange)]
     [InlineData(PlanAim.Cheapest)]
+    [Trait("Category", "slow")]
     public void The_changes_of_a_design_give_a_scenario_with_its_ceilings_and_its_price(PlanAim aim)
     {
         Plan plan = new Planner(Given.Catalog("option-b"), GroupsOfB, Million, Container).Find(aim, Margin.Usual);
@@ -64,6 +65,7 @@ public sealed class DesignSearchTests
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public void The_named_limit_lies_just_above_the_highest_rate()
     {
         var planner = new Planner(Small("storage: { state: disk }"), [3, 2], Million,

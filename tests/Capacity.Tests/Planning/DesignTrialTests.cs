@@ -15,6 +15,7 @@ public sealed class DesignTrialTests
     private static readonly PlanRules Surviving = new() { Survive = LossUnit.Container };
 
     [Fact]
+    [Trait("Category", "slow")]
     public async Task After_a_loss_the_other_validators_share_its_subscribers_as_calculated()
     {
         ExperimentDefinition design = Design();

@@ -51,6 +51,7 @@ public sealed class CapacityCommandTests : IDisposable
     [InlineData("")]
     [InlineData(" --seeds 5")]
     [InlineData(" --thorough")]
+    [Trait("Category", "slow")]
     public async Task The_replay_command_names_seeds_and_method_only_if_the_user_did(string options)
     {
         CommandOutcome outcome = await _folder.RunAsync(["capacity", "known.yaml", "--slo", "finality.p50 < 1ms", "--json", "--quiet",
@@ -140,6 +141,7 @@ public sealed class CapacityCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public async Task The_default_service_level_is_relaxed_with_a_reason_when_network_latency_exceeds_it()
     {
         string[] far = ["capacity", "known.yaml", "--seeds", "1", "--set", "network.default.latency=60ms", "--set",

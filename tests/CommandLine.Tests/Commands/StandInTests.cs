@@ -48,6 +48,7 @@ public sealed class StandInTests : IDisposable
     [InlineData("run small.yaml", "report.html summary.json")]
     [InlineData("capacity own.yaml --seeds 1", "report.html report.md capacity.json")]
     [InlineData("plan own.yaml --target 1K/s --no-verify --out designs", "plan.html plan.json")]
+    [Trait("Category", "slow")]
     public async Task A_failed_check_of_the_costs_is_repeated_also_for_our_node(string line, string files)
     {
         const string Failed = "projected memory is far off";
@@ -64,6 +65,7 @@ public sealed class StandInTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "slow")]
     public async Task A_failed_check_does_not_replace_the_scope_of_a_capacity_report()
     {
         (await _folder.RunAsync("capacity", "own.yaml", "--seeds", "1", "--out", "c", "--set", "costs.failedCheck=far off")).Exits(0);

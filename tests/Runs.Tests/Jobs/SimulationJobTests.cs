@@ -10,6 +10,7 @@ public sealed class SimulationJobTests
     [Theory]
     [InlineData(50, false)]
     [InlineData(200, true)]
+    [Trait("Category", "slow")]
     public void A_job_stops_early_only_if_the_whole_run_fails(int rate, bool isHopeless)
     {
         var job = new SimulationJob(ScenarioReader.ReadText($$"""

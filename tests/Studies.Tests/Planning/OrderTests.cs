@@ -148,6 +148,7 @@ public sealed class OrderTests
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(4)]
+    [Trait("Category", "slow")]
     public void Another_machine_on_the_list_never_raises_the_bill_by_more_than_a_twentieth(ulong seed)
     {
         (MachineType[] types, double tps) = Drawn(seed);
