@@ -70,6 +70,25 @@ public sealed class ArchiveRetentionTests : IDisposable
         Assert.Equal(6, await RunAsync(days: 5));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Starts_that_were_cut_short_under_a_wrong_clock_make_no_segment_older(bool hasCatalog)
+    {
+        await _archive.WriteAsync(1, 30);
+        byte[] catalog = File.ReadAllBytes(_archive.Catalog);
+        _time.Now += TimeSpan.FromDays(400);
+        for (int segment = 11; segment <= 13; segment++)
+            await RunAsync(days: 0);
+        for (int segment = 11; segment <= 13; segment++)
+            File.SetLastWriteTimeUtc(_archive.SegmentAt(segment), _time.Now.UtcDateTime);
+        File.Delete(_archive.Catalog);
+        if (hasCatalog)
+            File.WriteAllBytes(_archive.Catalog, catalog);
+
+        Assert.Equal(0, await RunAsync(days: 2));
+    }
+
     [Fact]
     public async Task A_reader_and_a_writer_go_on_while_the_oldest_segments_are_deleted()
     {

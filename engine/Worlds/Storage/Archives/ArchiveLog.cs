@@ -40,15 +40,16 @@ internal sealed partial class ArchiveLog : IDisposable
             return;
         var present = SegmentNumbers.In(_folder);
         _catalog = ArchiveCatalog.Read(_number, _folder, present, notes);
-        // A crash leaves at most two segments after the catalog. With more, an earlier release has run, and has counted no time.
-        if (_catalog.Segments.Last == 0 || present.Last > _catalog.Segments.Last + 2)
-            _catalog = _catalog with { Ages = EstimateAges(present, now) };
         if (_catalog.Spans is [.., var last])
         {
             _spans.Follow(last);
             _folder.Machine.Reached(RarePaths.CatalogUsed);
         }
         var found = SegmentFolder.Read(_folder, present, _catalog.Segments, new ArchiveRecords(_spans), notes);
+        // A crash leaves entries in at most two segments after the catalog. With more, the catalog is lost, or a release has run that
+        // counts no time. Empty segments prove nothing: each start that fails adds one, perhaps with a wrong clock.
+        if (_spans.LastSegment > _catalog.Segments.Last + 2)
+            _catalog = _catalog with { Ages = EstimateAges(present.Within(0, _spans.LastSegment), now) };
         _log = SegmentLog.Open(_folder, _settings, _counters, found);
         foreach (ArchiveSpan span in _catalog.Spans)
         {
@@ -127,8 +128,6 @@ internal sealed partial class ArchiveLog : IDisposable
     /// <summary>Call it before the start writes to the log: with a clock that is ahead, that would make all other files look old.</summary>
     private SegmentAges EstimateAges(SegmentNumbers present, DateTime now)
     {
-        if (present.Last == 0)
-            return SegmentAges.None;
         long step = (present.Count / AgeSamplesMax) + 1;
         IEnumerable<long> samples = present.Within(0, present.Last - 1).Ascending().Where((_, position) => position % step == 0);
         DateTime lastWrite = WrittenAt(present.Last);

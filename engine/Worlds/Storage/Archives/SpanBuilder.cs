@@ -10,8 +10,10 @@ internal sealed class SpanBuilder(int log)
     private readonly List<ArchiveSpan> _closed = [];
     private ArchiveSpan? _open;
     private Dictionary<NodeId, (BatchId First, BatchId Last)>? _batches;
-    private long _segment;
     private bool _notesBatches;
+
+    /// <summary>The segment of the last record that was added; 0 if there is none.</summary>
+    public long LastSegment { get; private set; }
 
     /// <summary>The index of the last record, and the hash after it; null if it had no link.</summary>
     public (long Index, ulong? Hash) Reached { get; private set; }
@@ -23,7 +25,7 @@ internal sealed class SpanBuilder(int log)
     public void Add(long segment, long offset, LogEntry entry, HashLink? link)
     {
         long index = entry.Index.Value;
-        if (segment != _segment || !ArchiveSpan.AreConsecutive(Reached, (index, link?.Before)))
+        if (segment != LastSegment || !ArchiveSpan.AreConsecutive(Reached, (index, link?.Before)))
         {
             Close();
             _notesBatches = link is null || Reached.Hash is null;
@@ -32,7 +34,7 @@ internal sealed class SpanBuilder(int log)
             (_open, _batches) = (new ArchiveSpan(log, segment, offset, index, link?.Before), _notesBatches ? [] : null);
         if (_batches is not null && entry.Payload is BatchPayload { Reference.Id: var id })
             ArchiveSpan.Note(_batches, (id, id));
-        (_segment, Reached) = (segment, (index, link?.After));
+        (LastSegment, Reached) = (segment, (index, link?.After));
     }
 
     /// <summary>Shows what was added since the last call to readers. It must be durable.</summary>
