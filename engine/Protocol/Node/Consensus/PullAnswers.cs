@@ -9,12 +9,13 @@ namespace Aurigraph.Node.Consensus;
 /// a slower one.</summary>
 internal sealed class PullAnswers
 {
-    private readonly SortedList<NodeId, (BodySupply Supply, PulledBodies Sent)> _askers = [];
+    private readonly SortedList<NodeId, Asker> _askers = [];
     private readonly NodeSettings _settings;
     private readonly NodeLink _link;
     private readonly Action<NodeId, BatchReference> _find;
     private readonly ActorTimer _deliveryTimer;
 
+    /// <summary>Begins without any request.</summary>
     /// <param name="settings">The settings of the validator.</param>
     /// <param name="link">Sends the bodies.</param>
     /// <param name="context">The validator's actor.</param>
@@ -36,20 +37,14 @@ internal sealed class PullAnswers
     public Action<BatchBody?> Expect(NodeId asker, BatchReference reference) => Of(asker).Supply.Expect(reference);
 
     /// <summary>The connection to a peer has room again.</summary>
-    public void OnDrained(NodeId peer)
-    {
-        if (_askers.ContainsKey(peer))
-            _askers[peer].Supply.Continue();
-    }
+    public void OnDrained(NodeId peer) => _askers.GetValueOrDefault(peer)?.Supply.Continue();
 
-    private (BodySupply Supply, PulledBodies Sent) Of(NodeId asker)
+    private Asker Of(NodeId asker)
     {
-        if (!_askers.ContainsKey(asker))
-        {
-            var sent = new PulledBodies(_link, asker);
-            _askers[asker] = (new BodySupply(reference => _find(asker, reference), body => TrySend(sent, body)), sent);
-        }
-        return _askers[asker];
+        if (_askers.TryGetValue(asker, out Asker? known))
+            return known;
+        var sent = new PulledBodies(_link, asker);
+        return _askers[asker] = new Asker(new BodySupply(reference => _find(asker, reference), body => TrySend(sent, body)), sent);
     }
 
     private bool TrySend(PulledBodies sent, BatchBody body)
@@ -65,7 +60,9 @@ internal sealed class PullAnswers
 
     private void ContinueAll()
     {
-        foreach ((BodySupply supply, _) in _askers.Values)
-            supply.Continue();
+        foreach (Asker asker in _askers.Values)
+            asker.Supply.Continue();
     }
+
+    private sealed record Asker(BodySupply Supply, PulledBodies Sent);
 }
