@@ -42,7 +42,9 @@ internal static class DeploymentBuilder
                     Cores = group.Get(DeploymentKeys.Cores),
                     Memory = group.Get(DeploymentKeys.Memory),
                     DiskSize = Stated(group.GetOr(DeploymentKeys.Disk, null), DeploymentKeys.DiskSize),
-                    Region = group.GetOr(DeploymentKeys.Region, null),
+                    Volume = group.TryGet(DeploymentKeys.Volume, out KeyValues? volume) ? Disk(volume, DeploymentKeys.VolumeSize) : null,
+                    DataPath = group.GetOr(DeploymentKeys.DataPath, null),
+                    Region = group.GetOr(DeploymentKeys.Region, host?.Region),
                     Zone = group.GetOr(DeploymentKeys.Zone, host?.Zone),
                     Organisation = group.GetOr(DeploymentKeys.Organisation, host?.Organisation),
                     Host = group.GetOr(DeploymentKeys.Host, null),
@@ -94,19 +96,21 @@ internal static class DeploymentBuilder
             Machine = host.GetOr(HostKeys.Machine, null),
             Organisation = host.GetOr(HostKeys.Organisation, null),
             Zone = host.GetOr(HostKeys.Zone, null),
+            Region = host.GetOr(HostKeys.Region, null),
+            DataPath = host.GetOr(HostKeys.DataPath, null),
             Cores = host.Get(HostKeys.Cores),
             Memory = host.Get(HostKeys.Memory),
             Nic = host.TryGet(HostKeys.Nic, out Bandwidth nic) ? nic : null,
-            Disk = disk is null ? null : Disk(disk),
+            Disk = disk is null ? null : Disk(disk, HostKeys.DiskSize),
             SmtYield = host.Get(HostKeys.SmtYield),
         };
     }
 
-    private static HostDisk Disk(KeyValues disk) => new(
+    private static HostDisk Disk(KeyValues disk, Key<ByteCount> sizeKey) => new(
         disk.TryGet(HostKeys.DiskBandwidth, out Bandwidth bandwidth) ? bandwidth : null,
         disk.TryGet(HostKeys.SyncLatency, out Duration sync) ? sync : null)
     {
-        Size = Stated(disk, HostKeys.DiskSize),
+        Size = Stated(disk, sizeKey),
         ReadIops = disk.TryGet(HostKeys.ReadIops, out Rate reads) ? reads.PerSecond : null,
         ReadLatency = disk.TryGet(HostKeys.ReadLatency, out Duration read) ? read : null,
         QueueDepth = disk.TryGet(HostKeys.QueueDepth, out double depth) ? depth : null,

@@ -45,18 +45,16 @@ internal static class DeploymentChecks
                 "add a container with `role: validator`");
         HostChecks.Run(values, deployment, root.GetOr(ScenarioKeys.Workload, null)?.GetOr(WorkloadKeys.Client, null), context);
         SiteChecks.Run(values, deployment, context);
+        VolumeChecks.Run(values, context);
         foreach (ListItem<KeyValues> group in values.Get(DeploymentKeys.Containers))
         {
             if (group.Value.IsWritten(DeploymentKeys.Follow) && group.Value.Get(DeploymentKeys.Role) != NodeRole.Slim)
                 context.Errors.Add(group.Value.At(DeploymentKeys.Follow), group.Value.PathOf(DeploymentKeys.Follow),
                     "`follow` is only for slim nodes; remove it");
-            if (group.Value.TryGet(DeploymentKeys.Region, out string? region) && region is "rest" or "leader")
-                context.Errors.Add(group.Value.At(DeploymentKeys.Region), group.Value.PathOf(DeploymentKeys.Region),
-                    $"`{region}` is reserved for faults; choose another name for the region");
-            else if (region is not null && NodeId.TryParse(region, out _))
-                context.Errors.Add(group.Value.At(DeploymentKeys.Region), group.Value.PathOf(DeploymentKeys.Region),
-                    $"`{region}` is the name of a node; choose another name for the region");
+            CheckRegion(group.Value, DeploymentKeys.Region, context);
         }
+        foreach (ListItem<KeyValues> host in values.Readable(DeploymentKeys.Hosts))
+            CheckRegion(host.Value, HostKeys.Region, context);
         if (!root.TryGet(ScenarioKeys.Workload, out KeyValues? workload) || !workload.TryGet(WorkloadKeys.SubmitTo, out SubmitTarget target)
             || deployment.Nodes(target.Role).Any())
             return;
@@ -66,5 +64,13 @@ internal static class DeploymentChecks
         context.Errors.Add(workload.At(WorkloadKeys.SubmitTo), workload.PathOf(WorkloadKeys.SubmitTo),
             $"no node has the role `{DeploymentBuilder.RoleName(target.Role)}`, which admits transactions; " +
             $"the deployment has {NearestName.List(roles)}{remedy}");
+    }
+
+    private static void CheckRegion(KeyValues group, Key<string> key, ReadContext context)
+    {
+        if (group.TryGet(key, out string? region) && region is "rest" or "leader")
+            context.Errors.Add(group.At(key), group.PathOf(key), $"`{region}` is reserved for faults; choose another name for the region");
+        else if (region is not null && NodeId.TryParse(region, out _))
+            context.Errors.Add(group.At(key), group.PathOf(key), $"`{region}` is the name of a node; choose another name for the region");
     }
 }

@@ -86,6 +86,9 @@ internal sealed class HostChecks
         }
         if (!Known(group, DeploymentKeys.Host, name, out Host? host))
             return;
+        if (group.TryGet(DeploymentKeys.Region, out string? region) && host.Region is { } other && other != region)
+            Add(group, DeploymentKeys.Region,
+                $"a container of the region `{region}` is on `{host.Id}`, which is in `{other}`; state the region only for the host");
         double cores = group.Get(DeploymentKeys.Cores);
         if (cores > host.Cores)
             Add(group, DeploymentKeys.Cores, $"the container has {Text(cores)} cores, but its host `{host.Id}` has only {host.Cores}");

@@ -50,7 +50,8 @@ internal static class SiteChecks
     private static string? Misplacement(Deployment deployment, string zone)
     {
         Container[] within = [.. deployment.Containers.Where(c => c.Zone == zone)];
-        if (within.DistinctBy(c => c.Region).Count() > 1)
+        IEnumerable<string?> ofHosts = deployment.Hosts.Where(h => h.Zone == zone && h.Region is not null).Select(h => h.Region);
+        if (within.Select(c => c.Region).Concat(ofHosts).Distinct().Count() > 1)
             return $"the zone `{zone}` lies in several regions; give the zones of each region names of their own";
         return within.Select(deployment.HostOf).FirstOrDefault(h => h?.Zone is { } other && other != zone) is { } host
             ? $"a container of the zone `{zone}` is on `{host.Id}`, which is in `{host.Zone}`; state the zone only for the host" : null;

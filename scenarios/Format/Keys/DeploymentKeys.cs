@@ -37,7 +37,7 @@ internal static class DeploymentKeys
     public static readonly Key<ByteCount> Memory = new("memory", Quantities.Size.Positive(),
         "Memory limit per container.") { IsRequired = true };
     public static readonly Key<string> Region = new("region", TextShape.Region,
-        "Region of the containers. The links of `network` refer to it.");
+        "Region of the containers. The links of `network` refer to it.") { DefaultNote = "from `host`" };
     public static readonly Key<string> Zone = new("zone", TextShape.Name,
         "Availability zone of the containers. Traffic between zones has a price, but no latency of its own.")
     {
@@ -64,6 +64,15 @@ internal static class DeploymentKeys
     };
     public static readonly Key<KeyValues> Disk = new("disk",
         new GroupShape("the disk of a container", DiskSize) { Flow = true }, "Disk of each of these containers.");
+    public static readonly Key<ByteCount> VolumeSize = new("size", Quantities.DiskSize,
+        "Room for the data of all nodes in one container. A node that needs more stops.") { DefaultNote = "none: it never fills" };
+    public static readonly Key<KeyValues> Volume = new("volume",
+        new GroupShape("the volume of a container", VolumeSize, HostKeys.DiskBandwidth, HostKeys.SyncLatency, HostKeys.ReadIops,
+            HostKeys.ReadLatency, HostKeys.QueueDepth) { Flow = true },
+        "A volume of its own for each of these containers, instead of `disk`. The container neither uses nor fills the disk of its host.")
+    { DefaultNote = "none" };
+    public static readonly Key<string> DataPath = new("dataPath", TextShape.Folder,
+        "The folder of the host at which `rollout` expects `volume` to be mounted. It sets no figure.") { DefaultNote = "none" };
     public static readonly Key<KeyValues> Storage = new("storage",
         new GroupShape("the storage of a container", Cache, WriteBuffer, WriteBuffers) { Flow = true },
         "Memory settings of the state store in these containers.");
@@ -72,7 +81,7 @@ internal static class DeploymentKeys
     public static readonly Key<KeyValues> Node = new("node",
         new GroupShape("the node settings of a container", Threads, ThreadStack) { Flow = true }, "Thread settings of these containers.");
     public static readonly GroupShape Container = new("a container", Role, Count, Nodes, Cores, Memory, Region, Host, NetworkHost,
-        CpuLimit, Follow, Disk, Storage, Runtime, Node, Organisation, Zone) { Flow = true };
+        CpuLimit, Follow, Disk, Storage, Runtime, Node, Organisation, Zone, Volume, DataPath) { Flow = true };
 
     public static readonly Key<string> Name = new("name", TextShape.Name,
         "Name of the deployment, shown in reports.") { DefaultNote = "name in the catalog or of the file, or `inline`" };
@@ -84,7 +93,8 @@ internal static class DeploymentKeys
         "Containers. Nodes and containers are numbered per role, in the order of this list.") { IsRequired = true };
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Infrastructure = new("infrastructure",
         new ListShape<KeyValues>(HostKeys.Reservation, 0, HostKeys.MaxReservations),
-        "Other software on the hosts. It reserves cores and memory. `rollout` starts the servers named `postgres`, `redis` and `jaeger`.")
+        "Other software on the hosts. It reserves cores and memory. Each entry named `haproxy` is a gateway for the clients. " +
+        "`rollout` also starts the servers named `postgres`, `redis` and `jaeger`.")
     { DefaultNote = "none" };
     public static readonly Key<bool> ProcessPerNode = new("process", new ChoiceShape<bool>(("container", false), ("node", true)),
         "`container`: the nodes of a container share one process with its runtime, threads, cache and write buffers. `node`: " +

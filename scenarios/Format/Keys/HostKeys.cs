@@ -46,8 +46,12 @@ internal static class HostKeys
     public static readonly Key<string> Organisation = new("organisation", TextShape.Name,
         "Who runs the host and pays for it.") { DefaultNote = "none" };
     public static readonly Key<string> Zone = new("zone", TextShape.Name, "Availability zone of the host.") { DefaultNote = "none" };
+    public static readonly Key<string> Region = new("region", TextShape.Region,
+        "Region of the host, and of the containers and gateways on it.") { DefaultNote = "none" };
+    public static readonly Key<string> DataPath = new("dataPath", TextShape.Folder,
+        "The folder in which `rollout` keeps the data of the host's nodes. It sets no figure.") { DefaultNote = "none" };
     public static readonly GroupShape Host =
-        new("a host", Id, Cores, Memory, Nic, Disk, SmtYield, Address, Machine, Organisation, Zone) { Flow = true };
+        new("a host", Id, Cores, Memory, Nic, Disk, SmtYield, Address, Machine, Organisation, Zone, Region, DataPath) { Flow = true };
 
     public static readonly Key<string> ReservationName = new("name", TextShape.Name, "Name of the software.") { IsRequired = true };
     public static readonly Key<string> ReservationHost = new("host", TextShape.Name,

@@ -40,6 +40,11 @@ internal sealed class TextShape : Shape<string>
     public static TextShape File { get; } = new("the path of a file such as `samples.csv`", "path", "^[^\\u0000-\\u001f]+$", 1_000,
         text => text.Length > 0 && text.All(c => c >= ' '));
 
+    /// <summary>An absolute folder of another machine. It needs no quoting in a script, a unit file or a mount of Docker.</summary>
+    public static TextShape Folder { get; } = new(
+        "an absolute folder such as `/mnt/data`, whose names have only letters, digits, `_`, `-` and `.` and begin with no `-` or `.`",
+        "folder", "^(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+$", 200, IsFolder);
+
     /// <summary>A node, a container, a host, a region, or <c>leader</c>, which is resolved when the fault fires.</summary>
     public static TextShape Target { get; } = new(
         "a node such as `validator-3`, a container such as `validator-container-1`, a host, a region, `leader` or `follower`",
@@ -121,6 +126,9 @@ internal sealed class TextShape : Shape<string>
             schema["pattern"] = _pattern;
         return schema;
     }
+
+    private static bool IsFolder(string text) => text.StartsWith('/') && text[1..].Split('/').All(name =>
+        name is [not ('.' or '-'), ..] && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '.' or '-'));
 
     private static bool IsEndpoint(string text)
     {

@@ -44,7 +44,14 @@ public sealed record Container
     /// <summary>Size of its disk, or of its part of the host's disk; null if not stated: it then never fills.</summary>
     public ByteCount? DiskSize { get; init; }
 
-    /// <summary>Its region; null if the scenario names none.</summary>
+    /// <summary>A volume of its own, with its own speed and size; null if it has none. With a volume, the container neither uses nor
+    /// fills the disk of its host, and <see cref="DiskSize"/> is null.</summary>
+    public HostDisk? Volume { get; init; }
+
+    /// <summary>The absolute folder at which a rollout expects <see cref="Volume"/> to be mounted; null if not stated.</summary>
+    public string? DataPath { get; init; }
+
+    /// <summary>Its region, or that of its host; null if neither is stated.</summary>
     public string? Region { get; init; }
 
     /// <summary>Its availability zone, or that of its host; null if neither is stated.</summary>

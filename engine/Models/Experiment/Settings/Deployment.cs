@@ -14,6 +14,9 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
     /// <summary>What else runs on the hosts.</summary>
     public IReadOnlyList<Reservation> Infrastructure { get; init; } = [];
 
+    /// <summary>The gateways that <see cref="Infrastructure"/> places, in its order; empty if it places none.</summary>
+    public IReadOnlyList<Reservation> Gateways => [.. Infrastructure.Where(r => r.Name == ClientTraffic.GatewayName)];
+
     /// <summary>Whether each node has a process of its own.</summary>
     public bool IsProcessPerNode { get; init; }
 
@@ -29,6 +32,9 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
     /// <summary>The host of a container; null if it has none.</summary>
     public Host? HostOf(Container container) =>
         container.Host is null ? null : Hosts.FirstOrDefault(h => h.Id == container.Host);
+
+    /// <summary>The disk that a container uses: its volume, else the disk of its host; null for the disk of the cost table.</summary>
+    public HostDisk? DiskOf(Container container) => container.Volume ?? HostOf(container)?.Disk;
 
     /// <summary>How many cores a container can use at the same moment: its own, but no more than its host has, or all cores of the host
     /// under a quota.</summary>

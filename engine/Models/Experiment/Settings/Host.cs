@@ -20,6 +20,12 @@ public sealed record Host
     /// <summary>Its availability zone; null if not stated.</summary>
     public string? Zone { get; init; }
 
+    /// <summary>Its region; null if not stated.</summary>
+    public string? Region { get; init; }
+
+    /// <summary>The absolute folder in which a rollout keeps the data of its nodes; null if not stated. It sets no figure.</summary>
+    public string? DataPath { get; init; }
+
     /// <summary>Hardware threads; at least 1.</summary>
     public required int Cores { get; init; }
 
@@ -41,12 +47,12 @@ public sealed record Host
         this with { Disk = size is null && Disk is not { StatesSpeed: true } ? null : (Disk ?? new(null, null)) with { Size = size } };
 }
 
-/// <summary>The disk of a host.</summary>
+/// <summary>The disk of a host, or the volume of a container.</summary>
 /// <param name="Bandwidth">Bandwidth of reads and writes together; null for that of the cost table.</param>
 /// <param name="SyncLatency">Latency of a durable write; null for that of the cost table.</param>
 public sealed record HostDisk(Bandwidth? Bandwidth, Duration? SyncLatency)
 {
-    /// <summary>Room for the data of all nodes on the host; null if not stated: it then never fills.</summary>
+    /// <summary>Room for the data of all nodes that use it; null if not stated: it then never fills.</summary>
     public ByteCount? Size { get; init; }
 
     /// <summary>Random reads that it completes per second; null for those of the cost table.</summary>
