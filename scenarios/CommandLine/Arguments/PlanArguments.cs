@@ -4,7 +4,6 @@ using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Runs;
-using Aurigraph.Scenarios.Machines;
 using Aurigraph.Studies.Planning;
 using Aurigraph.Units;
 
@@ -40,13 +39,6 @@ internal sealed class PlanArguments
     {
         Description = "A CSV file with the columns item, size, price and currency. Its prices replace the guessed prices.",
         HelpName = "FILE",
-    };
-
-    private readonly Option<string[]> _machines = new("--machines")
-    {
-        Description = "Chooses machine types and volumes from the list `aws`, or from a CSV file. May be repeated.",
-        HelpName = "NAME|FILE",
-        Arity = ArgumentArity.OneOrMore,
     };
 
     private readonly Option<string[]> _release = new("--release")
@@ -89,6 +81,7 @@ internal sealed class PlanArguments
     private readonly Option<bool> _verify = new("--verify") { Description = "Simulates each design at the target. This is the default." };
     private readonly Option<bool> _closedForm = new("--no-verify") { Description = "Only calculates the designs, without a simulation." };
 
+    private readonly MachineListArguments _machines;
     private readonly HorizonOption _horizon;
 
     /// <summary>Adds the options to a command.</summary>
@@ -106,7 +99,7 @@ internal sealed class PlanArguments
                 reading.Add(_out, "a folder was expected, for example --out designs");
         });
         command.Add(_fix);
-        command.Add(_machines);
+        _machines = new MachineListArguments(command);
         command.Add(_release);
         _horizon = new HorizonOption(command,
             "How long the load must be sustained, such as 48h or 90d. Disks are sized to last this long. Default for the bill: 30d, or " +
@@ -176,11 +169,11 @@ internal sealed class PlanArguments
 
     private PlanRules Rules(ParseResult parsed, ArgumentReading reading, List<string> errors)
     {
-        IReadOnlyList<string> ofPrices = [], ofMachines = [];
+        IReadOnlyList<string> ofPrices = [];
         PriceTable? prices = reading.Text(_prices) is { } file ? PriceFile.Read(file, out ofPrices) : null;
-        MachineList? machines = parsed.GetValue(_machines) is [_, ..] lists ? MachineFiles.Read(lists, out ofMachines) : null;
+        MachineList? machines = _machines.Read(parsed, errors);
         string[] released = Listed(parsed.GetValue(_release));
-        errors.AddRange([.. ofPrices, .. ofMachines]);
+        errors.AddRange(ofPrices);
         errors.AddRange(released.Except(Enum.GetValues<Safeguard>().Select(Word))
             .Select(unknown => $"--release {unknown}: `validators`, `signatures` or `archives` was expected"));
         if (prices is not null && machines is not null)

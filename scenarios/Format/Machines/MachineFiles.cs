@@ -22,14 +22,25 @@ public sealed class MachineFiles
     private readonly List<string> _remarks = [];
     private readonly List<MachineType> _types = [];
     private MachineList _list = new("", "", [], []);
+    private readonly ListChoices _choices;
     private string? _currency;
+    private string _borrowed = "";
+
+    private MachineFiles(ListChoices choices) => _choices = choices;
 
     /// <summary>Reads the lists; null on errors.</summary>
     /// <param name="sources">Paths of files, or the name of the catalog's list; at least one.</param>
     /// <param name="errors">The errors, each with its place and a remedy.</param>
-    public static MachineList? Read(IReadOnlyList<string> sources, out IReadOnlyList<string> errors)
+    public static MachineList? Read(IReadOnlyList<string> sources, out IReadOnlyList<string> errors) =>
+        Read(sources, ListChoices.None, out errors);
+
+    /// <summary>Reads the lists as the user chose; null on errors.</summary>
+    /// <param name="sources">Paths of files, or the name of the catalog's list; at least one.</param>
+    /// <param name="choices">How they are read.</param>
+    /// <param name="errors">The errors, each with its place and a remedy.</param>
+    public static MachineList? Read(IReadOnlyList<string> sources, ListChoices choices, out IReadOnlyList<string> errors)
     {
-        var files = new MachineFiles();
+        var files = new MachineFiles(choices);
         errors = files._errors;
         foreach (string source in sources)
             files.Add(source);
@@ -42,7 +53,9 @@ public sealed class MachineFiles
         files.Complete();
         return files._list with
         {
-            Source = string.Join(" and ", sources.Select(s => IsExample(s) ? ExampleSource : $"prices of {Path.GetFileName(s)}")),
+            Source = string.Join(" and ", sources.Select(s => IsExample(s) ? ExampleSource : $"prices of {Path.GetFileName(s)}"))
+                + files._borrowed,
+            Allowed = choices.Allowed,
             Currency = files._currency!,
             Types = MachineType.WorthBuying(files._types),
             Remarks = files._remarks,
@@ -93,7 +106,7 @@ public sealed class MachineFiles
 
     private int AddMachines(Sheet sheet, string path)
     {
-        var rows = new MachineRows(sheet);
+        var rows = new MachineRows(sheet, _choices);
         int before = _types.Count;
         foreach (Row row in sheet.Rows)
         {
@@ -127,6 +140,7 @@ public sealed class MachineFiles
         if (_currency == "USD" && _list is { BetweenZones: null, BetweenRegions: null })
         {
             AddOfCatalog($"{Example}-volumes");
+            _borrowed = $"; volumes and traffic: {ExampleSource}";
             _remarks.Add($"volumes and traffic are taken from the list `{Example}`; name your own with a second --machines");
         }
         else if (_types.Exists(type => type.Local is not null))

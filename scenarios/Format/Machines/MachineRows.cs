@@ -6,7 +6,7 @@ using static Aurigraph.Scenarios.Machines.ListUnits;
 namespace Aurigraph.Scenarios.Machines;
 
 /// <summary>Reads the rows of a list of machines.</summary>
-internal sealed class MachineRows(Sheet sheet)
+internal sealed class MachineRows(Sheet sheet, ListChoices choices)
 {
     private const int ThreadsMax = 1_024;
 
@@ -26,6 +26,7 @@ internal sealed class MachineRows(Sheet sheet)
     private readonly int _disks = sheet.Find(Counts, "local disks", "disk count");
     private readonly int _diskSize =
         sheet.Find(Bytes, "local disk", "instance storage", "local storage", "disk size", "disk", "disks", "storage", "nvme", "ssd");
+    private readonly int _erased = sheet.FindWhole("erased by stop");
     private readonly int _reads = sheet.Find(Counts, "local read iops total", "instance store read iops", "read iops", "disk iops", "iops");
     private readonly int _writes = sheet.Find(Counts, "local write iops total", "instance store write iops", "write iops");
     private readonly int _diskBandwidth = sheet.Find(Speeds, "disk bandwidth", "disk throughput");
@@ -50,9 +51,12 @@ internal sealed class MachineRows(Sheet sheet)
         bool hasSiblings = threads > (Total(row, _cores, Counts) ?? 1);
         int used = (int)Math.Min(ThreadsMax, hasSiblings ? threads - (threads % 2) : threads);
         var type = new MachineType(PrintableText.Of(row[_name].Text), used, memory, Nic(row, used), price) { HasSiblings = hasSiblings };
+        DiskOffer? local = Local(row, type.Name);
+        string disks = local is null ? "no local disk" : $"{local.Count} x {MachineFigures.Size(local.Bytes / local.Count)}";
         return type with
         {
-            Local = Local(row, type.Name),
+            Figures = MachineFigures.Of(type, Total(row, _cores, Counts), disks, sheet.Currency!),
+            Local = local,
             VolumeBandwidth = Stated(row, _volumeBandwidth, Speeds) ?? type.VolumeBandwidth,
             VolumeIops = Stated(row, _volumeIops, Counts) ?? type.VolumeIops,
         };
@@ -94,6 +98,8 @@ internal sealed class MachineRows(Sheet sheet)
         var guessed = Rated.Guess(sheet.Positive(row, _writes, Counts) * 4_096 ?? count * (spins ? 120e6 : 400e6));
         var speed = DiskSpeed.Of(Stated(row, _diskBandwidth, Speeds) ?? guessed, Stated(row, _reads, Counts), null,
             Stated(row, _sync, Times) ?? (spins ? VolumeRows.SpinningSync : null));
-        return count == 0 ? null : new DiskOffer($"the disk of {machine}", count, count * each, speed, Price: 0);
+        bool isErased = Says(row[_erased], "yes");
+        return count == 0 || (isErased && !choices.Allowed.Contains(MachineTrait.ErasedDisks)) ? null
+            : new DiskOffer($"the disk of {machine}", count, count * each, speed, Price: 0) { IsSpinning = spins, IsErasedByStop = isErased };
     }
 }

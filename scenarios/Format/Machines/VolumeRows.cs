@@ -50,6 +50,7 @@ internal sealed class VolumeRows(Sheet sheet)
         ];
         return usual with
         {
+            IsSpinning = kind.Contains("hdd", StringComparison.Ordinal),
             IncludedIops = Figure(row, "included iops") ?? 0,
             IopsPrices = [.. tiers.Where(tier => tier.Price is not null).Select(tier => (tier.From, tier.Price!.Value))],
             IncludedMiBs = Figure(row, "included mib s") ?? 0,

@@ -21,6 +21,9 @@ public sealed record MachineList(string Source, string Currency, IReadOnlyList<M
     /// <summary>The most that one connection carries.</summary>
     public Bandwidth Connection { get; init; } = Bandwidth.Unlimited;
 
+    /// <summary>The traits that the user asked for. Machines and disks with any other trait are not on the list.</summary>
+    public IReadOnlyList<MachineTrait> Allowed { get; init; } = [];
+
     /// <summary>What was left out, assumed or borrowed when the list was read, one clause each.</summary>
     public IReadOnlyList<string> Remarks { get; init; } = [];
 

@@ -19,6 +19,9 @@ public sealed record MachineType(string Name, int Threads, double MemoryBytes, R
     /// <summary>Whether two threads share a core; then their number is even.</summary>
     public bool HasSiblings { get; init; }
 
+    /// <summary>Its figures as they were read from the list, in words. Guesses are marked.</summary>
+    public string Figures { get; init; } = "";
+
     /// <summary>Its own disks, used as one; null if it has none.</summary>
     public DiskOffer? Local { get; init; }
 
@@ -34,14 +37,23 @@ public sealed record MachineType(string Name, int Threads, double MemoryBytes, R
     /// <summary>The memory that containers and services may have, in whole megabytes.</summary>
     internal ByteCount UsableMemory => new((long)(Math.Min(MemoryBytesMax, MemoryBytes * (1 - SystemShare)) / 1e6) * 1_000_000);
 
-    /// <summary>Leaves out each machine for which a cheaper one has as much of everything.</summary>
-    public static IReadOnlyList<MachineType> WorthBuying(IReadOnlyList<MachineType> types) =>
-        [.. types.Where(type => !types.Any(other => other.Price < type.Price && other.IsAtLeast(type)))];
+    /// <summary>Leaves out each machine for which a cheaper one has as much of everything. The others keep their order.</summary>
+    public static IReadOnlyList<MachineType> WorthBuying(IReadOnlyList<MachineType> types)
+    {
+        // Whatever beats a machine is kept or beaten itself, so the kept ones are the only rivals.
+        List<MachineType> kept = [];
+        foreach (MachineType type in types.OrderBy(type => type.Price))
+        {
+            if (!kept.Exists(other => other.Price < type.Price && other.IsAtLeast(type)))
+                kept.Add(type);
+        }
+        return [.. types.Where(new HashSet<MachineType>(kept, ReferenceEqualityComparer.Instance).Contains)];
+    }
 
-    private bool IsAtLeast(MachineType other) => Threads >= other.Threads && Yield.Value >= other.Yield.Value
-        && MemoryBytes >= other.MemoryBytes && Nic.Low >= other.Nic.Low && Nic.Value >= other.Nic.Value
+    private bool IsAtLeast(MachineType other) => Threads >= other.Threads && MemoryBytes >= other.MemoryBytes
+        && Yield.Value >= other.Yield.Value && Nic.Low >= other.Nic.Low && Nic.Value >= other.Nic.Value
         && VolumeBandwidth.Value >= other.VolumeBandwidth.Value && VolumeIops.Value >= other.VolumeIops.Value
-        && (other.Local is not { } theirs || (Local is { } own && own.Bytes >= theirs.Bytes && own.Speed.IsAtLeast(theirs.Speed)));
+        && (other.Local is not { } theirs || (Local is { } own && own.IsAtLeast(theirs)));
 }
 
 /// <summary>The disks of one machine, used as one.</summary>
@@ -54,6 +66,16 @@ public sealed record DiskOffer(string Name, int Count, double Bytes, DiskSpeed S
 {
     /// <summary>What to order for each volume; null for local disks.</summary>
     public string? Provisioned { get; init; }
+
+    /// <summary>Whether they are hard disks, be they local or volumes.</summary>
+    public bool IsSpinning { get; init; }
+
+    /// <summary>Whether they lose their data when the machine stops, as the instance store of a cloud does.</summary>
+    public bool IsErasedByStop { get; init; }
+
+    /// <summary>Whether they can take the place of other disks in every respect.</summary>
+    internal bool IsAtLeast(DiskOffer other) => Bytes >= other.Bytes && Speed.IsAtLeast(other.Speed)
+        && (!IsSpinning || other.IsSpinning) && (!IsErasedByStop || other.IsErasedByStop);
 }
 
 /// <summary>A machine with its disks.</summary>

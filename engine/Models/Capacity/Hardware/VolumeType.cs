@@ -15,6 +15,9 @@ public sealed record VolumeType(string Name, double PricePerGiB)
     private const int AttachedMax = 24;
     private const double SpinningGiBMin = 125;
 
+    /// <summary>Whether it is made of hard disks.</summary>
+    public bool IsSpinning { get; init; }
+
     /// <summary>Operations per second that cost nothing.</summary>
     public double IncludedIops { get; init; }
 
@@ -77,6 +80,7 @@ public sealed record VolumeType(string Name, double PricePerGiB)
         var together = DiskSpeed.Of(speed.Times(count * MiB), allReads, ReadSeconds, SyncSeconds);
         return new DiskOffer(Name, (int)count, count * size * GiB, together, count * price)
         {
+            IsSpinning = IsSpinning,
             Provisioned = Invariant($"{size:N0} GiB") + (iops > IncludedIops && IopsPrices.Count > 0 ? Invariant($", {iops:N0} IOPS") : "")
                 + (speed.Value > IncludedMiBs && PricePerMiBs is not null ? Invariant($", {speed.Value:N0} MiB/s") : ""),
         };
