@@ -25,7 +25,7 @@ internal sealed class Changes(Deployment deployment, ScenarioOutline outline)
         : $"{Number(Rounded(bitsPerSecond / 1e6))}Mbps";
 
     /// <summary>Sets a key in each entry that has one of the containers. The value is that of the entry's first container.</summary>
-    public IEnumerable<string> OfContainers(IReadOnlyCollection<Container> containers, string key, Func<Container, string> valueOf)
+    public IEnumerable<string> OfContainers(IReadOnlyCollection<Container> containers, string key, Func<Container, string?> valueOf)
     {
         List<string?> values = [];
         int first = 0;

@@ -23,11 +23,12 @@ internal sealed class StorageCauses(Evidence run)
         string cause = $"{finding} {DiskCause.Of(run.Experiment, place)}".TrimEnd();
         if (DiskCause.Reader(run.Experiment, place) is not null)
             return BalancesInMemory(cause);
-        if (run.At(place).FirstOrDefault(c => CheckpointShare(c) > 0.5) is { } writer)
+        Container[] users = [.. run.At(place).Intersect(DiskCause.UsersOf(run.Experiment, place))];
+        if (users.FirstOrDefault(c => CheckpointShare(c) > 0.5) is { } writer)
             return Checkpoints(writer.Id);
         return Evidence.Found(CauseKinds.DiskWrites, cause,
             $"Use disks with {Evidence.Times(run.Factor)} the bandwidth and faster syncs, or put fewer nodes on each disk.",
-            FasterDisks(run.Peers(run.At(place)), run.Factor));
+            FasterDisks(run.Peers(users), run.Factor));
     }
 
     /// <summary>For nodes that wait for their state store.</summary>
@@ -51,7 +52,7 @@ internal sealed class StorageCauses(Evidence run)
     {
         if (WholeCheckpoint.Of(run.Experiment, container) is not { } whole)
             return 0;
-        var disk = DiskModel.Of(run.Experiment.Costs, run.Deployment.HostOf(container)?.Disk);
+        var disk = DiskModel.Of(run.Experiment.Costs, run.Deployment.DiskOf(container));
         return Writers(container) * whole.Bytes / disk.Writes.BytesPerSecond / whole.Interval.Seconds;
     }
 
@@ -65,7 +66,7 @@ internal sealed class StorageCauses(Evidence run)
         string size = NumberFormat.Bytes(WholeCheckpoint.Of(run.Experiment, container)?.Bytes ?? 0);
         return Evidence.Found(CauseKinds.Checkpoints,
             $"Every {NumberFormat.Span(interval.Seconds)}, {who} of {size} to the disk of "
-                + $"{(container.Host is null ? container.Id : $"host {container.Host}")}. The log shares that disk and waits meanwhile.",
+                + $"{(container.HasOwnDisk ? container.Id : $"host {container.Host}")}. The log shares that disk and waits meanwhile.",
             "Write checkpoints less often. That makes the pauses rarer, and a restart slower. Only a faster disk makes them shorter.",
             $"storage.checkpointInterval={interval * SlowerCheckpoints}");
     }
@@ -90,7 +91,10 @@ internal sealed class StorageCauses(Evidence run)
         string[] overrides =
         [
             .. run.Changes.OfContainers([.. peers.Where(c => c.DiskSize is not null)], "disk.size", c => SizeFor(c.DiskSize!.Value, [c])),
-            .. run.Changes.OfHosts(peers, "disk.size", host => host.Disk?.Size is { } size ? SizeFor(size, run.At(host.Id)) : null),
+            .. run.Changes.OfContainers([.. peers.Where(c => c.Volume?.Size is not null)], "volume.size",
+                c => SizeFor(c.Volume!.Size!.Value, [c])),
+            .. run.Changes.OfHosts([.. peers.Where(c => !c.HasOwnDisk)], "disk.size",
+                host => host.Disk?.Size is { } size ? SizeFor(size, run.Deployment.OnDiskOf(host.Id)) : null),
         ];
         IEnumerable<Container> sharing = disks.FirstOrDefault(d => d.Owner == first.Owner)?.Containers ?? [container];
         string larger = $"Use disks of {NumberFormat.DiskSize(Changes.Size(Math.Max(2 * first.Size, sharing.Sum(Needed))).Bytes)}";
@@ -127,7 +131,7 @@ internal sealed class StorageCauses(Evidence run)
         * run.Experiment.Workload.PeakRate / Math.Max(1, run.Deployment.Nodes(run.Experiment.Workload.SubmitTo).Count())));
 
     private int Writers(Container container) =>
-        run.At(container.Host ?? container.Id).Where(c => c.Role != NodeRole.Slim).Sum(c => c.Nodes.Count);
+        run.Deployment.SharingDiskWith(container).Where(c => c.Role != NodeRole.Slim).Sum(c => c.Nodes.Count);
 
     private double StateBytes(Container container) =>
         DiskFootprint.State(run.Experiment, container, 1) + ((DiskFootprint.SpareSegments + 2) * DiskFootprint.SegmentBytes);
@@ -143,10 +147,16 @@ internal sealed class StorageCauses(Evidence run)
         string? Bandwidth(HostDisk? disk) =>
             DiskModel.Of(costs, disk).Writes is { IsUnlimited: false } now ? $"{Changes.Size(now.BytesPerSecond * factor)}/s" : null;
         string Sync(HostDisk? disk) => (DiskModel.Of(costs, disk).SyncLatency / factor).ToString();
-        IEnumerable<string> ofHosts = [.. run.Changes.OfHosts(containers, "disk.bandwidth", host => Bandwidth(host.Disk)),
-            .. run.Changes.OfHosts(containers, "disk.syncLatency", host => Sync(host.Disk))];
-        return containers.All(c => c.Host is not null) ? ofHosts
-            : [.. ofHosts, .. Bandwidth(null) is { } faster ? [$"costs.diskBandwidth={faster}"] : Array.Empty<string>(),
+        Container[] sharing = [.. containers.Where(c => !c.HasOwnDisk)], withVolumes = [.. containers.Where(c => c.Volume is not null)];
+        IEnumerable<string> stated =
+        [
+            .. run.Changes.OfHosts(sharing, "disk.bandwidth", host => Bandwidth(host.Disk)),
+            .. run.Changes.OfHosts(sharing, "disk.syncLatency", host => Sync(host.Disk)),
+            .. run.Changes.OfContainers(withVolumes, "volume.bandwidth", c => Bandwidth(c.Volume)),
+            .. run.Changes.OfContainers(withVolumes, "volume.syncLatency", c => Sync(c.Volume)),
+        ];
+        return sharing.Length + withVolumes.Length == containers.Length ? stated
+            : [.. stated, .. Bandwidth(null) is { } faster ? [$"costs.diskBandwidth={faster}"] : Array.Empty<string>(),
                 $"costs.diskSyncLatency={Sync(null)}"];
     }
 }

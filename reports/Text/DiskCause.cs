@@ -31,8 +31,16 @@ internal static class DiskCause
     public static StoreModel? Reader(ExperimentDefinition experiment, string place) =>
         (from container in UsersOf(experiment, place)
          let store = StoreModel.Of(experiment, container)
-         where MostlyReads(store, DiskModel.Of(experiment.Costs, experiment.Deployment.HostOf(container)?.Disk))
+         where MostlyReads(store, DiskModel.Of(experiment.Costs, experiment.Deployment.DiskOf(container)))
          select store).MinBy(store => store.HitRatio);
+
+    /// <summary>The containers that use the disk of a container or host.</summary>
+    public static Container[] UsersOf(ExperimentDefinition experiment, string place)
+    {
+        (string name, Deployment deployment) = (place.Split(' ')[^1], experiment.Deployment);
+        Container? named = deployment.Containers.FirstOrDefault(c => c.Id == name);
+        return [.. named is null ? deployment.OnDiskOf(name) : deployment.SharingDiskWith(named)];
+    }
 
     // By time, because a disk may run out of random reads long before it runs out of bandwidth.
     private static bool MostlyReads(StoreModel store, DiskModel disk) =>
@@ -40,12 +48,4 @@ internal static class DiskCause
         > (store.DiskBytesPerTransaction - store.DiskBytesReadPerTransaction) / disk.Writes.BytesPerSecond;
 
     private static string Hits(StoreModel store) => NumberFormat.Percent(store.HitRatio);
-
-    private static Container[] UsersOf(ExperimentDefinition experiment, string place)
-    {
-        string name = place.Split(' ')[^1];
-        IReadOnlyList<Container> all = experiment.Deployment.Containers;
-        Container? named = all.FirstOrDefault(c => c.Id == name);
-        return named is { Host: null } ? [named] : [.. all.Where(c => c.Host is not null && c.Host == (named?.Host ?? name))];
-    }
 }

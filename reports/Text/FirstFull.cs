@@ -30,7 +30,10 @@ internal static class FirstFull
         if (result.Resources.Count == 0 || result.MemoryShortages.Count > 0)
             return "";
         double end = Math.Min(experiment.LoadTime.Seconds, ResultCompletion.RunSeconds(result));
-        Filled[] filled = [.. result.Resources.SelectMany(s => Memory(s).Concat(Busy(s, Hardware, end)))];
+        HashSet<string> withVolumes = [.. experiment.Deployment.Containers.Where(c => c.Volume is not null).Select(c => c.Id)];
+        Filled Placed(ResourceSeries series, Filled full) =>
+            full.Resource == "disk" && withVolumes.Contains(series.Container) ? full with { Where = series.Container } : full;
+        Filled[] filled = [.. result.Resources.SelectMany(s => Memory(s).Concat(Busy(s, Hardware, end).Select(full => Placed(s, full))))];
         if (filled.Length == 0)
             filled = [.. result.Resources.SelectMany(s => Busy(s, Limits, end))];
         Bottleneck bottleneck = result.Bottleneck;

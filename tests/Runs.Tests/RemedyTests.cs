@@ -36,6 +36,8 @@ public sealed class RemedyTests
     [InlineData("disk-reads", "cache serves only", "workload.accounts.count=1M", "storage.cache=4MB", "costs.diskReadIops=1K/s")]
     [InlineData("disk-writes", "writes every transaction", "costs.diskBandwidth=300KB/s")]
     [InlineData("disk-writes", "host a", Hosts, "deployment.containers[0].host=a", "deployment.hosts[0].disk.bandwidth=1MB/s")]
+    [InlineData("disk-writes", "The validator writes", Hosts, "deployment.containers[0].host=a",
+        "deployment.containers[0].volume.bandwidth=300KB/s")]
     [InlineData("disk-full", "log keeps", "deployment.containers[0].disk.size=250MB", "workload.transactionSize=100KB",
         "workload.stages[0].rate=600/s", "consensus.retainedEntries=100K")]
     [InlineData("cores", "signatures", "deployment.containers[1].cores=0.1")]

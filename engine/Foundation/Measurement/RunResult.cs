@@ -375,7 +375,7 @@ public sealed record ContainerFigures
     /// <summary>Busy share of the receiving side of its NIC, or its host's, in the window; 0 if unlimited.</summary>
     public required double IngressUtilisation { get; init; }
 
-    /// <summary>Busy share of its disk, or its host's, in the window.</summary>
+    /// <summary>Busy share of its disk or volume, or of its host's disk, in the window.</summary>
     public required double DiskUtilisation { get; init; }
 
     /// <summary>Time in the window in which it had work but had used up its CPU quota.</summary>

@@ -15,6 +15,8 @@ public static class IgnoredSettings
     [
         new("deployment.containers[].disk", e => e.Deployment.Containers.Any(c => c.DiskSize is not null),
             "nodes may fill the whole disk of this machine"),
+        new("deployment.containers[].volume", e => e.Deployment.Containers.Any(c => c.Volume is not null),
+            "nodes use the disk of their machine, with its speed and size"),
         new("deployment.hosts", e => e.Deployment.Hosts.Count > 1 || e.Deployment.Hosts.Any(h => h.Disk is not null),
             "without --cluster, all containers share the cores and the disk of this machine"),
         new("deployment.infrastructure", e => e.Deployment.Infrastructure.Count > 0, "nothing takes cores or memory in its place"),

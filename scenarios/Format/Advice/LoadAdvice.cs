@@ -104,7 +104,7 @@ internal static class LoadAdvice
         if (below.FirstOrDefault(c => c.Resource == Resources.DiskBandwidth) is { } disk)
         {
             Container full = experiment.Deployment.Containers
-                .First(c => c.Role == NodeRole.Validator && (c.Host ?? c.Id) == disk.Where);
+                .First(c => c.Role == NodeRole.Validator && (c.HasOwnDisk ? c.Id : c.Host) == disk.Where);
             var store = StoreModel.Of(experiment, full);
             double state = (store.DiskBytesWrittenPerTransaction + store.DiskBytesMergedPerTransaction)
                 * store.SharedWrites(store.CheckpointTransactionsMax);

@@ -52,19 +52,20 @@ internal static class OverrideAdvice
         Deployment deployment = experiment.Deployment;
         bool AllHosts(Func<Container, string?> idOf, Func<Host, bool> states) =>
             deployment.Containers.All(c => deployment.Hosts.Any(h => h.Id == idOf(c) && states(h)));
+        static string? DiskHost(Container container) => container.HasOwnDisk ? null : container.Host;
         return Steps(key) switch
         {
             [.., "storage", "cache"] when experiment.Storage is { State: StateMode.Memory, Engine: not StateEngine.Memory } =>
                 "with `storage.state: memory`, the balances replace the cache. Set `storage.state=disk` to use one",
             [var group, var name] when AllContainersState(root, group, name) => Instead($"deployment.containers[*].{key}", "container"),
             ["network", "nic"] when AllHosts(c => c.HostOnNetwork, h => h.Nic is not null) => Instead("deployment.hosts[*].nic", "host"),
-            ["costs", "diskBandwidth"] when AllHosts(c => c.Host, h => h.Disk?.Bandwidth is not null) =>
+            ["costs", "diskBandwidth"] when AllHosts(DiskHost, h => h.Disk?.Bandwidth is not null) =>
                 Instead("deployment.hosts[*].disk.bandwidth", "host"),
-            ["costs", "diskSyncLatency"] when AllHosts(c => c.Host, h => h.Disk?.SyncLatency is not null) =>
+            ["costs", "diskSyncLatency"] when AllHosts(DiskHost, h => h.Disk?.SyncLatency is not null) =>
                 Instead("deployment.hosts[*].disk.syncLatency", "host"),
-            ["costs", "diskReadIops"] when AllHosts(c => c.Host, h => h.Disk?.ReadIops is not null) =>
+            ["costs", "diskReadIops"] when AllHosts(DiskHost, h => h.Disk?.ReadIops is not null) =>
                 Instead("deployment.hosts[*].disk.readIops", "host"),
-            ["costs", "diskReadLatency"] when AllHosts(c => c.Host, h => h.Disk?.ReadLatency is not null) =>
+            ["costs", "diskReadLatency"] when AllHosts(DiskHost, h => h.Disk?.ReadLatency is not null) =>
                 Instead("deployment.hosts[*].disk.readLatency", "host"),
             ["network", "default", var name, ..] when AllLinksState(experiment, root, name) => Instead($"network.links[*].{name}", "link"),
             ["batching", "maxDelay"] when experiment.Batching.Policy == BatchingPolicy.Waiting =>

@@ -2,22 +2,22 @@ using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Ceilings;
 
-/// <summary>What a network needs from its resources per second at some rate. CPU time is per container. NIC, local traffic and disk are per
-/// machine, that is, a host or a container without a host.</summary>
+/// <summary>What a network needs from its resources per second at some rate. CPU time is per container. NIC and local traffic are per
+/// machine, that is, a host or a container without a host. Reads and writes are per disk: see <see cref="Layout.Disks"/>.</summary>
 internal sealed class Demand
 {
     private static readonly int Kinds = Enum.GetValues<Work>().Length;
 
-    public Demand(double tps, int containers, int machines, int parties)
+    public Demand(double tps, int containers, int machines, int disks, int parties)
     {
         Tps = tps;
         (CommitCpu, FollowCpu) = (new double[containers, Kinds], new double[containers, Kinds]);
         (Egress, Ingress, Local) = (new double[machines], new double[machines], new double[machines]);
-        (Durable, Background, Reads) = (new double[machines], new double[machines], new double[machines]);
-        (Blocks, BlockSeconds) = (new double[machines], new double[machines]);
-        (ReadTurns, Checkpoints) = (new double[machines], new double[machines]);
+        (Durable, Background, Reads) = (new double[disks], new double[disks], new double[disks]);
+        (Blocks, BlockSeconds) = (new double[disks], new double[disks]);
+        (ReadTurns, Checkpoints) = (new double[disks], new double[disks]);
         (Loops, Allocated, Paused) = (new double[parties], new double[containers], new double[containers]);
-        (Logged, FollowLoops, ArchiveWrites) = (new double[containers], new double[parties], new double[machines]);
+        (Logged, FollowLoops, ArchiveWrites) = (new double[containers], new double[parties], new double[disks]);
     }
 
     /// <summary>CPU nanoseconds per second on event loops, without wake-ups, by <see cref="Party.Loop"/>. They are also part of the CPU
@@ -45,7 +45,7 @@ internal sealed class Demand
     /// <summary>Bodies per second that each validator writes apart from their entries.</summary>
     public double BodyWrites { get; set; }
 
-    /// <summary>Writes of slim nodes per second, by machine.</summary>
+    /// <summary>Writes of slim nodes per second, by disk.</summary>
     public double[] ArchiveWrites { get; }
 
     /// <summary>Cores that the load driver keeps busy.</summary>
@@ -69,25 +69,25 @@ internal sealed class Demand
     /// <summary>Bytes per second between nodes of one machine.</summary>
     public double[] Local { get; }
 
-    /// <summary>Bytes per second of durable writes, by machine.</summary>
+    /// <summary>Bytes per second of durable writes, by disk.</summary>
     public double[] Durable { get; }
 
-    /// <summary>Synced writes of checkpoints per second, by machine, if the disk is saturated.</summary>
+    /// <summary>Synced writes of checkpoints per second, by disk, if the disk is saturated.</summary>
     public double[] Checkpoints { get; }
 
-    /// <summary>Bytes per second of background writes, by machine.</summary>
+    /// <summary>Bytes per second of background writes, by disk.</summary>
     public double[] Background { get; }
 
-    /// <summary>Bytes per second of sequential reads, by machine.</summary>
+    /// <summary>Bytes per second of sequential reads, by disk.</summary>
     public double[] Reads { get; }
 
-    /// <summary>Random block reads per second, by machine.</summary>
+    /// <summary>Random block reads per second, by disk.</summary>
     public double[] Blocks { get; }
 
-    /// <summary>Share of the time that random block reads keep the disk busy, by machine.</summary>
+    /// <summary>Share of the time that random block reads keep the disk busy, by disk.</summary>
     public double[] BlockSeconds { get; }
 
-    /// <summary>Turns on the disk per second in which these blocks are read, by machine.</summary>
+    /// <summary>Turns on the disk per second in which these blocks are read, by disk.</summary>
     public double[] ReadTurns { get; }
 
     /// <summary>Bytes per second and capacity of links with a bandwidth limit of their own.</summary>

@@ -84,7 +84,7 @@ internal sealed partial class DemandModel
 
     private void Log(Demand demand, int container, double bytes)
     {
-        demand.Durable[_layout.Machine[container]] += bytes;
+        demand.Durable[_layout.DiskIndexOf(container)] += bytes;
         demand.Logged[container] += bytes;
         Charge(demand, container, Work.Writing, bytes * Cost(NodeCost.WritePerByte));
     }
@@ -103,7 +103,7 @@ internal sealed partial class DemandModel
         for (int c = 0; c < _containers.Count; c++)
         {
             double followers = _layout.Validators[c] - (c == _layout.Leader ? 1 : 0);
-            double answer = sending + _layout.RoundTrip(_layout.Leader, c) + _layout.DiskOf(_layout.Machine[c]).SyncLatency.Seconds;
+            double answer = sending + _layout.RoundTrip(_layout.Leader, c) + _layout.DiskUsedBy(c).SyncLatency.Seconds;
             double news = appends * Math.Exp(-batches * answer);
             double entries = appends > 0 ? batches / appends : 0;
             Send(demand, _layout.Leading, _layout.Others(c), appends * followers,
@@ -129,7 +129,6 @@ internal sealed partial class DemandModel
             if (!isValidator && container.Follow == StreamContent.None)
                 continue;
             double nodes = container.Nodes.Count;
-            int machine = _layout.Machine[c];
             double timely = Math.Min(
                 demand.Tps * StoreModel.CheckpointInterval.Seconds * _experiment.Live.Slowdown,
                 container.Role == NodeRole.Slim ? double.PositiveInfinity : _layout.StoreOf(c).CheckpointTransactionsMax);
@@ -141,7 +140,7 @@ internal sealed partial class DemandModel
             if (container.Role == NodeRole.Slim)
             {
                 double archived = container.Follow == StreamContent.Full ? nodes * demand.Tps * _bytes : 0;
-                demand.Background[machine] += archived;
+                demand.Background[_layout.DiskIndexOf(c)] += archived;
                 Charge(demand, c, Work.Writing, archived * Cost(NodeCost.WritePerByte), follows: true);
                 continue;
             }
@@ -170,41 +169,41 @@ internal sealed partial class DemandModel
     /// stop them. A checkpoint takes whole batches, so on average it exceeds that limit by half of one.</summary>
     private void UseStore(Demand demand, int container, double batchTransactions)
     {
-        int machine = _layout.Machine[container];
+        int disk = _layout.DiskIndexOf(container);
         StoreModel model = _layout.StoreOf(container);
         double checkpoint = Math.Max(batchTransactions, model.CheckpointTransactionsMax + (batchTransactions / 2));
         var store = StoreDemand.Of(model, checkpoint);
         double applied = _containers[container].Nodes.Count * demand.Tps;
-        demand.Background[machine] += applied * store.WrittenBytes;
-        demand.Durable[machine] += applied * store.LoggedBytes;
-        demand.Checkpoints[machine] += model.HasStore ? applied / checkpoint : 0;
-        demand.Reads[machine] += applied * store.MergedBytes;
+        demand.Background[disk] += applied * store.WrittenBytes;
+        demand.Durable[disk] += applied * store.LoggedBytes;
+        demand.Checkpoints[disk] += model.HasStore ? applied / checkpoint : 0;
+        demand.Reads[disk] += applied * store.MergedBytes;
         double blocks = applied * store.Blocks;
-        demand.Blocks[machine] += blocks;
-        demand.BlockSeconds[machine] += blocks * _layout.DiskOf(machine).SecondsPerRead(store.BlockBytes);
+        demand.Blocks[disk] += blocks;
+        demand.BlockSeconds[disk] += blocks * _layout.DiskOf(disk).SecondsPerRead(store.BlockBytes);
         // A node asks for the blocks of a group at once, and gets at most a chunk of them in one turn. A busy disk makes groups full.
         double spanned = demand.Tps * CommittedStream.GroupSpan.Seconds * _experiment.Live.Slowdown;
         double group = Math.Max(batchTransactions, Math.Min(spanned, CommittedStream.GroupTransactionsMax));
         double requests = Math.Min(blocks, applied / Math.Max(1, group));
         double chunks = blocks * store.BlockBytes / Granularity.DiskChunkBytes;
-        demand.ReadTurns[machine] += Math.Max(requests, chunks + (requests / 2)); // The last chunk of a request is half full.
+        demand.ReadTurns[disk] += Math.Max(requests, chunks + (requests / 2)); // The last chunk of a request is half full.
     }
 
-    /// <summary>A whole checkpoint begins after its interval or its entries, but not before the last one is written. The nodes of a
-    /// machine write at the same time.</summary>
+    /// <summary>A whole checkpoint begins after its interval or its entries, but not before the last one is written. The nodes on a
+    /// disk write at the same time.</summary>
     private void WriteWhole(Demand demand, int container, WholeCheckpoint whole)
     {
         if (demand.Batches <= 0)
             return;
-        int machine = _layout.Machine[container];
-        DiskModel disk = _layout.DiskOf(machine);
-        int writers = _containers.Where((c, i) => _layout.Machine[i] == machine && c.Role != NodeRole.Slim).Sum(c => c.Nodes.Count);
+        int index = _layout.DiskIndexOf(container);
+        DiskModel disk = _layout.DiskOf(index);
+        int writers = _containers.Where((c, i) => _layout.DiskIndexOf(i) == index && c.Role != NodeRole.Slim).Sum(c => c.Nodes.Count);
         double cpu = whole.CpuNs(_costs.Node);
         double writing = (cpu / 1e9) + (whole.Syncs * disk.SyncLatency.Seconds) + (writers * (whole.Bytes / disk.Writes.BytesPerSecond));
         double due = Math.Clamp(whole.Interval.Seconds * demand.Batches, 1, whole.Entries) / demand.Batches;
         double rate = _containers[container].Nodes.Count / Math.Max(due, writing);
         Charge(demand, container, Work.Checkpoints, rate * cpu, _containers[container].Role != NodeRole.Validator);
-        demand.Durable[machine] += rate * whole.Bytes;
+        demand.Durable[index] += rate * whole.Bytes;
     }
 
     /// <summary>Sends the committed stream to business and slim nodes in bundles, and returns their credits. Receivers hash the bodies
@@ -233,7 +232,7 @@ internal sealed partial class DemandModel
             if (role != NodeRole.Slim)
                 continue;
             Charge(demand, to, Work.Writing, subscribers * SyncsNs(to, bundles), follows: true);
-            demand.ArchiveWrites[_layout.Machine[to]] += subscribers * bundles;
+            demand.ArchiveWrites[_layout.DiskIndexOf(to)] += subscribers * bundles;
         }
     }
 }

@@ -82,7 +82,7 @@ internal sealed partial class DemandModel
     private double SyncsNs(int container, double writes)
     {
         double cycle = UntilRunning(container) + (Cost(NodeCost.SyncCpu) / 1e9)
-            + _layout.DiskOf(_layout.Machine[container]).SyncLatency.Seconds;
+            + _layout.DiskUsedBy(container).SyncLatency.Seconds;
         double syncs = writes / (1 + (writes * cycle));
         return syncs * (Cost(NodeCost.SyncCpu) + (Cold(syncs) * Cost(NodeCost.ColdSync)));
     }

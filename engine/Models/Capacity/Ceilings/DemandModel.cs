@@ -43,7 +43,7 @@ internal sealed partial class DemandModel
 
     public Demand At(double tps)
     {
-        var demand = new Demand(tps, _containers.Count, _layout.Machines, _layout.Parties);
+        var demand = new Demand(tps, _containers.Count, _layout.Machines, _layout.Disks, _layout.Parties);
         OriginLoad[] origins = OriginLoad.Of(_experiment, _layout.Origins, tps, _layout.Round());
         double batches = origins.Sum(o => o.Batches);
         Admit(demand, origins);

@@ -136,7 +136,7 @@ internal sealed class LatencyFloorModel
         double thread = (Cost(NodeCost.WakeUpLatency) + Cost(NodeCost.SyncCpu) + (bytes * Cost(NodeCost.WritePerByte)) + Waking) / 1e9;
         if (_experiment.Storage.Sync == SyncMode.None)
             return thread;
-        DiskModel disk = _layout.DiskOf(_layout.Machine[container]);
+        DiskModel disk = _layout.DiskUsedBy(container);
         return thread + disk.SyncLatency.Seconds + (bytes / disk.Writes.BytesPerSecond);
     }
 

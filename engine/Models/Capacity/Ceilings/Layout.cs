@@ -13,6 +13,8 @@ internal sealed class Layout
     private readonly Dictionary<(int From, int To), LinkModel> _links = [];
     private readonly StoreModel?[] _stores;
     private readonly DiskModel?[] _disks;
+    private readonly int[] _diskIndexes;
+    private readonly int[] _volumeHosts;
     private readonly HashSet<NodeId> _members;
     private readonly StreamMap _streamMap;
     private readonly Dictionary<PublisherOrder, SortedDictionary<(int From, int To), int>> _feeds = [];
@@ -32,13 +34,17 @@ internal sealed class Layout
         for (int c = 0; c < Containers.Count; c++)
             Machine[c] = Containers[c].Host is { } host ? _hosts[host] : machines++;
         Machines = machines;
+        int disks = machines;
+        _diskIndexes = [.. Containers.Select((c, i) => c is { Host: not null, Volume: not null } ? disks++ : Machine[i])];
+        _volumeHosts = [.. Machine.Where((_, c) => _diskIndexes[c] >= machines)];
         Origins = OriginLoad.Shares(experiment, leader);
         Validators = [.. Containers.Select(c => c.Role == NodeRole.Validator ? c.Nodes.Count : 0)];
         ValidatorCount = Validators.Sum();
         ValidatorMachines = [.. Machine.Where((_, c) => Validators[c] > 0).Distinct()];
+        ValidatorDisks = [.. _diskIndexes.Where((_, c) => Validators[c] > 0).Distinct()];
         CreditSeconds = LoadWindows.CreditDelay(experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count()).Seconds;
         _streamMap = StreamPaths.Of(experiment);
-        (_stores, _disks) = (new StoreModel?[Containers.Count], new DiskModel?[machines]);
+        (_stores, _disks) = (new StoreModel?[Containers.Count], new DiskModel?[disks]);
         _members = [.. experiment.FirstMembers];
     }
 
@@ -53,6 +59,9 @@ internal sealed class Layout
     /// <summary>Number of machines.</summary>
     public int Machines { get; }
 
+    /// <summary>Number of disks. The disk of each machine has the index of that machine, and the volumes on hosts follow.</summary>
+    public int Disks => _disks.Length;
+
     /// <summary>Index of the leader's container.</summary>
     public int Leader { get; }
 
@@ -61,6 +70,9 @@ internal sealed class Layout
 
     /// <summary>The machines that run validators.</summary>
     public int[] ValidatorMachines { get; }
+
+    /// <summary>The disks that validators use.</summary>
+    public int[] ValidatorDisks { get; }
 
     public int ValidatorCount { get; }
 
@@ -106,19 +118,38 @@ internal sealed class Layout
     /// <summary>NIC bandwidth of a machine in each direction.</summary>
     public Bandwidth NicOf(int machine) => HostOf(machine)?.Nic ?? Experiment.Network.Nic;
 
-    public DiskModel DiskOf(int machine) => _disks[machine] ??= DiskModel.Of(Experiment.Costs, HostOf(machine)?.Disk);
+    /// <summary>Index of the disk that a container uses: its volume, or the disk of its machine.</summary>
+    public int DiskIndexOf(int container) => _diskIndexes[container];
+
+    /// <summary>The speed of a disk, by its index.</summary>
+    public DiskModel DiskOf(int disk) =>
+        _disks[disk] ??= DiskModel.Of(Experiment.Costs, HostOf(disk) is { } host ? host.Disk : Containers[FirstOn(disk)].Volume);
+
+    /// <summary>The speed of the disk that a container uses.</summary>
+    public DiskModel DiskUsedBy(int container) => DiskOf(_diskIndexes[container]);
+
+    /// <summary>The host or container that has a disk.</summary>
+    public string OwnerOf(int disk) => HostOf(disk)?.Id ?? Containers[FirstOn(disk)].Id;
+
+    /// <summary>Index of the first container that uses a disk; -1 if none does.</summary>
+    public int FirstOn(int disk) => Array.IndexOf(_diskIndexes, disk);
 
     /// <summary>Cores that all containers of a host and the load driver on it keep busy.</summary>
     public double CoresOnHost(Demand demand, int host) =>
         Enumerable.Range(0, Containers.Count).Where(c => Machine[c] == host).Sum(c => demand.Cores(c, withFollowing: true))
         + (HostOf(host)!.Id == Experiment.Workload.ClientHost ? demand.DriverCores : 0) + CoresForDisk(demand, host);
 
-    /// <summary>The part of <see cref="CoresOnHost"/> that the host takes for its disk, outside all containers.</summary>
+    /// <summary>The part of <see cref="CoresOnHost"/> that the host takes for its disk and volumes, outside all containers.</summary>
     public double CoresForDisk(Demand demand, int host)
     {
         NodeCosts costs = Experiment.Costs.Node;
-        double written = demand.Durable[host] + demand.Background[host];
-        return ((demand.Blocks[host] * costs.Of(NodeCost.HostPerRead)) + (written * costs.Of(NodeCost.HostPerWrittenByte))) / 1e9;
+        (double written, double blocks) = (demand.Durable[host] + demand.Background[host], demand.Blocks[host]);
+        for (int volume = Machines; volume < Disks; volume++)
+        {
+            if (_volumeHosts[volume - Machines] == host)
+                (written, blocks) = (written + demand.Durable[volume] + demand.Background[volume], blocks + demand.Blocks[volume]);
+        }
+        return ((blocks * costs.Of(NodeCost.HostPerRead)) + (written * costs.Of(NodeCost.HostPerWrittenByte))) / 1e9;
     }
 
     /// <summary>The store of each node in a container.</summary>
@@ -154,14 +185,14 @@ internal sealed class Layout
     public double Round() => _round ??= Containers.Select((c, i) => (Container: c, Index: i))
         .Where(c => c.Container.Role == NodeRole.Validator)
         .Max(c => (c.Index == Leader && Validators[c.Index] == 1 ? 0 : RoundTrip(Leader, c.Index))
-            + (Experiment.Storage.Sync == SyncMode.None ? 0 : DiskOf(Machine[c.Index]).SyncLatency.Seconds));
+            + (Experiment.Storage.Sync == SyncMode.None ? 0 : DiskUsedBy(c.Index).SyncLatency.Seconds));
 
     /// <summary>One container for each kind of place that can affect the limits of a leader there; at most 16.</summary>
     public static IReadOnlyList<int> LeaderKinds(ExperimentDefinition experiment)
     {
         Func<string?, string?> kindOf = HostKinds(experiment.Deployment);
         return [.. experiment.Deployment.Containers.Index().Where(c => c.Item.Role == NodeRole.Validator)
-            .DistinctBy(c => (kindOf(c.Item.Host), c.Item.Cores, c.Item.Nodes.Count, c.Item.Region, c.Item.CpuLimit))
+            .DistinctBy(c => (kindOf(c.Item.Host), c.Item.Cores, c.Item.Nodes.Count, c.Item.Region, c.Item.CpuLimit, c.Item.Volume))
             .Select(c => c.Index).Take(16)];
     }
 

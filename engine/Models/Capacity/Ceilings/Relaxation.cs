@@ -111,12 +111,19 @@ public static class Relaxation
         Hosts(experiment with { Network = experiment.Network with { Nic = Times(experiment.Network.Nic, factor) } },
             h => h.Nic is { } nic ? h with { Nic = Times(nic, factor) } : h);
 
-    private static ExperimentDefinition Disks(ExperimentDefinition experiment, double factor) =>
-        Hosts(experiment with { Costs = FasterDisk(experiment.Costs, factor) },
-            h => h.Disk is { } disk
-                ? h with { Disk = disk with { Bandwidth = disk.Bandwidth is { } b ? Times(b, factor) : null,
-                    ReadIops = disk.ReadIops * factor, QueueDepth = disk.QueueDepth * factor,
-                    SyncLatency = disk.SyncLatency is { } s ? s * (1 / factor) : null } } : h);
+    private static ExperimentDefinition Disks(ExperimentDefinition experiment, double factor)
+    {
+        ExperimentDefinition withVolumes = Containers(experiment, c => c with { Volume = Faster(c.Volume, factor) });
+        return Hosts(withVolumes with { Costs = FasterDisk(experiment.Costs, factor) }, h => h with { Disk = Faster(h.Disk, factor) });
+    }
+
+    private static HostDisk? Faster(HostDisk? disk, double factor) => disk is null ? null : disk with
+    {
+        Bandwidth = disk.Bandwidth is { } bandwidth ? Times(bandwidth, factor) : null,
+        ReadIops = disk.ReadIops * factor,
+        QueueDepth = disk.QueueDepth * factor,
+        SyncLatency = disk.SyncLatency is { } sync ? sync * (1 / factor) : null,
+    };
 
     private static CostTable FasterLoop(CostTable costs, double factor) =>
         Cheaper(costs, factor, NodeCost.Submission, NodeCost.BatchConstant, NodeCost.EntryConstant, NodeCost.Collection,

@@ -102,7 +102,7 @@ internal sealed partial class ResourceList
     private (double Cpu, double Disk) CheckpointTimes(int container)
     {
         StoreModel store = _layout.StoreOf(container);
-        DiskModel disk = _layout.DiskOf(_layout.Machine[container]);
+        DiskModel disk = _layout.DiskUsedBy(container);
         if (store.Whole is { } whole)
             return (whole.CpuNs(_experiment.Costs.Node) / 1e9, _experiment.Storage.Sync == SyncMode.None
                 ? 0 : (whole.Syncs * disk.SyncLatency.Seconds) + (whole.Bytes / disk.Writes.BytesPerSecond));

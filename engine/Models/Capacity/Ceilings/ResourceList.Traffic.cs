@@ -46,10 +46,10 @@ internal sealed partial class ResourceList
         yield return LocalLane();
         if (_experiment.Network.Links.Any(l => !l.Link.Bandwidth.IsUnlimited) || !_experiment.Network.Default.Bandwidth.IsUnlimited)
             yield return Links();
-        int[] voting = _layout.ValidatorMachines;
+        int[] voting = _layout.ValidatorDisks;
         yield return Disk(Resources.DiskBandwidth, voting);
-        if (voting.Length < _layout.Machines)
-            yield return Disk(Resources.StreamDisk, [.. Enumerable.Range(0, _layout.Machines).Except(voting)])
+        if (voting.Length < _layout.Disks)
+            yield return Disk(Resources.StreamDisk, [.. Enumerable.Range(0, _layout.Disks).Except(voting)])
                 with { BoundsCommits = false };
     }
 
@@ -94,20 +94,21 @@ internal sealed partial class ResourceList
             ? $"{Figures.Network(capacity)} / (8 x {Figures.Bytes(bytes / d.Tps)} per transaction)" : "",
     };
 
-    private ResourceModel Disk(string resource, int[] machines)
+    private ResourceModel Disk(string resource, int[] indexes)
     {
-        DiskTime[] disks = [.. machines.Select(m => new DiskTime(_layout, m))];
+        DiskTime[] disks = [.. indexes.Select(index => new DiskTime(_layout, index))];
+        string[] volumes = _containers.Any(c => c.Volume is not null) ? ["deployment.containers[].volume"] : [];
         return new ResourceModel
         {
             Resource = resource,
             Law = "disk with group commit",
-            Keys = ["costs.diskBandwidth", "deployment.hosts[].disk", "storage.engine", "storage.writeAmplification"],
+            Keys = ["costs.diskBandwidth", "deployment.hosts[].disk", .. volumes, "storage.engine", "storage.writeAmplification"],
             Use = d => disks.Max(disk => disk.Busy(d)),
-            Where = d => _layout.NameOf(disks.MaxBy(disk => disk.Busy(d))!.Machine),
+            Where = d => _layout.OwnerOf(disks.MaxBy(disk => disk.Busy(d))!.Index),
             Formula = d =>
             {
                 DiskTime busiest = disks.MaxBy(x => x.Busy(d))!;
-                int m = busiest.Machine;
+                int m = busiest.Index;
                 DiskModel disk = _layout.DiskOf(m);
                 double syncs = busiest.Syncing(d);
                 string waits = syncs > 0 ? $" + {Figures.Time(syncs / d.Tps)} of syncs" : "";

@@ -23,7 +23,7 @@ internal sealed partial class ResourceList
     {
         int[] containers = [.. Enumerable.Range(0, _containers.Count).Where(c => writes(_containers[c]))];
         double cpu = _experiment.Costs.Node.Of(NodeCost.WritePerByte) / 1e9;
-        double Disk(int c) => _experiment.Storage.Sync == SyncMode.None ? 0 : 1 / _layout.DiskOf(_layout.Machine[c]).Writes.BytesPerSecond;
+        double Disk(int c) => _experiment.Storage.Sync == SyncMode.None ? 0 : 1 / _layout.DiskUsedBy(c).Writes.BytesPerSecond;
         double Bytes(Demand d, int c) => _layout.Validators[c] > 0 ? d.Logged[c] / _layout.Validators[c] : d.Tps * BytesPerTransaction;
         double Use(Demand d, int c) => Bytes(d, c) * (cpu + Disk(c) + (cpu * Stretch(d.Paused[c]))) / _running;
         int Slowest(Demand d) => Scarcest(containers, c => Use(d, c));

@@ -221,7 +221,7 @@ internal sealed partial class ResourceList
 
     private double MergeSeconds(int container)
     {
-        DiskModel disk = _layout.DiskOf(_layout.Machine[container]);
+        DiskModel disk = _layout.DiskUsedBy(container);
         return Math.Max(SharedThreadSeconds(container), MergeCpuSeconds(container)
             + (Saturated(container).MergedBytes * ((1 / disk.Writes.BytesPerSecond) + (1 / disk.Reads.BytesPerSecond))));
     }

@@ -12,15 +12,15 @@ internal sealed class WriteWaves
 
     private readonly Layout _layout;
     private readonly ExperimentDefinition _experiment;
-    private readonly int _machine;
+    private readonly int _disk;
     private readonly int _validators;
     private readonly double _bodyJitter;
     private readonly double _appendJitter;
 
-    public WriteWaves(Layout layout, int machine)
+    public WriteWaves(Layout layout, int disk)
     {
-        (_layout, _experiment, _machine) = (layout, layout.Experiment, machine);
-        _validators = layout.Validators.Where((_, c) => layout.Machine[c] == machine).Sum();
+        (_layout, _experiment, _disk) = (layout, layout.Experiment, disk);
+        _validators = layout.Validators.Where((_, c) => layout.DiskIndexOf(c) == disk).Sum();
         if (_validators < 2)
             return;
         _bodyJitter = Jitter(sample => layout.Origins[sample * layout.Origins.Length / JitterSamples].Container);
@@ -99,7 +99,7 @@ internal sealed class WriteWaves
     /// so this draws from it, always with the same seed.</summary>
     private double Jitter(Func<int, int> senderOfSample)
     {
-        int receiver = Array.IndexOf(_layout.Machine, _machine);
+        int receiver = _layout.FirstOn(_disk);
         var random = new SeededGenerator(1);
         double sum = 0;
         for (int sample = 0; sample < JitterSamples; sample++)

@@ -13,7 +13,7 @@ internal static class HorizonSentence
         if (verdict.Ends is [var first, ..])
             return $"holds for {Time(first.Seconds)}: {first.Cause} ({rate})";
         string disk = verdict.Disks.FirstOrDefault(d => d.Size is null) is { } largest
-            ? $" if {largest.Owner} has {NumberFormat.DiskSize(largest.Bytes)} of disk; its `disk.size` is not stated" : "";
+            ? $" if {largest.Owner} has {NumberFormat.DiskSize(largest.Bytes)} of disk; its `{largest.SizeKey}` is not stated" : "";
         string lag = verdict.Lags.MaxBy(l => l.Share) is { } slowest
             ? $"; {slowest.Node} is then {Time(slowest.Share * verdict.Horizon.Seconds)} behind" : "";
         string elections = verdict.ElectionsPerHour.Estimate > 0

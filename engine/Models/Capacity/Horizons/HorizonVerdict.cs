@@ -78,6 +78,9 @@ public sealed record HorizonEnd(HorizonLimit Limit, double Seconds, string Cause
 /// <param name="ArchiveBytes">Their archives.</param>
 public sealed record DiskOutlook(string Owner, long? Size, double LogBytes, double StateBytes, double ArchiveBytes)
 {
+    /// <inheritdoc cref="Experiment.DiskRoom.SizeKey"/>
+    public string SizeKey { get; init; } = "disk.size";
+
     /// <summary>The size that it needs, bytes.</summary>
     public double Bytes => LogBytes + StateBytes + ArchiveBytes;
 }

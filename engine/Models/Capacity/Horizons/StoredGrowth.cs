@@ -47,7 +47,7 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
         return new DiskOutlook(disk.Owner, disk.Size?.Bytes,
             disk.Containers.Sum(c => c.Nodes.Count * (c.Role == NodeRole.Validator ? log : DiskFootprint.SegmentBytes)),
             disk.Containers.Sum(c => c.Nodes.Count * DiskFootprint.State(experiment, c, existing)),
-            disk.Containers.Where(DiskFootprint.Archives).Sum(c => c.Nodes.Count * archive));
+            disk.Containers.Where(DiskFootprint.Archives).Sum(c => c.Nodes.Count * archive)) { SizeKey = disk.SizeKey };
     }
 
     private double CheckpointSeconds => experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Max(c =>

@@ -48,6 +48,9 @@ public sealed record Container
     /// fills the disk of its host, and <see cref="DiskSize"/> is null.</summary>
     public HostDisk? Volume { get; init; }
 
+    /// <summary>Whether no other container uses its disk: it has a volume, or no host.</summary>
+    public bool HasOwnDisk => Host is null || Volume is not null;
+
     /// <summary>The absolute folder at which a rollout expects <see cref="Volume"/> to be mounted; null if not stated.</summary>
     public string? DataPath { get; init; }
 

@@ -36,6 +36,13 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
     /// <summary>The disk that a container uses: its volume, else the disk of its host; null for the disk of the cost table.</summary>
     public HostDisk? DiskOf(Container container) => container.Volume ?? HostOf(container)?.Disk;
 
+    /// <summary>The containers that use the disk of a host, by its ID: those on it that have no volume.</summary>
+    public IEnumerable<Container> OnDiskOf(string host) => Containers.Where(c => c.Host == host && c.Volume is null);
+
+    /// <summary>The containers that use the same disk as a container, including itself.</summary>
+    public IEnumerable<Container> SharingDiskWith(Container container) =>
+        container is { Host: { } host, Volume: null } ? OnDiskOf(host) : [container];
+
     /// <summary>How many cores a container can use at the same moment: its own, but no more than its host has, or all cores of the host
     /// under a quota.</summary>
     public int CoresAtOnce(Container container) => HostOf(container) is not { } host ? container.WholeCores

@@ -56,12 +56,11 @@ public static class DiskFootprint
             + ((double)buffer * container.WriteBuffers);
     }
 
-    /// <summary>The disks of a deployment: that of each host with containers, of each container without a host, and the part of each
-    /// container on a host that states its size.</summary>
+    /// <summary>The disks of a deployment: each volume, the disk of each container without a host, the part of each container on a host
+    /// that states its size, and each disk of a host that some container uses.</summary>
     public static IEnumerable<DiskRoom> Disks(Deployment deployment) => deployment.Containers
-        .Where(c => c.Host is null || c.DiskSize is not null).Select(c => new DiskRoom(c.Id, c.DiskSize, [c]))
-        .Concat(deployment.Hosts
-            .Select(h => new DiskRoom($"host {h.Id}", h.Disk?.Size, [.. deployment.Containers.Where(c => c.Host == h.Id)]))
+        .Where(c => c.HasOwnDisk || c.DiskSize is not null).Select(c => new DiskRoom(c.Id, c.Volume?.Size ?? c.DiskSize, [c]))
+        .Concat(deployment.Hosts.Select(h => new DiskRoom($"host {h.Id}", h.Disk?.Size, [.. deployment.OnDiskOf(h.Id)]))
             .Where(d => d.Containers.Count > 0));
 }
 
@@ -69,4 +68,8 @@ public static class DiskFootprint
 /// <param name="Owner">Its container or host in a sentence: "slim-container-1", "host a".</param>
 /// <param name="Size">Its size; null if not stated.</param>
 /// <param name="Containers">The containers whose nodes write to it; at least one.</param>
-public sealed record DiskRoom(string Owner, ByteCount? Size, IReadOnlyList<Container> Containers);
+public sealed record DiskRoom(string Owner, ByteCount? Size, IReadOnlyList<Container> Containers)
+{
+    /// <summary>The key of its owner that states its size.</summary>
+    public string SizeKey => Containers[0].Volume is null ? "disk.size" : "volume.size";
+}

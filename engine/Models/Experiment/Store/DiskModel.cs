@@ -15,7 +15,7 @@ public sealed record DiskModel(
     /// <summary>The disk of a container without a host.</summary>
     public static DiskModel Of(CostTable costs) => Of(costs, null);
 
-    /// <summary>The disk of a host. The cost table supplies what the host does not state.</summary>
+    /// <summary>The disk of a host, or a volume. The cost table supplies what it does not state.</summary>
     public static DiskModel Of(CostTable costs, HostDisk? disk)
     {
         ArgumentNullException.ThrowIfNull(costs);

@@ -37,12 +37,12 @@ public sealed record DiskSettings
     /// server.</summary>
     internal bool GroupCommit { get; init; } = true;
 
-    /// <summary>Settings for the disk of a container.</summary>
+    /// <summary>Settings for the volume of a container, or for the disk of one without a host.</summary>
     /// <param name="container">The container whose nodes share the disk.</param>
     /// <param name="costs">Sync latency and bandwidth.</param>
     /// <param name="sync">Whether writes are synced before they are acknowledged.</param>
     public static DiskSettings Of(Container container, CostTable costs, SyncMode sync) =>
-        Of(DiskModel.Of(costs), container.Nodes.Count, costs, sync);
+        Of(DiskModel.Of(costs, container.Volume), container.Nodes.Count, costs, sync);
 
     /// <summary>Settings for the disk of a host.</summary>
     /// <param name="host">The host. Values that it does not set come from the cost table.</param>

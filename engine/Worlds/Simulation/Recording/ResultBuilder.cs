@@ -35,7 +35,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             Warnings: new RunWarnings(world, containers, operations).All(),
             Resources: world.Resources.Series(),
             Faults: world.Faults.Spans(_end),
-            OtherResources: [.. ApplyLanes(containers), .. world.Usage.Parts]));
+            OtherResources: [.. Volumes(containers), .. ApplyLanes(containers), .. world.Usage.Parts]));
         return result.With(operations) with
         {
             FinalityCorrected = _recorder.Transactions.FinalityCorrected(world.Experiment.Workload, _end)?.ToDistribution(),
@@ -57,6 +57,11 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             .SelectMany(writer => world.Containers.Where(other => other.Disk == writer.Container.Disk))
             .FirstOrDefault(container => container.Definition.Role == NodeRole.Validator)?.Definition.Id;
     }
+
+    /// <summary>How busy the volumes on hosts are. The figures of a host stand only for its own disk.</summary>
+    private IEnumerable<Bottleneck> Volumes(IReadOnlyList<ContainerFigures> containers) => containers
+        .Where((_, i) => world.Containers[i].Definition is { Host: not null, Volume: not null })
+        .Select(c => new Bottleneck("disk", c.Id, c.DiskUtilisation));
 
     /// <summary>How busy applying is on each validator; nothing waits for other nodes to apply. On saturated cores, applying is busy only
     /// because it waits for them.</summary>
@@ -193,7 +198,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
         long bytes = 0;
         for (int i = 0; i < end.Containers.Count; i++)
         {
-            if (world.Containers[i].Host is null)
+            if (world.Containers[i].Definition.HasOwnDisk)
                 bytes += end.Containers[i].Disk.BytesWritten.Bytes - start.Containers[i].Disk.BytesWritten.Bytes;
         }
         for (int i = 0; i < end.Hosts.Count; i++)

@@ -20,7 +20,7 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
         Memory(warnings);
         warnings.AddRange(world.Disks.Full.Select(disk => new Warning("disk.full",
             $"{disk.Node} stopped after {NumberFormat.Span(disk.Seconds)}, because the disk of {disk.Owner} was full: " +
-            $"it has {NumberFormat.Bytes(disk.Size)}. Raise its `disk.size`; `capacity --horizon` says how much a load needs.")));
+            $"it has {NumberFormat.Bytes(disk.Size)}. Raise its `{SizeKeyOf(disk)}`; `capacity --horizon` says how much a load needs.")));
         BatchFigures batches = world.Recorder.Batches.Figures();
         BatchingSettings batching = world.Experiment.Batching;
         if (world.Experiment.WaitsLongForBatches() && batches.Count > 0 && batches.ClosedBy.Delay == batches.Count
@@ -48,6 +48,8 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
             warnings.Add(new Warning("consensus.no-leader", "No leader had a quorum behind it when the run ended."));
         return warnings;
     }
+
+    private string SizeKeyOf(FullDisk full) => DiskFootprint.Disks(world.Experiment.Deployment).First(d => d.Owner == full.Owner).SizeKey;
 
     private void UnfinishedUpgrade(List<Warning> warnings)
     {

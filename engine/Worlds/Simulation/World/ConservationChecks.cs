@@ -20,7 +20,8 @@ internal sealed class ConservationChecks
         [
             .. world.Containers.Select(c => ($"cores of {c.Definition.Id}", (Action)c.Cores.CheckConservation)),
             .. world.Containers.Select(c => ($"memory of {c.Definition.Id}", (Action)c.Memory.CheckConservation)),
-            .. world.Containers.Where(c => c.Host is null).Select(c => ($"disk of {c.Definition.Id}", (Action)c.Disk.CheckConservation)),
+            .. world.Containers.Where(c => c.Definition.HasOwnDisk)
+                .Select(c => ($"disk of {c.Definition.Id}", (Action)c.Disk.CheckConservation)),
             .. world.Hosts.Select(h => ($"memory of host {h.Definition.Id}", (Action)h.Memory.CheckConservation)),
             .. world.Hosts.Select(h => ($"disk of host {h.Definition.Id}", (Action)h.Disk.CheckConservation)),
             ("network", world.Network.CheckConservation),

@@ -25,10 +25,13 @@ internal sealed class SimulatedContainer : IKernelEvent
         Definition = definition;
         Host = host;
         Cores = host?.AddCores(definition, experiment.Costs) ?? OwnCores(kernel, definition, experiment, quotaPhase);
-        Disk = host?.Disk ?? new VirtualDisk(kernel, DiskSettings.Of(definition, experiment.Costs, experiment.Storage.Sync),
+        SimulatedHost? sharesDisk = definition.HasOwnDisk ? null : host;
+        Disk = sharesDisk?.Disk ?? new VirtualDisk(kernel, DiskSettings.Of(definition, experiment.Costs, experiment.Storage.Sync),
             new SeededGenerator(experiment.Seed).Derive("syncs", definition.Nodes[0].Key));
+        if (definition.Volume is not null)
+            host?.Overhead?.Follow(Disk);
         Store = StoreModel.Of(experiment, definition);
-        _firstOnDisk = host?.AddToDisk(definition) ?? 0;
+        _firstOnDisk = sharesDisk?.AddToDisk(definition) ?? 0;
         _hasStatedBudget = !experiment.ModelsProcessMemory;
         ContainerMemorySettings memory = ContainerMemorySettings.Of(definition, experiment.Deployment.OnMemoryLimit) with
         {
@@ -59,7 +62,7 @@ internal sealed class SimulatedContainer : IKernelEvent
     /// <summary>The runtime of each process; empty if <see cref="Loops"/> is.</summary>
     public IReadOnlyList<ProcessRuntime> Runtimes { get; } = [];
 
-    /// <summary>The container's own disk, or that of its host.</summary>
+    /// <summary>The container's own disk or volume, or the disk of its host.</summary>
     public VirtualDisk Disk { get; }
 
     /// <summary>The cost model of the state store of each node.</summary>

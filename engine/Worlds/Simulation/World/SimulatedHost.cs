@@ -22,10 +22,9 @@ internal sealed class SimulatedHost
         _kernel = kernel;
         _deployment = experiment.Deployment;
         Definition = definition;
-        Container[] containers = [.. _deployment.Containers.Where(c => c.Host == definition.Id)];
-        _quotas = containers.Count(c => c.HasQuota);
+        _quotas = _deployment.Containers.Count(c => c.Host == definition.Id && c.HasQuota);
         Cores = new HostCores(HostCoresSettings.Of(definition, _deployment));
-        int nodes = Math.Max(1, containers.Sum(c => c.Nodes.Count));
+        int nodes = Math.Max(1, _deployment.OnDiskOf(definition.Id).Sum(c => c.Nodes.Count));
         Disk = new VirtualDisk(kernel, DiskSettings.Of(definition, nodes, experiment.Costs, experiment.Storage.Sync),
             new SeededGenerator(experiment.Seed).Derive($"syncs of {definition.Id}"));
         ByteCount reserved = new(_deployment.Infrastructure.Where(r => r.Host == definition.Id).Sum(r => r.Memory.Bytes));
@@ -43,7 +42,7 @@ internal sealed class SimulatedHost
     /// <summary>The host's disk.</summary>
     public VirtualDisk Disk { get; }
 
-    /// <summary>What the disk takes of the cores; null if the costs state nothing.</summary>
+    /// <summary>What the disk and the volumes take of the cores; null if the costs state nothing.</summary>
     public HostOverhead? Overhead { get; }
 
     /// <summary>The memory available to containers.</summary>

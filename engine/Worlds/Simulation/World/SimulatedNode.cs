@@ -420,7 +420,7 @@ internal sealed class SimulatedNode : IOperationTarget
         WriterThread writer = Id.Role == NodeRole.Slim
             ? WriterThread.OfArchive(cores, Index, loop, Container.Disk, Container.OnDisk(Index))
             : WriterThread.OfLog(cores, Index, loop, Container.Disk, Container.OnDisk(Index));
-        Bandwidth disk = Container.Host?.Definition.Disk?.Bandwidth ?? _experiment.Costs.DiskBandwidth;
+        Bandwidth disk = _experiment.Deployment.DiskOf(Container.Definition)?.Bandwidth ?? _experiment.Costs.DiskBandwidth;
         writer.WaitPerByteNs = _experiment.Storage.Sync == SyncMode.None ? 0 : 1e9 / disk.BytesPerSecond;
         var threads = new NodeThreads(cores, Index, loop, writer, NetworkNode)
         {
