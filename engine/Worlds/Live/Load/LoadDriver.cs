@@ -280,6 +280,8 @@ public sealed class LoadDriver : IAsyncDisposable
     {
         string? token = _experiment.Live.Token is { } file ? NodeCredentials.TokenOf(file) : null;
         NodeAddress http = target with { Port = Math.Min(target.Port + 1, ushort.MaxValue) };
-        return new PublicEndpoint(_experiment, node, http, token, _experiment.Workload.UsesTls ? Security : null);
+        Workload workload = _experiment.Workload;
+        double peakTps = ClientStreams.HighestRate(workload) * ClientStreams.BusiestShare(workload, _admitting.Length);
+        return new PublicEndpoint(_experiment, node, http, token, workload.UsesTls ? Security : null, peakTps);
     }
 }

@@ -18,6 +18,9 @@ public sealed partial record NodeResources
     /// <summary>Bytes that the node may still write to the file system of its data folder.</summary>
     public long? FreeDiskBytes { get; init; }
 
+    /// <summary>The size of that file system, in bytes.</summary>
+    public long? DiskBytes { get; init; }
+
     /// <summary>Why <see cref="FreeDiskBytes"/> is not known; null if it is.</summary>
     public string? DiskError { get; init; }
 
@@ -31,7 +34,8 @@ public sealed partial record NodeResources
         NodeResources process = OfProcess();
         try
         {
-            return process with { FreeDiskBytes = new DriveInfo(Path.GetFullPath(dataFolder)).AvailableFreeSpace };
+            var disk = new DriveInfo(Path.GetFullPath(dataFolder));
+            return process with { FreeDiskBytes = disk.AvailableFreeSpace, DiskBytes = disk.TotalSize };
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -65,6 +65,7 @@ internal static class NodeMetrics
         Known("process_open_fds", "Descriptors that the process has open.", s => s.Resources.OpenDescriptors),
         Known("process_max_fds", "Descriptors that the process may have open.", s => s.Resources.DescriptorLimit),
         Known("aurigraph_disk_free_bytes", "Free space on the disk of the data folder.", s => s.Resources.FreeDiskBytes),
+        Known("aurigraph_disk_size_bytes", "Size of the disk of the data folder.", s => s.Resources.DiskBytes),
         Known("aurigraph_container_memory_bytes", "Memory that the limit of the container counts, without inactive pages of files.",
             s => s.Resources.ContainerMemoryBytes),
         .. Services.ServiceMetrics.All,

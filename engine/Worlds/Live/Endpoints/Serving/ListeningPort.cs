@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Aurigraph.Experiment;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http;
@@ -13,12 +14,6 @@ namespace Aurigraph.Live.Endpoints.Serving;
 /// <summary>A port for clients, with the limits of the node's endpoints: HTTP/1.1, or HTTP/2 for gRPC.</summary>
 internal sealed class ListeningPort : IAsyncDisposable
 {
-    /// <summary>What a stream of HTTP/2 may send ahead, in bytes: the least that the protocol starts with.</summary>
-    private const int StreamWindowBytes = 65_535;
-
-    /// <summary>Calls at a time on one connection of HTTP/2. Clients hold further ones back.</summary>
-    private const int CallsPerConnection = 100;
-
     private readonly KestrelServer _server;
     private readonly TimeSpan _closeTimeout;
 
@@ -76,9 +71,9 @@ internal sealed class ListeningPort : IAsyncDisposable
         server.Limits.KeepAliveTimeout = settings.KeepAliveTimeout;
         // The connection's window covers all its streams, so those that are held back do not stop the other calls. Half of it may have
         // been read and not yet given back.
-        server.Limits.Http2.MaxStreamsPerConnection = CallsPerConnection;
-        server.Limits.Http2.InitialStreamWindowSize = StreamWindowBytes;
-        server.Limits.Http2.InitialConnectionWindowSize = 2 * CallsPerConnection * StreamWindowBytes;
+        server.Limits.Http2.MaxStreamsPerConnection = ClientStreams.CallsPerConnection;
+        server.Limits.Http2.InitialStreamWindowSize = ClientStreams.WindowBytes;
+        server.Limits.Http2.InitialConnectionWindowSize = 2 * ClientStreams.CallsPerConnection * ClientStreams.WindowBytes;
         server.Listen(settings.Address, port, listen =>
         {
             listen.Protocols = isGrpc ? HttpProtocols.Http2 : HttpProtocols.Http1;

@@ -7,20 +7,24 @@ using Aurigraph.V11;
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
+using Transfer = Aurigraph.Node.Transactions.Transfer;
 
 namespace Aurigraph.Live.Load.Channels;
 
-/// <summary>Speaks <c>grpc-batch</c>: one call of <c>SubmitBatches</c>.</summary>
-internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents events, GrpcChannel grpc)
-    : PublicChannel(endpoint, events, grpc, ClientTraffic.Fitting(ClientProtocol.GrpcBatch, endpoint.Size))
+/// <summary>Speaks <c>grpc-batch</c>, with so many calls of <c>SubmitBatches</c> at a time.</summary>
+internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents events, GrpcChannel grpc, int streams)
+    : PublicChannel(endpoint, events, grpc, ClientTraffic.Fitting(ClientProtocol.GrpcBatch, endpoint.Size), streams)
 {
     /// <summary>A node ends a stream after a minute of silence.</summary>
     private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(20);
 
     private readonly V11.Transactions.TransactionsClient _client = new(grpc);
 
-    // By their number in the stream. The node's room bounds them.
-    private readonly ConcurrentDictionary<ulong, SentBatch> _open = new();
+    // For each stream, by their number in it. The node's room bounds them.
+    private readonly ConcurrentDictionary<ulong, SentBatch>[] _open =
+        [.. Enumerable.Range(0, streams).Select(_ => new ConcurrentDictionary<ulong, SentBatch>())];
+
+    private long _dealt;
 
     /// <summary>An empty stream ends with OK only if the node knows the call and accepts the token.</summary>
     protected override async Task GreetAsync(CancellationToken ends)
@@ -31,20 +35,59 @@ internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents event
     }
 
     /// <inheritdoc/>
-    protected override Task[] StartWorkers(CancellationToken ends)
+    protected override Task[] StartWorkers(CancellationToken ends) =>
+        [.. Enumerable.Range(0, _open.Length).SelectMany(stream => Start(stream, ends)), KeepAliveAsync(ends)];
+
+    /// <inheritdoc/>
+    protected override void Deal(Message submission)
+    {
+        if (!KeepsPayersTogether)
+        {
+            foreach (Message batch in Cut(submission))
+                Enqueue(batch, _dealt++);
+            return;
+        }
+        foreach (IGrouping<int, int> places in Enumerable.Range(0, submission.Due.Length).GroupBy(place => StreamOf(submission, place)))
+        {
+            foreach (Message batch in Cut(Pick(submission, [.. places])))
+                Enqueue(batch, places.Key);
+        }
+    }
+
+    /// <summary>The payers of one node are evenly spaced, so a plain remainder could leave streams empty. This is Knuth's multiplicative
+    /// hash.</summary>
+    private int StreamOf(Message submission, int place)
+    {
+        uint hash = unchecked((uint)Transfer.Read(submission.Content.Span[(place * Size)..]).From * 2_654_435_769);
+        return (int)((ulong)hash * (ulong)_open.Length >> 32);
+    }
+
+    private Message Pick(Message submission, int[] places)
+    {
+        long[] due = new long[places.Length];
+        byte[] content = new byte[places.Length * Size];
+        for (int i = 0; i < places.Length; i++)
+        {
+            due[i] = submission.Due.Span[places[i]];
+            submission.Content.Slice(places[i] * Size, Size).CopyTo(content.AsMemory(i * Size));
+        }
+        return submission with { Due = due, Content = content, Places = places };
+    }
+
+    private Task[] Start(int stream, CancellationToken ends)
     {
         // Cancelling the call frees it.
         AsyncDuplexStreamingCall<Batch, BatchResults> call = _client.SubmitBatches(cancellationToken: ends);
-        return [SendAsync(call.RequestStream, ends), ReadAsync(call.ResponseStream), KeepAliveAsync(ends)];
+        return [SendAsync(stream, call.RequestStream, ends), ReadAsync(stream, call.ResponseStream)];
     }
 
-    private async Task SendAsync(IClientStreamWriter<Batch> batches, CancellationToken ends)
+    private async Task SendAsync(int stream, IClientStreamWriter<Batch> batches, CancellationToken ends)
     {
         for (ulong number = 0; ; number++)
         {
-            Message next = await NextAsync(worker: 0, ends).ConfigureAwait(false);
+            Message next = await NextAsync(stream, ends).ConfigureAwait(false);
             if (!next.Due.IsEmpty)
-                _open[number] = new SentBatch(next.Number, next.First) { Open = next.Due.Length };
+                _open[stream][number] = new SentBatch(next.Number, next.First, next.Places) { Open = next.Due.Length };
             Batch batch = new()
             {
                 Transactions = UnsafeByteOperations.UnsafeWrap(next.Content),
@@ -59,32 +102,41 @@ internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents event
         using PeriodicTimer timer = new(KeepAlive);
         while (await timer.WaitForNextTickAsync(ends).ConfigureAwait(false))
         {
-            if (_open.IsEmpty)
-                Enqueue(default);
+            foreach (int stream in Enumerable.Range(0, _open.Length).Where(stream => _open[stream].IsEmpty))
+                Enqueue(default, stream);
         }
     }
 
-    private async Task ReadAsync(IAsyncStreamReader<BatchResults> answers)
+    private async Task ReadAsync(int stream, IAsyncStreamReader<BatchResults> answers)
     {
         while (await answers.MoveNext(CancellationToken.None).ConfigureAwait(false))
         {
             foreach (BatchResult result in answers.Current.Results.Where(r => r.Finalized || r.Refused is not null))
-                Settle(result);
+                Settle(_open[stream], result);
         }
     }
 
-    private void Settle(BatchResult result)
+    private void Settle(ConcurrentDictionary<ulong, SentBatch> open, BatchResult result)
     {
         RejectionReason? rejected = result.Refused is not { } refusal ? null
             : PublicEndpoint.ReasonOf(refusal.Reason) ?? throw new HttpRequestException($"{refusal.Error}; expected {refusal.Expected}");
-        SentBatch sent = _open[result.Batch];
-        Events.Settle(sent.Number, sent.First + (int)result.First, (int)result.Count, rejected);
+        SentBatch sent = open[result.Batch];
+        int first = sent.First + (int)result.First;
+        if (sent.Places is null)
+        {
+            Events.Settle(sent.Number, first, (int)result.Count, rejected);
+        }
+        else
+        {
+            for (int i = 0; i < result.Count; i++)
+                Events.Settle(sent.Number, sent.Places[first + i], 1, rejected);
+        }
         sent.Open -= (int)result.Count;
         if (sent.Open == 0)
-            _open.TryRemove(result.Batch, out _);
+            open.TryRemove(result.Batch, out _);
     }
 
-    private sealed record SentBatch(long Number, int First)
+    private sealed record SentBatch(long Number, int First, IReadOnlyList<int>? Places)
     {
         public int Open { get; set; }
     }

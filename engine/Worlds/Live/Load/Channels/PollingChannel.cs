@@ -5,6 +5,7 @@ using Aurigraph.Live.Time;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 using Aurigraph.V11;
+using Transfer = Aurigraph.Node.Transactions.Transfer;
 
 namespace Aurigraph.Live.Load.Channels;
 
@@ -30,6 +31,13 @@ internal sealed class PollingChannel(PublicEndpoint endpoint, IChannelEvents eve
     /// <inheritdoc/>
     protected override Task[] StartWorkers(CancellationToken ends) =>
         [.. Enumerable.Range(0, Workers).SelectMany(worker => (Task[])[SubmitAsync(worker, ends), PollAsync(ends)])];
+
+    /// <inheritdoc/>
+    protected override void Deal(Message submission)
+    {
+        foreach (Message one in Cut(submission))
+            Enqueue(one, KeepsPayersTogether ? Transfer.Read(one.Content.Span).From : 0);
+    }
 
     private async Task SubmitAsync(int worker, CancellationToken ends)
     {

@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
 using Aurigraph.Experiment;
-using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Live.Load.Channels;
 
@@ -11,7 +10,7 @@ namespace Aurigraph.Live.Load.Channels;
 /// <param name="events">Gets the answers.</param>
 /// <param name="client">The connections, which end with the channel.</param>
 /// <param name="perMessage">Most transactions in a message; at least 1.</param>
-/// <param name="lanes">The number of queues; at least 1. Messages with the same first payer share one.</param>
+/// <param name="lanes">The number of queues; at least 1.</param>
 internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents events, IDisposable client, int perMessage, int lanes = 1)
     : ISubmissionChannel
 {
@@ -27,6 +26,12 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
     public int Room => Math.Max(0, Volatile.Read(ref _room));
 
     protected IChannelEvents Events => events;
+
+    /// <summary>The size of a transaction with its signature, in bytes.</summary>
+    protected int Size => endpoint.Size;
+
+    /// <summary>Whether the transfers of a payer must share a queue. With ordered nonces, one that is overtaken would be too old.</summary>
+    protected bool KeepsPayersTogether => lanes > 1 && endpoint.Experiment.Storage.Nonces == NonceRule.Ordered;
 
     /// <summary>Makes sure that the node takes transactions, and starts the workers.</summary>
     public async Task OpenAsync(CancellationToken cancellation)
@@ -47,13 +52,7 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
     /// <inheritdoc/>
     public bool TrySubmit(Submission submission, byte[] frame)
     {
-        ReadOnlyMemory<byte> content = frame.AsMemory(^(submission.Count * endpoint.Size));
-        for (int first = 0; first < submission.Count; first += perMessage)
-        {
-            int count = Math.Min(perMessage, submission.Count - first);
-            Enqueue(new Message(submission.Number, first, submission.Scheduled.AsMemory(first, count),
-                content.Slice(first * endpoint.Size, count * endpoint.Size)));
-        }
+        Deal(new Message(submission.Number, 0, submission.Scheduled, frame.AsMemory(^(submission.Count * Size))));
         return true;
     }
 
@@ -70,11 +69,27 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
     /// <summary>Starts the tasks that send messages and read answers until they are cancelled.</summary>
     protected abstract Task[] StartWorkers(CancellationToken ends);
 
-    protected void Enqueue(Message message)
+    /// <summary>Puts the transactions of a submission into the queues.</summary>
+    protected abstract void Deal(Message submission);
+
+    /// <summary>Cuts transactions into messages that a node reads.</summary>
+    protected IEnumerable<Message> Cut(Message whole)
+    {
+        for (int first = 0; first < whole.Due.Length; first += perMessage)
+        {
+            int count = Math.Min(perMessage, whole.Due.Length - first);
+            yield return whole with
+            {
+                First = first, Due = whole.Due.Slice(first, count), Content = whole.Content.Slice(first * Size, count * Size),
+            };
+        }
+    }
+
+    /// <summary>Adds a message to a queue. Any number that is not negative stands for one of the queues.</summary>
+    protected void Enqueue(Message message, long lane)
     {
         Interlocked.Add(ref _room, -message.Due.Length);
-        long payer = lanes == 1 ? 0 : Transfer.Read(message.Content.Span).From;
-        _waiting[payer % lanes].Writer.TryWrite(message);
+        _waiting[lane % lanes].Writer.TryWrite(message);
     }
 
     protected async ValueTask<Message> NextAsync(int worker, CancellationToken ends)
@@ -94,6 +109,8 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
         events.Closed(this, first.Exception?.InnerException is { } failure ? PublicEndpoint.CauseOf(failure) : null);
     }
 
-    /// <summary>Consecutive transactions of a submission, with their due times in nanoseconds.</summary>
-    protected readonly record struct Message(long Number, int First, ReadOnlyMemory<long> Due, ReadOnlyMemory<byte> Content);
+    /// <summary>Transactions of a submission, with their due times in nanoseconds. They are consecutive from the place <c>First</c> on,
+    /// unless there are <c>Places</c>: that list then has their places, from its index <c>First</c> on.</summary>
+    protected readonly record struct Message(
+        long Number, int First, ReadOnlyMemory<long> Due, ReadOnlyMemory<byte> Content, IReadOnlyList<int>? Places = null);
 }

@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Time;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 using Grpc.Core;
@@ -18,9 +19,13 @@ namespace Aurigraph.Live.Load.Channels;
 /// <param name="http">Its HTTP port. The node says there which port it has for gRPC.</param>
 /// <param name="token">The token of the network; null for none.</param>
 /// <param name="security">Checks the node's certificate; null without TLS.</param>
+/// <param name="peakTps">The highest rate that the driver sends to this node, in transactions per second.</param>
 internal sealed class PublicEndpoint(
-    ExperimentDefinition experiment, NodeId node, NodeAddress http, string? token, NetworkSecurity? security)
+    ExperimentDefinition experiment, NodeId node, NodeAddress http, string? token, NetworkSecurity? security, double peakTps)
 {
+    /// <summary>The shortest of so many requests is the round trip. The others may have waited for a core or for the compiler.</summary>
+    private const int RoundTripSamples = 8;
+
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
 
     public ExperimentDefinition Experiment => experiment;
@@ -46,12 +51,15 @@ internal sealed class PublicEndpoint(
         patience.CancelAfter(ConnectTimeout);
         try
         {
-            int port = await FindPortAsync(patience.Token).ConfigureAwait(false);
+            using HttpClient asking = NewHttpClient();
+            JsonObject info = await ReadInfoAsync(asking, patience.Token).ConfigureAwait(false);
+            int port = !experiment.Workload.Protocol.IsGrpc() ? http.Port
+                : (int?)info["network"]?["ports"]?["grpc"] ?? throw new HttpRequestException("it serves no gRPC");
             PublicChannel channel = experiment.Workload.Protocol switch
             {
                 ClientProtocol.Http => new PollingChannel(this, events, new HttpCalls(Client(port))),
                 ClientProtocol.Grpc => new PollingChannel(this, events, new UnaryCalls(() => Grpc(port))),
-                _ => new BatchChannel(this, events, Grpc(port)),
+                _ => await BatchesAsync(events, port, asking, info, patience.Token).ConfigureAwait(false),
             };
             await channel.OpenAsync(patience.Token).ConfigureAwait(false);
         }
@@ -67,9 +75,26 @@ internal sealed class PublicEndpoint(
     /// <summary>Makes a client for the node's HTTP port, without a time-out. The caller disposes of it.</summary>
     public HttpClient NewHttpClient() => Client(http.Port);
 
-    private async Task<int> FindPortAsync(CancellationToken cancellation)
+    /// <summary>Opens the streams that the rate needs at the measured round trip. Half of the node's streams are left to others.</summary>
+    private async Task<PublicChannel> BatchesAsync(
+        IChannelEvents events, int port, HttpClient client, JsonObject info, CancellationToken cancellation)
     {
-        using HttpClient client = NewHttpClient();
+        var roundTrip = Duration.FromSeconds(ConnectTimeout.TotalSeconds);
+        long needed = long.MaxValue;
+        for (int sample = 0; sample < RoundTripSamples && needed > 1; sample++)
+        {
+            VirtualTime asked = MonotonicClock.Instance.Now;
+            using HttpResponseMessage reply =
+                await client.GetAsync(new Uri("/q/health/live", UriKind.Relative), cancellation).ConfigureAwait(false);
+            roundTrip = Duration.Min(roundTrip, MonotonicClock.Instance.Now - asked);
+            needed = ClientStreams.BatchStreams(experiment, peakTps, roundTrip);
+        }
+        int most = Math.Max(1, ((int?)info["transactions"]?["batch_streams"] ?? 0) / 2);
+        return new BatchChannel(this, events, Grpc(port), (int)Math.Min(needed, most));
+    }
+
+    private async Task<JsonObject> ReadInfoAsync(HttpClient client, CancellationToken cancellation)
+    {
         string text = await client.GetStringAsync(new Uri("/api/v11/info", UriKind.Relative), cancellation).ConfigureAwait(false);
         var info = JsonNode.Parse(text) as JsonObject;
         if (info?["network"] is not JsonObject network || $"{network["node_id"]}" != node.ToString()
@@ -77,8 +102,7 @@ internal sealed class PublicEndpoint(
             throw new HttpRequestException("another node or program answers there");
         if ((int?)info["transactions"]?["transaction_bytes"] + (int?)info["transactions"]?["signature_bytes"] != Size)
             throw new HttpRequestException("its transactions have another size");
-        return !experiment.Workload.Protocol.IsGrpc() ? http.Port
-            : (int?)network["ports"]?["grpc"] ?? throw new HttpRequestException("it serves no gRPC");
+        return info;
     }
 
     private Uri UriOf(int port) => new UriBuilder(security is null ? Uri.UriSchemeHttp : Uri.UriSchemeHttps, http.Host, port).Uri;
