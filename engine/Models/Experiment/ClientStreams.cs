@@ -27,7 +27,7 @@ public static class ClientStreams
         int admitting = experiment.Deployment.Nodes(workload.SubmitTo).Count();
         if (workload.Protocol == ClientProtocol.Driver || tps <= 0 || admitting == 0)
             return null;
-        Duration roundTrip = Duration.Max(workload.ClientLatency + workload.ClientLatency, RoundTripMin);
+        var roundTrip = Duration.Max(workload.ClientLatency + workload.ClientLatency, RoundTripMin);
         double busiest = tps * BusiestShare(workload, admitting);
         // A transaction that comes alone takes two round trips: one to submit it, and one to ask for its status.
         long calls = workload.Protocol.Polls() ? AtLeastOne(2 * busiest * roundTrip.Seconds) : BatchStreams(experiment, busiest, roundTrip);
