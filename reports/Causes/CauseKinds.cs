@@ -8,6 +8,6 @@ internal static class CauseKinds
     public const string Cores = "cores", Thread = "thread", Gateway = "gateway", Apply = "apply", Memory = "memory", Pauses = "pauses";
     public const string Nic = "nic", Link = "link", Window = "window", Mempool = "mempool", BatchDelay = "batch-delay";
     public const string Snapshot = "snapshot", Publisher = "publisher";
-    public const string Cut = "cut", NodeDown = "node-down", NoQuorum = "no-quorum", Fault = "fault";
+    public const string Cut = "cut", NodeDown = "node-down", GatewayDown = "gateway-down", NoQuorum = "no-quorum", Fault = "fault";
     public const string Elections = "elections", Warmup = "warm-up";
 }

@@ -73,6 +73,19 @@ internal sealed class Changes(Deployment deployment, ScenarioOutline outline)
     public IEnumerable<string> HostCores(IReadOnlyCollection<Container> containers, int factor) =>
         OfHosts(containers, "cores", host => Number(Math.Min(CoresMax, host.Cores * factor)));
 
+    /// <summary>Multiplies the cores of all gateways that state some.</summary>
+    public IEnumerable<string> GatewayCores(int factor)
+    {
+        string? OfService(Reservation r) => r is { Name: ClientTraffic.GatewayName, Cores: > 0 } ? Number(r.Cores * factor) : null;
+        string? Grown(Host host) => deployment.Gateways.Where(g => g.Host == host.Id).Sum(g => g.Cores) is > 0 and var cores
+            ? Number(host.Cores + (2 * Math.Ceiling(cores * (factor - 1) / 2))) : null;
+        return
+        [
+            .. OfItems("deployment.infrastructure", "cores", [.. deployment.Infrastructure.Select(OfService)]),
+            .. OfItems("deployment.hosts", "cores", [.. deployment.Hosts.Select(Grown)]),
+        ];
+    }
+
     private static IEnumerable<string> OfItems(string list, string key, List<string?> values) =>
         values.Count > 1 && values[0] is { } same && values.TrueForAll(value => value == same) ? [$"{list}[*].{key}={same}"]
         : values.Index().Where(item => item.Item is not null).Select(item => $"{list}[{item.Index}].{key}={item.Item}");

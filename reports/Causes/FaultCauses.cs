@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Causes;
@@ -59,6 +60,27 @@ internal sealed class FaultCauses(Evidence run)
             "Add a second admitting node, and let clients turn to it.", [.. run.Changes.OfContainers(only, "count", _ => "2"), Failover]);
     }
 
+    /// <summary>For clients that found their gateway stopped or cut off.</summary>
+    public Diagnosis GatewayDown()
+    {
+        string cause = $"Clients could not submit their transactions through {LossCause.Gateways(run.Result)}.";
+        string[] restarts = [.. Restarts(crash => crash.GatewayHostsIn(run.Deployment).Count > 0)];
+        if (run.Result.LostGateways.Count == run.Deployment.GatewayHosts.Count)
+        {
+            return Evidence.Found(CauseKinds.GatewayDown, $"{cause} The deployment has no other gateway.",
+                "Bring the gateway back sooner. To go on without it, place another in a site that the fault does not hit, and set "
+                    + "`workload.client.failover`.", restarts);
+        }
+        Duration delay = GatewayChecks.SwitchDelay * run.Experiment.Live.Slowdown;
+        double leftSeconds = run.Experiment.LoadTime.Seconds - run.Result.LostGateways[0].Seconds;
+        bool isLong = leftSeconds > 1.5 * delay.Seconds && run.Experiment.Faults
+            .Any(fault => fault.GatewayHostsIn(run.Deployment).Count > 0 && !(fault.Length <= delay * 1.5));
+        return isLong && !run.Experiment.Workload.FailsOver
+            ? Evidence.Found(CauseKinds.GatewayDown, cause, "Let clients turn to another gateway.", Failover)
+            : Evidence.Found(CauseKinds.GatewayDown, $"{cause} They need {NumberFormat.Span(delay.Seconds)} to turn to another gateway.",
+                "Bring the gateway back sooner, or let clients try again with `workload.retry`.", restarts);
+    }
+
     /// <summary>For a fault that left no leader with a quorum.</summary>
     public Diagnosis NoQuorum(FaultSpan fault)
     {
@@ -104,7 +126,8 @@ internal sealed class FaultCauses(Evidence run)
     private bool OutlastsFailover(FaultSpan fault) =>
         Math.Min(fault.EndMs, run.Experiment.LoadTime.Milliseconds) - fault.StartMs > 1.5 * FailoverDelay.Milliseconds;
 
-    private IEnumerable<string> Restarts() => run.Experiment.Faults.Index()
-        .Where(f => run.ListsFaults && f.Item is CrashFault crash && !(crash.RestartAfter <= QuickRestart))
+    private IEnumerable<string> Restarts(Func<CrashFault, bool>? counts = null) => run.Experiment.Faults.Index()
+        .Where(f => run.ListsFaults && f.Item is CrashFault crash && counts?.Invoke(crash) != false
+            && !(crash.RestartAfter <= QuickRestart))
         .Select(f => $"faults[{f.Index}].restartAfter={QuickRestart}");
 }

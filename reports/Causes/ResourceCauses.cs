@@ -165,13 +165,11 @@ internal sealed class ResourceCauses(Evidence run)
 
     private Diagnosis Gateway(string finding)
     {
-        (int index, Reservation gateway) = run.Deployment.Infrastructure.Index().First(r => r.Item.Name == ClientTraffic.GatewayName);
-        (int place, Host host) = run.Deployment.Hosts.Index().First(h => h.Item.Id == gateway.Host);
-        double cores = gateway.Cores * run.Factor;
         string batches = Scenario.Workload.Protocol == ClientProtocol.GrpcBatch ? "" : ", or let clients send batches over gRPC";
-        return Evidence.Found(CauseKinds.Gateway, $"{finding} All requests of clients pass through it.",
-            $"Give the gateway {Times} as many cores{batches}.", $"deployment.infrastructure[{index}].cores={Changes.Number(cores)}",
-            $"deployment.hosts[{place}].cores={Changes.Number(host.Cores + (2 * Math.Ceiling((cores - gateway.Cores) / 2)))}");
+        (string passing, string which) = run.Deployment.GatewayHosts.Count == 1 ? ("All requests of clients pass through it.", "the")
+            : ("The requests of clients are spread evenly over the gateways.", "each");
+        return Evidence.Found(CauseKinds.Gateway, $"{finding} {passing}", $"Give {which} gateway {Times} as many cores{batches}.",
+            run.Changes.GatewayCores(run.Factor));
     }
 
     private Diagnosis Link(string finding)

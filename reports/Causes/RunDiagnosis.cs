@@ -63,6 +63,7 @@ public static class RunDiagnosis
         Diagnosis? found = LossCause.Reason(run.Result, run.Experiment) switch
         {
             LossReason.NodesDown => new FaultCauses(run).NodeDown(),
+            LossReason.GatewaysDown => new FaultCauses(run).GatewayDown(),
             LossReason.Standstill => Standstill(run),
             LossReason.Resource => resources.Of(busiest),
             LossReason.Fault => new FaultCauses(run).Of(LossCause.LongFault(run.Result, run.Experiment)!),

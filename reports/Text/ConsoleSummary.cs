@@ -27,7 +27,7 @@ internal static class ConsoleSummary
     [
         NodesBehind.WarningCode, ShortWarmup.WarningCode, QuorumWipe.WarningCode, Warning.NotCaughtUp, "run.not-drained", "disk.full",
         "consensus.no-leader", "faults.no-quorum", "memory.killed", "memory.does-not-fit", "storage.stalled", "storage.disk-below-load",
-        "node.apply-below-load", "crypto.more-than-cores", "crypto.more-than-validator-cores",
+        "node.apply-below-load", "crypto.more-than-cores", "crypto.more-than-validator-cores", "faults.gateway-lost",
     ];
 
     /// <summary>The summary. On the first screen, thresholds and warnings share the lines that the other facts leave. The first failed

@@ -20,7 +20,7 @@ internal static class LossCause
         if (result.FullDisks.Count > 0)
             return LossReason.FullDisks;
         if (Unreached(t) * 2 > t.Submitted - t.Final)
-            return LossReason.NodesDown;
+            return AtGateways(result) * 2 > Unreached(t) ? LossReason.GatewaysDown : LossReason.NodesDown;
         if (IsStandstill(result, experiment))
             return LossReason.Standstill;
         // A resource that a fault slows down is busy because of that fault.
@@ -44,6 +44,7 @@ internal static class LossCause
             LossReason.FullDisks => FullDisks(result),
             LossReason.NodesDown =>
                 $"{NumberFormat.Plural(Unreached(t), "transaction")} found {(Unreached(t) == 1 ? "its" : "their")} node down",
+            LossReason.GatewaysDown => $"{NumberFormat.Plural(AtGateways(result), "transaction")} found {Gateways(result)} out of service",
             LossReason.Standstill => $"nothing was committed for {NumberFormat.Elapsed(result.Consensus.StandstillMs)} of "
                 + $"{NumberFormat.Span(ResultCompletion.ObservedSeconds(result, experiment))} "
                 + $"({StandstillCause.OfLongest(result, experiment)})",
@@ -62,6 +63,14 @@ internal static class LossCause
         return count == 1 ? $"the disk of {first.Owner} was full after {NumberFormat.Span(first.Seconds)}"
             : $"{NumberFormat.WordInside(count)} disks were full, the first one after {NumberFormat.Span(first.Seconds)}";
     }
+
+    /// <summary>Names the lost gateways of a run that has some: "the gateway on edge-1".</summary>
+    public static string Gateways(RunResult result) => result.LostGateways.Select(lost => lost.Host).ToArray() switch
+    {
+        [var only] => $"the gateway on {only}",
+        [var first, var second] => $"the gateways on {first} and {second}",
+        var many => $"the gateways on {many[0]} and {NumberFormat.WordInside(many.Length - 1)} other hosts",
+    };
 
     /// <summary>Whether standstills explain at least half of the missing transactions.</summary>
     public static bool IsStandstill(RunResult result, ExperimentDefinition experiment)
@@ -90,6 +99,8 @@ internal static class LossCause
     }
 
     private static long Unreached(Throughput t) => t.Rejections.GetValueOrDefault("unreachable");
+
+    private static long AtGateways(RunResult result) => result.LostGateways.Sum(lost => lost.Rejected);
 
     private static bool Slows(FaultSpan? fault, RunResult result)
     {

@@ -7,6 +7,9 @@ internal enum LossReason
 
     /// <summary>They never reached a node, so no resource was short.</summary>
     NodesDown,
+
+    /// <summary>They never reached a node, because their gateway was lost.</summary>
+    GatewaysDown,
     Standstill,
     Resource,
     Fault,

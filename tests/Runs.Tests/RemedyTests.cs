@@ -29,6 +29,11 @@ public sealed class RemedyTests
     private const string Hosts = "deployment={ hosts: [ { id: a, cores: 2, memory: 4GB, nic: 1Gbps } ], containers: [ "
         + "{ role: validator, count: 3, cores: 2, memory: 1GB }, { role: business, host: a, cores: 2, memory: 1GB } ] }";
 
+    private const string Edges = "deployment.hosts=[{ id: edge-1, cores: 2, memory: 1GB }, { id: edge-2, cores: 2, memory: 1GB }]";
+    private const string TwoGateways =
+        "deployment.infrastructure=[{ name: haproxy, host: edge-1, cores: 0.02 }, { name: haproxy, host: edge-2, cores: 0.02 }]";
+
+    private const string LostEdge = "faults=[{ at: 600ms, crash: edge-1 }]";
     private const string Wipe = "faults=[{ at: 1s, crash: dc, restartAfter: 200ms, disk: wiped }]";
     private const string Light = "workload.stages[0].rate=200/s";
 
@@ -61,6 +66,10 @@ public sealed class RemedyTests
     [InlineData("node-down", "load balancer needs", "faults=[{ at: 600ms, crash: business-1 }]")]
     [InlineData("gateway", "pass through it", Hosts, "workload.client.protocol=http", "workload.stages[0].rate=1K/s",
         "deployment.infrastructure=[{ name: haproxy, host: a, cores: 0.02 }]")]
+    [InlineData("gateway", "spread evenly", Edges, "workload.client.protocol=http", "workload.stages[0].rate=2K/s", TwoGateways)]
+    [InlineData("gateway-down", "no other gateway", Edges, "deployment.infrastructure=[{ name: haproxy, host: edge-1 }]", LostEdge)]
+    [InlineData("gateway-down", "the gateway on edge-1", Edges, TwoGateways, LostEdge, "duration=15s", Light)]
+    [InlineData("gateway-down", "need 5 s", Edges, TwoGateways, LostEdge, "workload.client.failover=true")]
     [InlineData("no-quorum", "2 of 3", "faults=[{ at: 600ms, crash: validator-1 }, { at: 600ms, crash: validator-2 }]", "duration=4s")]
     [InlineData("fault", "CPU at 1 %", "faults=[{ at: 600ms, slow: business-1, cpu: 0.01, for: 1h }]")]
     [InlineData("elections", "timeouts", "network.default.latency=100ms", "consensus.electionTimeout=100ms", "consensus.heartbeat=20ms",

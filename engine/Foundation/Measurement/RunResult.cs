@@ -151,6 +151,9 @@ public sealed record RunResult
     /// <summary>The disks that were full, the earliest first; empty if none was.</summary>
     public IReadOnlyList<FullDisk> FullDisks { get; init; } = [];
 
+    /// <summary>The gateways that faults stopped or cut off, the earliest first. Only a simulation has gateways.</summary>
+    public IReadOnlyList<LostGateway> LostGateways { get; init; } = [];
+
     /// <summary>The slowest snapshot of each node that needed one, by node.</summary>
     public IReadOnlyList<SnapshotTransfer> Snapshots { get; init; } = [];
 

@@ -8,7 +8,7 @@ public sealed class ClientTraffic
     /// <summary>The largest body or gRPC message that a node reads, in bytes.</summary>
     public const int MessageBytesMax = 64_000;
 
-    /// <summary>The name of the gateway in <c>deployment.infrastructure</c>.</summary>
+    /// <summary>The name of each gateway in <c>deployment.infrastructure</c>.</summary>
     public const string GatewayName = "haproxy";
 
     /// <summary>The header by which a gateway makes itself known when it asks whether a node is ready.</summary>
@@ -42,9 +42,16 @@ public sealed class ClientTraffic
     /// <summary>Whether transactions come one by one. The thread of a request then checks its signature, too.</summary>
     public bool Polls => _experiment.Workload.Protocol.Polls();
 
-    /// <summary>The cores that the scenario gives the gateway; null if it leaves them to the rollout, which gives it enough.</summary>
-    public double? GatewayCores =>
-        _experiment.Deployment.Infrastructure.FirstOrDefault(r => r is { Name: GatewayName, Cores: > 0 })?.Cores;
+    /// <summary>The cores that all gateways can use together. Clients are spread evenly, so each gateway counts like the smallest. Null if
+    /// the scenario leaves all their cores to the rollout, which gives them enough.</summary>
+    public double? GatewayCores
+    {
+        get
+        {
+            IReadOnlyList<string> hosts = _experiment.Deployment.GatewayHosts;
+            return hosts.Count * hosts.Min(GatewayCoresOn);
+        }
+    }
 
     /// <summary>Null for the load driver's own protocol, and for a cost table without the costs of this project's node.</summary>
     public static ClientTraffic? Of(ExperimentDefinition experiment) =>
@@ -73,11 +80,16 @@ public sealed class ClientTraffic
     /// <summary>The bytes that the node allocates for the requests, beside those of the transactions.</summary>
     public double Allocated(double transactions, Func<NodeCost, double, double> price) => price(_shape.Allocation, Messages(transactions));
 
+    /// <summary>The cores that the scenario gives the gateway of a host; null if it states none.</summary>
+    public double? GatewayCoresOn(string host) =>
+        _experiment.Deployment.Gateways.Where(gateway => gateway.Host == host).Sum(gateway => gateway.Cores) is > 0 and var cores
+            ? cores : null;
+
     /// <summary>CPU time of the gateway, in nanoseconds.</summary>
     public double GatewayNs(double transactions) => (Requests(transactions) * _experiment.Costs.Node.Of(NodeCost.GatewayPerRequest))
         + ((BytesIn(transactions) + BytesOut(transactions)) * _experiment.Costs.Node.Of(NodeCost.GatewayPerByte));
 
-    /// <summary>The cores that the gateway keeps busy at a rate of the whole network, in transactions per second.</summary>
+    /// <summary>The cores that all gateways together keep busy at a rate of the whole network, in transactions per second.</summary>
     public double GatewayLoad(double tps)
     {
         Workload workload = _experiment.Workload;

@@ -22,6 +22,10 @@ public static class GatewayChecks
     /// each check.</summary>
     public static Duration FailoverDelay { get; } = Interval * (2L * Failures);
 
+    /// <summary>How long clients that fail over keep trying a lost gateway before they turn to another. It is a guess of their timeout for
+    /// connecting, or of the time until DNS drops the address. No rollout sets it.</summary>
+    public static Duration SwitchDelay { get; } = Duration.FromSeconds(5);
+
     /// <summary>Whether the clients of a run check readiness. A run without faults saves the messages of that protocol.</summary>
     public static bool AreRun(ExperimentDefinition experiment) => experiment is { Workload.FailsOver: true, Faults.Count: > 0 };
 }

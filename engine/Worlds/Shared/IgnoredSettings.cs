@@ -21,6 +21,8 @@ public static class IgnoredSettings
             "without --cluster, all containers share the cores and the disk of this machine"),
         new("deployment.infrastructure", e => e.Deployment.Infrastructure.Count > 0, "nothing takes cores or memory in its place"),
         new("deployment.quotaPeriod", e => e.Deployment.QuotaPeriod != Duration.FromMilliseconds(100), "the period is 100ms"),
+        new("faults", e => e.Faults.Any(fault => fault.GatewayHostsIn(e.Deployment).Count > 0),
+            "the run has no gateway, so a fault on the host or site of one hits only the nodes there"),
         new("machine", e => e.Machine is not { CoreSpeed: 1, CryptoSpeed: 1 }, "the cores of this machine keep their speed"),
         new("network", e => !e.Live.EmulateNetwork && HasNarrowLinks(e), "bandwidths apply only with --emulate-network"),
         new("network.compression.ratio", e => e.Network.Compression is not null, "messages become as small as Snappy makes them"),

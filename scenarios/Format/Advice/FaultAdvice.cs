@@ -32,7 +32,8 @@ internal static class FaultAdvice
         foreach (Fault fault in experiment.Faults.Where(f => f is not (RestartFault or JoinFault or PartitionFault) && f.Every is null))
         {
             IReadOnlyList<NodeId> nodes = [.. fault.Disturbs(experiment.Deployment).SelectMany(experiment.Deployment.NodesOf)];
-            warnings.When(nodes.Count > 0 && nodes.All(n => IsDown(experiment, n, fault)), Fault.NoEffect,
+            bool hitsOnlyNodes = nodes.Count > 0 && fault.GatewayHostsIn(experiment.Deployment).Count == 0;
+            warnings.When(hitsOnlyNodes && nodes.All(n => IsDown(experiment, n, fault)), Fault.NoEffect,
                 $"A fault has no effect, because its target is down: {fault.Describe(NodeId.None)} at {fault.At}.");
         }
     }

@@ -40,11 +40,10 @@ internal sealed class FaultBuilder : IFaultFields
     public Duration For() => _fault.Get(FaultKeys.For);
 
     /// <inheritdoc/>
-    public string Target(string key, string meaning)
-    {
-        _checks?.Target(_fault, KeyOf<string>(key));
-        return TargetOf(_fault.Get(KeyOf<string>(key)), _deployment);
-    }
+    public string Target(string key, string meaning) => Target(key, hitsGateways: false);
+
+    /// <inheritdoc/>
+    public string TargetWithGateways(string key, string meaning) => Target(key, hitsGateways: true);
 
     /// <inheritdoc/>
     public string Member(string key, string meaning) => TargetOf(_fault.Get(KeyOf<string>(key)), _deployment);
@@ -106,6 +105,12 @@ internal sealed class FaultBuilder : IFaultFields
 
     /// <inheritdoc/>
     public void Refuse(string key, string message) => _checks?.Add(_fault, _fault.Group.Keys.First(k => k.Name == key), message);
+
+    private string Target(string key, bool hitsGateways)
+    {
+        _checks?.Target(_fault, KeyOf<string>(key), hitsGateways);
+        return TargetOf(_fault.Get(KeyOf<string>(key)), _deployment);
+    }
 
     private Key<T> KeyOf<T>(string name) => (Key<T>)_fault.Group.Keys.First(k => k.Name == name);
 

@@ -65,15 +65,15 @@ internal sealed class FaultChecks
                 $"the fault fires at {(at ? once : first)}, but the run ends at {last} at the latest (warmup, duration and drain)");
     }
 
-    /// <summary>Checks that a target exists.</summary>
-    public void Target(KeyValues fault, Key<string> key)
+    /// <summary>Checks that a target exists. If the fault hits gateways, a place with only a gateway is enough.</summary>
+    public void Target(KeyValues fault, Key<string> key, bool hitsGateways)
     {
         string name = fault.Get(key);
         if (name == Rest)
             Add(fault, key, "`rest` is only allowed in partitions");
         else if (IsFollower(name))
             Followers(1, fault.At(key), fault.PathOf(key));
-        else if (name != Fault.Leader)
+        else if (name != Fault.Leader && !(hitsGateways && HasGateway(name)))
             Known(name, fault.At(key), fault.PathOf(key));
     }
 
@@ -123,7 +123,7 @@ internal sealed class FaultChecks
             Followers(followers.Length, last.Node, last.Path);
         foreach (ListItem<string> member in members.Where(m => !IsFollower(m.Value)))
         {
-            if (member.Value is not (Fault.Leader or Rest) && !Known(member.Value, member.Node, member.Path))
+            if (member.Value is not (Fault.Leader or Rest) && !HasGateway(member.Value) && !Known(member.Value, member.Node, member.Path))
                 continue;
             IReadOnlyList<string> nodes = _names?.NodesOf(member.Value) ?? [member.Value];
             string? twice = nodes.FirstOrDefault(seen.ContainsKey);
@@ -136,6 +136,8 @@ internal sealed class FaultChecks
     }
 
     private bool IsFollower(string name) => FaultBuilder.TargetOf(name, _deployment) == Fault.Follower;
+
+    private bool HasGateway(string name) => _deployment?.GatewayHostsAt(name).Count > 0;
 
     private void Followers(int needed, SourceNode at, string path)
     {
@@ -170,10 +172,19 @@ internal sealed class FaultChecks
     {
         if (_names is null || _names.Has(name))
             return true;
-        string hint = name.StartsWith("follow", StringComparison.Ordinal)
-            ? "; write `follower`, once for each validator that does not lead and is to be hit" : _names.Hint(name);
-        _context.Errors.Add(at, path, $"the deployment has no node, container, host or region `{name}`{hint}");
+        _context.Errors.Add(at, path, WhyUnknown(name, _names, _deployment!));
         return false;
+    }
+
+    private string WhyUnknown(string name, DeploymentNames names, Deployment deployment)
+    {
+        if (HasGateway(name))
+            return $"`{name}` has only a gateway, and this fault hits only nodes; a gateway can be hit by `crash`, `restart`, `isolate` " +
+                "and `partition`";
+        string hint = name.StartsWith("follow", StringComparison.Ordinal)
+            ? "; write `follower`, once for each validator that does not lead and is to be hit" : names.Hint(name);
+        string gateways = deployment.GatewayHosts.Count == 0 ? "" : $"; gateways run on {NearestName.List(deployment.GatewayHosts)}";
+        return $"the deployment has no node, container, host or region `{name}`{hint}{gateways}";
     }
 
     /// <summary>Adds an error at a key.</summary>

@@ -53,7 +53,7 @@ internal sealed partial class ResourceList
         for (int h = 0; h < _experiment.Deployment.Hosts.Count; h++)
             yield return HostCores(h);
         if (ClientTraffic.Of(_experiment) is { GatewayCores: { } reserved } traffic)
-            yield return Gateway(traffic, reserved);
+            yield return Gateway(traffic, reserved, _experiment.Deployment.GatewayHosts.Count);
         yield return Applying();
         yield return StoreReads();
         yield return Merging();
@@ -66,14 +66,15 @@ internal sealed partial class ResourceList
             yield return _experiment.Storage.WritesWholeCheckpoints ? WholeCheckpoints() : Checkpoints();
     }
 
-    private static ResourceModel Gateway(ClientTraffic traffic, double cores) => new()
+    private static ResourceModel Gateway(ClientTraffic traffic, double cores, int gateways) => new()
     {
         Resource = Resources.Gateway,
         Law = "cores of the gateway",
         Keys = ["deployment.infrastructure[].cores", "workload.client.protocol"],
         Use = d => traffic.GatewayLoad(d.Tps) / cores,
         Where = _ => ClientTraffic.GatewayName,
-        Formula = d => $"{Figures.Cores(cores)} / {Figures.Time(traffic.GatewayLoad(d.Tps) / d.Tps)} per transaction",
+        Formula = d => (gateways > 1 ? $"{gateways} gateways x " : "")
+            + $"{Figures.Cores(cores / gateways)} / {Figures.Time(traffic.GatewayLoad(d.Tps) / d.Tps)} per transaction",
     };
 
     private ResourceModel Verification(int[] containers) => new()

@@ -23,7 +23,8 @@ public sealed record CrashFault(
     public static CrashFault Read(IFaultFields fields)
     {
         (Duration at, Duration? every, Duration? until) = fields.Times();
-        string target = fields.Target("crash", "Node, container, host or region that crashes. What was not durable is lost.");
+        string target = fields.TargetWithGateways("crash",
+            "Node, container, host or region that crashes. A host crashes with its gateway. What was not durable is lost.");
         Duration? restartAfter = fields.Time("restartAfter", "Time from the crash to the restart.", "no restart");
         DiskAfterCrash disk = fields.Choice("disk",
             "Disk at the restart. `kept`: everything durable is still there. `torn`: so are some of the writes that were in progress. " +
@@ -54,6 +55,9 @@ public sealed record CrashFault(
 
     /// <inheritdoc/>
     public override bool LosesData => Disk is DiskAfterCrash.Wiped or DiskAfterCrash.Damaged;
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> GatewayTargets() => [Target];
 
     /// <inheritdoc/>
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);

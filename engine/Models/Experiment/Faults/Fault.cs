@@ -29,6 +29,13 @@ public abstract record Fault(Duration At, Duration? Every, Duration? Until)
     /// <summary>Targets that may be unable to do their work while the fault lasts. A <see cref="FaultBudget"/> counts them.</summary>
     public abstract IEnumerable<string> Disturbs(Deployment deployment);
 
+    /// <summary>Targets whose gateways the fault may stop, start or cut off. Such a target need not have any nodes.</summary>
+    public virtual IEnumerable<string> GatewayTargets() => [];
+
+    /// <summary>The hosts of the gateways in its <see cref="GatewayTargets"/>.</summary>
+    public IReadOnlyList<string> GatewayHostsIn(Deployment deployment) =>
+        [.. GatewayTargets().SelectMany(deployment.GatewayHostsAt).Distinct()];
+
     /// <summary>Whether the nodes lose data that was durable.</summary>
     public virtual bool LosesData => false;
 

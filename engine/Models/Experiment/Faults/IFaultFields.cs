@@ -22,6 +22,9 @@ public interface IFaultFields
     /// <summary>An existing node, container, host or region, or a target that <see cref="Fault.IsRole"/>.</summary>
     string Target(string key, string meaning);
 
+    /// <summary>The same for a fault that also hits gateways. The target may be a place that has only a gateway.</summary>
+    string TargetWithGateways(string key, string meaning) => Target(key, meaning);
+
     /// <summary>A validator that joins or leaves, or a role if it leaves. <c>MemberChecks</c> in the scenario format checks it together
     /// with all other changes of members, so it must know each kind with such a field.</summary>
     string Member(string key, string meaning);

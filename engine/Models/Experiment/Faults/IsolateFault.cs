@@ -17,7 +17,7 @@ public sealed record IsolateFault(
     public static IsolateFault Read(IFaultFields fields)
     {
         (Duration at, Duration? every, Duration? until) = fields.Times();
-        string target = fields.Target("isolate",
+        string target = fields.TargetWithGateways("isolate",
             "Node, container, host or region that is cut off from all others. Its nodes still reach each other.");
         TrafficDirection direction = fields.Choice("direction", "Which traffic is cut off.", TrafficDirection.Both);
         return new IsolateFault(at, target, direction, fields.For(), every, until);
@@ -28,6 +28,9 @@ public sealed record IsolateFault(
 
     /// <inheritdoc/>
     public override IEnumerable<string> Disturbs(Deployment deployment) => [Target];
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> GatewayTargets() => [Target];
 
     /// <inheritdoc/>
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);

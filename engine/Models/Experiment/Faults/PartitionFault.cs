@@ -45,6 +45,9 @@ public sealed record PartitionFault(
     }
 
     /// <inheritdoc/>
+    public override IEnumerable<string> GatewayTargets() => Groups.SelectMany(group => group);
+
+    /// <inheritdoc/>
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 
     /// <inheritdoc/>

@@ -13,7 +13,7 @@ public sealed record RestartFault(Duration At, string Target, Duration? Every, D
     public static RestartFault Read(IFaultFields fields)
     {
         (Duration at, Duration? every, Duration? until) = fields.Times();
-        string target = fields.Target("restart", "Node, container, host or region that starts again with what was durable.");
+        string target = fields.TargetWithGateways("restart", "Node, container, host or region that starts again with what was durable.");
         if (IsRole(target))
             fields.Refuse("restart", $"{(target == Leader ? "a leader" : "a follower")} is never down; " +
                 "name the node or container to restart, or use `restartAfter` with the crash");
@@ -25,6 +25,9 @@ public sealed record RestartFault(Duration At, string Target, Duration? Every, D
 
     /// <inheritdoc/>
     public override IEnumerable<string> Disturbs(Deployment deployment) => [];
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> GatewayTargets() => [Target];
 
     /// <inheritdoc/>
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
@@ -39,7 +42,8 @@ public sealed record RestartFault(Duration At, string Target, Duration? Every, D
         IReadOnlyList<NodeId> nodes = deployment.NodesOf(Target);
         bool Stops(Fault fault) => fault switch
         {
-            CrashFault crash => IsRole(crash.Target) || deployment.NodesOf(crash.Target).Intersect(nodes).Any(),
+            CrashFault crash => IsRole(crash.Target) || deployment.NodesOf(crash.Target).Intersect(nodes).Any()
+                || crash.GatewayHostsIn(deployment).Intersect(GatewayHostsIn(deployment)).Any(),
             // A container is killed with all its nodes.
             MemoryFault memory => deployment.OnMemoryLimit == MemoryLimitAction.Kill && (IsRole(memory.Target)
                 || deployment.NodesOf(memory.Target).SelectMany(n => deployment.ContainerOf(n).Nodes).Intersect(nodes).Any()),

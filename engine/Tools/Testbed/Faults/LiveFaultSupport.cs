@@ -12,9 +12,14 @@ public static class LiveFaultSupport
     /// <param name="inProcess">Whether all nodes run in one process.</param>
     public static IEnumerable<string> Unsupported(ExperimentDefinition experiment, bool inProcess) =>
         from fault in experiment.Faults
-        let reason = ReasonAgainst(fault, inProcess)
+        let reason = OnlyGateway(fault, experiment.Deployment) ?? ReasonAgainst(fault, inProcess)
         where reason is not null
         select $"faults: {fault.Kind} at {fault.At}: {reason}";
+
+    private static string? OnlyGateway(Fault fault, Deployment deployment) => fault.GatewayTargets()
+        .Where(target => deployment.GatewayHostsAt(target).Count > 0 && deployment.NodesOf(target).Count == 0)
+        .Select(target => $"`{target}` has only a gateway, and a live run has none; simulate this fault, or try it on a rollout")
+        .FirstOrDefault();
 
     private static string? ReasonAgainst(Fault fault, bool inProcess)
     {

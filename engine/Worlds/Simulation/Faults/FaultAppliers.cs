@@ -1,6 +1,7 @@
 using Aurigraph.Experiment.Faults;
 using Aurigraph.NetworkModels;
 using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
@@ -21,6 +22,8 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     public Action For(RestartFault fault) => () => driver.OnTarget(fault, fault.Target, nodes =>
     {
         driver.Start(nodes);
+        foreach (SimulatedGateway gateway in driver.GatewaysOf(fault))
+            gateway.Start();
         driver.Note(fault, nodes);
     });
 
@@ -32,9 +35,12 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
         if (rest >= 0)
             groups[rest].AddRange(world.Nodes.Select(n => n.Id).Except(groups.SelectMany(g => g)).ToArray());
         driver.Note(aim.Shown, []);
+        // A group with only a gateway keeps its position, because a cut in one direction begins at the first group.
+        bool HasGateway(int group) => fault.Groups[group].Any(target => world.Experiment.Deployment.GatewayHostsAt(target).Count > 0);
         NetworkFault cut = world.Network.Partition(
-            [.. groups.Where(g => g.Count > 0).Select(g => (IReadOnlyList<NodeId>)g)], fault.OneWay);
+            [.. groups.Where((g, i) => g.Count > 0 || HasGateway(i)).Select(g => (IReadOnlyList<NodeId>)g)], fault.OneWay);
         driver.After(fault.For, cut.Heal);
+        CutOff(GatewayCuts.Of(fault, groups, world.Experiment), fault.For);
     });
 
     /// <inheritdoc/>
@@ -42,6 +48,7 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     {
         driver.Note(fault, nodes);
         driver.After(fault.For, world.Network.Isolate([.. nodes.Select(n => n.Id)], fault.Direction).Heal);
+        CutOff(GatewayCuts.Of(fault, world.Experiment), fault.For);
     });
 
     /// <inheritdoc/>
@@ -153,11 +160,15 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     /// <inheritdoc/>
     public Action For(LeaveFault fault) => () => driver.OnTarget(fault, fault.Target, nodes => driver.Leave(fault, nodes[0].Id));
 
-    /// <summary>Crashes nodes, starts them again, and repeats that if the fault says so.</summary>
+    /// <summary>Crashes nodes and gateways, starts them again, and repeats that if the fault says so.</summary>
     private void Crash(CrashFault fault, IReadOnlyList<SimulatedNode> nodes, int count)
     {
         foreach (SimulatedNode node in nodes)
             driver.Crash(node, fault.Disk);
+        // As with nodes, a gateway that another fault has stopped is not started by this one.
+        SimulatedGateway[] gateways = [.. driver.GatewaysOf(fault).Where(gateway => !gateway.IsCrashed)];
+        foreach (SimulatedGateway gateway in gateways)
+            gateway.Crash();
         if (fault.RestartAfter is not { } pause)
             return;
         driver.After(pause * (1L << (count - 1)), () =>
@@ -175,9 +186,20 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
                     node.RestoreBackup();
             }
             driver.Start(nodes);
+            foreach (SimulatedGateway gateway in gateways)
+                gateway.Start();
             if (count < fault.Crashes)
                 driver.After(pause, () => Crash(fault, [.. nodes.Where(driver.HasProcess)], count + 1));
         });
+    }
+
+    private void CutOff(IReadOnlyList<string> gatewayHosts, Duration length)
+    {
+        foreach (SimulatedGateway gateway in world.Gateways.On(gatewayHosts))
+        {
+            gateway.BeginCut();
+            driver.After(length, gateway.EndCut);
+        }
     }
 
     private static void Heal(IEnumerable<NetworkFault> faults)

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Events;
+using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
@@ -74,14 +75,18 @@ internal sealed class FaultDriver
     /// <summary>The nodes with these IDs.</summary>
     public IReadOnlyList<SimulatedNode> Find(IEnumerable<NodeId> nodes) => [.. nodes.Select(_world.Find)];
 
+    /// <summary>The gateways in the targets of a fault, if its kind hits gateways.</summary>
+    public SimulatedGateway[] GatewaysOf(Fault fault) => _world.Gateways.On(fault.GatewayHostsIn(_world.Experiment.Deployment));
+
     /// <summary>Records for the result that a fault begins now. Call it before the fault takes effect.</summary>
     /// <param name="fault">The fault.</param>
     /// <param name="nodes">Its target; empty if it has no particular one.</param>
     public void Note(Fault fault, IReadOnlyList<SimulatedNode> nodes)
     {
         bool hitsProcess = fault is CrashFault or RestartFault or PauseFault;
+        bool hitsGateway = GatewaysOf(fault).Any(gateway => !gateway.IsCrashed);
         FaultBegan began = _records.Add(fault, _kernel.Now, [.. nodes.Select(n => n.Id)],
-            n => _world.Find(n).IsUp || (hitsProcess && _starting.ContainsKey(n)));
+            n => hitsGateway || _world.Find(n).IsUp || (hitsProcess && _starting.ContainsKey(n)));
         _world.Recorder.On(began);
         if (fault is SlowFault or StallFault or LinkFault or ClockFault or MemoryFault)
             SlowedUntil = VirtualTime.Max(SlowedUntil, began.End);

@@ -9,7 +9,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Simulation.Load;
 
 /// <summary>The way of submissions in a public protocol, from the clients to the loop of one node.
-/// <para>Model. A submission passes the load driver if that shares a host with nodes, the gateway if its cores are stated, the NIC, and
+/// <para>Model. A submission passes the load driver if that shares a host with nodes, a gateway if its cores are stated, the NIC, and
 /// the threads that serve requests. Each stage also pays for the replies and for the later question about the status. Clients keep only
 /// <see cref="ClientTraffic.WaitingMax"/> transactions on the way, so the slowest stage sets the pace of all.</para></summary>
 internal sealed class ClientPath
@@ -31,6 +31,7 @@ internal sealed class ClientPath
     private readonly Queue<Passage> _underWay = new();
     private VirtualTime _lastSent;
     private double _uncompiled;
+    private long _gatewayTurn;
 
     /// <summary>Lays out the stages.</summary>
     /// <param name="world">A world whose clients use a public protocol.</param>
@@ -47,8 +48,8 @@ internal sealed class ClientPath
         List<Action<Passage>> stages = [];
         if (world.Driver is { } driver)
             stages.Add(passage => driver.Send(_traffic, passage.Count, passage.WakeUps, passage));
-        if (world.Gateway is { } gateway)
-            stages.Add(passage => gateway.Pass(_traffic.GatewayNs(passage.Count), passage));
+        if (_traffic.GatewayCores is not null)
+            stages.Add(passage => world.Gateways.Serving(_gatewayTurn++).Pass(_traffic.GatewayNs(passage.Count), passage));
         if (_traffic.PassesNicOf(container.Definition))
         {
             NetworkHost host = container.Network.Host;

@@ -32,7 +32,7 @@ internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
     public bool Serves(NodeId node) => true;
 
     /// <inheritdoc/>
-    public bool IsConnected(NodeId node) => world.Find(node).IsUp;
+    public bool IsConnected(NodeId node) => world.Find(node).IsUp && world.Gateways.FailingStream(node) is null;
 
     /// <inheritdoc/>
     public bool? IsReady(NodeId node) => world.Find(node) is { Peers: { } peers } found
@@ -52,11 +52,23 @@ internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
         world.Full is { } full && group.Content.IsEmpty ? full.Fill(group) : group;
 
     /// <inheritdoc/>
-    public void Send(NodeId node, TransactionGroup group) => world.Find(node).Submit(Make(node, group));
+    public void Send(NodeId node, TransactionGroup group)
+    {
+        if (world.Gateways.FailingSubmission(node) is { } lost)
+            Refuse(node, group, lost);
+        else
+            world.Find(node).Submit(Make(node, group));
+    }
 
     /// <inheritdoc/>
     public void NoteCopies(NodeId node, TransactionGroup group) => world.Recorder.On(new Resubmitted(node, group));
 
     /// <inheritdoc/>
-    public void Refuse(NodeId node, TransactionGroup group) => world.Find(node).Refuse(Make(node, group));
+    public void Refuse(NodeId node, TransactionGroup group) => Refuse(node, group, world.Gateways.FailingStream(node));
+
+    private void Refuse(NodeId node, TransactionGroup group, SimulatedGateway? lost)
+    {
+        lost?.CountRejected(group.Count);
+        world.Find(node).Refuse(Make(node, group));
+    }
 }

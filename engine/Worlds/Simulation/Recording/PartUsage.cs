@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.World;
@@ -8,7 +9,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Recording;
 
-/// <summary>How long single threads, links and the gateway have been busy, up to one instant. Each can be full while cores and NICs are
+/// <summary>How long single threads, links and gateways have been busy, up to one instant. Each can be full while cores and NICs are
 /// not. Threads count only the time that their ceilings count: wake-ups and syncs fill any idle time, and vanish under load.</summary>
 internal sealed class PartUsage
 {
@@ -30,8 +31,12 @@ internal sealed class PartUsage
         }
         foreach (SharedLink link in world.Network.SharedLinks)
             _readings.TryAdd(new Part("egress", "link", link.ToString()), (link.Usage.Busy, _at));
-        if (world.Gateway is { } gateway)
-            _readings[new Part("cpu", "gateway", ClientTraffic.GatewayName)] = (gateway.Busy, _at);
+        foreach (SimulatedGateway gateway in world.Gateways.All)
+        {
+            string where = world.Gateways.All.Count == 1 ? ClientTraffic.GatewayName : $"host {gateway.Host}";
+            if (gateway.Busy is { } busy)
+                _readings[new Part("cpu", "gateway", where)] = (busy, _at);
+        }
     }
 
     /// <summary>The utilisation of each part since an earlier reading.</summary>

@@ -42,6 +42,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             Steadiness = result.Steadiness! with { Fills = world.Fills.Series(), Lags = world.Lags.Series() },
             Standstills = [.. result.Standstills.Select(span => span with { Checkpointing = Checkpointing(span) })],
             FullDisks = world.Disks.Full,
+            LostGateways = world.Gateways.Lost,
             Traffic = world.Usage.End.TrafficSince(world.Usage.Start),
             MemoryShortages = [.. world.Containers.Select(c => c.MemoryShortage).OfType<MemoryShortage>()],
         };

@@ -40,6 +40,9 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
                 $"{Counted.With(inFlight, "transaction", "was", "were")} still in flight when the run ended."));
         }
         warnings.AddRange(world.Faults.Warnings);
+        warnings.AddRange(world.Gateways.Lost.Where(lost => lost.Rejected > 0).Select(lost => new Warning("faults.gateway-lost",
+            $"The gateway on {lost.Host} was lost after {NumberFormat.Span(lost.Seconds)}, so " +
+            $"{Counted.With(lost.Rejected, "transaction", "was", "were")} rejected.")));
         UnfinishedUpgrade(warnings);
         warnings.AddRange(IgnoredSettings.OfSimulation(world.Experiment));
         Stalls(warnings);

@@ -55,7 +55,7 @@ internal sealed class SimulatedWorld : IDisposable
         };
         Hosts = [.. experiment.Deployment.Hosts.Select(h => new SimulatedHost(Kernel, h, experiment, Network))];
         var traffic = ClientTraffic.Of(experiment);
-        Gateway = traffic?.GatewayCores is { } cores ? new SimulatedGateway(Kernel, cores) : null;
+        Gateways = new SimulatedGateways(Kernel, experiment);
         if (experiment.Costs.Node.IsStated && Hosts.FirstOrDefault(h => h.Definition.Id == experiment.Workload.ClientHost) is { } shared)
             _driver = new SimulatedDriver(Kernel, shared.Cores, experiment.Costs, traffic is null ? 1 : shared.Definition.Cores);
         if (experiment.Simulation.Detail == SimulationDetail.Full)
@@ -132,8 +132,8 @@ internal sealed class SimulatedWorld : IDisposable
     /// <summary>Injects the scheduled faults.</summary>
     public FaultDriver Faults { get; }
 
-    /// <summary>The gateway; null if clients pass none whose cores are stated.</summary>
-    public SimulatedGateway? Gateway { get; }
+    /// <summary>The gateways that the scenario places.</summary>
+    public SimulatedGateways Gateways { get; }
 
     /// <summary>What the world has in addition with <c>simulation.detail: full</c>; null otherwise.</summary>
     public FullDetail? Full { get; }
@@ -181,7 +181,7 @@ internal sealed class SimulatedWorld : IDisposable
         var parts = new WorldParts(Kernel, _actors, Network, Experiment, Recorder, () => Operations)
         {
             Driver = _driver,
-            Gateway = Gateway,
+            Gateways = Gateways,
             Full = Full,
             Lanes = Full is not null || GatewayChecks.AreRun(Experiment) ? new LaneKeeper(Network) : null,
         };

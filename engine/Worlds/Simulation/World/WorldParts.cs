@@ -33,8 +33,8 @@ internal sealed record WorldParts(
     /// <summary>What clients cost; null unless they use a public protocol.</summary>
     public ClientTraffic? Traffic { get; } = ClientTraffic.Of(Experiment);
 
-    /// <summary>The gateway of those clients, if the scenario states its cores.</summary>
-    public SimulatedGateway? Gateway { get; init; }
+    /// <summary>The gateways before the admitting nodes.</summary>
+    public required SimulatedGateways Gateways { get; init; }
 
     /// <summary>What the world has in addition in full detail; null otherwise.</summary>
     public FullDetail? Full { get; init; }
