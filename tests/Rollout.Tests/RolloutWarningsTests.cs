@@ -5,7 +5,7 @@ namespace Aurigraph.Rollout.Tests;
 public sealed class RolloutWarningsTests
 {
     [Theory]
-    [InlineData("address: 127.0.0.2", "address: 127.0.0.2, disk: { size: 9GB }", "disk.size is not enforced: the nodes of host a may")]
+    [InlineData("address: 127.0.0.2", "address: 127.0.0.2, disk: { size: 9GB }", "No dataPath is set for host a, so data goes under")]
     [InlineData("follow: headers", "follow: headers, disk: { size: 9GB }", "disk.size is not enforced: the nodes of slim-container-1")]
     [InlineData("grpcPort: 9100", "redis: { at: 'r.example.org:6379' }", "live.redis.at is replaced")]
     [InlineData("400MB", "50MB", "PostgreSQL will probably be killed")]

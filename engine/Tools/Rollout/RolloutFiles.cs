@@ -43,7 +43,7 @@ public static class RolloutFiles
             new(ImageFile.IgnorePath, ImageFile.Ignore),
             new(HealthProbe.Path, HealthProbe.Script()),
             new("scenario.yaml", LiveSection.Put(resolvedYaml, experiment.Live, addresses, servers.Settings(s => s.Name))),
-            new(PrometheusConfiguration.Path, PrometheusConfiguration.Text(experiment.Name, addresses)),
+            new(PrometheusConfiguration.Path, PrometheusConfiguration.Text(experiment.Name, addresses, gateways: [])),
             new(AlertRules.Path, AlertRules.Text(experiment)),
             new(GrafanaProvisioning.DataSourcePath, GrafanaProvisioning.DataSourceText()),
             new(GrafanaProvisioning.DashboardsPath, GrafanaProvisioning.DashboardsText),

@@ -96,7 +96,7 @@ internal static class RolloutGuide
         | probe.sh | the health check: asks every node of a container for `/q/health/ready` |
         | prometheus/prometheus.yml | scrapes `/q/metrics` of every node every 15 s |
         | prometheus/alerts.yml | alert rules, shown under Alerts in Prometheus; add an Alertmanager to be notified |
-        | grafana/ | the data source and a dashboard: throughput, finality, CPU, memory, leaders, network and disk |
+        | grafana/ | the data source and a dashboard: throughput, finality, CPU, memory, leaders, network and disks |
         | haproxy/haproxy.cfg | spreads clients over the nodes that are ready |
         | {{RolloutManifest.Path}} | nodes, ports and files, for tools |
 
@@ -150,6 +150,10 @@ internal static class RolloutGuide
         if (deployment.Hosts.Count > 1 || deployment.Containers.Any(c => c.Region is not null))
             text.Append("- All containers start on the machine where you run the commands. Labels name their host and region in the ")
                 .Append("scenario. Their network is the machine's bridge, without the latencies of the scenario.\n");
+        if (deployment.Gateways.Count > 1)
+            text.Append("- One gateway starts instead of ").Append(deployment.Gateways.Count).Append(".\n");
+        if (deployment.Hosts.Any(h => h.DataPath is not null) || deployment.Containers.Any(c => c.Volume is not null))
+            text.Append("- All data is in volumes of the container engine, whatever `dataPath` and `volume` say.\n");
         if (!hasAddresses)
             text.Append("- For a Compose file, systemd units and start scripts per host, give each host an address with the key ")
                 .Append("`deployment.hosts[].address`, and each container its `host`.\n");

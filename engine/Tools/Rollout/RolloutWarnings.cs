@@ -1,5 +1,7 @@
-using System.Net;
 using Aurigraph.Experiment;
+using Aurigraph.Rollout.Addresses;
+using Aurigraph.Rollout.Gateway;
+using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
 
@@ -13,7 +15,11 @@ public static class RolloutWarnings
     public static IReadOnlyList<string> Of(ExperimentDefinition experiment)
     {
         ArgumentNullException.ThrowIfNull(experiment);
-        return [.. Dropped(experiment), .. OfServers(new ServicePlan(experiment), experiment.Live.Services)];
+        return
+        [
+            .. OfGateways(experiment), .. OfDisks(experiment.Deployment),
+            .. OfServers(new ServicePlan(experiment), experiment.Live.Services),
+        ];
     }
 
     /// <summary>What strangers can do with a rollout that listens beyond loopback without a token; null for any other rollout. It comes
@@ -23,20 +29,40 @@ public static class RolloutWarnings
     {
         ArgumentNullException.ThrowIfNull(experiment);
         Deployment deployment = experiment.Deployment;
-        Host? open = deployment.Hosts.FirstOrDefault(h => h.Address is { } address && !IsLoopback(address)
+        Host? open = deployment.Hosts.FirstOrDefault(h => h.Address is { } address && !AddressPlan.IsLoopback(address)
             && deployment.Containers.Any(c => c.Host == h.Id && c.Role == experiment.Workload.SubmitTo));
         return open is null || experiment.Live.Token is not null ? null
             : $"Whoever reaches a node can spend from any account: nodes listen on {open.Address} without a token, and account keys " +
                 "are test keys. Run rollout with --secure to generate a token and certificates, or set live.token.";
     }
 
-    private static IEnumerable<string> Dropped(ExperimentDefinition experiment)
+    private static IEnumerable<string> OfDisks(Deployment deployment)
     {
-        List<DiskRoom> sized = [.. DiskFootprint.Disks(experiment.Deployment).Where(d => d.Size is not null)];
+        // The start script of a host checks its disks and volumes, but not the parts that containers have of them.
+        bool hasScripts = deployment.Hosts.Any(h => h.Address is not null);
+        List<string> sized = hasScripts ? [.. deployment.Containers.Where(c => c.DiskSize is not null).Select(c => c.Id)]
+            : [.. DiskFootprint.Disks(deployment).Where(d => d.Size is not null).Select(d => d.Owner)];
         if (sized.Count > 0)
-            yield return $"disk.size is not enforced: the nodes of {sized[0].Owner}" +
-                (sized.Count > 1 ? $" and {Counted.Of(sized.Count - 1, "other")}" : "") +
-                " may fill the whole disk. For a limit, put their data on a file system of that size.";
+            yield return $"disk.size is not enforced: the nodes of {FirstOf(sized)} may fill the whole disk. " +
+                "For a limit, put their data on a file system of that size.";
+        List<string> unplaced = [.. deployment.Hosts.Where(h => h is { Address: not null, Disk.Size: not null })
+            .SelectMany(h => DataDisk.Of(deployment, h)).Where(d => d.Path is null).Select(d => $"host {d.Host}")];
+        if (unplaced.Count > 0)
+            yield return $"No dataPath is set for {FirstOf(unplaced)}, so data goes under {DataDisk.SystemPath}, usually on the system " +
+                "disk. start.sh refuses that disk if it is much smaller than disk.size. Mount the ordered disk, and write its folder " +
+                "as deployment.hosts[].dataPath.";
+    }
+
+    private static string FirstOf(List<string> owners) =>
+        owners[0] + (owners.Count > 1 ? $" and {Counted.Of(owners.Count - 1, "other")}" : "");
+
+    private static IEnumerable<string> OfGateways(ExperimentDefinition experiment)
+    {
+        if (experiment.Workload.UsesTls || !PlacedGateway.Of(experiment).Any(g => g.IsOpen && !AddressPlan.IsLoopback(g.Address)))
+            yield break;
+        string protocol = experiment.Workload.Protocol == ClientProtocol.Driver ? "workload.client.protocol and " : "";
+        yield return "Clients send the token to the gateway in plain text, so whoever reads that network can spend from any account. " +
+            $"For TLS, set {protocol}workload.client.tls: true{(experiment.Live.Certificates is null ? ", and add --secure" : "")}.";
     }
 
     private static IEnumerable<string> OfServers(ServicePlan plan, LiveServices stated)
@@ -58,12 +84,9 @@ public static class RolloutWarnings
             if (plan.Started.Any(s => s.Name == kind.Name))
                 yield return $"live.{kind.Name}.at is replaced, because the rollout starts {kind.Title} for its reservation. " +
                     "To use your own server, rename or remove the reservation in deployment.infrastructure.";
-            else if (IsLoopback(at.Host))
+            else if (AddressPlan.IsLoopback(at.Host))
                 yield return $"live.{kind.Name}.at is a loopback address, so each node looks for {kind.Title} in its own container or " +
                     "on its own host. Write an address that all nodes reach.";
         }
     }
-
-    private static bool IsLoopback(string host) => IPAddress.TryParse(host, out IPAddress? address)
-        ? IPAddress.IsLoopback(address) : host.Equals("localhost", StringComparison.OrdinalIgnoreCase);
 }

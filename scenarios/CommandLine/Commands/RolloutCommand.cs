@@ -8,6 +8,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Reports.Output;
 using Aurigraph.Rollout;
 using Aurigraph.Rollout.Credentials;
+using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
@@ -81,6 +82,7 @@ internal static class RolloutCommand
             ["host"] = n.Host, ["containers"] = n.Containers, ["cores"] = n.CoreLimits, ["memory"] = n.MemoryLimits.Bytes,
             ["warnings"] = new JsonArray([.. n.Warnings().Select(w => JsonValue.Create(w))]),
         })]),
+        ["gateways"] = new JsonArray([.. GatewayAccess.Urls(experiment).Select(url => JsonValue.Create(url))]),
         ["warnings"] = new JsonArray([.. RolloutWarnings.Of(experiment).Prepend(RolloutWarnings.ExposureOf(experiment)).OfType<string>()
             .Select(w => JsonValue.Create(w))]),
     };
@@ -102,6 +104,8 @@ internal static class RolloutCommand
         }
         foreach (string warning in RolloutWarnings.Of(experiment))
             Terminal.Print($"  warning: {warning}");
+        foreach (string line in GatewayAccess.Of(experiment))
+            Terminal.Print(line);
         if (experiment.Live.Token is { } token)
             Terminal.Print($"Clients need the token in {Path.Combine(folder, token)}");
         if (experiment.Deployment.Hosts.Any(h => h.Address is not null))

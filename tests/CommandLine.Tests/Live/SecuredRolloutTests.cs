@@ -39,8 +39,9 @@ public sealed class SecuredRolloutTests
         using X509Certificate2 authority = X509CertificateLoader.LoadCertificateFromFile($"{root}/authority.pem");
         using HttpClient client = Client(authority, $"{scheme}://{net}.2:7500/api/v11/");
         await UntilAsync(client, new Uri($"http://{net}.3:7605/q/health/ready"), "UP", () => business.LastSaid);
+        // Other tests may use the ports of 127.0.0.1.
         await File.WriteAllTextAsync($"{root}/hosts/a/haproxy.cfg",
-            (await File.ReadAllTextAsync(cfg)).Replace("bind 127.0.0.1", $"bind {net}.2", StringComparison.Ordinal));
+            (await File.ReadAllTextAsync(cfg)).Replace("bind 127.0.0.1", $"bind {net}.4", StringComparison.Ordinal));
         using Process gateway = Process.Start(new ProcessStartInfo("haproxy", Unit(root, "a", "haproxy"))
         {
             UseShellExecute = false, Environment = { ["CREDENTIALS_DIRECTORY"] = $"{root}/haproxy-credentials" },

@@ -36,8 +36,11 @@ internal sealed class FakeNodeView(NodeId id) : INodeView
     public Func<NodeReading> Reading { get; set; } = () => Blank;
 
     /// <summary>What the system tells about the node.</summary>
-    public NodeResources Resources { get; set; } =
-        new() { OpenDescriptors = 200, DescriptorLimit = 1_024, FreeDiskBytes = 5_000_000_000, ContainerMemoryBytes = 300_000_000 };
+    public NodeResources Resources { get; set; } = new()
+    {
+        OpenDescriptors = 200, DescriptorLimit = 1_024, FreeDiskBytes = 5_000_000_000, DiskBytes = 8_000_000_000,
+        ContainerMemoryBytes = 300_000_000,
+    };
 
     /// <summary>Decides the outcome of a submission; by default it is admitted.</summary>
     public Func<ReadOnlyMemory<byte>, CancellationToken, Task<SubmissionOutcome>> Submission { get; set; } = (bytes, _) =>

@@ -10,6 +10,7 @@ public sealed class NodeResourcesTests
         var resources = NodeResources.Read(Path.GetTempPath());
 
         Assert.True(resources is { FreeDiskBytes: > 0, ContainerMemoryBytes: > 0, DiskError: null }, resources.ToString());
+        Assert.True(resources.DiskBytes >= resources.FreeDiskBytes, resources.ToString());
         Assert.Equal(OperatingSystem.IsLinux(), resources.OpenDescriptors >= 3 && resources.DescriptorLimit > resources.OpenDescriptors);
     }
 }

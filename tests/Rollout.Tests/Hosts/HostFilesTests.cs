@@ -108,7 +108,7 @@ public sealed class HostFilesTests
     [Requires("docker-compose")]
     public async Task Compose_accepts_every_file()
     {
-        foreach (string scenario in (string[])[TwoHosts.Text, WithServers.Text])
+        foreach (string scenario in (string[])[TwoHosts.Text, WithServers.Text, SmallOrder.Text])
         {
             using var written = new WrittenRollout(scenario);
             foreach (string file in written.Find("docker-compose.yml"))
@@ -119,7 +119,7 @@ public sealed class HostFilesTests
     [Requires("systemd-analyze")]
     public async Task Systemd_accepts_every_unit_without_a_warning()
     {
-        foreach (string scenario in (string[])[TwoHosts.Text, WithServers.Text])
+        foreach (string scenario in (string[])[TwoHosts.Text, WithServers.Text, SmallOrder.Text])
         {
             using var written = new WrittenRollout(scenario);
 

@@ -19,7 +19,8 @@ public sealed class AlertRulesTests
     [Fact]
     public void Thresholds_replace_the_defaults_of_their_figures_and_others_are_named()
     {
-        string[] always = ["NoLeader", "NodeDown", "ThroughputBehind", "Rejections", "MemoryHigh"];
+        string[] always =
+            ["NoLeader", "NodeDown", "GatewayDown", "ThroughputBehind", "Rejections", "MemoryHigh", "DiskFilling", "DiskAlmostFull"];
         var stated = SampleRollout.Read(WithThresholds);
 
         Assert.Equal([.. always, "FinalitySlow", "CpuHigh", "FrequentElections"], Alerts(SampleRollout.Read(TwoHosts.Text)));
@@ -55,7 +56,33 @@ public sealed class AlertRulesTests
 
     [Requires("promtool")]
     public Task The_default_alerts_are_silent_in_a_healthy_network_and_fire_in_a_sick_one() => FiresAsync(TwoHosts.Text,
-        "NoLeader", "NodeDown", "ThroughputBehind", "Rejections", "MemoryHigh", "FinalitySlow", "CpuHigh", "FrequentElections");
+        "NoLeader", "NodeDown", "ThroughputBehind", "Rejections", "MemoryHigh", "FinalitySlow", "CpuHigh", "FrequentElections",
+        "GatewayDown", "DiskFilling", "DiskAlmostFull");
+
+    [RequiresTheory("promtool")]
+    [InlineData("4500-1x120", "DiskFilling")]
+    [InlineData("900+0x120", "DiskAlmostFull")]
+    [InlineData("4500+0x120", "")]
+    [InlineData("9900-20x120", "")]
+    public async Task A_disk_is_reported_by_its_trend_once_it_is_half_full_and_by_its_free_share(string free, string alert)
+    {
+        using var written = new WrittenRollout(TwoHosts.Text);
+        string firing = alert is "" ? "" : $"{{ labels: '{{alertname=\"{alert}\"}}', value: 1 }}";
+        await File.WriteAllTextAsync(written["cases.yml"], $$"""
+            rule_files: [prometheus/alerts.yml]
+            tests:
+              - interval: 5s
+                input_series:
+                  - { series: 'aurigraph_disk_free_bytes{container="slim-container-1"}', values: {{free}} }
+                  - { series: 'aurigraph_disk_size_bytes{container="slim-container-1"}', values: 10000+0x120 }
+                promql_expr_test:
+                  - expr: 'count by (alertname) (ALERTS{alertstate="firing",container="slim-container-1"})'
+                    eval_time: 10m
+                    exp_samples: [ {{firing}} ]
+            """);
+
+        await written.PassesAsync("promtool", "test", "rules", "cases.yml");
+    }
 
     [Requires("promtool")]
     public Task The_alerts_of_thresholds_are_silent_in_a_healthy_network_and_fire_in_a_sick_one() => FiresAsync(WithThresholds,
@@ -66,7 +93,9 @@ public sealed class AlertRulesTests
         // The first value and the growth per minute of each series.
         (string Name, string Label, string Healthy, string Sick)[] series =
         [
-            ("up", "", "1+0", "0+0"),
+            ("up", ",job=\"haproxy\"", "1+0", "0+0"),
+            ("aurigraph_disk_size_bytes", "", "1000+0", "1000+0"),
+            ("aurigraph_disk_free_bytes", "", "300+0", "90+-4"),
             ("aurigraph_consensus_is_leader", "", "1+0", "0+0"),
             ("aurigraph_consensus_elections_total", "", "1+0", "1+1"),
             ("aurigraph_transactions_admitted_total", "", "0+60000", "0+60000"),
@@ -80,7 +109,8 @@ public sealed class AlertRulesTests
         ];
         // Prometheus needs several samples in a minute.
         string Values(string perMinute) => FormattableString.Invariant(
-            $"{perMinute.Split('+')[0]}+{double.Parse(perMinute.Split('+')[1], System.Globalization.CultureInfo.InvariantCulture) / 4}x48");
+            $"{perMinute.Split('+')[0]}+{double.Parse(perMinute.Split('+')[1], System.Globalization.CultureInfo.InvariantCulture) / 4}x48")
+            .Replace("+-", "-", StringComparison.Ordinal);
         string Case(bool sick, string filter, int firing) => "  - interval: 15s\n    input_series:\n" + string.Concat(series.Select(s =>
             $"      - series: '{s.Name}{{node=\"validator-1\",role=\"validator\",container=\"validator-container-1\"{s.Label}}}'\n" +
             $"        values: '{Values(sick ? s.Sick : s.Healthy)}'\n")) + "    promql_expr_test:\n" +

@@ -1,3 +1,4 @@
+using System.Net;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Services;
@@ -27,6 +28,10 @@ public static class AddressPlan
                 $"but there are only enough ports for {most} nodes. Roll out a smaller deployment.");
         return [.. nodes.Select((n, i) => new PlannedAddress(n.Node, n.Container, BasePort + (i * PlannedAddress.PortsPerNode)))];
     }
+
+    /// <summary>Whether an address or a name means the machine itself.</summary>
+    internal static bool IsLoopback(string host) => IPAddress.TryParse(host, out IPAddress? address)
+        ? IPAddress.IsLoopback(address) : host.Equals("localhost", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Gives an experiment whose clients need gRPC a first port for it, unless it has one: the gateway must know it.</summary>
     internal static ExperimentDefinition WithClientPorts(ExperimentDefinition experiment)

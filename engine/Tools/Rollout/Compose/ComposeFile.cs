@@ -21,9 +21,9 @@ internal sealed record ComposeFile(
     public OrderedDictionary<string, Pairs> Networks =>
         Declared(Services.Values.SelectMany(service => service.Networks ?? []), new Pairs { ["driver"] = "bridge" });
 
-    /// <summary>The volumes that services mount. A source that begins with a dot is a file of the rollout.</summary>
-    public OrderedDictionary<string, Pairs> Volumes => Declared(
-        Services.Values.SelectMany(service => service.Volumes).Where(mount => mount[0] != '.').Select(mount => mount.Split(':')[0]), []);
+    /// <summary>The volumes that services mount. A source that begins with a dot or a slash is a file or a folder.</summary>
+    public OrderedDictionary<string, Pairs> Volumes => Declared(Services.Values.SelectMany(service => service.Volumes)
+        .Where(mount => mount[0] is not ('.' or '/')).Select(mount => mount.Split(':')[0]), []);
 
     /// <summary>The file that runs the whole deployment on one machine.</summary>
     public static string Combined(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, ServicePlan servers)
@@ -49,10 +49,9 @@ internal sealed record ComposeFile(
     /// <summary>The file of one host.</summary>
     public static string Of(HostPlan host)
     {
-        ComposeFile file = new($"aurigraph-{host.Experiment.Name}-{host.Id}", [], SecretFiles.Sources(host.Credentials));
+        ComposeFile file = new(host.Project, [], SecretFiles.Sources(host.Credentials));
         file.Add(host.Containers.Select(placed => (placed.Container.Id, NodeContainers.OnHost(host, placed))));
-        if (host.HasMonitoring)
-            file.Add(InfrastructureServices.OnHost(host.Experiment));
+        file.Add(InfrastructureServices.OnHost(host));
         file.Add(host.Started.Select(service => (service.Name, ServiceContainers.OnHost(host.Servers, service, host.Address))));
         return YamlText.ForCompose(file, $"The containers of {host.Id} at {host.Address}. Start them there with: bash start.sh compose");
     }

@@ -51,26 +51,37 @@ internal static class InfrastructureServices
     {
         string[] retention = ["--storage.tsdb.retention.time=15d", "--storage.tsdb.retention.size=8GB"];
         int[] grpc = experiment.Live.Services.GrpcPort is not null ? [GatewayPorts.Grpc] : [];
-        return Limited(experiment,
+        return Limited(experiment, host: null,
             ("prometheus", Prometheus(retention).OnBridge([(GatewayPorts.Prometheus, 9_090)])),
             ("grafana", Grafana().OnBridge([(GatewayPorts.Grafana, 3_000)])),
             ("haproxy", Haproxy(experiment).OnBridge([GatewayPorts.Http, GatewayPorts.Clients, GatewayPorts.Statistics, .. grpc])));
     }
 
-    /// <summary>The services in the file of a host, by name. They listen on loopback.</summary>
-    public static IEnumerable<(string Name, ServiceDefinition Service)> OnHost(ExperimentDefinition experiment) => Limited(experiment,
-        ("prometheus", Prometheus(SystemdUnits.PrometheusOptions).OnHostNetwork()),
-        ("grafana", Grafana(("GF_SERVER_HTTP_ADDR", HostFiles.Loopback), ("GF_SERVER_HTTP_PORT", $"{GatewayPorts.Grafana}"))
-            .OnHostNetwork()),
-        ("haproxy", Haproxy(experiment).OnHostNetwork()));
+    /// <summary>Those of the services that a host runs, by name.</summary>
+    public static IEnumerable<(string Name, ServiceDefinition Service)> OnHost(HostPlan host)
+    {
+        List<(string, ServiceDefinition)> services = [];
+        if (host.HasMonitoring)
+        {
+            ServiceDefinition grafana =
+                Grafana(("GF_SERVER_HTTP_ADDR", HostFiles.Loopback), ("GF_SERVER_HTTP_PORT", $"{GatewayPorts.Grafana}"));
+            services.Add(("prometheus", Prometheus(SystemdUnits.PrometheusOptions).OnHostNetwork()));
+            services.Add(("grafana", grafana.OnHostNetwork()));
+        }
+        if (host.Gateway is not null)
+            services.Add(("haproxy", Haproxy(host.Experiment).OnHostNetwork()));
+        return Limited(host.Experiment, host.Id, [.. services]);
+    }
 
     /// <summary>The limits of a service: those of its reservation, or else its defaults. The defaults of Grafana are the minimum that its
-    /// makers state, so it never gets less.</summary>
-    public static (double Cores, ByteCount Memory) Limits(ExperimentDefinition experiment, string name)
+    /// makers state, so it never gets less. Gateways can have several reservations, of which that of the host counts, or without a host
+    /// the first.</summary>
+    public static (double Cores, ByteCount Memory) Limits(ExperimentDefinition experiment, string name, string? host = null)
     {
         (_, double cores, ByteCount memory) = Known.First(s => s.Name == name);
-        Reservation? reserved =
-            experiment.Deployment.Infrastructure.FirstOrDefault(r => r.Name == name && r.Cores > 0 && r.Memory.Bytes > 0);
+        Reservation? reserved = experiment.Deployment.Infrastructure
+            .Where(r => name != ClientTraffic.GatewayName || host is null || r.Host == host)
+            .FirstOrDefault(r => r.Name == name && r.Cores > 0 && r.Memory.Bytes > 0);
         if (reserved is null)
             return (name == ClientTraffic.GatewayName ? Math.Max(cores, GatewayCores(experiment)) : cores, memory);
         return name == "grafana"
@@ -80,21 +91,15 @@ internal static class InfrastructureServices
 
     /// <summary>Twice what the highest load keeps busy: the gateway's costs are rough, and a quota that is nearly used delays
     /// requests.</summary>
-    private static double GatewayCores(ExperimentDefinition experiment)
-    {
-        Workload workload = experiment.Workload;
-        double peak = workload.PeakRate * (workload.Burst?.Factor ?? 1);
-        if (workload.Trace is { } trace && trace.Average() is > 0 and double mean)
-            peak *= trace.Max() / mean;
-        return Math.Ceiling(2 * (ClientTraffic.Of(experiment)?.GatewayLoad(peak) ?? 0));
-    }
+    private static double GatewayCores(ExperimentDefinition experiment) =>
+        Math.Ceiling(2 * (ClientTraffic.Of(experiment)?.GatewayLoad(ClientStreams.HighestRate(experiment.Workload)) ?? 0));
 
     private static IEnumerable<(string Name, ServiceDefinition Service)> Limited(
-        ExperimentDefinition experiment, params (string Name, ServiceDefinition Service)[] services)
+        ExperimentDefinition experiment, string? host, params (string Name, ServiceDefinition Service)[] services)
     {
         foreach ((string name, ServiceDefinition service) in services)
         {
-            (double cores, ByteCount memory) = Limits(experiment, name);
+            (double cores, ByteCount memory) = Limits(experiment, name, host);
             yield return (name, service.Limited(cores, memory));
         }
     }

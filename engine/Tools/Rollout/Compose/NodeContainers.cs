@@ -25,13 +25,14 @@ internal static class NodeContainers
             labels.Add("aurigraph.region", region);
         IEnumerable<int> ports = nodes.SelectMany(n => admits ? (int[])[n.PeerPort, n.HttpPort] : [n.HttpPort])
             .Concat(nodes.Select(n => n.GrpcPort).OfType<int>());
-        return Of(container, nodes, servers).OnBridge(ports) with { Hostname = container.Id, Labels = labels };
+        return Of(container, nodes, servers, folder: null).OnBridge(ports) with { Hostname = container.Id, Labels = labels };
     }
 
     /// <summary>A container in the file of its host.</summary>
     public static ServiceDefinition OnHost(HostPlan host, PlacedContainer placed)
     {
-        ServiceDefinition service = Of(placed.Container, placed.Nodes, host.Servers).OnHostNetwork() with { Cpuset = placed.PinnedCores };
+        ServiceDefinition service =
+            Of(placed.Container, placed.Nodes, host.Servers, placed.DataFolder).OnHostNetwork() with { Cpuset = placed.PinnedCores };
         if (!host.IsNamed)
             return service;
         return service with
@@ -41,7 +42,7 @@ internal static class NodeContainers
         };
     }
 
-    private static ServiceDefinition Of(Container container, IReadOnlyList<PlannedAddress> nodes, ServicePlan servers)
+    private static ServiceDefinition Of(Container container, IReadOnlyList<PlannedAddress> nodes, ServicePlan servers, string? folder)
     {
         IReadOnlyList<CredentialFile> credentials = servers.CredentialsOf(container);
         var beyondImage = NodeVariables.Of(container).Except(NodeVariables.All).ToDictionary(StringComparer.Ordinal);
@@ -57,7 +58,8 @@ internal static class NodeContainers
             Secrets = SecretFiles.Names(credentials),
             Volumes =
             [
-                $"./scenario.yaml:{Scenario}:ro", $"./{HealthProbe.Path}:{HealthProbe.InContainer}:ro", $"{container.Id}-data:{DataFolder}",
+                $"./scenario.yaml:{Scenario}:ro", $"./{HealthProbe.Path}:{HealthProbe.InContainer}:ro",
+                $"{folder ?? $"{container.Id}-data"}:{DataFolder}",
             ],
             Healthcheck = HealthProbe.Check(container.Role, nodes),
             StopGracePeriod = "20s",

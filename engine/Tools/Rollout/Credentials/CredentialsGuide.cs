@@ -24,7 +24,7 @@ internal static class CredentialsGuide
                 .ToString();
         text.Append($"- Nodes and drivers use {files.Certificate} and {files.PrivateKey}. Clients with TLS trust {files.Authority}.\n")
             .Append("- The gateway speaks TLS with the nodes over HTTP, and passes gRPC on as it comes. ")
-            .Append(experiment.Workload.UsesTls ? "Its clients must speak TLS.\n" : "Its HTTP port on loopback takes plain text.\n");
+            .Append(experiment.Workload.UsesTls ? "Its clients must speak TLS.\n" : "Its HTTP port takes plain text.\n");
         if (live.Token is not null && !experiment.Workload.UsesTls)
             text.Append("- Nodes take plain text too, in which the token is not encrypted. `workload.client.tls: true` refuses that.\n");
         if (hasAuthorityKey)

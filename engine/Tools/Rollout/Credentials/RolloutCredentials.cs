@@ -129,15 +129,22 @@ public sealed class RolloutCredentials
         {
             _pairs[""] = PairOf("", experiment.Deployment.AllNodes.Select(n => n.ToString()), authority, now);
             foreach (HostPlan host in hosts.Where(h => h.NeedsGuards))
-            {
-                IEnumerable<string> nodes = host.Containers.SelectMany(c => c.Nodes).Select(n => n.Node.ToString());
-                _pairs[host.Folder] = PairOf(host.Folder, nodes.Append(host.Address), authority, now);
-            }
+                _pairs[host.Folder] = PairOf(host.Folder, NamesOf(host), authority, now);
         }
         catch (Exception failure) when (failure is CryptographicException or ArgumentException)
         {
             throw new RolloutException($"Cannot use the certificates in {_folder}: {failure.Message} {remedy}");
         }
+    }
+
+    /// <summary>A gateway passes gRPC on as it comes, so its clients see a node's certificate, and expect the gateway's name.</summary>
+    private static IEnumerable<string> NamesOf(HostPlan host)
+    {
+        ExperimentDefinition experiment = AddressPlan.WithClientPorts(host.Experiment);
+        bool isBehindGateways = experiment.Workload.UsesTls && experiment.Live.Services.GrpcPort is not null
+            && host.Containers.Any(c => c.Container.Role == experiment.Workload.SubmitTo);
+        return host.Containers.SelectMany(c => c.Nodes).Select(n => n.Node.ToString()).Append(host.Address)
+            .Concat(isBehindGateways ? host.Gateways.Select(g => g.Address) : []);
     }
 
     private (string Certificate, string Key) PairOf(string folder, IEnumerable<string> own, ClusterAuthority authority, DateTimeOffset now)

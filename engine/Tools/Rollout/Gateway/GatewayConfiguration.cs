@@ -1,8 +1,9 @@
+using System.Net;
 using System.Text;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Addresses;
+using Aurigraph.Rollout.Compose;
 using Aurigraph.Rollout.Credentials;
-using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
 using static System.FormattableString;
@@ -17,6 +18,9 @@ internal sealed class GatewayConfiguration
 {
     /// <summary>Path within the rollout.</summary>
     public const string Path = "haproxy/haproxy.cfg";
+
+    /// <summary>The most threads that HAProxy runs in one group.</summary>
+    private const int ThreadsMax = 64;
 
     private const string Transactions = "/api/v11/transactions";
     private const string AsksForStatus = $"METH_GET {{ path_beg {Transactions}/ }}";
@@ -44,25 +48,27 @@ internal sealed class GatewayConfiguration
 
     private readonly StringBuilder _text = new();
     private readonly ExperimentDefinition _experiment;
-    private readonly bool _isOnHost;
+    private readonly PlacedGateway? _placed;
 
-    private GatewayConfiguration(ExperimentDefinition experiment, bool isOnHost) => (_experiment, _isOnHost) = (experiment, isOnHost);
+    private GatewayConfiguration(ExperimentDefinition experiment, PlacedGateway? placed) => (_experiment, _placed) = (experiment, placed);
+
+    private bool IsOnHost => _placed is not null;
 
     /// <summary>On a host, no container network stands between the gateway and the interfaces.</summary>
-    private string Listen => _isOnHost ? HostFiles.Loopback : "*";
+    private string Listen => _placed?.Private ?? "*";
 
     /// <summary>The name server alone does not know what /etc/hosts and search domains add to the names of hosts, so those are left to
     /// the C library. Containers have one address for several nodes, which HAProxy would give to only one of them.</summary>
     private string Resolution =>
-        (_isOnHost ? "" : "resolvers containers resolve-prefer ipv4 resolve-opts allow-dup-ip ") + "init-addr libc,none";
+        (IsOnHost ? "" : "resolvers containers resolve-prefer ipv4 resolve-opts allow-dup-ip ") + "init-addr libc,none";
 
     /// <summary>The content of the file.</summary>
     /// <param name="experiment">The experiment as it is rolled out.</param>
     /// <param name="addresses">All nodes.</param>
-    /// <param name="isOnHost">Whether the gateway uses the network of a host, and not that of the combined Compose file.</param>
+    /// <param name="placed">The gateway on its host; null for that of the combined Compose file.</param>
     /// <exception cref="RolloutException">No node admits transactions.</exception>
-    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, bool isOnHost = false) =>
-        new GatewayConfiguration(experiment, isOnHost).Write(addresses);
+    public static string Text(ExperimentDefinition experiment, IReadOnlyList<PlannedAddress> addresses, PlacedGateway? placed = null) =>
+        new GatewayConfiguration(experiment, placed).Write(addresses);
 
     private string Write(IReadOnlyList<PlannedAddress> addresses)
     {
@@ -95,14 +101,17 @@ internal sealed class GatewayConfiguration
 
     private void Head()
     {
-        _text.Append("""
+        double cores = InfrastructureServices.Limits(_experiment, ClientTraffic.GatewayName, _placed?.Host).Cores;
+        _text.Append(Invariant($"""
             # Spreads clients over the nodes that are ready, and ends the connections of the others.
             global
                 # Servers that come and go. The level info would add a line for each request.
                 log stdout format raw local0 notice
                 maxconn 8192
+                # A thread for each CPU of the machine would use up the quota early in each period, and then stall.
+                nbthread {Math.Clamp(Math.Ceiling(cores), 1, ThreadsMax)}
 
-            """);
+            """));
         if (_experiment.Live.Certificates is not null)
             _text.Append($$"""
                     # systemd names the folder with the certificates. Compose has a fixed one.
@@ -123,7 +132,7 @@ internal sealed class GatewayConfiguration
                 retries 2
 
 
-            """)).Append(_isOnHost ? "" : Resolvers);
+            """)).Append(IsOnHost ? "" : Resolvers);
     }
 
     private void Frontends(string routing)
@@ -132,7 +141,7 @@ internal sealed class GatewayConfiguration
         _text.Append(Invariant($$"""
             frontend readers
                 mode http
-                bind {{Listen}}:{{GatewayPorts.Http}}{{tls}}
+                {{ForClients(GatewayPorts.Http, tls)}}
                 {{routing}}default_backend business
 
             frontend clients
@@ -149,6 +158,33 @@ internal sealed class GatewayConfiguration
                 stats refresh 10s
 
             """));
+        if (_placed is { ScrapedFrom: { } prometheus })
+            Metrics(_placed.Address, prometheus);
+    }
+
+    private string ForClients(int port, string options = "") =>
+        string.Join("\n    ", (_placed?.ForClients ?? [Listen]).Select(address => Bind(address, port) + options));
+
+    /// <summary>Nodes use the IPv4 address behind a name, so the gateway does too.</summary>
+    private static string Bind(string address, int port) =>
+        Invariant($"bind {(address is "*" || IPAddress.TryParse(address, out _) ? "" : "ipv4@")}{address}:{port}");
+
+    /// <summary>HAProxy would not start while the name of a source has no address, which may be because that host is lost. So only an
+    /// address is checked. Connections within one machine come from any address of loopback.</summary>
+    private void Metrics(string address, string prometheus)
+    {
+        string guard = IPAddress.TryParse(prometheus, out IPAddress? source) && !IPAddress.IsLoopback(source)
+            ? $"\n    tcp-request connection reject unless {{ src {prometheus} }}" : "";
+        _text.Append($$"""
+
+            # Only the metrics, for Prometheus on another host.
+            frontend metrics
+                mode http
+                {{Bind(address, GatewayPorts.Metrics)}}{{guard}}
+                http-request deny unless { path /metrics }
+                http-request use-service prometheus-exporter
+
+            """);
     }
 
     private void Statuses(string admitted, List<PlannedAddress> admitting)
@@ -177,7 +213,7 @@ internal sealed class GatewayConfiguration
             # Connections last long, so a new one goes to the node that has the fewest, such as one that has just returned.
             frontend grpc
                 mode tcp
-                bind {Listen}:{GatewayPorts.Grpc}
+                {ForClients(GatewayPorts.Grpc)}
                 timeout client 1h
                 default_backend grpc-nodes
 

@@ -27,6 +27,9 @@ public static class GatewayPorts
     /// <summary>Redis. Not its usual port, for the same reason.</summary>
     public const int Redis = 7_507;
 
+    /// <summary>Only the metrics of a gateway, for Prometheus on another host.</summary>
+    public const int Metrics = 7_508;
+
     /// <summary>Jaeger's receiver for OTLP/HTTP.</summary>
     public const int JaegerSpans = 4_318;
 

@@ -8,10 +8,11 @@ using Aurigraph.Rollout.Services;
 namespace Aurigraph.Rollout.Hosts;
 
 /// <summary>The folder of one host, which needs nothing from the rest of the rollout but the image. Everything in it uses the network of
-/// the host itself: nodes and their servers listen on the host's address, monitoring and the gateway on loopback.</summary>
+/// the host itself: nodes and their servers listen on the host's address, and monitoring on loopback. For the gateway, see
+/// <see cref="PlacedGateway"/>.</summary>
 internal static class HostFiles
 {
-    /// <summary>Where monitoring and the gateway listen.</summary>
+    /// <summary>Where everything listens that other hosts must not reach.</summary>
     public const string Loopback = "127.0.0.1";
 
     /// <summary>Host and port of Prometheus.</summary>
@@ -26,6 +27,7 @@ internal static class HostFiles
         List<RolloutFile> files =
         [
             new(ComposeFile.Path, ComposeFile.Of(host)),
+            new(RolloutGuide.Path, HostGuide.Of(host)),
             new("scenario.yaml",
                 LiveSection.Put(resolvedYaml, experiment.Live, host.AllNodes, services, host.IsNamed ? Loopback : host.Address)),
             .. SystemdUnits.Of(host).Select(u => new RolloutFile($"{SystemdUnits.Folder}/{u.Name}", u.Content)),
@@ -36,13 +38,14 @@ internal static class HostFiles
         if (host.HasMonitoring)
         {
             files.AddRange(
-                new RolloutFile(PrometheusConfiguration.Path, PrometheusConfiguration.Text(experiment.Name, host.AllNodes, Loopback)),
+                new RolloutFile(PrometheusConfiguration.Path, PrometheusConfiguration.Text(experiment.Name, host.AllNodes, host.Gateways)),
                 new RolloutFile(AlertRules.Path, AlertRules.Text(experiment)),
                 new RolloutFile(GrafanaProvisioning.DataSourcePath, GrafanaProvisioning.DataSourceText(PrometheusAddress)),
                 new RolloutFile(GrafanaProvisioning.DashboardsPath, GrafanaProvisioning.DashboardsText),
-                new RolloutFile(DashboardDocument.Path, DashboardDocument.Text(experiment.Name)),
-                new RolloutFile(GatewayConfiguration.Path, GatewayConfiguration.Text(experiment, host.AllNodes, isOnHost: true)));
+                new RolloutFile(DashboardDocument.Path, DashboardDocument.Text(experiment.Name)));
         }
+        if (host.Gateway is { } gateway)
+            files.Add(new RolloutFile(GatewayConfiguration.Path, GatewayConfiguration.Text(experiment, host.AllNodes, gateway)));
         return files.Select(f => f with { Path = $"{host.Folder}/{f.Path}" });
     }
 }

@@ -17,6 +17,9 @@ internal static class HostScripts
 
     private const string SystemdPath = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin";
 
+    private static readonly string Usage =
+        Invariant($"usage: bash start.sh compose|systemd [SECONDS to wait, {WaitSeconds} by default] [{DiskSteps.Override}]");
+
     /// <summary>The scripts, with their paths within the folder of the host.</summary>
     public static IEnumerable<RolloutFile> Of(HostPlan host)
     {
@@ -36,13 +39,20 @@ internal static class HostScripts
             files.Add(ListenPath);
         if (host.HasMonitoring)
         {
-            programs.AddRange("prometheus", "haproxy");
-            files.AddRange(PrometheusConfiguration.Path, AlertRules.Path, GatewayConfiguration.Path);
+            programs.Add("prometheus");
+            files.AddRange(PrometheusConfiguration.Path, AlertRules.Path);
+        }
+        if (host.Gateway is not null)
+        {
+            programs.Add("haproxy");
+            files.Add(GatewayConfiguration.Path);
         }
         programs.AddRange(host.Started.Where(s => !s.IsPostgres).Select(s => s.IsJaeger ? JaegerSettings.Program : "redis-server"));
         files.AddRange(host.Started.Select(s => s.FilePath));
-        // A name that is a loopback address on its own host would hide the servers from the other hosts.
-        string checkName = host.IsNamed && host.Started.Count > 0 ? $"\nbash {ListenPath} true" : "";
+        // A name that is a loopback address on its own host would hide the servers and the gateway from the other hosts.
+        string checkName = host.IsNamed && (host.Started.Count > 0 || host.Gateway is { UsesAddress: true })
+            ? $"\nbash {ListenPath} true" : "";
+        string checks = checkName + DiskSteps.Checks(host);
         string ports = string.Join(' ', host.Containers.SelectMany(c => c.Nodes).Select(n => n.HttpPort));
         return Invariant($$"""
             #!/usr/bin/env bash
@@ -51,12 +61,15 @@ internal static class HostScripts
             cd "$(dirname "${BASH_SOURCE[0]}")"
             units=({{units}})
             ports=({{ports}})
-            seconds=${2:-{{WaitSeconds}}}
+            seconds={{WaitSeconds}} any_disk=
+            for word in "${@:2}"; do
+              if [[ $word == {{DiskSteps.Override}} ]]; then any_disk=yes; else seconds=$word; fi
+            done
             refuse() { echo "$1" >&2; exit 2; }
             [[ ${1:-} =~ ^(compose|systemd)$ && $seconds =~ ^[1-9][0-9]{0,5}$ ]] \
-              || refuse "usage: bash start.sh compose|systemd [SECONDS to wait, {{WaitSeconds}} by default]"{{checkName}}
+              || refuse "{{Usage}}"{{checks}}
 
-            if [[ $1 == compose ]]; then
+            if [[ $1 == compose ]]; then{{DiskSteps.FoldersForCompose(host)}}
               docker compose up -d
               logs="docker compose logs"
             else
@@ -64,7 +77,7 @@ internal static class HostScripts
               for program in {{string.Join(' ', programs)}}; do
                 {{SystemdPath}} command -v "$program" > /dev/null \
                   || refuse "systemd would not find $program. Install it in /usr/local/bin, for all users."
-              done{{(host.Started.Any(s => s.IsPostgres) ? FindPostgres : "")}}
+              done{{(host.Started.Any(s => s.IsPostgres) ? FindPostgres : "")}}{{DiskSteps.FoldersForSystemd(host)}}
               install -d -m 755 {{host.InstalledFolder}}
               install -m 644 {{string.Join(' ', files)}} {{host.InstalledFolder}}
               install -m 600 {{string.Join(' ', host.Credentials.Select(p => p.Path).Prepend(SecretFiles.Path))}} {{host.InstalledFolder}}
@@ -84,7 +97,7 @@ internal static class HostScripts
             done
             echo "{{host.Id}}: ${#ports[@]} of ${#ports[@]} nodes are live."
 
-            """) + string.Concat(host.Started.Select(s => WaitForServer(host, s)));
+            """) + string.Concat(Listeners(host).Select(l => WaitFor(host, l.Title, l.Address, l.Port)));
     }
 
     private static string Stop(HostPlan host, string units) => $$"""
@@ -108,16 +121,25 @@ internal static class HostScripts
             || refuse "systemd would not find initdb. Install the server of PostgreSQL."
         """;
 
+    /// <summary>A host without nodes has nothing else that shows whether its gateway has started.</summary>
+    private static IEnumerable<(string Title, string Address, int Port)> Listeners(HostPlan host)
+    {
+        foreach (StartedService service in host.Started)
+            yield return (service.Title, host.Address, service.Port);
+        if (host is { Gateway: { } gateway, Containers.Count: 0 })
+            yield return ("HAProxy", gateway.ForClients.Last(), GatewayPorts.Http);
+    }
+
     /// <summary>The nodes already run, so they are not held up by this.</summary>
-    private static string WaitForServer(HostPlan host, StartedService service) => Invariant($$"""
-        until timeout 5 bash -c ': <> /dev/tcp/{{host.Address}}/{{service.Port}}' 2> /dev/null; do
+    private static string WaitFor(HostPlan host, string title, string address, int port) => Invariant($$"""
+        until timeout 5 bash -c ': <> /dev/tcp/{{address}}/{{port}}' 2> /dev/null; do
           if (( SECONDS >= deadline )); then
-            echo "{{host.Id}}: {{service.Title}} does not answer on {{host.Address}}:{{service.Port}}. Nothing was stopped. See: $logs" >&2
+            echo "{{host.Id}}: {{title}} does not answer on {{address}}:{{port}}. Nothing was stopped. See: $logs" >&2
             exit 1
           fi
           sleep 0.5
         done
-        echo "{{host.Id}}: {{service.Title}} answers."
+        echo "{{host.Id}}: {{title}} answers."
 
         """);
 

@@ -25,19 +25,23 @@ internal static class SystemdUnits
             yield return Nodes(host, placed);
         foreach (StartedService service in host.Started)
             yield return Server(host, service);
-        if (!host.HasMonitoring)
-            yield break;
-        yield return Service(host, "prometheus", $"--config.file={host.InstalledFolder}/prometheus.yml " +
-            $"--storage.tsdb.path=${{STATE_DIRECTORY}} {string.Join(' ', PrometheusOptions)}", []);
-        yield return Service(host, "haproxy", $"-db -f {host.InstalledFolder}/haproxy.cfg",
-            [.. CredentialFile.OfGateway(host.Experiment).Select(file => Credential(host, file.Path))]);
+        if (host.HasMonitoring)
+            yield return Service(host, "prometheus", $"--config.file={host.InstalledFolder}/prometheus.yml " +
+                $"--storage.tsdb.path=${{STATE_DIRECTORY}} {string.Join(' ', PrometheusOptions)}", []);
+        if (host.Gateway is not null)
+            yield return Service(host, "haproxy", $"-db -f {host.InstalledFolder}/haproxy.cfg",
+                [.. CredentialFile.OfGateway(host.Experiment).Select(file => Credential(host, file.Path))]);
     }
+
+    /// <summary>The user of a container with a data folder. A name may have only 31 characters.</summary>
+    public static string UserOf(PlacedContainer placed) =>
+        $"aurigraph-{placed.Container.Id.Replace("-container", "", StringComparison.Ordinal)}";
 
     private static (string, string) Nodes(HostPlan host, PlacedContainer placed)
     {
         IReadOnlyList<CredentialFile> credentials = host.Servers.CredentialsOf(placed.Container);
         string command = (host.IsNamed ? $"bash {host.InstalledFolder}/{HostScripts.ListenPath} " : "") +
-            $"aurigraph-sim node --config {host.InstalledFolder}/scenario.yaml --data ${{STATE_DIRECTORY}} " +
+            $"aurigraph-sim node --config {host.InstalledFolder}/scenario.yaml --data {placed.DataFolder ?? "${STATE_DIRECTORY}"} " +
             $"--set live.secret=${{CREDENTIALS_DIRECTORY}}/{SecretFiles.Path} " +
             string.Concat(credentials.Select(p => $"--set {p.Key}={p.InUnit} ")) +
             string.Join(' ', placed.Nodes.Select(n => $"--id {n.Node}"));
@@ -50,7 +54,7 @@ internal static class SystemdUnits
         settings.Add("PrivateTmp=yes");
         settings.Add("Environment=DOTNET_BUNDLE_EXTRACT_BASE_DIR=/var/tmp");
         settings.AddRange(NodeVariables.Of(placed.Container).Select(v => $"Environment={v.Key}={v.Value}"));
-        return Unit(host, placed.Container.Id, command, (placed.Container.Cores, placed.Container.Memory), settings);
+        return Unit(host, placed.Container.Id, command, (placed.Container.Cores, placed.Container.Memory), settings, placed);
     }
 
     private static (string, string) Server(HostPlan host, StartedService service)
@@ -71,23 +75,28 @@ internal static class SystemdUnits
     private static string Credential(HostPlan host, string path) => $"LoadCredential={path}:{host.InstalledFolder}/{path}";
 
     private static (string, string) Service(HostPlan host, string program, string arguments, List<string> settings) =>
-        Unit(host, program, $"{program} {arguments}", InfrastructureServices.Limits(host.Experiment, program), settings);
+        Unit(host, program, $"{program} {arguments}", InfrastructureServices.Limits(host.Experiment, program, host.Id), settings);
 
-    private static (string, string) Unit(
-        HostPlan host, string id, string command, (double Cores, ByteCount Memory) limits, List<string> settings)
+    /// <summary>The user of a unit, and the only folder that it may write. systemd gives dynamic users folders only under /var/lib, so a
+    /// data folder needs a lasting user, with the restrictions that a dynamic one implies.</summary>
+    private static string Account(string name, PlacedContainer? placed) => placed?.DataFolder is not { } folder
+        ? $"DynamicUser=yes\nStateDirectory={name}\nStateDirectoryMode=0700"
+        : $"User={UserOf(placed)}\nProtectSystem=strict\nProtectHome=read-only\nRestrictSUIDSGID=yes\nReadWritePaths={folder}";
+
+    private static (string, string) Unit(HostPlan host, string id, string command, (double Cores, ByteCount Memory) limits,
+        List<string> settings, PlacedContainer? placed = null)
     {
-        string name = $"aurigraph-{host.Experiment.Name}-{id}";
+        string name = host.NameOf(id);
+        string mount = placed?.DataFolder is { } folder ? $"\nRequiresMountsFor={folder}" : "";
         return ($"{name}.service", Invariant($"""
             [Unit]
             Description={id} of {host.Experiment.Name}
             Wants=network-online.target
-            After=network-online.target
+            After=network-online.target{mount}
 
             [Service]
             ExecStart=/usr/bin/env {command}
-            DynamicUser=yes
-            StateDirectory={name}
-            StateDirectoryMode=0700
+            {Account(name, placed)}
             NoNewPrivileges=yes
             CapabilityBoundingSet=
             Restart=on-failure

@@ -5,8 +5,8 @@ using static System.FormattableString;
 namespace Aurigraph.Rollout.Monitoring;
 
 /// <summary>The alert rules of Prometheus. A threshold of the scenario replaces the default limit of its figure. The defaults for
-/// finality, CPU, memory and elections are the plan's (see the catalog's claims); the share of rejections and all waiting times are
-/// guesses.</summary>
+/// finality, CPU, memory and elections are the plan's (see the catalog's claims); the share of rejections, the limits for disks and
+/// all waiting times are guesses.</summary>
 internal static class AlertRules
 {
     /// <summary>Name of the file, which lies beside the configuration of Prometheus.</summary>
@@ -17,6 +17,7 @@ internal static class AlertRules
 
     private const string CpuShare = "container:aurigraph_cpu:ratio";
     private const string MemoryShare = "container:aurigraph_memory:ratio";
+    private const string FreeShare = $"min by (container) ({MetricNames.DiskFree} / {MetricNames.DiskSize})";
     private const string Elections = $"round(max(increase({MetricNames.Elections}[1h])))";
     private const string Committed = $"sum(rate({MetricNames.Committed}[1m]))";
     private const string Admitted = $"sum(rate({MetricNames.Admitted}[1m]))";
@@ -35,11 +36,14 @@ internal static class AlertRules
         Shares(rules, experiment.Deployment, MemoryShare, MetricNames.ContainerMemory, "", c => c.Memory.Bytes);
         Alert(rules, "NoLeader", $"(max({MetricNames.IsLeader}) or vector(0)) < 1", "30s", "critical", "No node is known to lead.");
         Alert(rules, "NodeDown", "up{node!=\"\"} == 0", "1m", "critical", "{{ $labels.node }} does not answer.");
+        Alert(rules, "GatewayDown", $"up{{job=\"{PrometheusConfiguration.GatewayJob}\"}} == 0", "1m", "critical",
+            "The gateway {{ $labels.gateway }} does not answer.");
         Alert(rules, "ThroughputBehind", $"{Committed} < 0.9 * {Admitted}", "2m", "critical",
             "Less than 90 % of the admitted transactions are committed.");
         Alert(rules, "Rejections", $"{Rejected} > 0.01 * ({Rejected} + {Admitted})", "2m", "warning",
             "More than 1 % of the transactions are rejected.");
         Alert(rules, "MemoryHigh", $"{MemoryShare} >= 0.9", "2m", "warning", "{{ $labels.container }} uses 90 % of its memory or more.");
+        Disks(rules);
         HashSet<Figure> stated = Thresholds(rules, comments, experiment.Thresholds);
         if (!stated.Contains(Figure.Finality))
             Alert(rules, "FinalitySlow", $"{Quantile("0.95")} > 0.3", "2m", "warning", $"Finality p95 is above 300 ms. {Clocks}");
@@ -48,6 +52,16 @@ internal static class AlertRules
         if (!stated.Contains(Figure.Elections))
             Alert(rules, "FrequentElections", $"{Elections} >= 2", "0s", "warning", "Two or more leaders were elected within an hour.");
         return YamlText.ForPrometheus(new Document([new RuleGroup("aurigraph", rules)]), comments);
+    }
+
+    /// <summary>Logs and archives grow fast until their retention begins to delete, so the trend counts only on a half-full disk.</summary>
+    private static void Disks(List<Rule> rules)
+    {
+        const string FreeIn12Hours = $"min by (container) (predict_linear({MetricNames.DiskFree}[1h], 12 * 3600))";
+        Alert(rules, "DiskFilling", $"{FreeIn12Hours} < 0 and {FreeShare} < 0.5", "5m", "warning",
+            "At the rate of the last hour, the disk of {{ $labels.container }} is full within 12 hours.");
+        Alert(rules, "DiskAlmostFull", $"{FreeShare} < 0.1", "2m", "critical",
+            "Less than 10 % of the disk of {{ $labels.container }} is free. Its nodes stop when it is full.");
     }
 
     /// <summary>Records the share of its limit that each container uses. Nodes do not report limits, so each limit has a rule.</summary>

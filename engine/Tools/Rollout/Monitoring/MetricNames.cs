@@ -53,6 +53,12 @@ public static class MetricNames
     /// <summary>Bytes written to disk.</summary>
     public const string DiskWritten = "aurigraph_disk_written_bytes_total";
 
+    /// <summary>Free space on the disk of the data folder.</summary>
+    public const string DiskFree = "aurigraph_disk_free_bytes";
+
+    /// <summary>Size of that disk.</summary>
+    public const string DiskSize = "aurigraph_disk_size_bytes";
+
     /// <summary>All metrics.</summary>
     public static IReadOnlyList<NodeMetric> All { get; } =
     [
@@ -73,5 +79,7 @@ public static class MetricNames
         new(NetworkSent, MetricKind.Counter, "class", "Bytes that the node has sent, by class: control or bulk."),
         new(NetworkReceived, MetricKind.Counter, "class", "Bytes that the node has received, by class: control or bulk."),
         new(DiskWritten, MetricKind.Counter, null, "Bytes that the node has written to disk."),
+        new(DiskFree, MetricKind.Gauge, null, "Bytes that the node may still write to the file system of its data folder."),
+        new(DiskSize, MetricKind.Gauge, null, "Size of the file system of the node's data folder, in bytes."),
     ];
 }

@@ -56,6 +56,7 @@ public sealed partial class MetricsTests
     [InlineData("process_open_fds", "", 200)]
     [InlineData("process_max_fds", "", 1_024)]
     [InlineData("aurigraph_disk_free_bytes", "", 5e9)]
+    [InlineData("aurigraph_disk_size_bytes", "", 8e9)]
     [InlineData("aurigraph_container_memory_bytes", "", 3e8)]
     public async Task Metrics_report_what_the_node_measured(string name, string label, double value)
     {
