@@ -26,6 +26,10 @@ internal static class LoadColumn
     /// <summary>Whether a name says that a column has a load.</summary>
     public static bool IsNamed(Heading heading) => Rank(heading) > 0;
 
+    /// <summary>Whether a name says that the numbers of a column tell series apart.</summary>
+    public static bool IsKey(Heading heading) => heading.Words is ["table" or "shard" or "partition" or "port"]
+        or ([.., "id" or "code" or "status"] and { Count: <= 2 });
+
     /// <summary>Whether a name says that cells are rates, and not counts.</summary>
     public static bool SaysRate(Heading heading) => WithoutNames(heading).Has(RateWords);
 
@@ -82,7 +86,7 @@ internal static class LoadColumn
     {
         // A query of Prometheus has labels that are not its name.
         Heading name = WithoutNames(new Heading(heading.Text.Split('{')[0]));
-        return name.Has(OtherThings) || name.HasPercentile ? -1
+        return name.Has(OtherThings) || name.HasPercentile || IsKey(name) ? -1
             : name.Has(Things) || (name.Has(Amounts[..5]) && name.Words.All(Amounts.Contains)) ? 2 : name.Has(Amounts[..6]) ? 1 : 0;
     }
 

@@ -15,8 +15,9 @@ internal sealed class LoadLines
     /// <param name="column">Its column.</param>
     /// <param name="form">The form of its numbers.</param>
     /// <param name="times">The times of the table.</param>
+    /// <param name="areBlocks">Whether the rows are <see cref="Blocks"/>. Their counts become a counter.</param>
     /// <exception cref="TableException">A cell is no load, or the times are out of order.</exception>
-    public LoadLines(IReadOnlyList<(Row Row, long Time)> rows, int column, NumberForm form, TraceTimes times)
+    public LoadLines(IReadOnlyList<(Row Row, long Time)> rows, int column, NumberForm form, TraceTimes times, bool areBlocks)
     {
         (Column, _lines) = (column, new Line[rows.Count]);
         List<TableError> errors = [];
@@ -32,6 +33,8 @@ internal sealed class LoadLines
             HasRateUnits |= amount is { IsRate: true };
         }
         TableException.ThrowIfAny(errors.Count == rows.Count ? errors[..1] : errors);
+        if (areBlocks)
+            _lines = [.. RunningTotals()];
         Sort(times);
     }
 
@@ -87,6 +90,17 @@ internal sealed class LoadLines
     }
 
     private static TableError OutOfRange(Cell cell) => cell.Error($"the load is {cell.Text}; it must be from 0 to 1000000000");
+
+    /// <summary>The transactions up to each time. Fast ledgers have several blocks in one second.</summary>
+    private IEnumerable<Line> RunningTotals()
+    {
+        double total = 0;
+        foreach (IGrouping<long, Line> blocks in _lines.GroupBy(line => line.Time).OrderBy(blocks => blocks.Key))
+        {
+            total += blocks.Sum(block => block.Load ?? 0);
+            yield return blocks.First() with { Load = total };
+        }
+    }
 
     private void Sort(TraceTimes times)
     {

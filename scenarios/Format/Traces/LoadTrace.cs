@@ -18,7 +18,7 @@ internal sealed class LoadTrace
     private readonly bool _isExact;
     private readonly TableReading _reading;
 
-    private LoadTrace(Table table, TableSource source, LoadLines[] series, LoadValues kind, bool areSeconds)
+    private LoadTrace(Table table, TableSource source, LoadLines[] series, LoadValues kind, bool areSeconds, bool areBlocks)
     {
         long[] distances = [.. series.SelectMany(lines => lines.Distances).Order()];
         _usual = distances.Length == 0 || (areSeconds && distances[0] == Second) ? Second : distances[distances.Length / 2];
@@ -35,7 +35,8 @@ internal sealed class LoadTrace
         bool isPerMinute = kind == LoadValues.Rates && !series[0].HasRateUnits && table.HeadingOf(columns[0]).Has("min", "minute");
         string names = string.Join(" + ", columns.Take(8).Select(table.NameOf)) + (columns.Length > 8 ? " + ..." : "");
         _reading = new TableReading(source.Name, names, table.Rows.Count, 0, 0, isPerMinute ? "/min" : "/s",
-            (kind == LoadValues.Counter ? "a counter" : kind == LoadValues.Rates ? "rates" : "counts")
+            (areBlocks ? "counts of blocks, which end at their times"
+                : kind == LoadValues.Counter ? "a counter" : kind == LoadValues.Rates ? "rates" : "counts")
             + (series.Length > 1 ? $" of {series.Length} series" : "")
             + string.Create(CultureInfo.InvariantCulture, $", {_usual / (double)Second:0.###} s apart"));
     }
@@ -53,18 +54,21 @@ internal sealed class LoadTrace
         if (table.Rows.Count == 0 || table.Width < 2)
             throw new TableException(table.Start.Error($"the trace {(table.Rows.Count == 0 ? "is empty" : "has one column")}; "
                 + "write a header such as `time,requests`, then a line with a time and a number for each interval"));
-        table = TraceSeries.One(table, isSum);
-        var times = new TraceTimes(table, isSum ? source with { Column = null } : source);
+        TableSource ofTimes = isSum ? source with { Column = null } : source;
+        table = TraceSeries.One(table, new TraceTimes(table, ofTimes), isSum);
+        var times = new TraceTimes(table, ofTimes);
         int[] columns = isSum ? LoadColumn.Parts(table, source.Column, times) : [LoadColumn.Find(table, source, times)];
         (Row Row, long Time)[] rows = [.. table.Rows.Zip(times.Read(isDayFirst))];
         NumberForm form = source.Numbers(table, columns.SelectMany(table.Column), isScaleFree: true);
-        (Row Row, long Time)[][] groups = isSum ? [.. TraceSeries.Split(table).Select(own => own.Select(i => rows[i]).ToArray())] : [rows];
-        LoadLines[] series = [.. groups.SelectMany(group => columns.Select(column => new LoadLines(group, column, form, times)))];
+        (Row Row, long Time)[][] groups =
+            isSum ? [.. TraceSeries.Split(table, times).Select(own => own.Select(i => rows[i]).ToArray())] : [rows];
+        bool areBlocks = stated is null && !isSum && Blocks.AreIn(table, columns[0], form, [.. rows.Select(row => row.Time)]);
+        LoadLines[] series = [.. groups.SelectMany(own => columns.Select(column => new LoadLines(own, column, form, times, areBlocks)))];
         // The counter of an idle node does not rise, so the others decide.
         LoadLines telling = series.MaxBy(lines => lines.Values.Distinct().Count())!;
-        LoadValues kind = stated
+        LoadValues kind = areBlocks ? LoadValues.Counter : stated
             ?? Counter.Decide(telling.Values, table.HeadingOf(telling.Column), series.Any(lines => lines.HasRateUnits), source);
-        return new LoadTrace(table, source, Prepared(series, kind, table), kind, times.AreSeconds);
+        return new LoadTrace(table, source, Prepared(series, kind, table), kind, times.AreSeconds, areBlocks);
     }
 
     /// <summary>The mean rate in each step. A step is a second, unless the load and the trace both last longer than a scenario can

@@ -23,6 +23,7 @@ internal sealed class TraceTimes
     private readonly TableSource _source;
     private readonly int _column;
     private readonly int _dates;
+    private readonly int[] _dated;
 
     /// <summary>Finds the column, or the two columns of date and time.</summary>
     public TraceTimes(Table table, TableSource source)
@@ -30,14 +31,17 @@ internal sealed class TraceTimes
         (_table, _source) = (table, source);
         int[] columns = [.. Enumerable.Range(0, table.Width).Where(i => i != source.StatedColumn(table))];
         Row first = table.Rows[0];
-        int date = columns.FirstOrDefault(i => IsDate(first[i].Text), -1);
+        // Exports repeat the bounds of their query in every row, and may give the bounds of each window beside its time.
+        _dated = [.. columns.Where(i => IsDate(first[i].Text)).OrderByDescending(Varies)
+            .ThenByDescending(i => table.HeadingOf(i).Words is ["time" or "timestamp"])];
+        int date = _dated.FirstOrDefault(-1);
         int clock = columns.FirstOrDefault(i => ClockTimes.IsTimeOfDay(first[i].Text), -1);
         _dates = date >= 0 && clock >= 0 && !first[date].Text.Contains(':', StringComparison.Ordinal) ? date : -1;
         _column = _dates >= 0 || (date < 0 && clock >= 0) ? clock : date >= 0 ? date : columns.MaxBy(Likeness);
     }
 
     /// <summary>Whether a column has times.</summary>
-    public bool Uses(int column) => column == _column || column == _dates;
+    public bool Uses(int column) => column == _column || _dated.Contains(column);
 
     /// <summary>The cell with the time of a row.</summary>
     public Cell Of(Row row) => _dates < 0 ? row[_column] : row[_dates] with { Text = $"{row[_dates].Text} {row[_column].Text}" };
@@ -61,6 +65,8 @@ internal sealed class TraceTimes
     }
 
     private static bool IsDate(string text) => (ClockTimes.Date(text, true) ?? ClockTimes.Date(text, false)) is not null;
+
+    private bool Varies(int column) => _table.Rows.Any(row => row[column].Text != _table.Rows[0][column].Text);
 
     private int Likeness(int column)
     {

@@ -33,6 +33,12 @@ public class LoadTraceTests
     [InlineData("time,name,rps\n0,/a,1\n0,Aggregated,900\n1,/a,1\n1,Aggregated,900\n2,Aggregated,8100\n3,Aggregated,900\n")]
     [InlineData("requests ms-office,time us-east-1\n900,0\n900,1\n8100,2\n900,3\n")]
     [InlineData("s-1,t\n900,0\n900,1\n8100,2\n900,3\n")]
+    [InlineData("#group,false,true,false,false\n,table,_start,_time,_value\n,0,2032-05-01T09:00:00Z,2032-05-01T09:00:00Z,900\n"
+        + ",0,2032-05-01T09:00:00Z,2032-05-01T09:00:01Z,900\n,0,2032-05-01T09:00:00Z,2032-05-01T09:00:02Z,8100\n"
+        + ",0,2032-05-01T09:00:00Z,2032-05-01T09:00:03Z,900\n")]
+    [InlineData("height,time,txs\n7,1900000000,55\n8,1900000002,1800\n9,1900000003,8000\n10,1900000003,100\n11,1900000004,900\n")]
+    [InlineData("block,time,txs\n10,1900000004,900\n9,1900000003,8100\n8,1900000002,1800\n7,1900000000,55\n")]
+    [InlineData("number,time,transactions\n1,0,900\n2,1,900\n3,2,8100\n4,3,900\n")]
     [InlineData("time  requests\n0  900\n1  900\n2 8100\n3  900\n")]
     public void An_ordinary_file_gives_its_load_without_a_word(string text)
     {
@@ -143,6 +149,17 @@ public class LoadTraceTests
         TableError error = Assert.Single(Assert.Throws<TableException>(() => Read(text)).Errors);
         Assert.Equal(line, error.Line);
         Assert.Contains(says, error.Message);
+    }
+
+    [Theory]
+    [InlineData("query,scope,time,value\nq,a,0,10\nq,a,1,70\nq,b,0,20\nq,b,1,5\n", "scope")]
+    [InlineData("host,time,value\na,0,10\na,1,70\nb,0,20\nb,1,5\n", "host")]
+    [InlineData("time,shard,requests\n0,1,10\n0,2,20\n1,1,70\n1,2,5\n", "shard")]
+    [InlineData("zone,verb,time,value\nx,get,0,10\nx,put,0,15\ny,get,0,5\nx,get,1,70\nx,put,1,3\ny,get,1,2\n", "zone")]
+    public void Series_are_told_apart_by_any_column_and_added_only_on_request(string text, string column)
+    {
+        Assert.Equal([30, 75], Read(text, isSum: true).Rates);
+        Assert.Contains($"in the column `{column}`; add them with `sum: true`", Assert.Throws<TableException>(() => Read(text)).Message);
     }
 
     [Theory]
