@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Scenarios.Tables;
 using Aurigraph.Units;
@@ -12,19 +13,22 @@ public sealed class MachineFiles
     /// <summary>Stands for the catalog's list even if a file has its name. No path contains this character.</summary>
     private const string SurelyExample = "\0" + Example;
     private const string ExampleSource = "AWS us-east-1 on demand, prices of 2026";
-    private const int BytesMax = 5_000_000;
+    private const int BytesMax = 16_000_000;
     private const int VolumesMax = 16;
+    private const int RowErrorsMax = 5;
+    private const int UnusedShown = 12;
 
-    private static readonly string[] KnownHeaders =
-        ["name", "api name", "type", "kind", "vcpus", "vcpu", "cores", "memory", "ram", "price"];
-
+    private readonly ListChoices _choices;
     private readonly List<string> _errors = [];
     private readonly List<string> _remarks = [];
-    private readonly List<MachineType> _types = [];
+    private readonly OrderedDictionary<string, MachineType> _types = new(StringComparer.Ordinal);
+
+    /// <summary>The errors of rows that were left out. They become errors of the list if no machine remains.</summary>
+    private readonly List<string> _unread = [];
+    private readonly SortedSet<MachineTrait> _excluding = [];
+    private readonly HashSet<string> _statedColumns = [];
     private MachineList _list = new("", "", [], []);
-    private readonly ListChoices _choices;
     private string? _currency;
-    private string _borrowed = "";
 
     private MachineFiles(ListChoices choices) => _choices = choices;
 
@@ -41,25 +45,21 @@ public sealed class MachineFiles
     public static MachineList? Read(IReadOnlyList<string> sources, ListChoices choices, out IReadOnlyList<string> errors)
     {
         var files = new MachineFiles(choices);
-        errors = files._errors;
         foreach (string source in sources)
             files.Add(source);
-        if (errors.Count == 0 && files._types.Count == 0)
-            files._errors.Add($"{sources[0]}: no row is a machine with a price; add one, or name a list of machines with --machines, too");
-        if (files._list.Volumes.Count > VolumesMax)
-            files._errors.Add($"{sources[^1]}: there are more than {VolumesMax} kinds of volumes; remove some");
+        files.Check(sources);
+        errors = [.. files._errors.Select(PrintableText.Of)];
         if (errors.Count > 0)
             return null;
-        files.Complete();
-        return files._list with
+        files._list = files._list with
         {
-            Source = string.Join(" and ", sources.Select(s => IsExample(s) ? ExampleSource : $"prices of {Path.GetFileName(s)}"))
-                + files._borrowed,
-            Allowed = choices.Allowed,
+            Source = string.Join(" and ", sources.Select(s => IsExample(s) ? ExampleSource : $"prices of {Path.GetFileName(s)}")),
             Currency = files._currency!,
-            Types = MachineType.WorthBuying(files._types),
-            Remarks = files._remarks,
+            Types = [.. files._types.Values],
+            Allowed = choices.Allowed,
         };
+        files.Complete();
+        return files._list with { Types = MachineType.WorthBuying(files._list.Types), Remarks = files._remarks };
     }
 
     /// <summary>The list of the catalog.</summary>
@@ -86,17 +86,24 @@ public sealed class MachineFiles
     {
         try
         {
-            var sheet = new Sheet(Table.Read(read(), KnownHeaders)) { Currency = _currency };
-            int skipped = VolumeRows.AreIn(sheet) ? AddVolumes(sheet) : AddMachines(sheet, path);
-            _currency = sheet.Currency;
-            if (skipped > 0)
-                _remarks.Add($"{path}: left out {Counted.Of(skipped, "row")} without a price, only for bursts, or of object storage");
-            if (sheet.Unused.ToList() is [_, ..] unused)
-                _remarks.Add($"{path}: columns not used: {string.Join(", ", unused)}");
+            var sheet = new Sheet(Table.ReadList(read(), MachineColumns.IsHeader));
+            RequireOneCurrency(sheet, VolumeRows.AreIn(sheet) ? AddVolumes(sheet) : AddMachines(sheet));
+            if (sheet.Unused.Select(sheet.NameOf).ToList() is [_, ..] unused)
+                sheet.Notes.Add($"columns not used: {ListNotes.Some(unused, UnusedShown)}");
+            _remarks.AddRange(sheet.Notes.Remarks.Select(remark => $"{PrintableText.Of(Path.GetFileName(path))}: {remark}"));
+            _unread.AddRange(sheet.Notes.Unread.Select(e => $"{path}:{e.Line}: {e.Message}"));
         }
         catch (TableException problem)
         {
             _errors.AddRange(problem.Errors.Select(e => $"{path}:{e.Line}: {e.Message}"));
+        }
+        catch (RegexMatchTimeoutException problem)
+        {
+            _errors.Add($"{path}: the cell `{Yaml.ScalarNode.Shorten(problem.Input)}` takes too long to read; shorten it");
+        }
+        catch (FileTooLongException problem)
+        {
+            _errors.Add($"{path}: {problem.Message.TrimEnd('.')}; remove the regions or the columns that you do not need");
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -104,48 +111,82 @@ public sealed class MachineFiles
         }
     }
 
-    private int AddMachines(Sheet sheet, string path)
+    private PriceCells AddMachines(Sheet sheet)
     {
-        var rows = new MachineRows(sheet, _choices);
-        int before = _types.Count;
-        foreach (Row row in sheet.Rows)
+        if (sheet.Rows.Count == 0)
         {
-            if (rows.Read(row) is not { } type)
-                continue;
-            if (_types.Exists(other => other.Name == type.Name && other != type))
-                throw new TableException(row[0].Error($"`{type.Name}` is listed twice with different figures; rename or remove one"));
-            _types.Add(type);
+            throw new TableException(sheet.Notes.Unread is [_, ..] unread ? unread
+                : [sheet.Error("the list has no rows; write a header such as `name,vCPUs,memory,price`, and a row for each machine")]);
         }
-        if (!rows.HasCores)
-            _remarks.Add($"{path}: without a column `cores`, two vCPUs are taken to share one");
-        return sheet.Rows.Count - (_types.Count - before);
+        var columns = new MachineColumns(sheet, _choices.Columns);
+        _statedColumns.UnionWith(columns.Stated);
+        var marks = new MachineMarks(sheet, columns);
+        var rows = new MachineRows(sheet, columns, marks, _choices.Allowed);
+        foreach (MachineType type in rows.Read(new MachineSelection(sheet, columns, marks).Rows(_choices.Filters)))
+        {
+            if (!_types.TryAdd(type.Name, type) && _types[type.Name] != type)
+                throw new TableException(sheet.Error($"`{type.Name}` has other figures in an earlier list; rename or remove one"));
+        }
+        _excluding.UnionWith(rows.Excluding);
+        return columns.Prices;
     }
 
-    private int AddVolumes(Sheet sheet)
+    private PriceCells AddVolumes(Sheet sheet)
     {
-        (VolumeRows rows, int skipped) = (new VolumeRows(sheet), 0);
-        foreach (Row row in sheet.Rows)
+        var rows = new VolumeRows(sheet);
+        sheet.ReadEach(sheet.Rows, row => _list = rows.AddTo(_list, row));
+        // Without its volumes, the list would silently get those of the catalog.
+        if (_list.Volumes.Count == 0)
+            TableException.ThrowIfAny(sheet.Notes.Unread);
+        return rows.Prices;
+    }
+
+    private void RequireOneCurrency(Sheet sheet, PriceCells prices)
+    {
+        foreach ((string currency, (Row row, int column)) in prices.Currencies)
         {
-            MachineList? more = rows.AddTo(_list, row);
-            (_list, skipped) = (more ?? _list, skipped + (more is null ? 1 : 0));
+            if ((_currency ??= currency) != currency)
+                throw sheet.Bad(row, column, $"is in {currency}, but the list is in {_currency}; convert all prices to one currency");
         }
-        return skipped;
+    }
+
+    private void Check(IReadOnlyList<string> sources)
+    {
+        _errors.AddRange(_choices.Columns.Where(stated => !_statedColumns.Contains(stated.Key))
+            .Select(stated => $"--column {stated.Key}={stated.Value}: no list of machines has this column; copy its header"));
+        if (_list.Volumes.Count > VolumesMax)
+            _errors.Add($"{sources[^1]}: there are more than {VolumesMax} kinds of volumes; remove some");
+        if (_types.Count > MachineSelection.RowsMax)
+            _errors.Add($"{sources[^1]}: the lists have more than {Counted.Of(MachineSelection.RowsMax, "machine")}; choose with --only");
+        if (_errors.Count > 0 || _types.Count > 0)
+            return;
+        _errors.AddRange(_unread.Take(RowErrorsMax));
+        if (_excluding.Count > 0)
+        {
+            _errors.Add($"{sources[0]}: no machine remains, because those with bursting cores or Arm processors are used only on request; "
+                + $"add {string.Join(" or ", _excluding.Select(trait => $"--allow {ListChoices.Word(trait)}"))}");
+        }
+        else if (_unread.Count == 0)
+        {
+            _errors.Add($"{sources[0]}: no row is a machine with a price; add one, or name a list of machines with --machines, too");
+        }
     }
 
     /// <summary>Price sites list no volumes, but a machine without a disk needs one.</summary>
     private void Complete()
     {
-        if (_list.Volumes.Count > 0 || _types.TrueForAll(type => type.Local is not null))
+        if (_list.Volumes.Count > 0 || _list.Types.All(type => type.Local is not null))
             return;
         if (_currency == "USD" && _list is { BetweenZones: null, BetweenRegions: null })
         {
             AddOfCatalog($"{Example}-volumes");
-            _borrowed = $"; volumes and traffic: {ExampleSource}";
+            _list = _list with { Source = $"{_list.Source}; volumes and traffic: {ExampleSource}" };
             _remarks.Add($"volumes and traffic are taken from the list `{Example}`; name your own with a second --machines");
         }
-        else if (_types.Exists(type => type.Local is not null))
+        else if (_list.Types.Any(type => type.Local is not null))
         {
             // A volume without a price would beat every real disk.
+            _list = _list with { Types = [.. _list.Types.Where(type => type.Local is not null)] };
             _remarks.Add("machines without a disk are left out; name a list of volumes with a second --machines");
         }
         else

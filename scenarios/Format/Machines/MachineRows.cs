@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Scenarios.Tables;
 using Aurigraph.Units;
@@ -5,101 +6,190 @@ using static Aurigraph.Scenarios.Machines.ListUnits;
 
 namespace Aurigraph.Scenarios.Machines;
 
-/// <summary>Reads the rows of a list of machines.</summary>
-internal sealed class MachineRows(Sheet sheet, ListChoices choices)
+/// <summary>Reads the rows of a list of machines, and leaves out what the user has not allowed.</summary>
+internal sealed partial class MachineRows(Sheet sheet, MachineColumns columns, MachineMarks marks, IReadOnlyList<MachineTrait> allowed)
 {
+    /// <summary>The longest name of a machine.</summary>
+    public const int NameMax = 100;
+
     private const int ThreadsMax = 1_024;
+    private const int DisksMax = 99;
 
     /// <summary>Guess: a NIC sustains what those of the example list do, 390 Mbit/s for each thread.</summary>
     private const double NicPerThread = 48.75e6;
 
-    private readonly int _name = sheet.Require("name", sheet.FindWhole(
-        "api name", "instance type", "name", "machine type", "type", "machine", "instance", "model", "server", "plan", "product"));
-    private readonly int _threads =
-        sheet.Require("vCPUs", sheet.Find(Counts, "vcpus", "vcpu", "threads", "cores", "cpu cores", "cpus", "cpu"));
-    private readonly int _cores = sheet.Find(Counts, "cores", "physical cores", "cpu cores");
-    private readonly int _memory = sheet.Require("memory (GiB)", sheet.Find(Bytes, "memory", "instance memory", "ram"));
-    private readonly int _price = sheet.Require("price (EUR/month)",
-        sheet.FindPrice("on demand", "linux on demand cost", "on demand cost", "on demand price", "price", "cost"));
-    private readonly int _nic = sheet.Find(Speeds, "nic baseline", "network baseline", "baseline bandwidth", "nic", "network performance",
-        "network", "network bandwidth", "uplink", "bandwidth");
-    private readonly int _disks = sheet.Find(Counts, "local disks", "disk count");
-    private readonly int _diskSize =
-        sheet.Find(Bytes, "local disk", "instance storage", "local storage", "disk size", "disk", "disks", "storage", "nvme", "ssd");
-    private readonly int _erased = sheet.FindWhole("erased by stop");
-    private readonly int _reads = sheet.Find(Counts, "local read iops total", "instance store read iops", "read iops", "disk iops", "iops");
-    private readonly int _writes = sheet.Find(Counts, "local write iops total", "instance store write iops", "write iops");
-    private readonly int _diskBandwidth = sheet.Find(Speeds, "disk bandwidth", "disk throughput");
-    private readonly int _sync = sheet.Find(Times, "sync", "sync latency", "disk sync");
-    private readonly int _volumeBandwidth = sheet.Find(Speeds, "block baseline", "ebs optimized baseline bandwidth");
-    private readonly int _volumeIops = sheet.Find(Counts, "block baseline iops", "ebs optimized baseline iops 16 k");
+    private readonly SortedSet<MachineTrait> _excluding = [];
 
-    /// <summary>Whether the list says how many cores its threads share.</summary>
-    public bool HasCores => _cores >= 0;
+    /// <summary>The traits for which machines were left out.</summary>
+    public IReadOnlyCollection<MachineTrait> Excluding => _excluding;
 
-    /// <summary>Reads a machine; null if it has no price, or has its cores only for bursts.</summary>
-    /// <exception cref="TableException">A cell is bad.</exception>
-    public MachineType? Read(Row row)
+    /// <summary>Whether a cell has a price above 0, and not words such as <c>on request</c>.</summary>
+    public static bool HasPrice(Cell cell) => cell.Text.AsSpan().ContainsAnyInRange('1', '9');
+
+    /// <summary>Reads the machines of some rows. A name whose rows contradict each other is left out.</summary>
+    public IReadOnlyList<MachineType> Read(IEnumerable<Row> rows)
     {
-        if (Says(row[_price], "unavailable") || Says(row[_threads], "burst") || sheet.Monthly(row, _price) is not (> 0 and double price))
-            return null;
-        if (row[_name].Text.Length is 0 or > 100)
-            throw sheet.Bad(row, _name, "is no name; give each machine one of at most 100 characters");
-        if (Total(row, _threads, Counts) is not (>= 1 and double threads) || !double.IsInteger(threads))
-            throw sheet.Bad(row, _threads, "is no number of threads; write a whole number from 1 up");
-        double memory = Total(row, _memory, Bytes) ?? throw sheet.Bad(row, _memory, "has no size; write one above 0");
-        bool hasSiblings = threads > (Total(row, _cores, Counts) ?? 1);
-        int used = (int)Math.Min(ThreadsMax, hasSiblings ? threads - (threads % 2) : threads);
-        var type = new MachineType(PrintableText.Of(row[_name].Text), used, memory, Nic(row, used), price) { HasSiblings = hasSiblings };
-        DiskOffer? local = Local(row, type.Name);
-        string disks = local is null ? "no local disk" : $"{local.Count} x {MachineFigures.Size(local.Bytes / local.Count)}";
-        return type with
+        List<(Row Row, MachineType Type)> read = [];
+        sheet.ReadEach(rows, row =>
         {
-            Figures = MachineFigures.Of(type, Total(row, _cores, Counts), disks, sheet.Currency!),
-            Local = local,
-            VolumeBandwidth = Stated(row, _volumeBandwidth, Speeds) ?? type.VolumeBandwidth,
-            VolumeIops = Stated(row, _volumeIops, Counts) ?? type.VolumeIops,
-        };
+            if (Read(row) is { } type)
+                read.Add((row, type));
+        });
+        List<MachineType> types = [];
+        foreach (IGrouping<string, (Row Row, MachineType Type)> alike in read.GroupBy(one => one.Type.Name, StringComparer.Ordinal))
+        {
+            (Row first, MachineType type) = alike.First();
+            if (alike.FirstOrDefault(other => other.Type != type).Row is not { } second)
+            {
+                types.Add(type);
+                continue;
+            }
+            string predicate = $"is listed twice with different figures, also in line {first.Line}; rename or remove one";
+            sheet.Notes.LeaveOut(sheet.Bad(second, columns.Name, predicate).Errors[0]);
+        }
+        return types;
     }
 
-    private static bool Says(Cell cell, string word) => cell.Text.Contains(word, StringComparison.OrdinalIgnoreCase);
+    [GeneratedRegex(@"\b(?:(?:lp)?ddr[2-6]x?(?:[- ][0-9]{4}\b(?!\s*[mg]i?b))?(?:\s?(?:mhz|mt/s))?|[0-9]{4}\s?(?:mhz|mt/s)"
+        + @"|(?:non-|on-die )?ecc|reg(?:istered)?|(?:l?r|u|so-?)?dimms?|(?:sd)?ram|memory|total|of)\b", Phrase.Loosely, Phrase.TimeoutMs)]
+    private static partial Regex MemoryDetails();
 
-    private double? Total(Row row, int column, ListUnits units) => Sheet.CountIn(row[column]) * sheet.Positive(row, column, units);
+    [GeneratedRegex(@"\bup\s*to\b", Phrase.Loosely, Phrase.TimeoutMs)]
+    private static partial Regex UpTo();
 
-    /// <summary>Guess: a quarter of a burst is sustained.</summary>
-    private Rated? Stated(Row row, int column, ListUnits units) => sheet.Positive(row, column, units) switch
+    [GeneratedRegex(@"\b(?:iops|disks?|drives?)\b", Phrase.Loosely, Phrase.TimeoutMs)]
+    private static partial Regex Things();
+
+    private MachineType? Read(Row row)
     {
-        null => null,
-        { } burst when Says(row[column], "up to") && units != Times => new Rated(burst / 4, burst / 16, burst, IsGuess: true),
-        { } stated => Rated.Exact(stated),
+        if (!HasPrice(row[columns.Price]))
+        {
+            sheet.Note("rows without a price are left out", row, columns.Price);
+            return null;
+        }
+        if (row[columns.Name].Text.Length is 0 or > NameMax)
+            throw sheet.Bad(row, columns.Name, $"is no name; give each machine one of at most {NameMax} characters");
+        marks.RequireKnownProcessor(row);
+        (bool bursts, bool isArm) = (marks.Bursts(row), marks.IsArm(row));
+        (bool burstsUnasked, bool isArmUnasked) = (bursts && !Admits(MachineTrait.Bursting, row), isArm && !Admits(MachineTrait.Arm, row));
+        if (burstsUnasked || isArmUnasked)
+            return null;
+        ListedPrice price = columns.Prices.Read(row, columns.Price);
+        if (price.Amount == 0)
+            throw sheet.Bad(row, columns.Price, "is no price above 0");
+        bool shares = !bursts && marks.Shares(row);
+        if (shares)
+            sheet.Notes.Add("shared vCPUs are counted in full, although other customers may slow them down", row[columns.Name].Shown);
+        return Machine(row, price, new MachineFigures { Bursts = bursts, IsArm = isArm, Shares = shares });
+    }
+
+    private MachineType Machine(Row row, ListedPrice price, MachineFigures figures)
+    {
+        (int threads, int? cores) = Processors(row, figures.IsArm);
+        bool hasSiblings = threads > (cores ?? (figures.IsArm ? threads : 1));
+        int used = Math.Min(ThreadsMax, hasSiblings ? threads - (threads % 2) : threads);
+        NetworkCell? network = NetworkCell.Read(Cell(row, columns.Network));
+        var type = new MachineType(PrintableText.Of(row[columns.Name].Text), used, Memory(row), Nic(network, used), price.Monthly)
+        {
+            HasSiblings = hasSiblings,
+        };
+        DiskCell? disks = Disks(row);
+        DiskOffer? local = disks is null ? null
+            : Local(row, disks, type.Name) with { IsErasedByStop = marks.ErasesDisks(row, price.TimesAMonth > 1) };
+        type = type with
+        {
+            VolumeBandwidth = Stated(row, columns.VolumeBandwidth, DiskSpeeds) ?? type.VolumeBandwidth,
+            VolumeIops = Stated(row, columns.VolumeIops, Counts) ?? type.VolumeIops,
+            Local = local is { IsErasedByStop: true } && !Admits(MachineTrait.ErasedDisks, row) ? null : local,
+        };
+        figures = figures with { Threads = threads, Cores = cores, Network = network, Disks = disks, Local = local, Price = price };
+        return type with { Figures = figures.Of(type) };
+    }
+
+    /// <summary>Whether the user allows a trait. Either way, a note says what follows.</summary>
+    private bool Admits(MachineTrait trait, Row row)
+    {
+        bool isAllowed = allowed.Contains(trait);
+        string option = $"unless you add --allow {ListChoices.Word(trait)}";
+        sheet.Notes.Add((trait, isAllowed) switch
+        {
+            (MachineTrait.Bursting, false) => $"machines whose cores only burst are left out {option}",
+            (MachineTrait.Bursting, true) => "bursting cores are counted in full, although a steady load slows them down or costs extra",
+            (MachineTrait.Arm, false) => $"machines with Arm processors are left out {option}",
+            (MachineTrait.Arm, true) => "the costs of the scenario are used for Arm processors, too; calibrate one before you order",
+            (_, false) => $"local disks that a stop erases are not used {option}",
+            _ => "stopping one of these machines loses the data on its local disks",
+        }, row[columns.Name].Shown);
+        if (!isAllowed && trait != MachineTrait.ErasedDisks)
+            _excluding.Add(trait);
+        return isAllowed;
+    }
+
+    private Phrase Cell(Row row, int column) => new(sheet, row, column);
+
+    private (int Threads, int? Cores) Processors(Row row, bool isArm)
+    {
+        var ofThreads = ProcessorCell.Read(Cell(row, columns.Threads), isOfCores: false);
+        var ofCores = ProcessorCell.Read(Cell(row, columns.Cores), isOfCores: true);
+        int column = ofThreads == default && columns.Cores >= 0 ? columns.Cores : columns.Threads;
+        double? threads = ofThreads.Threads ?? ofCores.Threads ?? ofCores.Cores ?? ofThreads.Cores;
+        double? cores = ofCores.Cores ?? ofThreads.Cores ?? (threads / Cell(row, columns.ThreadsPerCore).Figure(Counts));
+        if (threads is not (>= 1 and <= 1e6 and double count) || !double.IsInteger(count))
+            throw sheet.Bad(row, column, "has no number of vCPUs or cores; write a whole number from 1 up");
+        if (cores > count || cores <= 0)
+            throw sheet.Bad(row, Math.Max(column, columns.Cores), $"does not suit {Counted.Of((int)count, "vCPU")}; correct one");
+        if (cores is null && !isArm)
+            sheet.Notes.Add("without a number of cores, two vCPUs are taken to share one core");
+        return ((int)count, cores is { } stated ? (int)Math.Ceiling(stated) : null);
+    }
+
+    private double Memory(Row row)
+    {
+        Phrase phrase = Cell(row, columns.Memory);
+        _ = phrase.Take(MemoryDetails());
+        return phrase.Size(Bytes.Example, isLarge: false) is (var count, > 0 and var each) ? (count ?? 1) * each
+            : throw phrase.Bad("has no size; write one above 0");
+    }
+
+    /// <summary>Without a figure, or with only that of a burst, the guess follows from the size of the machine.</summary>
+    private static Rated Nic(NetworkCell? network, int threads) => network switch
+    {
+        null => Rated.Guess(NicPerThread * threads).AtMost(Rated.Guess(125e6)),
+        { IsBurst: true } burst => Rated.Guess(NicPerThread * threads).AtMost(Rated.Exact(burst.Speed)),
+        { } stated => Rated.Exact(stated.Speed),
     };
 
-    /// <summary>"Up to" is a burst, and words such as "Moderate" are no figure. A node uses one of several cards.</summary>
-    private Rated Nic(Row row, int threads)
+    /// <summary>Guess: a quarter of a burst is sustained.</summary>
+    private Rated? Stated(Row row, int column, ListUnits units)
     {
-        var guess = Rated.Guess(NicPerThread * threads);
-        if (!row[_nic].Text.Any(char.IsAsciiDigit) || Stated(row, _nic, Speeds) is not { } stated)
-            return guess.AtMost(Rated.Guess(125e6));
-        return Says(row[_nic], "up to") ? guess.AtMost(Rated.Exact(stated.High)) : stated;
+        Phrase phrase = Cell(row, column);
+        bool isBurst = phrase.Take(UpTo()) && units != Times;
+        _ = phrase.Take(Things());
+        return phrase.Figure(units) is not { } figure ? null
+            : isBurst ? new Rated(figure / 4, figure / 16, figure, IsGuess: true) : Rated.Exact(figure);
+    }
+
+    /// <summary>The disks of a machine, with their number from whichever column has it.</summary>
+    private DiskCell? Disks(Row row)
+    {
+        if (DiskCell.Read(sheet, row, columns.Disk, row[columns.DiskType].Text) is not { } disks)
+            return null;
+        if (row[columns.DiskCount].IsMissing)
+            return disks;
+        double count = Stated(row, columns.DiskCount, Counts)?.Value ?? 0;
+        if (count > DisksMax || !double.IsInteger(count) || count != (disks.Count ?? count))
+            throw sheet.Bad(row, columns.DiskCount, $"does not suit {row[columns.Disk].Shown}; write a number up to {DisksMax}");
+        bool isSum = disks.Count is null && sheet.HeaderOf(columns.Disk).Contains("total", StringComparison.OrdinalIgnoreCase);
+        return count == 0 ? null : disks with { Count = (int)count, Each = isSum ? disks.Each / count : disks.Each };
     }
 
     /// <summary>Without a bandwidth, the guess is its random writes of 4 KiB, or else that of SATA.</summary>
-    private DiskOffer? Local(Row row, string machine)
+    private DiskOffer Local(Row row, DiskCell disks, string machine)
     {
-        if (!row[_diskSize].Text.Any(char.IsAsciiDigit) || row[_diskSize].Text == "0"
-            || sheet.Positive(row, _diskSize, Bytes) is not { } each)
-            return null;
-        if (Says(row[_diskSize], "+") || Says(row[_diskSize], "raid"))
-            throw sheet.Bad(row, _diskSize, "is not one kind of disk; write the usable size of the one that holds the ledger");
-        // A size before its parts in brackets is their sum.
-        int count = Says(row[_diskSize], "(") ? Sheet.CountIn(row[_diskSize])
-            : (int)Math.Min(99, sheet.Figure(row, _disks, Counts) ?? Sheet.CountIn(row[_diskSize]));
-        bool spins = Says(row[_diskSize], "hdd");
-        var guessed = Rated.Guess(sheet.Positive(row, _writes, Counts) * 4_096 ?? count * (spins ? 120e6 : 400e6));
-        var speed = DiskSpeed.Of(Stated(row, _diskBandwidth, Speeds) ?? guessed, Stated(row, _reads, Counts), null,
-            Stated(row, _sync, Times) ?? (spins ? VolumeRows.SpinningSync : null));
-        bool isErased = Says(row[_erased], "yes");
-        return count == 0 || (isErased && !choices.Allowed.Contains(MachineTrait.ErasedDisks)) ? null
-            : new DiskOffer($"the disk of {machine}", count, count * each, speed, Price: 0) { IsSpinning = spins, IsErasedByStop = isErased };
+        int count = disks.Usable(disks.Count ?? 1);
+        var guessed = Rated.Guess(Stated(row, columns.Writes, Counts)?.Value * 4_096 ?? count * (disks.IsSpinning ? 120e6 : 400e6));
+        var speed = DiskSpeed.Of(Stated(row, columns.DiskBandwidth, DiskSpeeds) ?? guessed, Stated(row, columns.Reads, Counts), null,
+            Stated(row, columns.Sync, Times) ?? (disks.IsSpinning ? VolumeRows.SpinningSync : null));
+        return new DiskOffer($"the disk of {machine}", count, count * disks.Each, speed, Price: 0) { IsSpinning = disks.IsSpinning };
     }
 }

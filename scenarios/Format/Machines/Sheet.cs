@@ -1,119 +1,134 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Aurigraph.Scenarios.Tables;
 
 namespace Aurigraph.Scenarios.Machines;
 
-/// <summary>A price list whose columns are found by name. Units, currency and period may stand in a cell or in its header. A column with
-/// the index -1 is missing, and all its cells are empty. Every reader throws a <see cref="TableException"/> for a bad cell.</summary>
+/// <summary>A price list whose columns are found by name. A column with the index -1 is missing, and all its cells are empty.</summary>
 internal sealed partial class Sheet(Table table)
 {
-    private const double FigureMax = 1e17;
-    private const double PriceMax = 1e12;
+    private const int NamesShown = 30;
 
     private readonly HashSet<int> _used = [];
     private readonly Dictionary<int, NumberForm> _forms = [];
-    private int? _currency;
-    private int? _period;
+    private readonly Dictionary<int, string> _statedUnits = [];
+    private readonly Dictionary<(int Column, ListUnits Units), (string Name, double? Size)> _headers = [];
 
     public IReadOnlyList<Row> Rows => table.Rows;
 
-    /// <summary>The currency of all prices so far; null before the first.</summary>
-    public string? Currency { get; set; }
+    /// <summary>The indexes of its columns.</summary>
+    public IEnumerable<int> Columns => Enumerable.Range(0, table.Header?.Extent ?? 0);
 
-    /// <summary>The names of the columns that nobody has asked for.</summary>
-    public IEnumerable<string> Unused => Columns.Except(_used).Select(table.NameOf);
+    /// <summary>The columns that nobody has asked for.</summary>
+    public IEnumerable<int> Unused => Columns.Except(_used);
 
-    private IEnumerable<int> Columns => Enumerable.Range(0, table.Header?.Extent ?? 0);
+    /// <summary>What was left out or assumed so far.</summary>
+    public ListNotes Notes { get; } = new(table.LeftOut);
 
-    /// <summary>The factor before a figure, such as the 2 of <c>2 x 960 GB</c>.</summary>
-    public static int CountIn(Cell cell) => int.TryParse(Prefix().Match(cell.Text).Groups["count"].Value, out int count) ? count : 1;
+    /// <summary>The name of a column for messages.</summary>
+    public string NameOf(int column) => table.NameOf(column);
 
-    /// <summary>The column with the first of some names that the header has, apart from a unit of one kind.</summary>
-    public int Find(ListUnits units, params string[] names) => Take(names, units.Without);
+    /// <summary>The names of some columns for messages.</summary>
+    public string Names(IEnumerable<int> columns) => ListNotes.Some([.. columns.Select(column => $"`{NameOf(column)}`")], NamesShown);
 
-    /// <summary>The same, apart from a currency and a period. Those alone stand for <c>price</c>.</summary>
-    public int FindPrice(params string[] names) => Take(names, words =>
-        words is ["per"] or [] ? words : words.Where(word => word != "in" && !Money.IsOfPrice(word)).DefaultIfEmpty("price"));
+    /// <summary>The header of a column with its unit; only the unit if the user stated one.</summary>
+    public string HeaderOf(int column) => _statedUnits.GetValueOrDefault(column) ?? table.HeadingOf(column).Text;
 
-    /// <summary>The same, for names that include their units and period.</summary>
-    public int FindWhole(params string[] names) =>
-        Take(names, words => words.Where(word => word != "price" && Money.CurrencyIn(word) is null));
+    /// <summary>The size of the unit that the header of a column names; null if it names none.</summary>
+    public double? UnitOf(int column, ListUnits units) => Split(column, units).Size;
 
-    /// <summary>Returns a column that was found, and otherwise throws.</summary>
-    public int Require(string example, int column) => column >= 0 ? column
-        : throw new TableException(table.Start.Error($"the header has no column such as `{example}`; add one, or rename yours"));
+    /// <summary>The column that the user means by a text, whatever its letter case and punctuation; -1 if there is none.</summary>
+    public int IndexOf(string header) => table.IndexOf(header) is >= 0 and int exact ? exact
+        : Columns.FirstOrDefault(column => ListUnits.Plain(table.HeadingOf(column).Text) == ListUnits.Plain(header), -1);
 
-    /// <summary>A figure that is not negative, without a leading factor or "up to"; null for an empty cell.</summary>
-    public double? Figure(Row row, int column, ListUnits units)
+    /// <summary>The unused columns that have one of some names, apart from a unit, in the order of the names.</summary>
+    /// <param name="units">The units that may follow a name.</param>
+    /// <param name="names">The names, separated by commas.</param>
+    public IEnumerable<int> Named(ListUnits units, string names) =>
+        names.Split(',').Select(ListUnits.Plain).SelectMany(name => Unused.Where(column => Split(column, units).Name == name));
+
+    /// <summary>Marks the first of some columns as used, and returns it; -1 if there is none.</summary>
+    public int Use(IEnumerable<int> columns)
     {
-        if (row[column].IsMissing)
-            return null;
-        (double number, string unit) = Number(row, column, Bare, units.Example);
-        double size = (unit.Length > 0 ? units.SizeOf(unit) : units.SizeIn(table.HeadingOf(column).Text)) ?? throw Bad(row, column,
-            $"has {(unit.Length > 0 ? "an unknown" : "no")} unit; write for example `{units.Example}`, or name the unit in the header");
-        return number * size <= FigureMax ? number * size : throw Bad(row, column, $"is too large; write for example `{units.Example}`");
+        int first = columns.FirstOrDefault(-1);
+        _used.Add(first);
+        return first;
     }
 
-    /// <summary>Like <see cref="Figure"/>, but 0 counts as empty.</summary>
-    public double? Positive(Row row, int column, ListUnits units) => Figure(row, column, units) is > 0 and double figure ? figure : null;
-
-    /// <summary>A price in <see cref="Currency"/>, for whatever period; null for an empty cell.</summary>
-    public double? Amount(Row row, int column)
+    /// <summary>Takes a unit from the user in place of what the header of a column says.</summary>
+    public void StateUnit(int column, string unit)
     {
-        if (row[column].IsMissing)
-            return null;
-        (double amount, string rest) = Number(row, column, Money.Bare, "0.25");
-        if (rest.Length > 0 || amount > PriceMax)
-            throw Bad(row, column, "is no price; write for example `0.25 USD/hour` or `180 EUR/month`");
-        string stated = row[_currency ??= FindWhole("currency")].Text;
-        string? code = stated.Length == 3 && stated.All(char.IsAsciiLetter) ? stated.ToUpperInvariant() : Money.CurrencyIn(stated);
-        string? ofHeader = Money.CurrencyIn(table.HeadingOf(column).Text);
-        // Many dollars share their sign.
-        string cell = (code ?? ofHeader) is [_, _, 'D'] ? row[column].Text.Replace('$', ' ') : row[column].Text;
-        string?[] named = [code, ofHeader, Money.CurrencyIn(cell)];
-        if (named.All(currency => currency is null))
-            throw Bad(row, column, "has no currency; name it in the cell, in the header, or in a column `currency`");
-        Currency ??= named.First(currency => currency is not null);
-        return named.OfType<string>().FirstOrDefault(currency => currency != Currency) is { } other
-            ? throw Bad(row, column, $"is in {other}, but the list is in {Currency}; convert all prices to one currency") : amount;
+        _statedUnits[column] = unit;
+        _headers.Clear();
     }
 
-    /// <summary>A price per month; null for an empty cell.</summary>
-    public double? Monthly(Row row, int column)
+    /// <summary>Whether a cell of a column has a digit.</summary>
+    public bool HasFigures(int column) => Rows.Any(row => row[column].Text.Any(char.IsAsciiDigit));
+
+    /// <summary>The value of a number in a cell. The other numbers of its column decide what <c>1,250</c> means.</summary>
+    /// <param name="row">The row of the cell.</param>
+    /// <param name="column">Its column.</param>
+    /// <param name="digits">The number as it is written.</param>
+    /// <param name="isCoarse">Whether three digits after a mark are thousands unless other numbers prove the opposite.</param>
+    /// <exception cref="TableException">It is no number, or can be read in two ways.</exception>
+    public double Number(Row row, int column, string digits, bool isCoarse)
     {
-        if (Amount(row, column) is not { } amount)
-            return null;
-        _period ??= FindWhole("per", "period", "billing", "unit");
-        string[] texts = [row[column].Text, row[_period.Value].Text, table.HeadingOf(column).Text];
-        return texts.SelectMany(Money.WordsOf).Select(Money.TimesAMonth).OfType<double>().Distinct().ToList() is [var times]
-            ? amount * times
-            : throw Bad(row, column, "needs one period; write `hour` or `month` in the cell, in the header, or in a column `per`");
+        // Most numbers can be read in only one way, which is much quicker.
+        if (digits is not [.., '.', _, _, _]
+            && double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double plain))
+            return plain;
+        if (Numeral.Of(digits) is not { } numeral || !double.IsFinite(numeral.Value('.')))
+            throw Bad(row, column, $"has `{digits}`, which is no number; write it without thousands separators");
+        if (numeral.OpenMark is not { } mark)
+            return numeral.Value('.');
+        NumberForm form = FormOf(column);
+        if (form.Doubt is null || isCoarse)
+            return numeral.Value(form.Doubt is null ? form.DecimalMark : Numeral.Other(mark));
+        throw Bad(row, column, $"may be {numeral.Plain(mark)} or {numeral.Plain(Numeral.Other(mark))}; "
+            + "write it without a thousands separator");
     }
+
+    /// <summary>The error of the whole list.</summary>
+    public TableError Error(string message) => table.Start.Error(message);
 
     /// <summary>The error of a cell. Its text comes before the predicate.</summary>
-    public TableException Bad(Row row, int column, string predicate) =>
-        new(row[column].Error($"{table.NameOf(column)}: {(row[column].Text.Length > 0 ? row[column].Shown : "the cell")} {predicate}"));
+    public TableException Bad(Row row, int column, string predicate) => new(row[column].Error($"{Place(row, column)} {predicate}"));
 
-    private static Cell Bare(Cell cell) => cell with { Text = Prefix().Replace(cell.Text, "", 1) };
+    /// <summary>Notes how a cell was read, together with other cells of the same topic.</summary>
+    public void Note(string topic, Row row, int column) => Notes.Add(topic, $"line {row.Line}, {Place(row, column)}");
 
-    [GeneratedRegex(@"^(?i:up to\s*)?(?:(?<count>[1-9][0-9]?)\s*[xX×*]\s*)?", RegexOptions.NonBacktracking)]
-    private static partial Regex Prefix();
-
-    private int Take(string[] names, Func<string[], IEnumerable<string>> nameOf)
+    /// <summary>Reads each of some rows. A row with a bad cell is left out with a note.</summary>
+    public void ReadEach(IEnumerable<Row> rows, Action<Row> read)
     {
-        string[] headers = [.. Columns.Select(column => string.Join(' ', nameOf(Money.WordsOf(table.HeadingOf(column).Text))))];
-        int found = names.Select(name => Array.IndexOf(headers, name)).FirstOrDefault(column => column >= 0, -1);
-        _used.Add(found);
-        return found;
+        foreach (Row row in rows)
+        {
+            try
+            {
+                read(row);
+            }
+            catch (TableException problem)
+            {
+                Notes.LeaveOut(problem.Errors[0]);
+            }
+        }
     }
 
-    private (double Number, string Unit) Number(Row row, int column, Func<Cell, Cell> bare, string example)
+    /// <summary>Numbers, but not factors or parts of names.</summary>
+    [GeneratedRegex(@"(?<![\p{L}0-9.,])(?>" + Phrase.Digits + @")(?!\s*[x×*])", Phrase.Loosely, Phrase.TimeoutMs)]
+    private static partial Regex Numbers();
+
+    private string Place(Row row, int column) =>
+        $"{NameOf(column)}: {(row[column].Text.Length > 0 ? row[column].Shown : "the empty cell")}";
+
+    private (string Name, double? Size) Split(int column, ListUnits units) =>
+        _headers.TryGetValue((column, units), out (string, double?) known) ? known
+            : _headers[(column, units)] = units.Split(HeaderOf(column));
+
+    private NumberForm FormOf(int column)
     {
-        if (!_forms.TryGetValue(column, out NumberForm? form))
-            _forms[column] = form = NumberForm.Of(table, table.Column(column).Select(bare), stated: null);
-        if (form.Doubt is { } doubt)
-            throw new TableException(doubt.Error($"{table.NameOf(column)}: {form.Readings}; write it without a thousands separator"));
-        return form.TryRead(bare(row[column]), out double number, out string unit) && number >= 0 ? (number, unit)
-            : throw Bad(row, column, $"is no number from 0 up; write for example `{example}`");
+        IEnumerable<Cell> numbers = Rows.Select(row => row[column]).Where(cell => cell.Text.Length <= Phrase.LengthMax)
+            .DistinctBy(cell => cell.Text).Take(MachineSelection.RowsMax)
+            .SelectMany(cell => Numbers().Matches(cell.Text).Select(number => cell with { Text = number.Value }));
+        return _forms.TryGetValue(column, out NumberForm? form) ? form : _forms[column] = NumberForm.Of(table, numbers, stated: null);
     }
 }

@@ -25,6 +25,9 @@ public sealed class Table
     /// <summary>The titles and comments above the table.</summary>
     internal IReadOnlyList<Heading> Titles { get; private init; } = [];
 
+    /// <summary>The errors of the rows that are not among the <see cref="Rows"/>.</summary>
+    internal IReadOnlyList<TableError> LeftOut { get; private init; } = [];
+
     /// <summary>The first cell, for errors about the whole table.</summary>
     public Cell Start => (Header ?? (Rows.Count > 0 ? Rows[0] : null))?[0] ?? new Cell(1, 1, "");
 
@@ -35,8 +38,21 @@ public sealed class Table
     public static Table Read(string text, IReadOnlyCollection<string> names)
     {
         ArgumentNullException.ThrowIfNull(text);
+        Table table = ReadList(text, cell => names.Any(name => TableHead.IsSame(name, cell)));
+        TableException.ThrowIfAny(table.LeftOut);
+        return table;
+    }
+
+    /// <summary>Reads a table whose rows do not depend on each other. Those with broken quotes or too many cells are <see cref="LeftOut"/>.
+    /// </summary>
+    /// <param name="text">The text of the file.</param>
+    /// <param name="isName">Whether a cell is the name of a column. The header is found by that.</param>
+    /// <exception cref="TableException">The text is no table, or is beyond a limit.</exception>
+    internal static Table ReadList(string text, Func<string, bool> isName)
+    {
         text = text.TrimStart('\uFEFF');
-        return Read(text, TableLines.SeparatorOf(text, mayBeOneColumn: false), names);
+        char separator = TableLines.SeparatorOf(text, mayBeOneColumn: false);
+        return Read(TableHead.Uncommented(text, separator, isName), separator, isName);
     }
 
     /// <summary>Reads a table of values, with or without a header.</summary>
@@ -48,9 +64,10 @@ public sealed class Table
     {
         text = text.TrimStart('\uFEFF');
         char separator = TableLines.SeparatorOf(text, mayBeOneColumn);
-        return Read(text, mayBeOneColumn && separator == ',' && IsOneColumnWithCommas(text, decimalMark) ? TableLines.NoSeparator
-            : separator,
-            null);
+        bool isOneColumn = mayBeOneColumn && separator == ',' && IsOneColumnWithCommas(text, decimalMark);
+        Table table = Read(text, isOneColumn ? TableLines.NoSeparator : separator, null);
+        TableException.ThrowIfAny(table.LeftOut);
+        return table;
     }
 
     /// <summary>The index of the first column with a name, whatever its letter case and spaces; -1 if there is none.</summary>
@@ -84,13 +101,13 @@ public sealed class Table
         return cells.Count(TableHead.IsValue) * 2 > cells.Length;
     }
 
-    private static Table Read(string text, char separator, IReadOnlyCollection<string>? names)
+    private static Table Read(string text, char separator, Func<string, bool>? isName)
     {
         List<Row> rows = WithoutEmptyColumns(TableLines.Read(text, separator));
         if (rows.Count == 0)
             return new Table(separator, null, []);
-        (int index, int first) =
-            names is null ? TableHead.ByValues(rows) : (TableHead.ByNames(rows, names), TableHead.ByNames(rows, names));
+        int? named = isName is null ? null : TableHead.ByNames(rows, isName);
+        (int index, int first) = named is { } at ? (at, at) : TableHead.ByValues(rows);
         IReadOnlyList<Cell> comments = TableLines.CommentsAbove(text, rows[first].Line);
         Row? header = index < 0 ? Commented(comments, separator, rows[first]) : rows[index];
         List<Row> body = rows[(index < 0 ? first : first + 1)..];
@@ -98,16 +115,22 @@ public sealed class Table
         body.RemoveAll(row => row == units || (header is not null && row.Extent > 1 && IsRepeat(header, row)));
         while (body.Count > 1 && TableHead.IsTotal(body[^1]))
             body.RemoveAt(body.Count - 1);
-        TableException.ThrowIfAny([.. body.Prepend(header).Select(row => row?.Flaw).OfType<TableError>().Take(TableException.ErrorsMax)]);
+        if (header?.Flaw is { } flaw)
+            throw new TableException(flaw);
+        List<TableError> leftOut = [.. body.Select(row => row.Flaw).OfType<TableError>()];
+        body.RemoveAll(row => row.Flaw is not null);
         if (body.Count > 1 && header is not null && body.TrueForAll(row => row.Extent > header.Cells.Count))
             throw new TableException(header[0].Error("every row has more cells than the header; name each column, "
                 + "and put quotes around numbers with commas"));
         if (body.Count > 0)
-            TableException.ThrowIfAny([.. LongRows(header ?? body[0], body, separator, header is not null).Take(TableException.ErrorsMax)]);
+            leftOut.AddRange(LongRows(header ?? body[0], body, separator, header is not null));
+        HashSet<int> lines = [.. leftOut.Select(error => error.Line)];
+        body.RemoveAll(row => lines.Contains(row.Line));
         IEnumerable<string> titles = rows.Take(first).Select(row => string.Join(' ', row.Filled.Select(cell => cell.Text)));
         return new Table(separator, header, body)
         {
             _units = units,
+            LeftOut = leftOut,
             Titles = [.. titles.Concat(comments.Select(c => c.Text)).Select(title => new Heading(title))],
         };
     }

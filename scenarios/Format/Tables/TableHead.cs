@@ -12,12 +12,26 @@ internal static partial class TableHead
     public static bool IsValue(Cell cell) => cell.Text.Length is > 0 and <= 100 && !IsAddress(cell.Text)
         && (cell.IsMissing || (Numeral.Of(cell.Text) is { } number && Amount.Of(number.Unit) is not null) || Value().IsMatch(cell.Text));
 
-    /// <summary>The index of the first row with two of some known names; else that of the first row with several cells.</summary>
-    public static int ByNames(IReadOnlyList<Row> rows, IReadOnlyCollection<string> names)
+    /// <summary>The index of the first row with the most known names, if it has two; else that of the first row with several
+    /// cells.</summary>
+    public static int ByNames(IReadOnlyList<Row> rows, Func<string, bool> isName)
     {
         List<Row> top = [.. rows.Take(TitlesMax)];
-        int named = top.FindIndex(row => row.Cells.Count(cell => names.Any(name => IsSame(name, cell.Text))) >= 2);
-        return named >= 0 ? named : Math.Max(0, top.FindIndex(row => row.Filled.Count() > 1));
+        List<int> names = top.ConvertAll(row => row.Filled.Count(cell => isName(cell.Text)));
+        return names.Max() >= 2 ? names.IndexOf(names.Max()) : Math.Max(0, top.FindIndex(row => row.Filled.Count() > 1));
+    }
+
+    /// <summary>Keeps a header that begins with <c>#</c>, and the numbered rows below it, from being taken for comments.</summary>
+    public static string Uncommented(string text, char separator, Func<string, bool> isName)
+    {
+        Match[] top = [.. Lines().Matches(text).Take(TitlesMax)];
+        int Names(Match line) => line.Value.Split(separator).Take(TableLines.ColumnsMax).Count(cell => isName(cell.Trim('#', '"', ' ')));
+        // Of lines with as many names, the one that is no comment is the header.
+        if (top.OrderBy(line => line.Value[0] == '#').MaxBy(Names) is not { Value: ['#', var second, ..] } header || Names(header) < 3)
+            return text;
+        string below = text[(header.Index + 1)..];
+        return text[..header.Index]
+            + (second == separator ? " #" + NumberedRow().Replace(below, row => $"\n {row.Value[1..]}") : $" {below}");
     }
 
     /// <summary>The index of the header, -1 if there is none, and the index of the first row that is no title.</summary>
@@ -80,8 +94,15 @@ internal static partial class TableHead
     private static partial Regex Value();
 
     [GeneratedRegex(@"^(?:\(.*\)|\[.*\]|(?:in )?(?:[nu\u00b5\u03bcm]?s(?:ec)?|(?:nano|micro|milli)?seconds|min|h|%|utc|[trq]ps|per \w+"
-        + @"|\w* ?/ ?(?:s|sec|min|h)|hh:mm.*|yyyy.*))$", RegexOptions.IgnoreCase | RegexOptions.NonBacktracking)]
+        + @"|\w* ?/ ?(?:s|sec|min|h)|hh:mm.*|yyyy.*|[mgt]i?b|[mg]b(?:it|ps)|(?:[$€£]|usd|eur|gbp|chf)(?: ?/ ?\w+)?))$",
+        RegexOptions.IgnoreCase | RegexOptions.NonBacktracking)]
     private static partial Regex UnitName();
+
+    [GeneratedRegex("[^\r\n]+", RegexOptions.NonBacktracking)]
+    private static partial Regex Lines();
+
+    [GeneratedRegex("\n#[0-9]", RegexOptions.NonBacktracking)]
+    private static partial Regex NumberedRow();
 
     [GeneratedRegex("^(?:(?:grand )?totals?|sum|summe|gesamt|average|mean):?$", RegexOptions.IgnoreCase | RegexOptions.NonBacktracking)]
     private static partial Regex TotalName();

@@ -88,6 +88,7 @@ public sealed class PlanCommandTests : IDisposable
     [InlineData("--fix", "deployment", "business-1 is the only node that admits transactions, which contradicts --survive")]
     [InlineData("--prices", "none.csv", "name a CSV file")]
     [InlineData("--machines", "azure", "or the list `aws`")]
+    [InlineData("--allow", "arm", "name one with --machines")]
     [InlineData("--release", "all", "`validators`, `signatures` or `archives`")]
     [InlineData("--confidence", "120%", "a share from 10% to 100%")]
     [InlineData("--horizon", "0h", "--horizon 48h")]

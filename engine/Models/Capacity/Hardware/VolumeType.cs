@@ -64,9 +64,12 @@ public sealed record VolumeType(string Name, double PricePerGiB)
     /// <summary>The fewest volumes that have a size and a speed together; null if a machine cannot attach so many.</summary>
     /// <param name="bytes">The size.</param>
     /// <param name="bandwidth">Bytes per second.</param>
-    /// <param name="reads">Random reads per second. They are provided only if operations are sold.</param>
+    /// <param name="reads">Random reads per second. Flash provides them only if operations are sold.</param>
     internal DiskOffer? Providing(double bytes, double bandwidth, double reads)
     {
+        // A volume of hard disks counts each separate request as 1 MiB of its bandwidth.
+        if (IsSpinning)
+            bandwidth += reads * MiB;
         double forReads = IopsPrices.Count > 0 ? reads / (IopsMax ?? double.PositiveInfinity) : 0;
         double count = Math.Ceiling(Math.Max(Math.Max(bytes / GiB / GiBMax, bandwidth / MiB / Fastest.Value), forReads));
         if (count > AttachedMax)
@@ -77,13 +80,24 @@ public sealed record VolumeType(string Name, double PricePerGiB)
         Rated speed = Fastest.AtMost(Rated.Exact(SpeedOf(size, wanted, iops)));
         double price = (size * PricePerGiB) + IopsPrice(iops ?? 0) + (Math.Max(0, speed.Value - IncludedMiBs) * (PricePerMiBs ?? 0));
         Rated? allReads = iops is { } each ? Rated.Exact(each * count) : null;
-        var together = DiskSpeed.Of(speed.Times(count * MiB), allReads, ReadSeconds, SyncSeconds);
+        DiskSpeed together = IsSpinning ? Spinning(speed, count, allReads)
+            : DiskSpeed.Of(speed.Times(count * MiB), allReads, ReadSeconds, SyncSeconds);
         return new DiskOffer(Name, (int)count, count * size * GiB, together, count * price)
         {
             IsSpinning = IsSpinning,
             Provisioned = Invariant($"{size:N0} GiB") + (iops > IncludedIops && IopsPrices.Count > 0 ? Invariant($", {iops:N0} IOPS") : "")
                 + (speed.Value > IncludedMiBs && PricePerMiBs is not null ? Invariant($", {speed.Value:N0} MiB/s") : ""),
         };
+    }
+
+    /// <summary>A sync or a random read takes as long as 1 MiB does, unless the seek takes longer (EC2 user guide, HDD volumes).</summary>
+    private DiskSpeed Spinning(Rated mibsEach, double count, Rated? statedReads)
+    {
+        Rated AtLeastOneMiB(Rated seconds) => new(Math.Max(seconds.Value, 1 / mibsEach.Value), Math.Max(seconds.Low, 1 / mibsEach.High),
+            Math.Max(seconds.High, 1 / mibsEach.Low), mibsEach.IsGuess || (seconds.IsGuess && seconds.High > 1 / mibsEach.Low));
+        Rated reads = mibsEach.Times(count);
+        return new DiskSpeed(
+            reads.Times(MiB), reads.AtMost(statedReads ?? reads), AtLeastOneMiB(ReadSeconds ?? SyncSeconds), AtLeastOneMiB(SyncSeconds));
     }
 
     /// <summary>Syncs that follow each other without a pause are operations, too.</summary>
