@@ -12,12 +12,14 @@ internal sealed partial class ResourceList
     private readonly ExperimentDefinition _experiment;
     private readonly IReadOnlyList<Container> _containers;
     private readonly double _running;
+    private readonly QuotaYield?[] _quotaYields;
 
     private ResourceList(Layout layout)
     {
         _layout = layout;
         _experiment = layout.Experiment;
         _containers = layout.Containers;
+        _quotaYields = [.. _containers.Select((_, c) => QuotaYield.Of(layout, c))];
         _running = _experiment.Pauses is { } pauses
             ? pauses.Every.Mean.Seconds / Math.Max(1e-9, (pauses.Every.Mean + pauses.Length.Mean).Seconds) : 1;
     }
@@ -82,13 +84,13 @@ internal sealed partial class ResourceList
         Resource = Resources.VerificationCpu,
         Law = "verification",
         Keys = ["deployment.containers[].cores", "crypto.verify", "crypto.scheme", "machine.cryptoSpeed"],
-        Use = d => containers.Max(c => d.Cores(c, Work.Verification, true) / CoresOf(c)),
-        Where = d => Alike(Scarcest(containers, c => d.Cores(c, Work.Verification, true) / CoresOf(c))),
+        Use = d => containers.Max(c => d.Cores(c, Work.Verification, true) / CoresOf(d, c)),
+        Where = d => Alike(Scarcest(containers, c => d.Cores(c, Work.Verification, true) / CoresOf(d, c))),
         Formula = d =>
         {
-            int c = Scarcest(containers, x => d.Cores(x, Work.Verification, true) / CoresOf(x));
+            int c = Scarcest(containers, x => d.Cores(x, Work.Verification, true) / CoresOf(d, x));
             double checks = d.Cores(c, Work.Verification, true) * 1e9 / d.Tps / _experiment.Costs.VerifySignatureNs;
-            return $"{Figures.Cores(CoresOf(c))} / ({Figures.Number(checks)} checks per transaction x "
+            return $"{CoresText(d, c)} / ({Figures.Number(checks)} checks per transaction x "
                 + $"{Time(_experiment.Costs.VerifySignatureNs)})";
         },
     };
@@ -120,12 +122,12 @@ internal sealed partial class ResourceList
             Law = law,
             BoundsCommits = !withFollowing || follows,
             Keys = ["deployment.containers[].cores", "crypto.verify", "batching.maxDelay", "machine.coreSpeed"],
-            Use = d => pools.Max(c => d.Cores(c, withFollowing) / CoresOf(c)),
-            Where = d => Alike(Scarcest(pools, c => d.Cores(c, withFollowing) / CoresOf(c))),
+            Use = d => pools.Max(c => d.Cores(c, withFollowing) / CoresOf(d, c)),
+            Where = d => Alike(Scarcest(pools, c => d.Cores(c, withFollowing) / CoresOf(d, c))),
             Formula = d =>
             {
-                int c = Scarcest(pools, x => d.Cores(x, withFollowing) / CoresOf(x));
-                return $"{Figures.Cores(CoresOf(c))} / {Split(d, [c], withFollowing)}";
+                int c = Scarcest(pools, x => d.Cores(x, withFollowing) / CoresOf(d, x));
+                return $"{CoresText(d, c)} / {Split(d, [c], withFollowing)}";
             },
         };
     }
@@ -241,6 +243,12 @@ internal sealed partial class ResourceList
             .Select(p => $"{Time(p.Nanoseconds)} {p.Work.ToString().ToLowerInvariant()}");
         return $"({string.Join(" + ", parts)}) per transaction";
     }
+
+    /// <summary>Seconds of work that a saturated container does per second.</summary>
+    private double CoresOf(Demand demand, int container) => CoresOf(container) * (_quotaYields[container]?.At(demand) ?? 1);
+
+    private string CoresText(Demand demand, int container) => Figures.Cores(CoresOf(container))
+        + (_quotaYields[container]?.At(demand) is < 1 and var speed ? $" x {Figures.Number(speed)} for busy sibling threads" : "");
 
     private double CoresOf(int container)
     {

@@ -32,13 +32,7 @@ public sealed record HostCoresSettings
 
     /// <summary>The speed of work while a number of threads run work of containers.</summary>
     /// <param name="running">Busy threads; 0 counts as 1.</param>
-    internal double SpeedWith(int running)
-    {
-        double busy = Math.Min(Cores, Math.Max(1, running) + Reserved);
-        double shared = (2 * busy) - Cores;
-        double each = SmtYield == 1 || shared <= 0 ? 1 : ((Cores - busy) + (shared * SmtYield)) / busy;
-        return each * ThreadShare;
-    }
+    internal double SpeedWith(int running) => HyperThreading.Speed(Cores, SmtYield, Math.Max(1, running) + Reserved) * ThreadShare;
 
     /// <summary>Throws if a value is out of range.</summary>
     /// <exception cref="ArgumentException">The message names the value and its range.</exception>
