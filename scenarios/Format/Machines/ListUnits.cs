@@ -52,7 +52,10 @@ internal sealed partial class ListUnits
         // A single letter is a unit only after a number.
         string unit = _sizes.Keys.Where(name => name.Length > 1 && plain.EndsWith(name, StringComparison.Ordinal))
             .MaxBy(name => name.Length) ?? "";
-        return (plain[..^unit.Length], _sizes.TryGetValue(unit, out double size) ? size : null);
+        string bare = plain[..^unit.Length];
+        // A row of units may repeat the unit of the header.
+        return (bare.EndsWith(unit, StringComparison.Ordinal) ? bare[..^unit.Length] : bare,
+            _sizes.TryGetValue(unit, out double size) ? size : null);
     }
 
     [GeneratedRegex("B(?:yte)?(?:/s(?:ec)?|ps)", RegexOptions.ExplicitCapture, Phrase.TimeoutMs)]

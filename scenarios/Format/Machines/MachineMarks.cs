@@ -43,7 +43,8 @@ internal sealed partial class MachineMarks(Sheet sheet, MachineColumns columns)
         + @"|(?:standard[_ ])?b[0-9]+[a-z]*s(?:[_ ]v[0-9])?$)", Phrase.Loosely, Phrase.TimeoutMs)]
     private static partial Regex BurstingName();
 
-    [GeneratedRegex(@"(?<!(?:non|not|no)[- ]?)\bburst|^variable$|^base performance|\bshared[- ]core", Phrase.Loosely, Phrase.TimeoutMs)]
+    [GeneratedRegex(@"(?<!(?:non|not|no|bps|bit/s|gbe)[- ]?)\bburst|^variable$|^base performance|\bshared[- ]core",
+        Phrase.Loosely, Phrase.TimeoutMs)]
     private static partial Regex Bursting();
 
     [GeneratedRegex(@"^0?[.,][0-9]", RegexOptions.ExplicitCapture, Phrase.TimeoutMs)]

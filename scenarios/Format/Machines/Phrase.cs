@@ -94,8 +94,8 @@ internal sealed partial class Phrase
             : $"has no unit; write for example `{units.Example}`, or name the unit in the header");
 
     /// <summary>The value of a quantity, without its factor.</summary>
-    public double Each(Quantity quantity, ListUnits units, bool isCoarse = false) =>
-        Number(quantity.Digits, isCoarse) * UnitOf(quantity, units) is <= FigureMax and double value ? value
+    public double Each(Quantity quantity, ListUnits units) =>
+        Number(quantity.Digits) * UnitOf(quantity, units) is <= FigureMax and double value ? value
             : throw Bad($"is too large; write for example `{units.Example}`");
 
     /// <summary>Reads the rest as one figure; null if it has none, or 0.</summary>
@@ -119,8 +119,10 @@ internal sealed partial class Phrase
     {
         Quantity[] found = TakeQuantities();
         RequireEnd(example);
+        Quantity WithThousands(Quantity size) => isLarge && UnitOf(size, ListUnits.Bytes) < 1e12
+            && Numeral.Of(size.Digits) is { OpenMark: { } mark } open ? size with { Digits = open.Plain(Numeral.Other(mark)) } : size;
         (int? Count, double Each)[] sizes = [.. found.Where(size => size is not { Digits: "0", Unit: "" })
-            .Select(size => (size.Count, Each(size, ListUnits.Bytes, isLarge && UnitOf(size, ListUnits.Bytes) < 1e12)))];
+            .Select(size => (size.Count, Each(WithThousands(size), ListUnits.Bytes)))];
         return sizes.OrderBy(size => size.Count ?? 0).ToArray() switch
         {
             [] => null,

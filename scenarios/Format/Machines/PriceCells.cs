@@ -47,7 +47,8 @@ internal sealed partial class PriceCells(Sheet sheet, int currencies, int period
         string[] header = Money.WordsOfHeader(sheet.HeaderOf(column));
         // Words that are not understood may be what seems to lack. The errors of their cells say more.
         if (sheet.Rows.Where(row => MachineRows.HasPrice(row[column]))
-            .All(row => Money.WordsOf(row[column].Text).Any(word => char.IsLetter(word[0]) && !Money.IsOfPrice(word))))
+            .All(row => Money.WordsOf(row[column].Text).Any(word => char.IsLetter(word[0]) && !Money.IsOfPrice(word)
+                && !IsFiller(word))))
             yield break;
         if (currencies < 0 && Money.CurrenciesIn(header).Length == 0 && !HasCurrency(sheet, column))
             yield return "currency";
@@ -96,6 +97,8 @@ internal sealed partial class PriceCells(Sheet sheet, int currencies, int period
     private static bool IsPriceWord(string word) => word is "price" or "prices" or "pricing" or "cost" or "costs" or "rate" or "fee"
         or "preis" or "kosten" or "prix" or "tarif" or "precio";
 
+    private static bool IsFiller(string word) => word is "or" or "max" or "net" or "netto" or "server" or "instance" or "machine";
+
     private static bool IsCountOfPeriods(string[] words, int at) =>
         char.IsAsciiDigit(words[at][0]) && at + 1 < words.Length && Money.TimesAMonth(words[at + 1]) is not null;
 
@@ -127,7 +130,7 @@ internal sealed partial class PriceCells(Sheet sheet, int currencies, int period
         string text = phrase.Rest;
         Match[] counts = phrase.TakeAll(CountOfPeriods()), amounts = phrase.TakeAll(Amounts());
         _ = phrase.Take(Once());
-        if (Money.WordsOf(phrase.Rest).Any(word => !Money.IsOfPrice(word) && word is not ("or" or "max" or "net" or "netto"))
+        if (Money.WordsOf(phrase.Rest).Any(word => !Money.IsOfPrice(word) && !IsFiller(word))
             || Odd().IsMatch(phrase.Rest)
             || counts.Any(count => Money.TimesAMonth(count.Groups["period"].Value.ToLowerInvariant()) is null))
             throw phrase.Bad("is no price; write for example `0.25 USD/hour` or `180 EUR/month`");

@@ -57,7 +57,8 @@ internal readonly partial record struct ProcessorCell(double? Threads, double? C
     }
 
     /// <summary>Clock rates and caches say nothing that a cost table could use. <see cref="MachineMarks"/> reads the other words.</summary>
-    [GeneratedRegex(@"\bfor an? [0-9hm ]+ burst\b|\b[0-9]+(?:[.,][0-9]+)?(?:\s*[-/\u2013]\s*[0-9]+(?:[.,][0-9]+)?)?\s*ghz\+?"
+    [GeneratedRegex(@"\bfor an? [0-9hm ]+ burst\b"
+        + @"|(?:(?<=^[0-9]+\s*)[x×]\s*|(?<![\p{L}0-9.,]))[0-9]+(?:[.,][0-9]+)?(?:\s*[-/\u2013]\s*[0-9]+(?:[.,][0-9]+)?)?\s*ghz\+?"
         + @"|\b[0-9]+\s*mb?\s+(?:l3\s+)?cache\b|\b[0-9]{2,3}\s?w\b|\((?:r|tm)\)"
         + @"|\b(?:shared|dedicated|physical|virtual|logical|burst(?:able|ing)?|turbo|boost|base|with|ht|smt|hyper-?threading"
         + @"|x86(?:[-_]64)?|x64|amd64|arm(?:64)?|aarch64|64-bit)\b", Phrase.Loosely, Phrase.TimeoutMs)]
@@ -71,7 +72,7 @@ internal readonly partial record struct ProcessorCell(double? Threads, double? C
 
     // A model such as i7-8700T or 7302 T has more digits than a number of threads.
     [GeneratedRegex(@"(?<![-0-9.,])(?:(?<factor>[1-8])\s*[x×*]\s*)?(?:(?<factor>[0-9]+(?:[.,][0-9]+)?)[\s-]*(?:x\s*)?(?:(?:amd|intel)\s+)?"
-        + @"(?:v-?cpus?|v-?cores?|threads?)|(?<factor>[0-9]{1,3})\s?t)\b", Phrase.Loosely, Phrase.TimeoutMs)]
+        + @"(?:v-?cpus?(?: cores?)?|v-?cores?|threads?)|(?<factor>[0-9]{1,3})\s?t)\b", Phrase.Loosely, Phrase.TimeoutMs)]
     private static partial Regex ThreadCount();
 
     [GeneratedRegex(@"(?<![-0-9.,])(?:(?<factor>[1-8])\s*[x×*]\s*)?(?:(?<factor>[0-9]+(?:\.[0-9]+)?|single|dual|quad|hexa|oct[ao])[\s-]*"

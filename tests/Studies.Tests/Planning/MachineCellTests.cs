@@ -37,6 +37,7 @@ public sealed class MachineCellTests
     [InlineData("480 GB x 3", 1.44e12, false)]
     [InlineData("3800 GB (2 * 1900 GB NVMe SSD)", 3.8e12, false)]
     [InlineData("2 x 1,900 GB", 3.8e12, false)]
+    [InlineData("1.920 GB", 1.92e12, false)]
     [InlineData("2 x 300 NVMe SSD", 600e9, false)]
     [InlineData("2 x 480 GB SATA", 960e9, false)]
     [InlineData("2 x 12 TB SATA", 24e12, true)]
@@ -63,6 +64,8 @@ public sealed class MachineCellTests
     [InlineData("2 x Intel Xeon Silver 4314 (16 cores each)", 32, false)]
     [InlineData("AMD Ryzen 7 PRO 8700GE Octa-Core", 8, false)]
     [InlineData("Intel Core i7-8700T, 6 cores / 12 threads", 12, true)]
+    [InlineData("4x2.5GHz", 4, true)]
+    [InlineData("6 vCPU Cores", 6, true)]
     [InlineData("4 dedicated vCPUs", 4, true)]
     public void Threads_are_told_from_the_model_of_a_processor(string cell, int threads, bool hasSiblings)
     {

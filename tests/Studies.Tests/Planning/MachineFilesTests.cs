@@ -79,6 +79,7 @@ public sealed class MachineFilesTests
     [InlineData("name,vCPUs,memory,price,currency,per\na,8,32 GB,4800,EUR,2 year\n", 200)]
     [InlineData("#,Model,Cores,RAM,Price per month\n#1,a,8,32 GB,€ 210\n", 210)]
     [InlineData("# name,vCPUs,memoryGiB,pricePerMonthUSD\na,8,32,80\n", 80)]
+    [InlineData("name,vCPUs,RAM (GB),price per month\n,-,GB,€\na,8,32,40\n", 40)]
     [InlineData("name,vCPUs,RAM,price\n,,GB,EUR/month\na,8,32,40\n", 40)]
     [InlineData("name,vCPUs,RAM,price\nb,8,32,768 GB,9 EUR/month\na,8,32 GB,40 EUR/month\n", 40)]
     public void The_name_and_the_monthly_price_are_found(string text, double price)
