@@ -70,7 +70,7 @@ internal static class DeploymentKeys
         new GroupShape("the volume of a container", VolumeSize, HostKeys.DiskBandwidth, HostKeys.SyncLatency, HostKeys.ReadIops,
             HostKeys.ReadLatency, HostKeys.QueueDepth) { Flow = true },
         "A volume of its own for each of these containers, instead of `disk`. The container neither uses nor fills the disk of its host.")
-    { DefaultNote = "none" };
+    { DefaultNote = "none: it shares the disk of its host" };
     public static readonly Key<string> DataPath = new("dataPath", TextShape.Folder,
         "The folder of the host at which `rollout` expects `volume` to be mounted. It sets no figure.") { DefaultNote = "none" };
     public static readonly Key<KeyValues> Storage = new("storage",

@@ -41,6 +41,12 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["deployment.hosts[].disk.queueDepth: from `costs`"] = "2",
         ["deployment.containers[].organisation: from `host`"] = "o",
         ["deployment.containers[].zone: from `host`"] = "z",
+        ["deployment.containers[].region: from `host`"] = "r",
+        ["deployment.containers[].volume.bandwidth: from `costs`"] = "7MB/s",
+        ["deployment.containers[].volume.syncLatency: from `costs`"] = "3ms",
+        ["deployment.containers[].volume.readIops: from `costs`"] = "700/s",
+        ["deployment.containers[].volume.readLatency: from `costs`"] = "3ms",
+        ["deployment.containers[].volume.queueDepth: from `costs`"] = "2",
         ["network.regions: those of its links, if the network is a separate file"] = "[a, b]",
         ["costs.diskReadBandwidth: `diskBandwidth` if this table sets it, else from `base`"] = "7MB/s",
         ["costs.stateBytesPerTransaction: from `base`, else the size of the accounts"] = "250B",
@@ -64,7 +70,9 @@ public sealed class DocumentedDefaultTests : IDisposable
     /// <summary>Keys whose default is held as "no value", so that only a run shows what it means.</summary>
     private static readonly string[] DecidedInTheRun =
     [
-        "deployment.containers[].networkHost",
+        "deployment.containers[].networkHost", "deployment.containers[].volume.bandwidth", "deployment.containers[].volume.syncLatency",
+        "deployment.containers[].volume.readIops", "deployment.containers[].volume.readLatency",
+        "deployment.containers[].volume.queueDepth",
         "deployment.hosts[].nic", "deployment.hosts[].disk", "deployment.hosts[].disk.bandwidth", "deployment.hosts[].disk.syncLatency",
         "deployment.hosts[].disk.readIops", "deployment.hosts[].disk.readLatency", "deployment.hosts[].disk.queueDepth",
         "costs.diskReadBandwidth", "costs.stateBytesPerTransaction", "workload.retry.timeout", "faults[].until",

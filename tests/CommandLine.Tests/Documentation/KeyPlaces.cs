@@ -4,9 +4,10 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 internal static class KeyPlaces
 {
     private const string Hosts = "deployment.hosts=[{ id: h, cores: 8, memory: 8GB }]";
-    private const string SitedHosts = "deployment.hosts=[{ id: h, cores: 8, memory: 8GB, organisation: o, zone: z }]";
+    private const string SitedHosts = "deployment.hosts=[{ id: h, cores: 8, memory: 8GB, organisation: o, zone: z, region: r }]";
     private const string Reads = "costs={ diskReadIops: 700/s, diskReadLatency: 3ms, diskQueueDepth: 2 }";
     private const string OnHost = "deployment.containers[0].host=h";
+    private const string Volume = "deployment.containers[0].volume={}";
     private const string Ends = "from: validator-1, to: validator-2";
     private const string Disk = "costs={ diskBandwidth: 7MB/s, diskSyncLatency: 3ms }";
 
@@ -19,6 +20,10 @@ internal static class KeyPlaces
         ("deployment.containers[].networkHost", null, [Hosts, OnHost]),
         ("deployment.containers[].organisation", null, [SitedHosts, OnHost]),
         ("deployment.containers[].zone", null, [SitedHosts, OnHost]),
+        ("deployment.containers[].region", null, [SitedHosts, OnHost]),
+        ("deployment.containers[].volume.read", null, [Hosts, OnHost, Volume, Reads, "storage.cache=64KB"]),
+        ("deployment.containers[].volume.queueDepth", null, [Hosts, OnHost, Volume, Reads, "storage.cache=64KB"]),
+        ("deployment.containers[].volume.", null, [Hosts, OnHost, Volume, Disk]),
         ("deployment.hosts[].disk.read", null, [Hosts, OnHost, Reads, "storage.cache=64KB"]),
         ("deployment.hosts[].disk.queueDepth", null, [Hosts, OnHost, Reads, "storage.cache=64KB"]),
         ("deployment.hosts[].", null, [Hosts, OnHost, Disk, "network={ nic: 9Mbps }"]),
