@@ -26,8 +26,8 @@ internal static class Blocks
     /// <summary>Exports may leave out empty blocks.</summary>
     private static bool IsNumbering(Table table, int column)
     {
-        double[] numbers = [.. table.Rows.Take(1_000).Select(row => Numeral.Of(row[column].Text) is { } number
-            ? number.Value(Numeral.Other(number.OpenMark ?? ',')) : double.NaN)];
+        double[] numbers = [.. table.Rows.Take(1_000).Select(row => Numeral.Of(row[column].Text)).OfType<Numeral>()
+            .Select(number => number.Value(Numeral.Other(number.OpenMark ?? ',')))];
         double[] steps = [.. numbers.Zip(numbers.Skip(1), (a, b) => b - a)];
         return steps.Count(step => Math.Abs(step) == 1) * 2 > steps.Length
             && (steps.All(step => step > 0) || steps.All(step => step < 0));

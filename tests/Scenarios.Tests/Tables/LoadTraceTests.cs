@@ -37,7 +37,7 @@ public class LoadTraceTests
         + ",0,2032-05-01T09:00:00Z,2032-05-01T09:00:01Z,900\n,0,2032-05-01T09:00:00Z,2032-05-01T09:00:02Z,8100\n"
         + ",0,2032-05-01T09:00:00Z,2032-05-01T09:00:03Z,900\n")]
     [InlineData("height,time,txs\n7,1900000000,55\n8,1900000002,1800\n9,1900000003,8000\n10,1900000003,100\n11,1900000004,900\n")]
-    [InlineData("block,time,txs\n10,1900000004,900\n9,1900000003,8100\n8,1900000002,1800\n7,1900000000,55\n")]
+    [InlineData("block,time,txs\n10,1900000004,900\n9,1900000003,8100\n8,1900000002,1800\nn/a,1900000000,55\n")]
     [InlineData("number,time,transactions\n1,0,900\n2,1,900\n3,2,8100\n4,3,900\n")]
     [InlineData("time  requests\n0  900\n1  900\n2 8100\n3  900\n")]
     public void An_ordinary_file_gives_its_load_without_a_word(string text)
