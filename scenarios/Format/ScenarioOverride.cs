@@ -143,15 +143,18 @@ internal sealed class ScenarioOverride
     /// replaced.</summary>
     private MappingNode? AsMapping(SourceNode? node, int depth)
     {
-        if (node is MappingNode map)
-            return map;
         Key? part = depth == 1 ? ScenarioKeys.Root.Keys.FirstOrDefault(k => k.Name == _segments[0] && k.Form is PartShape) : null;
+        if (node is MappingNode map)
+            return part?.Form is PartShape shape && _segments[1] != shape.Base?.Name ? shape.WithBase(map, part.Name, _context) : map;
         if (part is null)
             return Empty();
         ScalarNode? reference = node as ScalarNode ?? (part.Default is null ? null : Scalar(part.Default));
         if (reference is null)
             return Empty();
-        if (((PartShape)part.Form).Load(reference, part.Name, _context, out string name) is not MappingNode content)
+        if (_segments[1] == ((PartShape)part.Form).Base?.Name)
+            return Empty();
+        if (((PartShape)part.Form).Load(reference, part.Name, _context, out string name) is not MappingNode loaded
+            || ((PartShape)part.Form).WithBase(loaded, part.Name, _context) is not { } content)
             return null;
         bool named = ((PartShape)part.Form).HasName && content.Find("name") is null;
         return named

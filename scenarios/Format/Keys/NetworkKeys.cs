@@ -81,6 +81,12 @@ internal static class NetworkKeys
         "Bytes that a sender may queue for one peer and class of messages while the window is full.") { Default = "10MB" };
     public static readonly Key<KeyValues> Compression = new("compression", CompressionGroup, "Compression of messages.") { Default = "{}" };
 
-    public static readonly GroupShape Group = new("a network", Nic, Default, Local, Regions, LatencyMatrix, Links, Chunk, Window,
+    public static readonly Key<string> Base = new("base", TextShape.File,
+        "Network that supplies the missing keys, also those within `default` and `local`: a name from the catalog or a path.")
+    {
+        DefaultNote = "none",
+    };
+
+    public static readonly GroupShape Group = new("a network", Base, Nic, Default, Local, Regions, LatencyMatrix, Links, Chunk, Window,
         MessageBatching, PeerBuffer, Compression);
 }

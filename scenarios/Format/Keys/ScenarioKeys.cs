@@ -33,7 +33,8 @@ internal static class ScenarioKeys
     public static readonly Key<KeyValues> Deployment = new("deployment",
         new PartShape("deployments", "a deployment", DeploymentKeys.Group, DeploymentKeys.Name),
         "Containers and the nodes in them.") { IsRequired = true };
-    public static readonly Key<KeyValues> Network = new("network", new PartShape("networks", "a network", NetworkKeys.Group, null),
+    public static readonly Key<KeyValues> Network = new("network",
+        new PartShape("networks", "a network", NetworkKeys.Group, null) { Base = NetworkKeys.Base },
         "Links between containers.") { Default = "lan-10g" };
     public static readonly Key<KeyValues> Consensus = new("consensus", ConsensusKeys.Group,
         "Settings of the consensus protocol.") { Default = "{}" };

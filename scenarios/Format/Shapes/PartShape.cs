@@ -8,6 +8,9 @@ namespace Aurigraph.Scenarios.Shapes;
 /// <summary>Shape of a part of a scenario: a name from the catalog, a path, or the content itself.</summary>
 internal sealed class PartShape : Shape<KeyValues>
 {
+    /// <summary>A longer chain of bases is taken for a circle.</summary>
+    private const int BasesMax = 8;
+
     private readonly string _folder;
     private readonly string _noun;
     private readonly GroupShape _group;
@@ -25,6 +28,9 @@ internal sealed class PartShape : Shape<KeyValues>
 
     /// <summary>Whether the content has a key for the name from the catalog or of the file.</summary>
     public bool HasName => _name is not null;
+
+    /// <summary>The key by which the content names another part that supplies its missing keys; null if there is none.</summary>
+    public Key? Base { get; init; }
 
     /// <inheritdoc/>
     public override string Expected => $"the name or path of {_noun}, or its content";
@@ -50,6 +56,8 @@ internal sealed class PartShape : Shape<KeyValues>
             context.Errors.Add(content, path, $"this file is a complete scenario; {Expected} was expected");
             return false;
         }
+        if (content is MappingNode own)
+            content = WithBase(own, path, context);
         if (content is null || !TryReadContent(content, path, context, out value))
             return false;
         if (_name is not null && !value.Has(_name))
@@ -70,6 +78,34 @@ internal sealed class PartShape : Shape<KeyValues>
     /// <summary>Loads the content that a name or path refers to. Adds an error and returns null on failure.</summary>
     public SourceNode? Load(ScalarNode reference, string path, ReadContext context, out string name) =>
         context.Parts.Load(_folder, reference, path, context.Errors, out name);
+
+    /// <summary>Fills in the keys that content leaves to its <see cref="Base"/>. Adds an error and returns null on failure.</summary>
+    public MappingNode? WithBase(MappingNode content, string path, ReadContext context)
+    {
+        for (int depth = 0; Base is not null && content.Find(Base.Name) is ScalarNode reference; depth++)
+        {
+            SourceNode? loaded = depth < BasesMax ? Load(reference, $"{path}.{Base.Name}", context, out _) : reference;
+            if (loaded is not MappingNode lower)
+            {
+                string cause = $"{reference.Kind} is not {_noun}, or is its own base; name another";
+                if (loaded is not null)
+                    context.Errors.Add(reference, $"{path}.{Base.Name}", cause);
+                return null;
+            }
+            content = Over(content with { Entries = [.. content.Entries.Where(e => e.Key.Text != Base.Name)] }, lower, mergesGroups: true);
+        }
+        return content;
+    }
+
+    /// <summary>Only the first level of groups is merged: below it, a group is one value, such as a latency with its range.</summary>
+    private static MappingNode Over(MappingNode upper, MappingNode lower, bool mergesGroups)
+    {
+        MappingEntry Merged(MappingEntry entry) =>
+            mergesGroups && (entry.Value, lower.Find(entry.Key.Text)) is (MappingNode a, MappingNode b)
+            ? entry with { Value = Over(a, b, mergesGroups: false) } : entry;
+        IEnumerable<MappingEntry> missing = lower.Entries.Where(entry => upper.Find(entry.Key.Text) is null);
+        return upper with { Entries = [.. missing, .. upper.Entries.Select(Merged)] };
+    }
 
     private bool TryReadContent(SourceNode content, string path, ReadContext context, [NotNullWhen(true)] out KeyValues? value)
     {
