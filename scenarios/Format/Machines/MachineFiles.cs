@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Scenarios.Tables;
 using Aurigraph.Units;
@@ -96,10 +95,6 @@ public sealed class MachineFiles
         catch (TableException problem)
         {
             _errors.AddRange(problem.Errors.Select(e => $"{path}:{e.Line}: {e.Message}"));
-        }
-        catch (RegexMatchTimeoutException problem)
-        {
-            _errors.Add($"{path}: the cell `{Yaml.ScalarNode.Shorten(problem.Input)}` takes too long to read; shorten it");
         }
         catch (FileTooLongException problem)
         {

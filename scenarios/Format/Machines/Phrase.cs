@@ -18,8 +18,9 @@ internal sealed partial class Phrase
     /// <summary>The longest cell with a figure. It also bounds the time that the patterns take.</summary>
     public const int LengthMax = 200;
 
-    /// <summary>A guard for the patterns, which need to look around a match and therefore backtrack. They take microseconds.</summary>
-    public const int TimeoutMs = 10_000;
+    /// <summary>The patterns backtrack, but <see cref="LengthMax"/> bounds their work. With a time limit, a busy machine would read a
+    /// list differently.</summary>
+    public const int TimeoutMs = Timeout.Infinite;
 
     private const double FigureMax = 1e17;
 
