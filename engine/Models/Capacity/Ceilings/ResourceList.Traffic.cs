@@ -14,10 +14,10 @@ internal sealed partial class ResourceList
         int[] own = [.. Enumerable.Range(hosts, _layout.Machines - hosts)];
         int leader = _layout.Machine[_layout.Leader];
         int[] origins = [.. own.Where(m => _layout.Origins.Any(o => _layout.Machine[o.Container] == m))];
-        // The nearest validators feed at a low rate, and all of them when no link has room.
-        IEnumerable<(int From, int To)> feeds = _layout.FeedsAt(0).Keys.Concat(_layout.FeedsAt(double.MaxValue).Keys);
-        int[] feeders = [.. own.Intersect(feeds.Select(f => _layout.Machine[f.From])).Where(m => m != leader)];
         int[] validators = [.. own.Intersect(_layout.Machine.Where((_, c) => _layout.Validators[c] > 0))];
+        // The nearest validators feed at a low rate, and all of them when no link has room. Each rate takes an assignment, which is slow.
+        bool Feeds(int machine, double tps) => _layout.FeedsAt(tps).Keys.Any(feed => _layout.Machine[feed.From] == machine);
+        int[] feeders = [.. own.Where(m => m != leader && (Feeds(m, 0) || (validators.Contains(m) && Feeds(m, double.MaxValue))))];
         int[] others = [.. own.Except(validators)];
         bool through = _experiment.Consensus.Dissemination == DisseminationMode.Leader;
         if (leader >= hosts)

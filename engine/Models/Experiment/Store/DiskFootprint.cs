@@ -71,5 +71,5 @@ public static class DiskFootprint
 public sealed record DiskRoom(string Owner, ByteCount? Size, IReadOnlyList<Container> Containers)
 {
     /// <summary>The key of its owner that states its size.</summary>
-    public string SizeKey => Containers[0].Volume is null ? "disk.size" : "volume.size";
+    public string SizeKey => Containers is [{ Volume: not null }, ..] ? "volume.size" : "disk.size";
 }
