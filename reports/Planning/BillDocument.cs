@@ -14,10 +14,16 @@ public static class BillDocument
     public const string Mark = "kind,machine,runs,";
 
     private static readonly string[] Columns =
-        ["kind", "machine", "runs", "organisation", "region", "zone", "item", "count", "bytes", "storedBytes", "price", "currency"];
+        ["kind", "machine", "runs", "organisation", "region", "zone", "item", "count", "bytes", "storedBytes", "price"];
 
-    /// <summary>The bill as CSV. A line that is not priced has an empty price.</summary>
-    public static string Table(Bill bill) => Csv.Text(Columns, bill.Lines.Select(line => (object?[])[.. Cells(line), bill.Currency]), 2);
+    /// <summary>The bill as CSV. A line that is not priced has an empty price. Each machine has its figures as they were read, and the
+    /// first line has the source of the prices with the notes about it.</summary>
+    public static string Table(Bill bill)
+    {
+        string notes = string.Join("; ", bill.Notes.Prepend(bill.Source));
+        object?[] Row(BillLine line, int index) => [.. Cells(line), bill.Currency, line.Type?.Figures, index == 0 ? notes : null];
+        return Csv.Text([.. Columns, "currency", "figures", "notes"], bill.Lines.Select(Row), 2);
+    }
 
     internal static JsonObject Of(Bill bill) => new()
     {
@@ -29,6 +35,8 @@ public static class BillDocument
         ["storage"] = bill.PriceOf(BillKind.Storage),
         ["traffic"] = bill.PriceOf(BillKind.Traffic),
         ["notPriced"] = new JsonArray([.. bill.Unpriced.Select(item => JsonValue.Create(item))]),
+        ["notes"] = new JsonArray([.. bill.Notes.Select(note => JsonValue.Create(note))]),
+        ["listed"] = new JsonArray([.. OrderWords.Machines(bill).Select(type => JsonValue.Create($"{type.Name}: {type.Figures}"))]),
         ["lines"] = new JsonArray([.. bill.Lines.Select(line => new JsonObject(Columns.Zip(Cells(line), Field)))]),
     };
 

@@ -132,11 +132,10 @@ public static class DesignWords
     /// <summary>The limit that is left when everything is bought.</summary>
     internal static string Obstacle(Plan plan) => (plan.Chances, plan.Obstacle!) switch
     {
-        (_, { Resource: "tolerance" } o) => o.Formula,
-        (null, var o) => $"forbidden by the law `{o.Law}` ({o.Resource}): {o.Formula}",
-        ({ IsForbidden: true } never, var o) => $"forbidden for all tried inputs (0 of {never.Draws} draws reach it); with the inputs as "
-            + $"stated, by the law `{o.Law}` ({o.Resource}): {o.Formula}",
-        (var some, var o) => $"with the inputs as stated, the law `{o.Law}` ({o.Resource}) forbids it: {o.Formula}; but {Chances(some)}",
+        (null, var o) => ObstacleWords.Cause(o),
+        ({ IsForbidden: true } never, var o) =>
+            $"{ObstacleWords.Cause(o)}; none of {never.Draws} random samples of the uncertain inputs reaches the target either",
+        (var some, var o) => $"{ObstacleWords.Cause(o)}, with the inputs as stated; but {Chances(some)}",
     };
 
     private static string Resource(Ceiling ceiling) => $"{ceiling.Resource} ({ceiling.Where})";

@@ -9,27 +9,35 @@ namespace Aurigraph.Reports.Planning;
 /// <summary>The recommendation on the first screen of a terminal, and on the page.</summary>
 internal static class OrderReport
 {
-    private const int BillRowsMin = 5;
+    private const int BillRowsMax = 6;
+    private const int RisksShown = 3;
 
-    /// <summary>The bill and its conditions. The bill gets the lines that they leave, and then they give way from the end.</summary>
-    public static IEnumerable<Block> InTerminal(PlanAnswer answer, Order order, int linesMax)
+    /// <summary>The bill, what confirms it, and its worst risk.</summary>
+    public static IEnumerable<Block> InTerminal(PlanAnswer answer, Order order)
     {
         (Plan design, Bill bill) = (order.Design, order.Design.Bill);
-        Fact[] facts = Said(
+        ReportTable table = OrderTables.Bill(bill, BillRowsMax);
+        yield return table with { Columns = [.. table.Columns.Select(column => column with { Name = "" })] };
+        yield return Facts.OfSummary(Said(
         [
             new("total", $"{OrderWords.Total(bill)}: {OrderWords.Split(bill)}; {bill.Source}"),
             new("not priced", string.Join(", ", bill.Unpriced)),
-            new("who pays", string.Join(", ", OrderTables.Payers(bill).Select(p => $"{p.Name} {NumberFormat.Count(p.Price)}"))),
-            .. Conditions(order),
-            new("otherwise",
-                string.Join("; ", order.Releases.Concat(order.Choices).Select(o => $"{o.Change} {OrderWords.Price(o, bill)}"))),
-            new("no margin", SmallestChange(answer)),
-            new("gives up", string.Join("; ", design.GivesUp)),
-        ]);
-        ReportTable table = OrderTables.Bill(bill, Math.Max(BillRowsMin, linesMax - facts.Length));
-        yield return table with { Columns = [.. table.Columns.Select(column => column with { Name = "" })] };
-        yield return Facts.OfSummary(facts.Take(linesMax - table.Rows.Count));
+            .. OrderWords.Machines(bill).Select(machine => new Fact("as listed", $"{machine.Name}: {machine.Figures}")),
+            new("limit", OrderWords.Limit(order)),
+            new(design.Trial is null ? "calculated" : "simulated", OrderWords.Simulation(order)),
+            new("memory", OrderWords.Memory(design)),
+            new("clients", OrderWords.Clients(design)),
+            new("risk", OrderRisks.Of(design, answer.Rules).First()),
+        ]));
     }
+
+    /// <summary>What a terminal adds with the details.</summary>
+    public static IEnumerable<Block> Details(PlanAnswer answer, Order order) =>
+    [
+        Facts.OfSummary(OrderRisks.Of(order.Design, answer.Rules).Skip(1).Select(risk => new Fact("risk", risk))),
+        Facts.OfSummary(Conditions(order)),
+        .. Tables(answer, order).Prepend(OrderTables.Predictions(order)).Select(table => new Section(table)),
+    ];
 
     public static IEnumerable<Block> OnPage(PlanAnswer answer, Order order)
     {
@@ -42,30 +50,31 @@ internal static class OrderReport
             Rows = [.. table.Rows, ["Total", "", OrderWords.Split(bill), NumberFormat.Count(bill.Total)]],
             Note = $"Not priced: {string.Join(", ", bill.Unpriced)}.",
         };
-        var risks = new Facts(Said([.. Conditions(order), new("gives up", string.Join("; ", design.GivesUp))]));
-        yield return Columns(new Box(table), new Box(new Heading("What could go wrong"), risks));
-        yield return Columns(Figure.Of(PlacementDrawing.Of(bill)), Figure.Of(PriceDrawing.Of(order)));
-        yield return Columns(Tables(answer, order).Select(more => new Box(more)));
+        string[] risks = [.. OrderRisks.Of(design, answer.Rules)];
+        Fact[] use = Said([new("Memory", OrderWords.Memory(design)), new("Clients", OrderWords.Clients(design))]);
+        yield return Columns(new Box(table), Figure.Of(PlacementDrawing.Of(bill)));
+        yield return Columns(new Box(OrderTables.Predictions(order), new Facts(use)),
+            new Box(new Heading("What could go wrong"), new Bullets(risks.Take(RisksShown))));
+        yield return Columns([Figure.Of(PriceDrawing.Of(order)), .. Tables(answer, order).Select(more => new Box(more))]);
+        yield return new Section(new Fold("Further risks, and what the design assumes",
+            new Bullets(risks.Skip(RisksShown)), new Facts(Conditions(order))));
     }
 
     /// <summary>The tables beside the bill; none is empty.</summary>
-    public static IEnumerable<ReportTable> Tables(PlanAnswer answer, Order order)
+    private static IEnumerable<ReportTable> Tables(PlanAnswer answer, Order order)
     {
         ReportTable[] tables =
         [
-            OrderTables.Of(OrderTables.Changes(answer.Scenario, order.Design)), OrderTables.Alternatives(order),
-            OrderTables.Organisations(order.Design), Guesses(order.Design),
+            OrderTables.Alternatives(order), OrderTables.Of(OrderTables.Changes(answer.Scenario, order.Design)),
+            OrderTables.Organisations(order.Design), Listed(order.Design.Bill), Guesses(order.Design),
         ];
         return tables.Where(table => table.Rows.Count > 0);
     }
 
-    private static string SmallestChange(PlanAnswer answer)
-    {
-        if (answer.Designs is not [var first, ..] || !first.Aims.Contains(PlanAim.SmallestChange))
-            return "";
-        string changed = first.Changes.Count == 0 ? "as it is" : $"after {Counted.Of(first.Changes.Count, "change")}";
-        return $"{answer.Scenario.Name} {changed}, for {OrderWords.Total(first.Bill)}; --details has that and other designs";
-    }
+    private static ReportTable Listed(Bill bill) => new("listed", "What was read from the list", bill.Source,
+        [new("About", ColumnKind.Head), new("As read")],
+        [.. OrderWords.Machines(bill).Select(type => new[] { type.Name, type.Figures }),
+         .. bill.Notes.Select(note => new[] { "note", note })]);
 
     private static ReportTable Guesses(Plan design) => new("guesses", "What the list does not say", "The random samples cover these ranges",
         [new("Figure", ColumnKind.Head), new("Guess", ColumnKind.Number), new("Range", ColumnKind.Number)],
@@ -76,10 +85,9 @@ internal static class OrderReport
 
     private static Fact[] Said(Fact[] facts) => [.. facts.Where(fact => fact.Text.Length > 0)];
 
-    private static Fact[] Conditions(Order order) =>
+    private static Fact[] Conditions(Order order) => Said(
     [
-        new("margin", OrderWords.Margin(order)), new("limit", OrderWords.Limit(order)), new("simulation", OrderWords.Simulation(order)),
-        new("losses", OrderWords.Losses(order.Design)), new("only for", OrderWords.Assumed(order.Design)),
-        new("guessed", OrderWords.Guessed(order.Design)), new("untested", OrderWords.Untested(order.Design)),
-    ];
+        new("margin", OrderWords.Margin(order)), new("losses", OrderWords.Losses(order.Design)),
+        new("only for", OrderWords.Assumed(order.Design)), new("gives up", string.Join("; ", order.Design.GivesUp)),
+    ]);
 }

@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Units;
 
@@ -26,7 +27,7 @@ internal static class OrderTables
         IGrouping<(string Type, string Disks, string Runs), BillLine[]>[] kinds =
         [
             .. bill.Lines.Where(line => line.Kind != BillKind.Traffic).GroupBy(line => line.Machine.Id, (_, lines) => lines.ToArray())
-                .GroupBy(lines => (lines[0].Item, lines is [_, var disks] ? Times(disks.Count, disks.Item) : "", lines[0].Machine.Runs)),
+                .GroupBy(lines => (Named(lines[0]), string.Join(" + ", lines[1..].Select(Disks)), lines[0].Machine.Runs)),
         ];
         int shown = kinds.Length + traffic.Length <= rowsMax ? kinds.Length : rowsMax - traffic.Length - 1;
         List<string[]> rows = [.. kinds.Take(shown).Select(kind => new[]
@@ -80,7 +81,41 @@ internal static class OrderTables
         [new("What", ColumnKind.Head), new("From"), new("To")],
         [.. changes.Select(change => new[] { change.Path, change.From, change.To })]);
 
-    private static string Times(int count, string item) => count == 1 ? item : $"{count} x {item}";
+    /// <summary>Throughput, finality and memory against their limits, normally and after the worst loss.</summary>
+    public static ReportTable Predictions(Order order)
+    {
+        Plan design = order.Design;
+        RunResult? whole = design.Trial?.Result;
+        RunResult[] losses = [.. (design.Trial?.Losses ?? []).Select(loss => loss.Result)];
+        string target = $"at least {NumberFormat.Count(design.Target.Tps)}";
+        string limit = string.Join(", ", design.Target.Conditions.Where(c => c.LimitedFinality is not null).Select(c => c.Expression));
+        string[] Row(string name, string bound, Func<RunResult, double> of, Func<double, string> text, double worse) =>
+            [name, text(of(whole!)), losses.Length == 0 ? NumberFormat.Nothing : text(of(losses.MaxBy(run => worse * of(run))!)), bound];
+        string Tps(double? tps) => tps is { } finite && double.IsFinite(finite) ? NumberFormat.Count(finite) : NumberFormat.Nothing;
+        string[][] rows = whole is null ?
+        [
+            ["Highest TPS", Tps(design.Limit?.Tps), Tps(design.AfterLoss?.Tps), target],
+            ["Finality, p95 without queues", NumberFormat.Milliseconds(1_000 * design.Floor.Finality(0.95)), NumberFormat.Nothing, limit],
+        ] :
+        [
+            Row("Committed TPS", $"{NumberFormat.Count(design.Target.Tps)} offered", run => run.Throughput.CommittedTps,
+                tps => Tps(tps), -1),
+            Row("Finality, p95", limit, run => run.Finality.P95 ?? 0, ms => NumberFormat.Milliseconds(ms), 1),
+            Row("Memory of the fullest container", "100 %", run => run.Containers.Max(c => (double)c.MemoryPeak / c.MemoryLimit),
+                share => NumberFormat.Percent(share), 1),
+        ];
+        return new ReportTable("predictions", "What to expect", whole is null ? "calculated, and not simulated" : "simulated",
+            [new("", ColumnKind.Head), new("Normally", ColumnKind.Number), new("After the loss", ColumnKind.Number), new("Limit")], rows);
+    }
+
+    private static string Named(BillLine machine) => machine.Type is not { } type ? machine.Item
+        : $"{type.Name} ({type.Threads} vCPUs, {AsSold(type.MemoryBytes)})";
+
+    private static string AsSold(double bytes) =>
+        bytes % (1 << 28) == 0 ? $"{NumberFormat.Number(bytes / (1 << 30))} GiB" : $"{NumberFormat.Number(bytes / 1e9)} GB";
+
+    private static string Disks(BillLine disks) => (disks.Count == 1 ? disks.Item : $"{disks.Count} x {disks.Item}")
+        + (disks.Users is [{ Volume: not null }] ? " for the archive" : "");
 
     private static string Price(IEnumerable<BillLine> lines) =>
         lines.Select(line => line.Price).OfType<double>().ToList() is [_, ..] prices ? NumberFormat.Count(prices.Sum()) : "not priced";

@@ -1,7 +1,8 @@
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
-using Aurigraph.Reports.Accuracy;
+using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Planning;
@@ -20,16 +21,84 @@ public static class OrderWords
 
     internal static string Total(Bill bill) => $"{NumberFormat.Count(bill.Total)} {bill.Currency} a month";
 
+    /// <summary>Why no machine of a list can be ordered, with what would help.</summary>
+    /// <param name="source">The list, for readers.</param>
+    /// <param name="misfit">What the nearest layout needs.</param>
+    /// <param name="highest">The design for the highest rate that can be ordered; null if there is none.</param>
+    public static string Misfit(string source, PlanObstacle misfit, Plan? highest) =>
+        $"nothing on the list fits ({source}): a machine for {misfit.Formula}. " + (highest is null
+            ? "Add a larger machine or volume, or lower the target or storage.retention"
+            : $"{Highest(highest)} Pass --target {Target(highest.Target)}, add a larger machine or volume, or lower storage.retention")
+        + ". Nothing was written";
+
+    /// <summary>A target as the value of <c>--target</c>, in quotes.</summary>
+    public static string Target(PlanTarget target)
+    {
+        string rate = FormattableString.Invariant($"{target.Tps:0.####}/s");
+        return $"'{string.Join(", ", target.Conditions.Select(c => c.Expression).Prepend(rate))}'";
+    }
+
+    internal static string Highest(Plan highest) =>
+        $"The highest rate that can be ordered is {NumberFormat.Count(highest.Target.Tps)} TPS, for {Total(highest.Bill)} (calculated).";
+
     internal static string Headline(Order order, PlanRules rules)
     {
-        (Bill bill, string rate) = (order.Design.Bill, DesignWords.Rate(order.Design.Target.Tps));
+        (Bill bill, string rate) = (order.Design.Bill, $"{NumberFormat.Count(order.Design.Target.Tps)} TPS");
         if (!order.Qualifies)
             return $"No design qualifies for {rate}. The nearest takes {Purchase(bill)}, but {order.Shortfall}.";
-        string verb = bill.Lines.Any(l => l is { Kind: BillKind.Machine, Price: not null }) ? "Order" : "Order nothing, and use";
-        string loss = rules.Survive is { } unit ? $", also after the loss of any one {Tolerance.Word(unit)}" : "";
-        string claim = order.Design.Trial is null ? "By calculation, that carries" : "That carries";
-        return $"{verb} {Purchase(bill)}. {claim} {rate}{loss}.";
+        string need = rules.Survive is not { } unit ? rate
+            : $"{rate} that survive the loss of {(unit == LossUnit.Organisation ? "an" : "a")} {Tolerance.Word(unit)}";
+        BillLine[] bought = [.. bill.Lines.Where(line => line is { Kind: BillKind.Machine, Price: not null })];
+        if (bought.Length == 0)
+            return $"For {need}, order nothing, and use {Purchase(bill)}.";
+        IEnumerable<string> machines = bought.Where(line => line.Machine.Containers.Count > 0).CountBy(line => line.Type?.Name ?? "")
+            .Select(type => type.Key.Length == 0 ? Counted.Of(type.Value, "machine") : $"{type.Value} {type.Key}");
+        int gateways = bought.Count(line => line.Machine.Containers.Count == 0);
+        string[] items = gateways > 0 ? [.. machines, Counted.Of(gateways, "gateway")] : [.. machines];
+        return $"For {need}, order {Listed(items, "and")}: {Total(bill)}.";
     }
+
+    /// <summary>Names the item that is over half of a bill, and what would lower it; empty if that is the machines, or none is.</summary>
+    internal static string Dominant(Bill bill)
+    {
+        string Share(double price) => NumberFormat.Percent(price / bill.Total);
+        double traffic = bill.PriceOf(BillKind.Traffic);
+        if (traffic > bill.Total / 2)
+        {
+            string border = bill.Lines.Where(line => line.Kind == BillKind.Traffic).MaxBy(line => line.Price)!.Item;
+            return $"{Share(traffic)} of the bill is traffic {border}. Smaller transactions or fewer sites would lower it.";
+        }
+        return bill.ArchivePrice <= bill.Total / 2 ? ""
+            : $"{Share(bill.ArchivePrice)} of the bill is the disks of the archives. A shorter storage.retention would lower it.";
+    }
+
+    /// <summary>The types of machines that a bill buys from a list.</summary>
+    internal static IEnumerable<MachineType> Machines(Bill bill) =>
+        bill.Lines.Select(line => line.Type).OfType<MachineType>().DistinctBy(type => type.Name);
+
+    /// <summary>How clients reach the network, in whole sentences.</summary>
+    internal static string Clients(Plan design)
+    {
+        ExperimentDefinition e = design.Experiment;
+        string[] gateways = [.. e.Deployment.Gateways.Select(gateway => gateway.Host)];
+        string? finding = gateways.Length < 2 ? null
+            : $"Give them one DNS name with the addresses of {Listed(gateways, "and")}; they must try the next address if one fails.";
+        string? protocol = e.Costs is { Node.IsStated: true, Software: null } ? ClientWords.Of(e.Workload) : null;
+        return string.Join(' ', new[] { protocol, finding, ClientStreams.Advice(e, design.Target.Tps) }.OfType<string>());
+    }
+
+    /// <summary>How much memory the fullest container of each role has used in its simulation.</summary>
+    internal static string Memory(Plan design) => design.Trial is not { } trial ? "" : string.Join("; ",
+        from container in trial.Experiment.Deployment.Containers
+        join figures in trial.Result.Containers on container.Id equals figures.Id
+        group figures by container.Role into role
+        let fullest = role.MaxBy(figures => figures.MemoryPeak)
+        select $"{role.Key.ToString().ToLowerInvariant()} containers use {NumberFormat.Bytes(fullest.MemoryPeak)} of "
+            + NumberFormat.Bytes(fullest.MemoryLimit));
+
+    /// <summary>Up to four names, joined by "or".</summary>
+    internal static string AnyOf(IReadOnlyList<string> names) =>
+        names.Count <= 4 ? Listed(names, "or") : $"{string.Join(", ", names.Take(3))} or one of {names.Count - 3} more";
 
     internal static string Split(Bill bill) => $"machines {NumberFormat.Count(bill.PriceOf(BillKind.Machine))}, disks "
         + $"{NumberFormat.Count(bill.PriceOf(BillKind.Storage))} (for {NumberFormat.Span(bill.Horizon.Seconds)})"
@@ -44,14 +113,14 @@ public static class OrderWords
         return $"the design meets the target in {sure.Held} of {sure.Rates.Count} random samples of {drawn}{safe}";
     }
 
-    internal static string Limit(Order order) => order.Obstacle is { } limit ? $"{limit.Resource}: {limit.Formula}" : "";
+    internal static string Limit(Order order) => order.Obstacle is { } limit ? ObstacleWords.Cause(limit) : "";
 
     internal static string Simulation(Order order)
     {
         if (order.Design.Trial is not { } trial)
-            return $"not run; by calculation, no resource is more than {NumberFormat.Percent(order.Assurance.Utilisation)} busy";
+            return $"no resource is more than {NumberFormat.Percent(order.Assurance.Utilisation)} busy; a simulation may raise the price";
         string gap = trial.WorstLoss is { GapMs: > 0 } worst ? $"; a loss stops commits for {NumberFormat.Elapsed(worst.GapMs)}" : "";
-        return $"{NumberFormat.Count(trial.Result.Throughput.CommittedTps)}/s at p95 {NumberFormat.Milliseconds(trial.Result.Finality.P95)}"
+        return $"{NumberFormat.Count(trial.Result.Throughput.CommittedTps)} TPS, p95 {NumberFormat.Milliseconds(trial.Result.Finality.P95)}"
             + $"; busiest: {trial.Busiest.Name} of {trial.Busiest.Where}, {NumberFormat.Percent(trial.Busiest.Utilisation)}{gap}";
     }
 
@@ -78,10 +147,10 @@ public static class OrderWords
         bool lacksDisk = design.Bill.Lines
             .Any(line => line is { Kind: BillKind.Machine, Price: null, Machine.Host: { Disk: not { StatesSpeed: true } } });
         string unknown = lacksDisk ? "cores and your disks" : "cores";
-        return string.Join("; ", figures.Prepend($"{unknown} as fast as in the cost table \"{design.Experiment.Costs.Name}\""));
+        string guessed = string.Join("; ", figures);
+        return $"{unknown} as fast as in the cost table \"{design.Experiment.Costs.Name}\""
+            + (guessed.Length == 0 ? "" : $", and guesses for the {guessed}");
     }
-
-    internal static string Untested(Plan design) => design.OutsideValidated is { } outside ? LedgerWords.Outside(outside) : "";
 
     /// <summary>Who or what can stop the network alone.</summary>
     internal static string Stoppers(ExperimentDefinition design)
@@ -93,8 +162,7 @@ public static class OrderWords
     }
 
     internal static string Losses(Plan design) => Stoppers(design.Experiment)
-        + (design.Bill.Lines.Any(line => line.Machine.Services.Contains(ClientTraffic.GatewayName)) ? "; the gateway has no spare" : "")
-        + (design.Bill.Lines.Any(line => line.IsLocal) ? "; local disks go with their machine" : "");
+        + (DesignWords.Losses(design.Trial) is { Length: > 0 } simulated ? $"; {simulated}" : "");
 
     internal static string Price(Alternative other, Bill bill) => other.Total is { } total
         ? FormattableString.Invariant($"{total - bill.Total:+#,0;-#,0;+0}") : "no design";
@@ -109,4 +177,7 @@ public static class OrderWords
         SignatureScheme.EcdsaP256 => "ECDSA",
         _ => $"ML-DSA-{scheme.ToString()[^2..]}",
     };
+
+    private static string Listed(IReadOnlyList<string> items, string last) =>
+        items.Count < 2 ? string.Concat(items) : $"{string.Join(", ", items.SkipLast(1))} {last} {items[^1]}";
 }

@@ -42,10 +42,11 @@ public static class PlanDocument
             ["survive"] = answer.Rules.Survive is { } unit ? Tolerance.Word(unit) : null,
             ["fixed"] = Texts(answer.Rules.Fixed),
             ["outOfTime"] = answer.IsOutOfTime,
-            ["recommendation"] = answer.Order is { } order ? Of(order) : null,
+            ["recommendation"] = answer.Order is { } order ? Of(order, answer.Rules) : null,
             ["designs"] = new JsonArray([.. answer.Designs.Select(Design)]),
             ["nearest"] = answer.Nearest is { } nearest ? Design(nearest) : null,
             ["calculatedTps"] = answer.CalculatedTps,
+            ["orderableTps"] = answer.HighestOrder?.Target.Tps,
             ["refuted"] = answer.Refuted is { Trial: { } trial } refuted
                 ? new JsonObject { ["tps"] = refuted.Target.Tps, ["failure"] = DesignWords.Failure(trial) } : null,
             ["hints"] = Texts([.. answer.Hints.Append(PlanReport.PayingTwice(answer)).OfType<string>()]),
@@ -69,13 +70,15 @@ public static class PlanDocument
         return JsonText.Of(Caveats.Of(answer.Scenario).AddTo(document));
     }
 
-    private static JsonObject Of(Order order) => new()
+    private static JsonObject Of(Order order, PlanRules rules) => new()
     {
         ["qualifies"] = order.Qualifies,
         ["shortfall"] = order.Shortfall,
         ["safeTps"] = double.IsFinite(order.Assurance.SafeTps) ? order.Assurance.SafeTps : null,
         ["utilisation"] = Math.Max(order.Assurance.Utilisation, order.Design.Trial?.Busiest.Utilisation ?? 0),
         ["canStopAlone"] = Texts(Tolerance.Indispensable(order.Design.Experiment)),
+        ["gateways"] = Texts(order.Design.Experiment.Deployment.Gateways.Select(gateway => gateway.Host)),
+        ["risks"] = Texts(OrderRisks.Of(order.Design, rules)),
         ["guessed"] = Texts(order.Design.Ranges.Where(range => range.IsGuess).Select(range => range.Path)),
         ["alternatives"] = new JsonArray([.. order.Releases.Concat(order.Choices)
             .Select(other => new JsonObject { ["option"] = other.Option, ["total"] = other.Total })]),
@@ -138,7 +141,7 @@ public static class PlanDocument
     private static JsonObject Run(Plan plan, DesignTrial one) => new()
     {
         ["confirmed"] = one.IsConfirmed,
-        ["headroom"] = plan.Margin.Headroom,
+        ["headroom"] = plan.Headroom,
         ["changes"] = Changes(plan),
         ["restsOn"] = new JsonArray([.. plan.RestsOn.Select(Guess)]),
         ["price"] = Price(plan),

@@ -15,9 +15,6 @@ public static class PlanReport
     /// <summary>What its page has near its start.</summary>
     public const string Mark = "<title>Designs for ";
 
-    /// <summary>The first screen of a terminal, with the written files and the next command.</summary>
-    private const int LinesMax = 20;
-
     private const int Shown = 5;
     private const int GuessesShown = 3;
     private const int NameWidth = 13;
@@ -31,15 +28,16 @@ public static class PlanReport
     /// <param name="isBrief">Whether a terminal gets only the first screen.</param>
     public static Report Of(PlanAnswer answer, string target, bool isBrief = false)
     {
-        Caveats caveats = Caveats.Of(answer.Scenario).WithClients(answer.Scenario);
+        var caveats = Caveats.Of(answer.Scenario);
         string verdict = answer.Order is { } order ? OrderWords.Headline(order, answer.Rules) : DesignWords.Headline(answer);
         string[] remarks = [.. answer.Order is null ? Remarks(answer) : Cautions(answer)];
-        IEnumerable<Block> first = FirstScreen(answer, remarks, isBrief ? LinesMax - 3 - caveats.All.Count : int.MaxValue);
+        Prose[] lead = [.. Lead(answer).Select(Prose.Beneath)];
+        IEnumerable<Block> first = Lead(answer).Select(sentence => new Prose(sentence)).Concat(FirstScreen(answer, remarks));
         return new Report("plan", verdict, caveats)
         {
             Title = $"Designs for {answer.Scenario.Name}",
             Subjects = [new(answer.Scenario.Name), new(target + DesignWords.Demands(answer.Rules))],
-            Lead = remarks.Select(Sentence),
+            Lead = [.. lead, .. remarks.Select(Sentence)],
             Body = Body(answer),
             Summary = isBrief ? first : first.Concat(Details(answer)),
             Assets = new PageAssets("capacity.css"),
@@ -61,6 +59,8 @@ public static class PlanReport
     {
         if (PayingTwice(answer) is { } warning)
             yield return warning;
+        if ((answer.Order?.Obstacle ?? answer.First.Obstacle)?.Condition is { } condition)
+            yield return $"the target needs {condition}";
         if (answer.IsOutOfTime)
             yield return "the search ran out of time, so this is the best so far; raise --time-limit";
         IEnumerable<string?> limited = answer.First.Target.Conditions.Select(c => c.LimitedFinality).Append(null);
@@ -71,18 +71,14 @@ public static class PlanReport
     /// <summary>What limits the answer, one line each.</summary>
     internal static IEnumerable<string> Remarks(PlanAnswer answer)
     {
+        if (answer.First.Obstacle is not null)
+            yield return $"even with the best hardware, {DesignWords.Obstacle(answer.First)}";
         foreach (string caution in Cautions(answer))
             yield return caution;
         if (answer.Designs is [{ Trial.Horizon: { Holds: false } horizon }, ..])
         {
             yield return $"the first design {horizon.Sentence}" + string.Concat(horizon.Disks.Where(d => d.Bytes > d.Size).Take(1)
                 .Select(d => $"; for {NumberFormat.Span(horizon.Horizon.Seconds)}, {d.Owner} needs {NumberFormat.DiskSize(d.Bytes)}"));
-        }
-        if (answer.First.Obstacle is { } obstacle)
-        {
-            yield return $"with everything bought, {DesignWords.Obstacle(answer.First)}";
-            if (obstacle.Condition is { } condition)
-                yield return $"only with {condition}";
         }
         if (DesignWords.Shortfall(answer) is { Length: > 0 } shortfall)
             yield return shortfall;
@@ -104,20 +100,33 @@ public static class PlanReport
             yield return block;
         if (answer.Rules.Machines is not null)
             yield break;
-        yield return new Section([Figure.Of(PriceDrawing.Of(answer)), .. OfAims(answer).Select(Sentence)]);
-        yield return new Section(Named(answer).Select(named => OnPage(named.Name, named.Design))) { Css = "designs" };
+        Block[] ofAims =
+        [
+            new Section([Figure.Of(PriceDrawing.Of(answer)), .. OfAims(answer).Select(Sentence)]),
+            new Section(Named(answer).Select(named => OnPage(named.Name, named.Design))) { Css = "designs" },
+        ];
+        yield return new Section(answer.Order is { Qualifies: true } ? [new Fold("Designs without a safety margin", ofAims)] : ofAims);
     }
 
-    private static IEnumerable<Block> FirstScreen(PlanAnswer answer, string[] remarks, int linesMax) => answer.Order is { } order
-        ? [.. OrderReport.InTerminal(answer, order, linesMax - remarks.Length), Facts.OfSummary(remarks.Select(r => new Fact("note", r)))]
-        : remarks.Take(linesMax).Select(remark => new Prose(remark));
+    /// <summary>The sentences that complete the headline.</summary>
+    private static IEnumerable<string> Lead(PlanAnswer answer)
+    {
+        if (answer.HighestOrder is { } highest)
+            yield return OrderWords.Highest(highest);
+        if (answer.Order is { Qualifies: true } order && OrderWords.Dominant(order.Design.Bill) is { Length: > 0 } dominant)
+            yield return dominant;
+    }
+
+    private static IEnumerable<Block> FirstScreen(PlanAnswer answer, string[] remarks) => answer.Order is { } order
+        ? [.. OrderReport.InTerminal(answer, order), Facts.OfSummary(remarks.Select(r => new Fact("note", r)))]
+        : remarks.Select(remark => new Prose(remark));
 
     private static IEnumerable<Block> Details(PlanAnswer answer)
     {
         if (answer.Order is { } order)
         {
-            foreach (ReportTable table in OrderReport.Tables(answer, order))
-                yield return new Section(table);
+            foreach (Block block in OrderReport.Details(answer, order))
+                yield return block;
             yield return new Section(new Heading("its calculated ceilings"), Ladder(order.Design.Planned));
         }
         if (OfAims(answer).ToList() is [_, ..] remarks)

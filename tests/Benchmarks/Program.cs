@@ -27,6 +27,8 @@
 //       the model of the state store and RocksDB, with a cost table of this machine; two minutes
 //   decisions PROGRAM FOLDER [--costs FILE]
 //       pairs of designs, ranked by projection and by live runs; a quarter of an hour
+//   orders [confirm] SEED...
+//       the bills of generated needs at ten rates each, calculated or confirmed by simulation; 20 seconds or 5 minutes for each seed
 //   settings DEPLOYMENT...
 //       the search for the best settings against a coarse grid, for scenarios of the catalog or seeds; half a minute each
 //   learn-etcd PROGRAM FOLDER [--seed N]
@@ -87,6 +89,8 @@ if (args is ["decisions", .. var pairs])
     return DecisionStudy.Run(pairs);
 if (args is ["settings", .. var deployments])
     return await SettingsStudy.RunAsync(deployments).ConfigureAwait(false);
+if (args is ["orders", .. var needs])
+    return await OrderStudy.RunAsync(needs).ConfigureAwait(false);
 if (args is ["consensus", var place, .. var settings])
     return await ConsensusComparison.RunAsync(place, settings).ConfigureAwait(false);
 if (args is ["consensus-member", var side, var number, var ports, var home, var load])

@@ -31,10 +31,9 @@ public sealed class PlannedRangeTests
         Design million = DesignOf(ScenarioReader.Read(file, ["storage.nonces=any"]));
         var target = new PlanTarget(1e6, million.Experiment.Thresholds);
         var space = new DesignSpace(million, target, PlanRules.Default);
-        IEnumerable<int[]> choices = space.Sizes.Index().SelectMany(axis => Enumerable.Range(0, axis.Item)
-            .Select(option => space.Sizes.Select((_, i) => i == axis.Index ? option : 0).ToArray()));
+        IEnumerable<DesignLayout> layouts = new RegularLayouts(space).All(usesReleases: true).Concat(new SettingsSpace(space).Layouts());
 
-        AssertInRange(choices.Select(space.At).OfType<Design>().SelectMany(ValuesOf));
+        AssertInRange(layouts.Select(layout => space.Held(layout.From)).SelectMany(ValuesOf));
     }
 
     [Fact]
@@ -44,13 +43,13 @@ public sealed class PlannedRangeTests
         .. Prices.Disks.Select(disk => ("costs.diskBandwidth", KeyText.Disk(disk.Speed.Model.Writes))),
         .. Prices.Disks.Select(disk => ("costs.diskSyncLatency", $"{disk.Speed.Model.SyncLatency}")),
         ("deployment.containers[].cores", "1"), ("deployment.containers[].cores", $"{Prices.CoresMax}"),
-        ("deployment.containers[].memory", $"{Sizing.Memory(0)}"),
+        ("deployment.containers[].memory", $"{ContainerSizes.Memory(0)}"),
     ]);
 
     [Fact]
     public void The_windows_and_mempools_for_a_load_that_fills_the_fastest_NIC_are_in_the_drawn_range()
     {
-        long window = (long)(Prices.Nics[^1].Bandwidth.BytesPerSecond * Sizing.WindowSeconds);
+        long window = (long)(Prices.Nics[^1].Bandwidth.BytesPerSecond * SearchConstants.WindowSeconds);
 
         AssertInRange([("network.window", $"{window}B"), ("batching.window", $"{window}B"), ("mempool.maxBytes", $"{4 * window}B"),
             ("consensus.maxUncommittedBytes", $"{4 * window}B")]);

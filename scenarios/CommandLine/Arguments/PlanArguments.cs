@@ -135,13 +135,17 @@ internal sealed class PlanArguments
             return null;
         }
         Terminal.Warn((rules.Machines?.Remarks ?? rules.Prices.Remarks).Select(remark => $"note: {remark}."));
+        string[] words = [.. parsed.Tokens.Select(token => token.Value)];
         bool simulates = !reading.Flag(_closedForm);
         return new PlanRequest(text, target!, rules, reading.Text(_out), TimeLimit(reading), reading.Flag(_json), simulates)
         {
             IsBrief = !reading.Flag(_details),
-            Command = string.Join(' ', parsed.Tokens.Select(token => ReplayCommand.Word(token.Value)).Prepend("aurigraph-sim")),
+            Command = Line(words),
+            CommandWithoutTarget = Line(words.Where((word, at) => word != _target.Name && (at == 0 || words[at - 1] != _target.Name))),
         };
     }
+
+    private static string Line(IEnumerable<string> words) => string.Join(' ', words.Select(ReplayCommand.Word).Prepend("aurigraph-sim"));
 
     private static string[] Listed(string[]? values) =>
         [.. (values ?? []).SelectMany(value => value.Split(',', StringSplitOptions.TrimEntries)).Distinct()];
@@ -210,4 +214,7 @@ internal sealed record PlanRequest(
 
     /// <summary>The command as a shell takes it.</summary>
     public required string Command { get; init; }
+
+    /// <summary>The same without the option <c>--target</c>.</summary>
+    public required string CommandWithoutTarget { get; init; }
 }

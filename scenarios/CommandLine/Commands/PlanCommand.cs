@@ -50,8 +50,10 @@ internal static class PlanCommand
         try
         {
             folder?.Prepare();
-            PlanAnswer answer = place.Run(runner => new PlanRun(scenario, request.Target, rules, request.Simulates ? runner : null)
-                .FindAsync(place.Display).GetAwaiter().GetResult());
+            bool isBrief = request is { IsBrief: true, Json: false, Folder: null };
+            PlanAnswer answer = place.Run(runner =>
+                new PlanRun(scenario, request.Target, rules, request.Simulates ? runner : null) { IsBrief = isBrief }
+                    .FindAsync(place.Display).GetAwaiter().GetResult());
             if (interrupt.Token.IsCancellationRequested)
             {
                 Console.Error.WriteLine("aurigraph-sim: cancelled; an incomplete plan is not printed.");
@@ -87,6 +89,9 @@ internal static class PlanCommand
         {
             ({ Qualifies: true } order, not null) => $"aurigraph-sim rollout {ReplayCommand.Word(folder.FileOf(order))}",
             ({ Qualifies: true }, null) => $"{request.Command} --out designs",
+            _ when (answer.Order?.Obstacle ?? answer.First.Obstacle)?.Setting is { } setting =>
+                $"{request.Command} --set {ReplayCommand.Word(setting)}",
+            _ when answer.HighestOrder is { } highest => $"{request.CommandWithoutTarget} --target {OrderWords.Target(highest.Target)}",
             _ => request.IsBrief ? $"{request.Command} --details" : null,
         };
         Fact[] files = written.Count == 0 ? []

@@ -19,7 +19,7 @@ public sealed class DesignSearchTests
     [Trait("Category", "slow")]
     public void The_changes_of_a_design_give_a_scenario_with_its_ceilings_and_its_price(PlanAim aim)
     {
-        Plan plan = new Planner(Given.Catalog("option-b"), GroupsOfB, Million, Container).Find(aim, Margin.Usual);
+        Plan plan = new Planner(Given.Catalog("option-b"), GroupsOfB, Million, Container).Find(aim, SearchConstants.Headroom);
         ExperimentDefinition read = Given.Catalog("option-b", [.. plan.Changes.Select(c => c.Setting)]);
 
         Assert.Equal(PlanOutcome.Reached, plan.Outcome);
@@ -70,15 +70,15 @@ public sealed class DesignSearchTests
     {
         var planner = new Planner(Small("storage: { state: disk }"), [3, 2], Million,
             new PlanRules { Fixed = ["storage.state", "deployment.containers[*].memory"] });
-        (double highest, PlanObstacle limit) = planner.Reach(planner.Find(PlanAim.Cheapest, Margin.Usual).Obstacle!)!.Value;
-        Assert.InRange(limit.Limit / highest, 1, 1.25);
+        Plan refusal = planner.Find(PlanAim.Cheapest, SearchConstants.Headroom);
+        Assert.InRange(refusal.Obstacle!.Limit / planner.HighestRate(refusal)!.Value, 1, 1.25);
     }
 
     [Fact]
     public void Accounts_on_disk_get_buffers_for_several_intervals_and_a_trial_that_fills_them()
     {
         var rules = new PlanRules { Fixed = ["storage.state"] };
-        Plan plan = new Planner(Small("storage: { state: disk }"), [3, 2], Million, rules).Find(PlanAim.Cheapest, Margin.Usual);
+        Plan plan = new Planner(Small("storage: { state: disk }"), [3, 2], Million, rules).Find(PlanAim.Cheapest, SearchConstants.Headroom);
         Assert.Equal(PlanOutcome.Reached, plan.Outcome);
 
         double seconds = StoreModel.Of(plan.Experiment, plan.Experiment.Deployment.Containers[0]).CheckpointTransactionsMax / Million.Tps;
@@ -91,21 +91,38 @@ public sealed class DesignSearchTests
     {
         var planner = new Planner(Small("    - { role: slim, count: 1, cores: 1, memory: 1GB }"), [3, 2, 1], new PlanTarget(20_000, []),
             new PlanRules { Survive = LossUnit.Node });
-        Assert.Single(planner.Find(PlanAim.Cheapest, Margin.Usual).Experiment.Deployment.Nodes(NodeRole.Slim));
+        Assert.Single(planner.Find(PlanAim.Cheapest, SearchConstants.Headroom).Experiment.Deployment.Nodes(NodeRole.Slim));
     }
 
     [Fact]
-    public void After_a_failure_the_search_offers_another_layout_with_the_same_margin()
+    public void Designs_come_cheapest_first_and_a_rejected_layout_returns_larger()
     {
-        var planner = new Planner(Small(""), [3, 2], new PlanTarget(30_000, []));
-        Plan failed = planner.Find(PlanAim.Cheapest, Margin.Usual);
-        Plan other = planner.Unlike([failed], planner.Find(PlanAim.SmallestChange, Margin.Usual))!;
-        Assert.False(DesignSpace.IsSameLayout(failed.Choice!, other.Choice!));
-        Assert.InRange(other.PricePlanned / failed.PricePlanned, 0.9, 1.1);
+        DesignSearch search = new Planner(Small(""), [3, 2], new PlanTarget(30_000, [])).Search(PlanAim.Cheapest, SearchConstants.Headroom);
+        List<Plan> plans = [];
+        for (int count = 0; count < 12; count++, search.Reject())
+            plans.Add(search.Next()!);
+
+        Assert.Equal(plans.Select(plan => plan.PricePlanned).Order(), plans.Select(plan => plan.PricePlanned));
+        Plan[] ofFirstLayout = [.. plans.Where(plan => plan.Layouts[0] == plans[0].Layouts[0])];
+        Assert.All(ofFirstLayout.Zip(ofFirstLayout[1..]), pair => Assert.True(pair.Second.Highest > pair.First.Highest));
     }
 
     [Fact]
-    public void A_search_whose_time_is_over_gives_a_design_that_it_started_from()
+    public void Each_failed_simulation_raises_the_load_for_which_all_layouts_are_sized()
+    {
+        DesignSearch search = new Planner(Small(""), [3, 2], new PlanTarget(90_000, [])).Search(PlanAim.Cheapest, SearchConstants.Headroom);
+        Plan plan = search.Next()!;
+        for (int failures = 1; failures < SearchConstants.SimulationsMax; failures++)
+        {
+            search.Refute();
+            plan = search.Next()!;
+        }
+
+        Assert.InRange(plan.Highest / 90_000, 1.7, 2.2);
+    }
+
+    [Fact]
+    public void A_search_whose_time_is_over_gives_the_best_design_that_it_has_sized()
     {
         Plan plan = new Planner(Small(""), [3, 2], new PlanTarget(200_000, []), new PlanRules { Deadline = new CancellationToken(true) })
             .Find(PlanAim.Cheapest);
@@ -147,7 +164,7 @@ public sealed class DesignSearchTests
             };
 
         double cheapest = prices.Of(all.OrderBy(prices.Of).First(e => planner.Meets(e, target, 0)));
-        Assert.InRange(planner.Find(PlanAim.Cheapest, Margin.Usual).PricePlanned / cheapest, 0.999, 1.1);
+        Assert.InRange(planner.Find(PlanAim.Cheapest, SearchConstants.Headroom).PricePlanned / cheapest, 0.999, 1.1);
     }
 
     private static ExperimentDefinition Small(string more) => Given.Experiment("""

@@ -113,7 +113,7 @@ public sealed class PlannerTests
     {
         var planner = new Planner(Given.Experiment(Free +
             "network: ideal\ncrypto: { scheme: none }\ncosts: { base: free, applyPerTransaction: 4us }"), [3, 2], new PlanTarget(1e6, []));
-        Assert.InRange(planner.HighestRate(planner.Find().Obstacle!)!.Value, 215_000, 250_000 / (1 + Margin.Usual.Headroom));
+        Assert.InRange(planner.HighestRate(planner.Find(PlanAim.Cheapest, SearchConstants.Headroom))!.Value, 215_000, 250_000 / 1.05);
     }
 
     [Fact]

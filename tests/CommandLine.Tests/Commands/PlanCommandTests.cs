@@ -109,11 +109,17 @@ public sealed class PlanCommandTests : IDisposable
             (await _folder.RunAsync("plan", "ours.yaml", "--machines", "aws", "--survive", "organisation", "--out", "designs")).Exits(0);
 
         Assert.InRange(outcome.OutputLines.Count, 10, 20);
-        Assert.Matches(@"^Order \d+ machines with .* USD a month", outcome.Output);
+        Assert.Matches(@"^For 300 TPS that survive the loss of an organisation, order 3 \S+ and 2 gateways: .* USD a month",
+            outcome.Output);
         Assert.DoesNotContain("pay twice", outcome.Output, StringComparison.Ordinal);
         Assert.Contains("nonces: ordered", File.ReadAllText(_folder["designs/recommended.yaml"]), StringComparison.Ordinal);
         Assert.Contains("org-3", File.ReadAllText(_folder["designs/bill.csv"]), StringComparison.Ordinal);
-        (await _folder.RunAsync("run", "designs/recommended.yaml", "--seed", "9", "--set", "faults=[{at: 1s, crash: org-1}]")).Exits(0);
+        foreach (string lost in (string[])["org-1", "gateway-2"])
+        {
+            // The window begins once the clients of the lost gateway have moved.
+            (await _folder.RunAsync("run", "designs/recommended.yaml", "--seed", "9", "--set", $"faults=[{{at: 1s, crash: {lost}}}]",
+                "--set", "warmup=10s", "--set", "duration=20s")).Exits(0);
+        }
         (await _folder.RunAsync("rollout", "designs/recommended.yaml")).Exits(0);
     }
 

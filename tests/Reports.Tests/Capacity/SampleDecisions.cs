@@ -35,7 +35,7 @@ internal static class SampleDecisions
             Outcome = PlanOutcome.Reached,
             Aims = [PlanAim.Cheapest],
             Target = new PlanTarget(carried, []),
-            Margin = Margin.Usual,
+            Headroom = SearchConstants.Headroom,
             Now = subject.Ceilings,
             Planned = [.. subject.Ceilings.Take(1).Select(c => c with { Tps = 1.08 * carried })],
             Experiment = subject.Experiment,

@@ -7,17 +7,14 @@ using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Drafts;
-using Aurigraph.Scenarios.Machines;
 using Aurigraph.Studies.Planning;
 using Aurigraph.Units;
+using static Aurigraph.Studies.Tests.Planning.GivenNeeds;
 
 namespace Aurigraph.Studies.Tests.Planning;
 
 public sealed class OrderTests
 {
-    private static readonly MachineList Aws = MachineFiles.Read(["aws"], out _)!;
-    private static readonly PlanRules Kept = new() { Kept = Enum.GetValues<Safeguard>() };
-    private static readonly Needs Plain = new(new DraftChoices("plain") { Validators = 3 });
     private static readonly Needs Shared = Plain with { Organisations = 3, Retention = Duration.FromSeconds(86_400) };
 
     [Theory]
@@ -49,7 +46,7 @@ public sealed class OrderTests
         PlanRules rules = Kept with { IsForOrder = true, Machines = Aws, Fixed = ["consensus.dissemination"] };
         var study = new PlanStudy(Load(Plain with { Regions = 3 }, "consensus.dissemination=leader"), target, rules);
 
-        PlanObstacle obstacle = study.Planner.Recommend(Margin.Usual, near: null).Obstacle!;
+        PlanObstacle obstacle = study.Planner.Find(PlanAim.Recommended, SearchConstants.Headroom).Obstacle!;
 
         Assert.Equal(Resources.TcpLoss, obstacle.Resource);
         Assert.Contains("state their `loss`", obstacle.Condition, StringComparison.Ordinal);
@@ -133,64 +130,15 @@ public sealed class OrderTests
     }
 
     [Fact]
-    public async Task A_design_without_enough_margin_is_only_the_nearest()
+    public async Task A_design_without_enough_margin_is_only_the_nearest_and_a_lower_rate_can_be_ordered()
     {
         LoadedScenario scenario = Load(Plain, "costs.applyPerTransaction=85us");
 
-        Order order = (await new OrderSearch(scenario, Target(10_000), Kept, runner: null).FindAsync()).Order!;
+        PlanAnswer answer = await new OrderSearch(scenario, Target(10_000), Kept, runner: null).FindAsync();
 
-        Assert.False(order.Qualifies);
-        Assert.Equal(Resources.Apply, order.Obstacle!.Resource);
-    }
-
-    [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(3)]
-    [InlineData(4)]
-    [Trait("Category", "slow")]
-    public void Another_machine_on_the_list_never_raises_the_bill_by_more_than_a_twentieth(ulong seed)
-    {
-        (MachineType[] types, double tps) = Drawn(seed);
-        double[] bills =
-            [.. Enumerable.Range(2, 3).Select(n => Cheapest(Load(Plain), tps, Kept with { Machines = Aws with { Types = types[..n] } }).Bill.Total)];
-
-        Assert.All(bills.Zip(bills[1..]), pair => Assert.InRange(pair.Second, 1, 1.05 * pair.First));
-    }
-
-    [Theory]
-    [Trait("Category", "slow")]
-    [InlineData(5)]
-    [InlineData(6)]
-    public void No_drawn_combination_of_all_choices_is_a_tenth_cheaper(ulong seed)
-    {
-        (MachineType[] types, double tps) = Drawn(seed);
-        (LoadedScenario scenario, PlanRules rules) = (Load(Plain), Kept with { IsForOrder = true, Machines = Aws with { Types = types[..3] } });
-        var space = new DesignSpace(new Design(scenario.Experiment, scenario.Reading.ContainerGroups), Target(tps), rules);
-        var appraisal = new Appraisal(space, space.Target, PlanAim.Recommended, Margin.Usual);
-        var generator = new SeededGenerator(seed);
-        double found = Cheapest(scenario, tps, rules).Bill.Total;
-
-        IEnumerable<int[]> choices = Enumerable.Range(0, 2_000).Select(_ => space.Sizes.Select(n => (int)generator.NextInt64(Math.Min(n, 8))).ToArray());
-
-        Assert.InRange(found / choices.Select(choice => appraisal.Of(choice, 2 * found)).Where(c => c is { Reaches: true }).Min(c => c!.Price), 0.5, 1.1);
-    }
-
-    private static (MachineType[] Types, double Tps) Drawn(ulong seed)
-    {
-        var generator = new SeededGenerator(seed);
-        return ([.. Aws.Types.OrderBy(_ => generator.NextUInt64())], 2_000 + generator.NextInt64(60_000));
-    }
-
-    private static PlanTarget Target(double tps) => new(tps, [new Threshold("finality.p95 < 200ms", "finality.p95", "<", 200)]);
-
-    private static Plan Cheapest(LoadedScenario scenario, double tps, PlanRules rules) =>
-        new PlanStudy(scenario, Target(tps), rules with { IsForOrder = true }).Planner.Recommend(Margin.Usual, near: null);
-
-    private static LoadedScenario Load(Needs needs, params string[] overrides)
-    {
-        ScenarioReading reading = ScenarioReader.ReadText(needs.Draft().Text(), "needs.yaml", overrides);
-        Assert.Empty(reading.Errors);
-        return new LoadedScenario("needs.yaml", overrides, reading.Experiment!, reading);
+        Assert.False(answer.Order!.Qualifies);
+        Assert.Equal(Resources.Apply, answer.Order.Obstacle!.Resource);
+        Assert.InRange(answer.HighestOrder!.Target.Tps, 0.6 / 85e-6, 0.8 / 85e-6);
+        Assert.True((await new OrderSearch(scenario, answer.HighestOrder.Target, Kept, runner: null).FindAsync()).Order!.Qualifies);
     }
 }

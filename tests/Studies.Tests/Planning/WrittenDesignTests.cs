@@ -35,7 +35,7 @@ public sealed class WrittenDesignTests
         var rules = new PlanRules { Survive = LossUnit.Node, Fixed = fixedKey.Length > 0 ? [fixedKey] : [] };
         var study = new PlanStudy(new LoadedScenario("plain.yaml", overrides, reading.Experiment!, reading),
             new PlanTarget(9_000, []), rules);
-        Plan plan = study.Planner.Find(PlanAim.Cheapest, Margin.Usual);
+        Plan plan = study.Planner.Find(PlanAim.Cheapest, SearchConstants.Headroom);
 
         Assert.Equal(PlanOutcome.Reached, plan.Outcome);
         Assert.Equal(plan.Planned.Select(c => (c.Resource, c.Tps)),

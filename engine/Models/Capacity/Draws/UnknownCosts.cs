@@ -6,7 +6,8 @@ namespace Aurigraph.Capacity.Draws;
 /// Everything else, such as the number of accounts, is a choice of the user, and so is no error of a prediction.</summary>
 public static class UnknownCosts
 {
-    private static readonly string[] Keys = ["costs", "machine", "network", "runtime", "deployment.hosts", "storage.writeAmplification"];
+    private static readonly string[] Keys =
+        ["costs", "machine", "network", "runtime", "deployment.hosts", "deployment.containers[].volume", "storage.writeAmplification"];
 
     /// <summary>Whether a key is an unknown cost.</summary>
     /// <param name="path">A scenario key with the indexes of its items.</param>

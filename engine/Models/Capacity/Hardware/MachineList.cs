@@ -9,9 +9,6 @@ namespace Aurigraph.Capacity.Hardware;
 /// <param name="Volumes">The network disks that every machine can attach.</param>
 public sealed record MachineList(string Source, string Currency, IReadOnlyList<MachineType> Types, IReadOnlyList<VolumeType> Volumes)
 {
-    /// <summary>Volumes are offered with these multiples of the speed that a load needs, because threads wait for them.</summary>
-    private static readonly double[] SpeedSteps = [1.2, 1.7, 2.5, 4, 7, 12];
-
     /// <summary>The price of a gigabyte between zones; null if unknown.</summary>
     public double? BetweenZones { get; init; }
 
@@ -26,25 +23,4 @@ public sealed record MachineList(string Source, string Currency, IReadOnlyList<M
 
     /// <summary>What was left out, assumed or borrowed when the list was read, one clause each.</summary>
     public IReadOnlyList<string> Remarks { get; init; } = [];
-
-    /// <summary>The ways to give a machine a disk with room for some bytes. Some may be too slow.</summary>
-    /// <param name="type">The machine.</param>
-    /// <param name="bytes">The size; above 0.</param>
-    /// <param name="bandwidth">Bytes per second of the load.</param>
-    /// <param name="reads">Its random reads per second.</param>
-    internal IEnumerable<MachineOffer> OffersOf(MachineType type, double bytes, double bandwidth, double reads)
-    {
-        IEnumerable<DiskOffer> attached =
-            from volume in Volumes
-            from step in SpeedSteps
-            let disk = volume.Providing(
-                bytes, Math.Min(step * bandwidth, type.VolumeBandwidth.Value), Math.Min(step * reads, type.VolumeIops.Value))
-            where disk is not null
-            select disk with { Speed = Capped(disk.Speed, type) };
-        IEnumerable<DiskOffer> all = type.Local is { } own && own.Bytes >= bytes ? attached.Append(own) : attached;
-        return all.Distinct().Select(disk => new MachineOffer(type, disk));
-    }
-
-    private static DiskSpeed Capped(DiskSpeed speed, MachineType type) =>
-        speed with { Bandwidth = speed.Bandwidth.AtMost(type.VolumeBandwidth), Reads = speed.Reads.AtMost(type.VolumeIops) };
 }

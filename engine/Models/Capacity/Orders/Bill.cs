@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -14,13 +15,14 @@ public sealed record Bill(string Currency, string Source, Duration Horizon, IRea
     /// <summary>A twelfth of a year.</summary>
     public const double HoursPerMonth = 730;
 
+    /// <summary>What was left out or assumed when the prices were read, one clause each.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     /// <summary>The sum of all lines.</summary>
     public double Total => Math.Round(Lines.Sum(line => line.Price ?? 0), 2);
 
-    /// <summary>The part of <see cref="Total"/> that is for the disks of machines with archives.</summary>
-    public double ArchivePrice => Math.Round(Lines
-        .Where(line => line.Kind == BillKind.Storage && line.Machine.Containers.Any(DiskFootprint.Archives))
-        .Sum(line => line.Price ?? 0), 2);
+    /// <summary>The part of <see cref="Total"/> that is for the disks of archives.</summary>
+    public double ArchivePrice => Math.Round(Lines.Where(line => line.Users.Any(DiskFootprint.Archives)).Sum(line => line.Price ?? 0), 2);
 
     /// <summary>The sum of the lines of a kind.</summary>
     public double PriceOf(BillKind kind) => Math.Round(Lines.Where(line => line.Kind == kind).Sum(line => line.Price ?? 0), 2);
@@ -45,8 +47,14 @@ public sealed record BillLine(BillKind Kind, BilledMachine Machine, string Item,
     /// <summary>What the disks hold at the horizon; 0 for other kinds.</summary>
     public double StoredBytes { get; init; }
 
-    /// <summary>Whether the disks are part of the machine, so that their data is lost with it.</summary>
-    public bool IsLocal { get; init; }
+    /// <summary>The containers that use the disks; empty for other kinds.</summary>
+    public IReadOnlyList<Container> Users { get; init; } = [];
+
+    /// <summary>The machine, if the line buys one from a list; else null.</summary>
+    public MachineType? Type { get; init; }
+
+    /// <summary>The disks, if the line buys them from a list; else null.</summary>
+    public DiskOffer? Disk { get; init; }
 }
 
 /// <summary>The kinds of lines of a bill.</summary>

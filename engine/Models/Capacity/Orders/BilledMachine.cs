@@ -17,7 +17,7 @@ public sealed record BilledMachine(string Id, Host? Host, IReadOnlyList<Containe
     public string? Zone => Host?.Zone ?? Common(c => c.Zone);
 
     /// <summary>Its region; null if none is stated.</summary>
-    public string? Region => Common(c => c.Region);
+    public string? Region => Host?.Region ?? Common(c => c.Region);
 
     /// <summary>What it runs, such as "validator + 2 business".</summary>
     public string Runs => string.Join(" + ", Containers.SelectMany(c => c.Nodes).CountBy(node => node.Role).OrderBy(role => role.Key)

@@ -28,7 +28,7 @@ public sealed class Billing
         Deployment deployment = design.Experiment.Deployment;
         BilledMachine[] machines = [.. BilledMachine.AllOf(deployment)];
         IEnumerable<BillLine> hardware = machines.SelectMany((machine, index) =>
-            design.Bought.TryGetValue(machine.Id, out MachineOffer? offer) ? billing.Bought(machine, offer)
+            design.Bought.TryGetValue(machine.Id, out MachineOffer? offer) ? billing.Bought(machine, offer, design)
             : billing.FromParts(machine, isOwned: machine.Host is not null && rules.OwnsHost(index)));
         BillLine[] lines =
         [
@@ -36,25 +36,35 @@ public sealed class Billing
                 .Select(line => line with { Price = line.Price is { } price ? Math.Round(price, 2) : null }),
         ];
         return new Bill(rules.Machines?.Currency ?? "EUR", rules.Machines?.Source ?? rules.Prices.Source,
-            rules.HorizonOfBill(design.Experiment), lines, [.. billing.Unpriced(lines)]);
+            rules.HorizonOfBill(design.Experiment), lines, [.. billing.Unpriced(lines)])
+        {
+            Notes = rules.Machines?.Remarks ?? rules.Prices.Remarks,
+        };
     }
 
     private static string Parts(double cores, ByteCount memory) =>
         $"{NumberFormat.Number(cores)} {(cores == 1 ? "core" : "cores")}, {NumberFormat.Number(memory.Bytes / 1e9)} GB";
 
-    private IEnumerable<BillLine> Bought(BilledMachine machine, MachineOffer offer)
+    private IEnumerable<BillLine> Bought(BilledMachine machine, MachineOffer offer, Design design)
     {
-        DiskOffer disk = offer.Disk;
+        yield return new BillLine(BillKind.Machine, machine, offer.Type.Name, offer.Type.Price) { Type = offer.Type };
+        yield return Storage(machine, offer.Disk, [.. machine.Containers.Where(c => c.Volume is null)]);
+        foreach (Container archive in machine.Containers.Where(c => design.Volumes.ContainsKey(c.Id)))
+            yield return Storage(machine, design.Volumes[archive.Id], [archive]);
+    }
+
+    private BillLine Storage(BilledMachine machine, DiskOffer disk, Container[] users)
+    {
         (string item, double? price) = disk.Provisioned is null
             ? ($"local {NumberFormat.DiskSize(disk.Bytes / disk.Count)}", 0)
             : ($"{disk.Name} {disk.Provisioned}", disk.Price > 0 ? disk.Price : (double?)null);
-        yield return new BillLine(BillKind.Machine, machine, offer.Type.Name, offer.Type.Price);
-        yield return new BillLine(BillKind.Storage, machine, item, price)
+        return new BillLine(BillKind.Storage, machine, item, price)
         {
             Count = disk.Count,
             Bytes = disk.Bytes,
-            IsLocal = disk.Provisioned is null,
-            StoredBytes = _disks.Stored(machine.Containers),
+            Disk = disk,
+            Users = users,
+            StoredBytes = _disks.Stored(users),
         };
     }
 
@@ -75,6 +85,7 @@ public sealed class Billing
         yield return new BillLine(BillKind.Storage, machine, NumberFormat.DiskSize(size) + speed, isPriced ? storage : null)
         {
             Bytes = size,
+            Users = machine.Containers,
             StoredBytes = stored,
         };
     }
@@ -82,11 +93,14 @@ public sealed class Billing
     /// <summary>A rollout always has a gateway and monitoring, which need a machine even if the scenario names none.</summary>
     private IEnumerable<BillLine> Gateway()
     {
-        if (_rules.Machines is not null || GatewayHost.Missing(_experiment, _tps) is not [var first, ..] services)
+        Deployment deployment = _experiment.Deployment;
+        if (_rules.Machines is not null || deployment.Gateways.Count > 0 || deployment.Containers.All(c => c.Host is not null))
             yield break;
-        (double cores, ByteCount memory) = (Math.Ceiling(services.Sum(s => s.Cores)), Sizing.Memory(services.Sum(s => s.Memory.Bytes)));
-        var nic = new Bandwidth(GatewayHost.BytesPerSecond(_experiment, _tps) / _rules.UtilisationMax);
-        var machine = new BilledMachine(first.Host, null, [], [.. services.Select(s => s.Name)]);
+        Reservation[] services = Gateways.Services(_experiment, Placement.FreeNames(deployment, "gateway").First(), _tps);
+        (double cores, ByteCount memory) = (Math.Ceiling(services.Sum(s => s.Cores)),
+            ContainerSizes.Memory(services.Sum(s => s.Memory.Bytes)));
+        var nic = new Bandwidth(Gateways.BytesPerSecond(_experiment, _tps) / _rules.UtilisationMax);
+        var machine = new BilledMachine(services[0].Host, null, [], [.. services.Select(s => s.Name)]);
         yield return new BillLine(BillKind.Machine, machine, Parts(cores, memory), _rules.Prices.OfMachine(cores, memory, nic));
     }
 
@@ -95,17 +109,31 @@ public sealed class Billing
         IReadOnlyDictionary<(string, Border), double> flows = SiteTraffic.Of(_experiment, _tps);
         return from border in Enum.GetValues<Border>()
                from machine in machines
-               let bytes = machine.Containers.Sum(c => flows.GetValueOrDefault((c.Id, border))) * Bill.HoursPerMonth * 3_600
+               let perSecond = machine.Containers.Sum(c => flows.GetValueOrDefault((c.Id, border))) + PassedOn(machine, border)
+               let bytes = perSecond * Bill.HoursPerMonth * 3_600
                where bytes > 0
                let item = border == Border.Zone ? "between zones" : "between regions"
-               select new BillLine(BillKind.Traffic, machine, item, bytes / 1e9 * PriceAcross(border)) { Bytes = bytes };
+               select new BillLine(BillKind.Traffic, machine, item, bytes * PricePerByte(border)) { Bytes = bytes };
     }
 
-    private double? PriceAcross(Border border) => _rules.Machines switch
+    /// <summary>Clouds count 2^30 bytes as a gigabyte of traffic.</summary>
+    private double? PricePerByte(Border border) => _rules.Machines switch
     {
-        null => _rules.Prices.Traffic,
-        var list => border == Border.Zone ? list.BetweenZones : list.BetweenRegions,
+        null => _rules.Prices.Traffic / 1e9,
+        var list => (border == Border.Zone ? list.BetweenZones : list.BetweenRegions) / (1 << 30),
     };
+
+    /// <summary>Each gateway takes an equal part of the clients, and spreads it over all admitting nodes.</summary>
+    private double PassedOn(BilledMachine machine, Border border)
+    {
+        Host[] gateways = [.. Tolerance.GatewayHosts(_experiment.Deployment)];
+        if (gateways.FirstOrDefault(host => host.Id == machine.Id) is not { } gateway)
+            return 0;
+        Container[] admitting = [.. _experiment.Deployment.Containers.Where(c => c.Role == _experiment.Workload.SubmitTo)];
+        double beyond = admitting.Where(c => c.BorderTo(c with { Region = gateway.Region, Zone = gateway.Zone }) == border)
+            .Sum(c => c.Nodes.Count);
+        return Gateways.BytesPerSecond(_experiment, _tps) / gateways.Length * beyond / admitting.Sum(c => c.Nodes.Count);
+    }
 
     private IEnumerable<string> Unpriced(BillLine[] lines)
     {

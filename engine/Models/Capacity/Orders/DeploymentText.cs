@@ -5,26 +5,27 @@ using static Aurigraph.Capacity.Hardware.KeyText;
 
 namespace Aurigraph.Capacity.Orders;
 
-/// <summary>States a placed deployment. Each container has a host of its own choice, so their list is replaced whole.</summary>
+/// <summary>States the machines and gateways that a design adds. With bought machines, each container has a host of its own choice, so
+/// their list is replaced whole.</summary>
 internal static class DeploymentText
 {
-    public static IEnumerable<PlanChange> Changes(ExperimentDefinition now, ExperimentDefinition design)
+    public static IEnumerable<PlanChange> Changes(ExperimentDefinition now, Design design)
     {
-        (Deployment before, Deployment after) = (now.Deployment, design.Deployment);
+        (Deployment before, Deployment after) = (now.Deployment, design.Experiment.Deployment);
         // All hosts have an address, or none has.
-        bool hasAddresses = after.Hosts.All(host => host.Address is not null);
-        if (!hasAddresses && before.Hosts.Any(host => host.Address is not null))
+        if (after.Hosts.Any(host => host.Address is null) && before.Hosts.Any(host => host.Address is not null))
         {
             yield return List("hosts", before.Hosts.Count, after.Hosts.Select(host => Of(host with { Address = null })));
         }
-        else
+        else if (!design.Bought.IsEmpty || after.Hosts.Count > before.Hosts.Count)
         {
             // A server that stays keeps its text, and so the ranges of its figures.
             foreach ((int index, Host host) in after.Hosts.Index().Where(host => !before.Hosts.Contains(host.Item)))
                 yield return new PlanChange($"deployment.hosts[{index}]", index < before.Hosts.Count ? host.Id : "none", Of(host));
         }
-        yield return List("containers", before.Containers.Count, after.Containers.Select(container => Of(container, design)));
-        if (after.Infrastructure.Count > 0)
+        if (!design.Bought.IsEmpty)
+            yield return List("containers", before.Containers.Count, after.Containers.Select(c => Of(c, design.Experiment)));
+        if (after.Infrastructure.Count > before.Infrastructure.Count)
             yield return List("infrastructure", before.Infrastructure.Count, after.Infrastructure.Select(Of));
     }
 
@@ -32,8 +33,9 @@ internal static class DeploymentText
         new($"deployment.{key}", Counted.Of(before, "item"), $"[{string.Join(", ", items)}]");
 
     private static string Of(Host host) => Group(
-        ("id", Name(host.Id)), ("machine", Name(host.Machine)), ("organisation", Name(host.Organisation)), ("zone", Name(host.Zone)),
-        ("address", Name(host.Address)), ("cores", host.Cores), ("smtYield", host.SmtYield < 1 ? host.SmtYield : null),
+        ("id", Name(host.Id)), ("machine", Name(host.Machine)), ("organisation", Name(host.Organisation)), ("region", Name(host.Region)),
+        ("zone", Name(host.Zone)), ("address", Name(host.Address)), ("dataPath", Name(host.DataPath)), ("cores", host.Cores),
+        ("smtYield", host.SmtYield < 1 ? host.SmtYield : null),
         ("memory", host.Memory), ("nic", host.Nic is { } nic ? Network(nic) : null), ("disk", host.Disk is { } disk ? Of(disk) : null));
 
     private static string Of(HostDisk disk) => Group(
@@ -52,10 +54,11 @@ internal static class DeploymentText
         bool hasCache = design.Storage.IsOnDisk || design.Storage.Engine == StateEngine.Memory;
         return Group(
             ("role", Lower(c.Role)), ("host", Name(c.Host)), ("nodes", c.Nodes.Count), ("cores", c.Cores), ("memory", c.Memory),
-            ("region", Name(c.Region)), ("zone", c.Zone == host.Zone ? null : Name(c.Zone)),
+            ("region", c.Region == host.Region ? null : Name(c.Region)), ("zone", c.Zone == host.Zone ? null : Name(c.Zone)),
             ("organisation", c.Organisation == host.Organisation ? null : Name(c.Organisation)), ("networkHost", Name(c.NetworkHost)),
             ("cpuLimit", c.CpuLimit == CpuLimit.Quota ? "quota" : null), ("follow", c.Role == NodeRole.Slim ? Lower(c.Follow) : null),
             ("disk", c.DiskSize is null ? null : Group(("size", c.DiskSize))),
+            ("volume", c.Volume is { } volume ? Of(volume) : null), ("dataPath", Name(c.DataPath)),
             ("storage", Group(("cache", hasCache ? c.StateCache : null), ("writeBuffer", c.WriteBuffer), ("writeBuffers", c.WriteBuffers))),
             ("runtime", statesBudget ? Group(("base", c.RuntimeBase)) : null),
             ("node", Group(("threads", c.Threads), ("threadStack", statesBudget ? c.ThreadStack : null))));

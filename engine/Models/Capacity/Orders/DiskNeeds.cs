@@ -26,7 +26,8 @@ internal sealed class DiskNeeds
     }
 
     /// <summary>The bytes that some containers hold together.</summary>
-    public double Stored(params IReadOnlyList<Container> containers) => _growth.On(new DiskRoom("", null, containers), _seconds).Bytes;
+    public double Stored(params IReadOnlyList<Container> containers) =>
+        containers.Count == 0 ? 0 : _growth.On(new DiskRoom("", null, containers), _seconds).Bytes;
 
     /// <summary>The size to buy for them, in whole gigabytes.</summary>
     public ByteCount Size(params IReadOnlyList<Container> containers) =>
@@ -40,9 +41,11 @@ internal sealed class DiskNeeds
         // The pace of a run differs a little from the calculated one.
         ByteCount? Sized(ByteCount? stated, params IReadOnlyList<Container> users) =>
             sizesAll || stated?.Bytes < 1.02 * Stored(users) ? Size(users) : stated;
-        return design.WithContainers(c => c is { Host: not null, DiskSize: null } ? c : c with { DiskSize = Sized(c.DiskSize, c) })
+        IReadOnlyList<Container> all = design.Experiment.Deployment.Containers;
+        return design.WithContainers(c => c is { Host: not null, DiskSize: null } or { Volume: not null } ? c
+                : c with { DiskSize = Sized(c.DiskSize, c) })
             .WithHosts((host, _) => design.Bought.ContainsKey(host.Id) ? host
-                : host.WithDiskSize(Sized(host.Disk?.Size, [.. design.Experiment.Deployment.Containers.Where(c => c.Host == host.Id)])));
+                : host.WithDiskSize(Sized(host.Disk?.Size, [.. all.Where(c => c.Host == host.Id && c.Volume is null)])));
     }
 
     /// <summary>Names a disk that is too small, with the remedy; null if none is.</summary>

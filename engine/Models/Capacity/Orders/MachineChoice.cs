@@ -8,66 +8,61 @@ namespace Aurigraph.Capacity.Orders;
 /// kinds after it have hardware that limits nothing.</summary>
 /// <param name="space">The rules and the target.</param>
 /// <param name="list">The machines.</param>
-/// <param name="repair">Knows the rate with its margin, and what a design lacks for it.</param>
-/// <param name="latenessOf">The share of the limit on finality that a design needs.</param>
-internal sealed class MachineChoice(DesignSpace space, MachineList list, Repair repair, Func<ExperimentDefinition, double> latenessOf)
+/// <param name="shortage">Knows the rate with its margin, and what a design lacks for it.</param>
+internal sealed class MachineChoice(DesignSpace space, MachineList list, Shortage shortage)
 {
-    private const string Finality = "finality";
-
-    /// <summary>Chooses the machines. Null if they would cost more than a finite price, or would tolerate too little.</summary>
-    /// <param name="design">A design that reaches the target on <see cref="PriceTable.Boundless"/>.</param>
-    /// <param name="priceMax">The most that the whole bill may be.</param>
-    public Equipped? Of(Design design, double priceMax)
+    /// <summary>Chooses the machines and volumes.</summary>
+    /// <param name="design">A design that lacks nothing on <see cref="PriceTable.Boundless"/>.</param>
+    public SizedDesign Of(Design design)
     {
-        Design placed = Placement.Of(design, repair.Tps);
-        if (space.Intolerance(placed.Experiment) is not null)
-            return null;
-        MachineNeed[] needs = MachineNeed.AllOf(placed, space, repair.Tps, repair.CoresIn(design));
-        List<MachineOffer>[] offers = [.. needs.Select(need => need.OffersIn(list))];
-        if (needs.Where((_, kind) => offers[kind].Count == 0).MaxBy(need => need.Excess(list)) is { } unmet)
-            return Unfit(design, unmet);
-        double spare = priceMax - Billing.Of(placed, space.Target.Tps, space.Rules).Total
-            - needs.Select((need, kind) => need.Count * (offers[kind][0].Price - 0.01)).Sum();
-        foreach ((MachineNeed need, List<MachineOffer> own) in needs.Zip(offers))
+        Design placed = Gateways.AddTo(Placement.Of(design, space), space, shortage.Tps);
+        MachineNeed[] needs = MachineNeed.AllOf(placed, space, shortage, new ContainerSizes(space, shortage).BusyCores(design).OfContainer);
+        if (needs.Where(need => !need.Offers().Any()).MaxBy(need => need.Excess()) is { } unmet)
+            return Unfit(design, unmet.Excess(), unmet.Words);
+        SizedDesign sized = needs.Length == 0 ? shortage.Of(placed) : new SizedDesign(placed, new Dictionary<string, double>());
+        foreach (MachineNeed need in needs.TakeWhile(_ => sized.Reaches))
         {
-            double Extra(MachineOffer offer) => need.Count * (offer.Price - own[0].Price);
-            if (Cheapest(placed, need, own.TakeWhile(offer => Extra(offer) <= spare)) is not var (offer, equipped))
-                return null;
-            if (equipped.Lacks.Count > 0)
-                return equipped;
-            (placed, spare) = (equipped.Design, spare - Extra(offer));
+            Design before = sized.Design;
+            (MachineOffer machine, sized) = Cheapest(need.Offers(), offer => need.Buy(before, offer));
+            if (need.Archive is null || !sized.Reaches)
+                continue;
+            Design bought = sized.Design;
+            IEnumerable<MachineOffer> volumes = need.ArchivesOn(machine.Type, machine.Disk).Select(disk => machine with { Disk = disk });
+            (_, sized) = Cheapest(volumes, offer => need.BuyArchives(bought, offer.Disk));
         }
-        return new Equipped(placed.With(WithoutStandIns), new Dictionary<string, double>());
+        return sized with { Design = sized.Design.With(WithoutStandIns) };
     }
 
-    /// <summary>Whether an offer has no more of something for which another one failed.</summary>
-    private static bool IsNoBetter(MachineOffer offer, MachineOffer failed, string lack) => lack switch
+    /// <summary>Whether an offer cannot mend what another one lacked. The use of a disk falls at most in proportion to its
+    /// figures.</summary>
+    private static bool IsNoBetter(MachineOffer offer, MachineOffer failed, string lack, double use) => lack switch
     {
-        _ when Repair.IsOfCores(lack) => offer.Type.Threads <= failed.Type.Threads && offer.Type.Yield.Value <= failed.Type.Yield.Value,
-        _ when Margin.IsNic(lack) => offer.Type.Nic.Value <= failed.Type.Nic.Value,
-        _ => failed.Disk.Speed.IsAtLeast(offer.Disk.Speed),
+        _ when Shortage.IsOfCores(lack) => offer.Type.Threads <= failed.Type.Threads && offer.Type.Yield.Value <= failed.Type.Yield.Value,
+        _ when Shortage.IsOfNic(lack) => offer.Type.Nic.Value <= failed.Type.Nic.Value,
+        _ => Faster(failed.Disk.Speed, Shortage.IsOfDisk(lack) ? Math.Max(1, SearchConstants.Progress * use) : 1)
+            .IsAtLeast(offer.Disk.Speed),
     };
 
-    private Equipped Unfit(Design design, MachineNeed unmet) =>
-        new(design, new Dictionary<string, double> { [PlanObstacle.Machines] = unmet.Excess(list) }) { Misfit = unmet.Words };
+    private static DiskSpeed Faster(DiskSpeed disk, double factor) =>
+        new(disk.Bandwidth.Times(factor), disk.Reads.Times(factor), disk.ReadSeconds.Times(1 / factor), disk.SyncSeconds.Times(1 / factor));
 
-    /// <summary>The first offer that lacks nothing, or else the one that lacks least; null without offers.</summary>
-    private (MachineOffer, Equipped)? Cheapest(Design placed, MachineNeed need, IEnumerable<MachineOffer> offers)
+    private static SizedDesign Unfit(Design design, double excess, string misfit) =>
+        new(design, new Dictionary<string, double> { [PlanObstacle.Machines] = excess }) { Misfit = misfit };
+
+    /// <summary>The first offer that lacks nothing, or else the one that lacks least. There is at least one offer.</summary>
+    private (MachineOffer, SizedDesign) Cheapest(IEnumerable<MachineOffer> offers, Func<MachineOffer, Design> buy)
     {
-        List<(MachineOffer Offer, Equipped Equipped)> failed = [];
-        foreach (MachineOffer offer in offers)
+        List<(MachineOffer Offer, SizedDesign Sized)> failed = [];
+        foreach (MachineOffer offer in offers.TakeWhile(_ => failed.Count < SearchConstants.OffersTriedMax))
         {
-            if (failed.Exists(other => other.Equipped.Lacks.Keys.Any(lack => IsNoBetter(offer, other.Offer, lack))))
+            if (failed.Exists(other => other.Sized.Lacks.Any(lack => IsNoBetter(offer, other.Offer, lack.Key, lack.Value))))
                 continue;
-            Design bought = need.Buy(placed, offer);
-            Dictionary<string, double> lacks = repair.Lacks(bought);
-            if (latenessOf(bought.Experiment) is > 1 and double late)
-                lacks[Finality] = late;
-            if (lacks.Count == 0)
-                return (offer, new Equipped(bought, lacks));
-            failed.Add((offer, new Equipped(bought, lacks)));
+            SizedDesign sized = shortage.Of(buy(offer));
+            if (sized.Reaches)
+                return (offer, sized);
+            failed.Add((offer, sized));
         }
-        return failed.Count == 0 ? null : failed.MinBy(tried => tried.Equipped.Lacks.Values.Max());
+        return failed.MinBy(tried => tried.Sized.Excess);
     }
 
     /// <summary>Every bought host states all its figures now. The default link limits each connection, unless regions share it.</summary>
@@ -75,8 +70,8 @@ internal sealed class MachineChoice(DesignSpace space, MachineList list, Repair 
     {
         ExperimentDefinition now = space.Now.Experiment;
         bool limitsConnections = now.Network.Default.Bandwidth.BytesPerSecond > list.Connection.BytesPerSecond
-            && now.Deployment.Containers.All(c => c.Region is null) && !design.Deployment.Hosts.SequenceEqual(now.Deployment.Hosts)
-            && !space.Rules.Fixes("network.default.bandwidth");
+            && now.Deployment.Containers.All(c => c.Region is null) && !space.Rules.Fixes("network.default.bandwidth")
+            && design.Deployment.Hosts.Except(now.Deployment.Hosts).Any(host => host.Nic?.BytesPerSecond > list.Connection.BytesPerSecond);
         return design with
         {
             Costs = now.Costs,
@@ -87,13 +82,4 @@ internal sealed class MachineChoice(DesignSpace space, MachineList list, Repair 
             },
         };
     }
-}
-
-/// <summary>A design with all that could be bought for it.</summary>
-/// <param name="Design">The design.</param>
-/// <param name="Lacks">The resources that are still overloaded, with the share of each that it needs.</param>
-internal sealed record Equipped(Design Design, IReadOnlyDictionary<string, double> Lacks)
-{
-    /// <summary>What no machine of the list has, as a clause; null if that is not what it lacks.</summary>
-    public string? Misfit { get; init; }
 }

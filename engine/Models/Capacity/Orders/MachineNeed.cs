@@ -6,94 +6,142 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Orders;
 
-/// <summary>What each of some hosts needs at least. They run the same, and any may hold the leader, so they get the same type.</summary>
+/// <summary>What the fullest of some hosts needs. They all get the same machine and the same disk: all hosts of validators do, since any
+/// may lead, and so do the other hosts of each role. Not thread-safe.</summary>
 internal sealed class MachineNeed
 {
-    private readonly BilledMachine[] _hosts;
-    private readonly Reservation[] _services;
-    private readonly Func<Container, double> _coresOf;
-    private readonly PlanRules _rules;
-    private readonly Design _placed;
-    private readonly double _room;
-    private double _nic;
-    private double _diskBandwidth;
-    private double _reads;
+    /// <summary>Where the disk of a bought machine is to be mounted.</summary>
+    private const string DataPath = "/mnt/data";
 
-    private MachineNeed(BilledMachine[] hosts, Design placed, Func<Container, double> coresOf, PlanRules rules, DiskNeeds disks)
+    /// <summary>Memory limits are multiples of this.</summary>
+    private const long MemoryStep = 64_000_000;
+
+    /// <summary>AWS's guide to the bandwidth of instances: a machine with fewer threads has 5 Gbit/s to other regions, and a larger one
+    /// half of its NIC. It is assumed for every seller who charges for such traffic.</summary>
+    private const int WideThreadsMin = 32;
+
+    private const double NarrowBytesPerSecond = 5e9 / 8;
+
+    private readonly BilledMachine[] _hosts;
+    private readonly Design _placed;
+    private readonly PlanRules _rules;
+    private readonly MachineList _list;
+    private readonly CoreShares _cores;
+    private readonly double _memoryBytes;
+
+    private MachineNeed(BilledMachine[] hosts, Design placed, PlanRules rules, Func<Container, double> busyCores)
     {
-        (_hosts, _placed, _coresOf, _rules, _room) = (hosts, placed, coresOf, rules, disks.Size(hosts[0].Containers).Bytes);
-        _services = [.. placed.Experiment.Deployment.Infrastructure.Where(r => r.Host == hosts[0].Id)];
+        (_hosts, _placed, _rules, _list) = (hosts, placed, rules, rules.Machines!);
+        _cores = new CoreShares([.. hosts.Select(host => (host.Containers, ServicesOf(host).Sum(s => s.Cores) / rules.UtilisationMax))],
+            busyCores, container => IsFixed(container, "cores"));
+        _memoryBytes = hosts.Max(host => host.Containers.Sum(c => c.Memory.Bytes) + ServicesOf(host).Sum(s => s.Memory.Bytes));
     }
 
-    /// <summary>The number of hosts.</summary>
-    public int Count => _hosts.Length;
-
     /// <summary>The need as a clause.</summary>
-    public string Words => $"{_hosts[0].Runs} needs {NumberFormat.Number(Containers.Sum(_coresOf) + ServiceCores)} cores, "
-        + $"{NumberFormat.Bytes(MemoryBytes)} of memory, {NumberFormat.BitRate(8 * _nic)} and a disk of {NumberFormat.DiskSize(_room)} "
-        + $"with {NumberFormat.ByteRate(_diskBandwidth)} and {NumberFormat.Count(_reads)} IOPS";
+    public string Words => $"{_hosts.MaxBy(host => host.Containers.Count)!.Runs} needs {NumberFormat.Number(_cores.Needed)} cores, "
+        + $"{NumberFormat.Bytes(_memoryBytes)} of memory, {NumberFormat.BitRate(8 * Nic)} and {Disk.Words}"
+        + (Archive is null ? "" : $", and a volume for the archive: {Archive.Words}");
 
-    private IReadOnlyList<Container> Containers => _hosts[0].Containers;
+    /// <summary>The volume of each archive that shares one of the hosts; null if none does.</summary>
+    public DiskLoad? Archive { get; private init; }
 
-    private double ServiceCores => _services.Sum(service => service.Cores) / _rules.UtilisationMax;
+    private DiskLoad Disk { get; init; } = null!;
 
-    private double MemoryBytes => Containers.Sum(c => c.Memory.Bytes) + _services.Sum(service => service.Memory.Bytes);
+    /// <summary>Bytes per second in the busier direction.</summary>
+    private double Nic { get; init; }
+
+    /// <summary>Bytes per second to other regions.</summary>
+    private double ToRegions { get; init; }
 
     /// <summary>The needs of all hosts that are for sale, under every loss that the design must survive.</summary>
     /// <param name="placed">A design in which every container has a host.</param>
-    /// <param name="space">The rules and the target.</param>
-    /// <param name="tps">The target's rate with its margin.</param>
-    /// <param name="coresOf">The cores that a container keeps busy at that rate.</param>
-    public static MachineNeed[] AllOf(Design placed, DesignSpace space, double tps, Func<Container, double> coresOf)
+    /// <param name="space">The rules and the target. They have a list of machines.</param>
+    /// <param name="shortage">Has the load and its margin.</param>
+    /// <param name="busyCores">The cores that a container keeps busy at the rate with that margin.</param>
+    public static MachineNeed[] AllOf(Design placed, DesignSpace space, Shortage shortage, Func<Container, double> busyCores)
     {
-        ExperimentDefinition whole = placed.Experiment;
-        var disks = new DiskNeeds(whole, space.Target.Tps, space.Rules);
-        Demand[] demands =
+        (ExperimentDefinition whole, PlanRules rules) = (placed.Experiment, space.Rules);
+        var room = new DiskNeeds(whole, space.Target.Tps, rules);
+        (Layout Layout, Demand Demand)[] cases =
         [
             .. space.Conditions(whole).SelectMany(e => Layout.LeaderKinds(e).Select(leader => new Layout(e, leader)))
-                .Select(layout => new DemandModel(layout).At(tps)),
+                .Select(layout => (layout, new DemandModel(layout).At(shortage.Tps))),
         ];
-        var before = new Layout(whole, Layout.LeaderKinds(whole)[0]);
-        Takeover? takeover = space.Rules.Survive is { } unit
-            ? new Takeover(before, new DemandModel(before).At(space.Target.Tps), unit) : null;
-        List<MachineNeed> needs = [];
-        foreach (IGrouping<string, (int Index, BilledMachine Item)> alike in BilledMachine.AllOf(whole.Deployment).Index()
-            .Where(host => !space.OwnsHost(host.Index)).GroupBy(host => KindOf(host.Item), StringComparer.Ordinal))
+        double catchingUp = rules.Survive is { } unit
+            ? new Takeover(cases[0].Layout, new DemandModel(cases[0].Layout).At(shortage.Load), unit).ReadBytes : 0;
+        bool hasRegions = whole.Deployment.Containers.DistinctBy(c => c.Region).Count() > 1;
+        IReadOnlyDictionary<(string, Border), double> crossing = hasRegions && rules.Machines!.BetweenRegions is not null
+            ? SiteTraffic.Of(whole, shortage.Tps) : new Dictionary<(string, Border), double>();
+
+        DiskLoad LoadOf(Container[] users, double bytes, double moreBandwidth, bool maySpin)
         {
-            double Most(Func<Demand, int, double> of) => demands.Max(demand => alike.Max(host => of(demand, host.Index)));
-            double passed = alike.First().Item.Services.Contains(ClientTraffic.GatewayName) ? GatewayHost.BytesPerSecond(whole, tps) : 0;
-            double catchingUp = alike.First().Item.Containers.Any(c => c.Role == NodeRole.Validator) ? takeover?.ReadBytes ?? 0 : 0;
-            needs.Add(new MachineNeed([.. alike.Select(host => host.Item)], placed, coresOf, space.Rules, disks)
-            {
-                _nic = passed + Most((d, m) => Math.Max(d.Egress[m], d.Ingress[m])),
-                _diskBandwidth = catchingUp + Most((d, m) => d.Durable[m] + d.Background[m] + d.Reads[m]),
-                _reads = Most((d, m) => d.Blocks[m]),
-            });
+            HashSet<string> ids = [.. users.Select(c => c.Id)];
+            (Demand Demand, int Disk)[] disks = [.. cases.SelectMany(one => one.Layout.Containers.Index()
+                .Where(c => ids.Contains(c.Item.Id)).Select(c => (one.Demand, one.Layout.DiskIndexOf(c.Index))))];
+            double Most(Func<Demand, int, double> of) => disks.Select(disk => of(disk.Demand, disk.Disk)).DefaultIfEmpty().Max();
+            return new DiskLoad(bytes, moreBandwidth + Most((d, i) => d.Durable[i] + d.Background[i] + d.Reads[i]),
+                Most((d, i) => d.Blocks[i]), maySpin);
         }
-        return [.. needs];
+
+        MachineNeed NeedOf(IGrouping<string, (int Index, BilledMachine Item)> kind)
+        {
+            BilledMachine[] hosts = [.. kind.Select(host => host.Item)];
+            Container[] all = [.. hosts.SelectMany(host => host.Containers)], archives = [.. all.Where(c => c.Volume is not null)];
+            bool hasLogs = all.Any(c => c.Role == NodeRole.Validator);
+            double passed = hosts.Any(host => host.Services.Contains(ClientTraffic.GatewayName))
+                ? Gateways.BytesPerSecond(whole, shortage.Tps) : 0;
+            double bytes = hosts.Max(host => room.Size([.. host.Containers.Where(c => c.Volume is null)]).Bytes);
+            return new MachineNeed(hosts, placed, rules, busyCores)
+            {
+                Nic = passed + cases.Max(one => kind.Max(host => Math.Max(one.Demand.Egress[host.Index], one.Demand.Ingress[host.Index]))),
+                ToRegions = hosts.Max(host => host.Containers.Sum(c => crossing.GetValueOrDefault((c.Id, Border.Region)))),
+                Disk = LoadOf([.. all.Except(archives)], bytes, hasLogs ? catchingUp : 0, maySpin: !hasLogs || !HasFlash(rules.Machines!)),
+                Archive = archives.Length == 0 ? null : LoadOf(archives, archives.Max(c => room.Size(c).Bytes), 0, maySpin: true),
+            };
+        }
+
+        return [.. BilledMachine.AllOf(whole.Deployment).Index().Where(host => !space.OwnsHost(host.Index))
+            .GroupBy(host => KindOf(host.Item), StringComparer.Ordinal).Select(NeedOf)];
     }
 
-    /// <summary>The offers that have what it needs, cheapest first. Only the ceilings can tell whether their disks are fast
-    /// enough.</summary>
-    public List<MachineOffer> OffersIn(MachineList list) =>
-    [
-        .. list.Types.Where(type => UseOf(type) <= 1).SelectMany(type => list.OffersOf(type, _room, _diskBandwidth, _reads))
-            .Where(offer => UseOf(offer.Disk) <= 1).OrderBy(offer => Math.Round(offer.Price, 2))
-            .ThenByDescending(offer => offer.Type.Threads * offer.Type.Yield.Value)
-            .ThenBy(offer => offer.Type.Name, StringComparer.Ordinal),
-    ];
+    /// <summary>The machines and disks that have what it needs, cheapest first. Of two at one price, the faster comes first.</summary>
+    public IEnumerable<MachineOffer> Offers()
+    {
+        // Machines are taken up in the order of their own price, and only as far as a disk could still make them the cheapest.
+        PriorityQueue<MachineOffer, (double, double, int)> waiting = new();
+        int place = 0;
+        foreach (MachineType type in _list.Types.OrderBy(type => type.Price).Where(type => UseOf(type) <= 1))
+        {
+            while (waiting.TryPeek(out MachineOffer? first, out _) && first.Price < type.Price)
+                yield return waiting.Dequeue();
+            foreach (MachineOffer offer in DisksOf(type).Select(disk => new MachineOffer(type, disk)))
+                waiting.Enqueue(offer, (Math.Round(offer.Price, 2), -type.Threads * type.Yield.Value, place++));
+        }
+        while (waiting.Count > 0)
+            yield return waiting.Dequeue();
+    }
 
-    /// <summary>How many times too small the nearest offer is.</summary>
-    public double Excess(MachineList list) => list.Types.Min(type => Math.Max(UseOf(type),
-        list.OffersOf(type, _room, _diskBandwidth, _reads).Select(offer => UseOf(offer.Disk)).DefaultIfEmpty(2).Min()));
+    /// <summary>The volumes that a machine can attach for an archive beside its disk, cheapest first.</summary>
+    public DiskOffer[] ArchivesOn(MachineType type, DiskOffer disk)
+    {
+        double taken = disk.Provisioned is null ? 0 : Math.Min(1, Disk.Bandwidth / type.VolumeBandwidth.Value);
+        return taken >= 1 ? [] : Archive!.Volumes(_list, taken > 0 ? type.VolumeBandwidth.Times(Tenths(1 - taken)) : type.VolumeBandwidth,
+            type.VolumeIops);
 
-    /// <summary>Gives its hosts all figures of an offer. Their containers share what is spare in proportion to their needs.</summary>
+        static double Tenths(double share) => Math.Max(0.05, Math.Floor(10 * share) / 10);
+    }
+
+    /// <summary>How many times too small the nearest machine is. One without a suitable disk counts as half the size.</summary>
+    public double Excess() => _list.Types.Min(type => Math.Max(UseOf(type), DisksOf(type).Any() ? 1
+        : type.Local is { } own ? Math.Clamp(Disk.UseOf(own), 1.01, 2) : 2));
+
+    /// <summary>Gives its hosts all figures of an offer, and divides their cores and memory among the containers.</summary>
     public Design Buy(Design design, MachineOffer offer)
     {
         MachineType type = offer.Type;
         HashSet<string?> ids = [.. _hosts.Select(host => host.Id)];
-        double moreThreads = (type.Threads - (ServiceCores / type.Yield.Value)) / Containers.Sum(c => ThreadsOf(c, type));
-        double moreMemory = type.UsableMemory.Bytes / MemoryBytes;
+        Func<Container, double> coresOf = _cores.On(type);
+        double moreMemory = Math.Min(SearchConstants.SpareMemoryMax, type.UsableMemory.Bytes / _memoryBytes);
         Host Replaced(Host host) => host with
         {
             Machine = type.Name,
@@ -101,12 +149,14 @@ internal sealed class MachineNeed
             SmtYield = type.Yield.Value,
             Memory = type.UsableMemory,
             Nic = new Bandwidth(Math.Floor(type.Nic.Value)),
-            Disk = offer.Disk.Speed.OnHost(new ByteCount((long)Math.Ceiling(offer.Disk.Bytes / 1e6) * 1_000_000)),
+            Disk = DiskOf(offer.Disk),
+            DataPath = host.DataPath ?? (_hosts[0].Containers.Count > 0 ? DataPath : null),
         };
         Container Grown(Container c) => c with
         {
-            Cores = IsFixed(c, "cores") ? c.Cores : Math.Floor((ThreadsOf(c, type) * moreThreads) + 1e-9),
-            Memory = IsFixed(c, "memory") ? c.Memory : new ByteCount((long)(c.Memory.Bytes * moreMemory / 1e6) * 1_000_000),
+            Cores = coresOf(c),
+            Memory = IsFixed(c, "memory") ? c.Memory
+                : new ByteCount(Math.Max(c.Memory.Bytes, (long)(c.Memory.Bytes * moreMemory / MemoryStep) * MemoryStep)),
         };
         return design.WithHosts((host, _) => ids.Contains(host.Id) ? Replaced(host) : host)
             .WithContainers(c => ids.Contains(c.Host) ? Grown(c) : c) with
@@ -115,20 +165,42 @@ internal sealed class MachineNeed
         };
     }
 
-    private static string KindOf(BilledMachine host) => host.Services.Count > 0 ? host.Id
-        : string.Join(' ', host.Containers.Select(c => (c.Role, c.Nodes.Count, c.Follow, c.Cores, c.Memory.Bytes, c.FixedMemory.Bytes)));
+    /// <summary>Gives each archive that shares one of its hosts a volume.</summary>
+    public Design BuyArchives(Design design, DiskOffer volume)
+    {
+        HashSet<string> ids = [.. _hosts.SelectMany(host => host.Containers).Where(c => c.Volume is not null).Select(c => c.Id)];
+        return design.WithContainers(c => ids.Contains(c.Id) ? c with { Volume = DiskOf(volume) } : c) with
+        {
+            Volumes = design.Volumes.SetItems(ids.Select(id => KeyValuePair.Create(id, volume))),
+        };
+    }
+
+    private static HostDisk DiskOf(DiskOffer disk) => disk.Speed.OnHost(new ByteCount((long)Math.Ceiling(disk.Bytes / 1e6) * 1_000_000));
+
+    private static bool HasFlash(MachineList list) =>
+        list.Volumes.Any(volume => !volume.IsSpinning) || list.Types.Any(type => type.Local is { IsSpinning: false });
+
+    private static string KindOf(BilledMachine host) => host.Containers.Count == 0 ? "services"
+        : host.Containers.Min(c => c.Role) is var role && role != NodeRole.Slim ? $"{role}"
+        : $"{role} {host.Containers.Any(DiskFootprint.Archives)}";
+
+    private IEnumerable<Reservation> ServicesOf(BilledMachine host) =>
+        _placed.Experiment.Deployment.Infrastructure.Where(service => service.Host == host.Id);
 
     private bool IsFixed(Container container, string key) =>
         _rules.Fixed.Count > 0 && _rules.Fixes($"deployment.containers[{_placed.EntryOf(container.Id)}].{key}");
 
-    private double ThreadsOf(Container container, MachineType type) =>
-        IsFixed(container, "cores") ? container.Cores : Math.Max(1, Math.Ceiling(_coresOf(container) / type.Yield.Value));
+    private IEnumerable<DiskOffer> DisksOf(MachineType type)
+    {
+        IEnumerable<DiskOffer> attached = Disk.Volumes(_list, type.VolumeBandwidth, type.VolumeIops);
+        IEnumerable<DiskOffer> all = type.Local is { } own && Disk.UseOf(own) <= 1 ? attached.Prepend(own) : attached;
+        return Archive is null ? all : all.Where(disk => ArchivesOn(type, disk).Length > 0);
+    }
 
     private double UseOf(MachineType type)
     {
-        double threads = Containers.Sum(c => ThreadsOf(c, type)) + (ServiceCores / type.Yield.Value);
-        return Math.Max(Math.Max(threads / type.Threads, MemoryBytes / type.UsableMemory.Bytes), _nic / type.Nic.Value);
+        double toRegionsMax = type.Threads < WideThreadsMin ? NarrowBytesPerSecond : type.Nic.Value / 2;
+        double ofMemoryAndNic = Math.Max(_memoryBytes / type.UsableMemory.Bytes, Math.Max(Nic / type.Nic.Value, ToRegions / toRegionsMax));
+        return Math.Max(ofMemoryAndNic, _cores.UseOf(type));
     }
-
-    private double UseOf(DiskOffer disk) => Math.Max(_diskBandwidth / disk.Speed.Bandwidth.Value, _reads / disk.Speed.Reads.Value);
 }

@@ -14,16 +14,16 @@ internal enum Sharing
     BusinessAndSlim,
 }
 
-/// <summary>Gives a host to each container that has none, and one to the gateway.</summary>
+/// <summary>Gives a host to each container that has none, and a volume to each archive that shares its host.</summary>
 internal static class Placement
 {
     private const int ThreadsMax = 1_024;
 
-    /// <summary>Adds hosts that limit nothing, until their types are chosen. Containers share one only within an organisation, a zone and
-    /// a region.</summary>
+    /// <summary>Adds hosts and volumes that limit nothing, until their types are chosen. Containers share a host only within an
+    /// organisation, a zone and a region.</summary>
     /// <param name="design">The design.</param>
-    /// <param name="tps">The load of the gateway, transactions per second.</param>
-    public static Design Of(Design design, double tps)
+    /// <param name="space">Says which hosts the user has; they get no volumes.</param>
+    public static Design Of(Design design, DesignSpace space)
     {
         Deployment deployment = design.Experiment.Deployment;
         IEnumerable<Container[]> machines = deployment.Containers.Where(c => c.Host is null)
@@ -34,19 +34,29 @@ internal static class Placement
         Dictionary<string, string> hostOf = new(StringComparer.Ordinal);
         foreach ((Container[] sharers, string id) in machines.Zip(FreeNames(deployment, "machine")))
         {
-            hosts.Add(Open(id) with { Organisation = sharers[0].Organisation, Zone = sharers[0].Zone });
+            hosts.Add(Open(id) with { Organisation = sharers[0].Organisation, Region = sharers[0].Region, Zone = sharers[0].Zone });
             Array.ForEach(sharers, c => hostOf[c.Id] = id);
         }
-        IReadOnlyList<Reservation> services = GatewayHost.Missing(design.Experiment, tps);
-        hosts.AddRange(services.Take(1).Select(service => Open(service.Host)));
-        Deployment placed = deployment with { Hosts = hosts, Infrastructure = [.. deployment.Infrastructure, .. services] };
-        return design.With(e => e with { Deployment = placed })
-            .WithContainers(c => c.Host is null ? c with { Host = hostOf[c.Id], DiskSize = null } : c);
+        return WithVolumes(design.With(e => e with { Deployment = deployment with { Hosts = hosts } })
+            .WithContainers(c => c.Host is null ? c with { Host = hostOf[c.Id], DiskSize = null } : c), space);
     }
 
     /// <summary>Numbered names that no host or place of a deployment has.</summary>
     public static IEnumerable<string> FreeNames(Deployment deployment, string stem) => Enumerable.Range(1, int.MaxValue)
         .Select(number => $"{stem}-{number}").Except(deployment.Places.Concat(deployment.Hosts.Select(h => h.Id)), StringComparer.Ordinal);
+
+    /// <summary>A list without volumes cannot give an archive one, so containers that the scenario has put together share a disk.</summary>
+    private static Design WithVolumes(Design placed, DesignSpace space)
+    {
+        HashSet<string?> forSale = [.. placed.Hosts.Where((_, index) => !space.OwnsHost(index)).Select(host => host.Id)];
+        HashSet<string?> stated = [.. space.Now.Hosts.Select(host => host.Id)];
+        ILookup<string?, Container> onHost = placed.Experiment.Deployment.Containers.ToLookup(c => c.Host);
+        bool NeedsVolume(Container c) => DiskFootprint.Archives(c) && onHost[c.Host].Any(other => other.Role != NodeRole.Slim)
+            && (space.Rules.Machines!.Volumes.Count > 0 || !stated.Contains(c.Host));
+        HostDisk boundless = PriceTable.Boundless.Disks[0].Speed.OnHost(size: null);
+        return placed.WithContainers(c => !forSale.Contains(c.Host) ? c
+            : NeedsVolume(c) ? c with { Volume = boundless, DiskSize = null } : c with { Volume = null, DataPath = null });
+    }
 
     private static Host Open(string id) =>
         new() { Id = id, Machine = "open", Cores = ThreadsMax, Memory = new ByteCount(long.MaxValue), Nic = Bandwidth.Unlimited };

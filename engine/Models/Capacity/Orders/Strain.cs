@@ -22,6 +22,24 @@ internal static class Strain
         return afterLoss.Prepend((Resources.DiskBandwidth, OfDisks(layout, demand)));
     }
 
+    /// <summary>The cores that each container keeps busy below its ceiling. Ceilings count no wake-ups of the threads that serve and
+    /// check submissions, because busy threads do not sleep. On a small machine, those take a large share.</summary>
+    public static double[] OfCores(Layout layout, Demand demand)
+    {
+        (ExperimentDefinition experiment, NodeCosts costs) = (layout.Experiment, layout.Experiment.Costs.Node);
+        double[] cores = [.. layout.Containers.Select((_, container) => demand.Cores(container, withFollowing: true))];
+        int requests = ClientTraffic.Of(experiment) is { } traffic ? traffic.Polls ? 2 : 1 : 0;
+        int checks = experiment.Crypto.Scheme == SignatureScheme.None ? 0 : 1;
+        foreach (OriginLoad origin in OriginLoad.Of(experiment, layout.Origins, demand.Tps, layout.Round()))
+        {
+            double cold = DemandModel.Cold(origin.Groups);
+            double ns = (requests * (costs.Of(NodeCost.RequestWakeUp) + (cold * costs.Of(NodeCost.ColdRequest))))
+                + (checks * (costs.Of(NodeCost.HandOver) + (cold * costs.Of(NodeCost.ColdHandOver))));
+            cores[origin.Container] += origin.Groups * ns / 1e9;
+        }
+        return cores;
+    }
+
     /// <summary>The rate above which a node may fall behind, because one connection cannot carry what the node gets over it. Null if
     /// nothing limits that.</summary>
     /// <param name="experiment">The design.</param>
@@ -76,14 +94,14 @@ internal static class Strain
     {
         if (layout.Experiment.Storage.Sync == SyncMode.None)
             return 0;
-        double Busy(int machine)
+        double Busy(int disk)
         {
-            // Validators of one machine write at nearly the same instant: one goes first, and the others share the next sync.
-            int validators = layout.Validators.Where((_, c) => layout.Machine[c] == machine).Sum();
-            double syncs = (Math.Min(2, validators) * (demand.Appends + demand.BodyWrites)) + demand.ArchiveWrites[machine];
-            return (syncs * layout.DiskOf(machine).SyncLatency.Seconds) + new DiskTime(layout, machine).Transferring(demand);
+            // Validators that share a disk write at nearly the same instant: one goes first, and the others share the next sync.
+            int validators = layout.Validators.Where((_, c) => layout.DiskIndexOf(c) == disk).Sum();
+            double syncs = (Math.Min(2, validators) * (demand.Appends + demand.BodyWrites)) + demand.ArchiveWrites[disk];
+            return (syncs * layout.DiskOf(disk).SyncLatency.Seconds) + new DiskTime(layout, disk).Transferring(demand);
         }
-        return Enumerable.Range(0, layout.Machines).Max(Busy);
+        return Enumerable.Range(0, layout.Disks).Max(Busy);
     }
 
     private static (string Resource, double Bytes)[] LimitsOf(LinkModel link, ByteCount window, Bandwidth connection) =>

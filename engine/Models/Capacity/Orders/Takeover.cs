@@ -60,17 +60,17 @@ internal sealed class Takeover
         if (_own.Count == 0)
             yield break;
         double sent = _own.Keys.Max(c => _demand.Egress[_layout.Machine[c]]) + (_orphans * StreamBytes);
-        yield return (Resources.DiskBandwidth, _layout.ValidatorMachines.Max(DiskUse));
+        yield return (Resources.DiskBandwidth, _layout.ValidatorDisks.Max(DiskUse));
         yield return (Resources.StreamEgress, sent / _layout.ValidatorMachines.Min(m => _layout.NicOf(m).BytesPerSecond));
         if (_layout.Experiment.Costs.Node.IsStated)
             yield return (Resources.StreamLoop, _own.Keys.Max(LoopUse));
     }
 
     /// <summary>A busy disk shares its syncs, so only its bytes count.</summary>
-    private double DiskUse(int machine)
+    private double DiskUse(int index)
     {
-        var disk = new DiskTime(_layout, machine);
-        return disk.Transferring(_demand) + (ReadBytes / _layout.DiskOf(machine).Reads.BytesPerSecond);
+        var disk = new DiskTime(_layout, index);
+        return disk.Transferring(_demand) + (ReadBytes / _layout.DiskOf(index).Reads.BytesPerSecond);
     }
 
     private double LoopUse(int container)

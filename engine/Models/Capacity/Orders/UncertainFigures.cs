@@ -17,7 +17,13 @@ internal static class UncertainFigures
             return space.Rules.Prices.Disks.Where(offer => isBought && offer.Speed.Model == DiskIn(design)).Take(1)
                 .SelectMany(offer => offer.Speed.Ranges("the disk", host));
         }
-        return OfClass(host: null).Concat(design.Hosts.SelectMany((host, index) =>
+        IEnumerable<RangedKey> ofVolumes =
+            from container in design.Experiment.Deployment.Containers.Index()
+            where design.Volumes.ContainsKey(container.Item.Id)
+            let volume = design.Volumes[container.Item.Id]
+            from key in volume.Speed.Ranges(volume.Name, host: 0)
+            select key with { Path = $"deployment.containers[{container.Index}].volume.{key.Path.Split('.')[^1]}" };
+        return OfClass(host: null).Concat(ofVolumes).Concat(design.Hosts.SelectMany((host, index) =>
             design.Bought.TryGetValue(host.Id, out MachineOffer? offer) ? OfMachine(offer, index) : OfClass(index)));
     }
 

@@ -23,6 +23,9 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
     /// <summary>What it takes from a list of machines, by the ID of the host. The containers of an entry then differ.</summary>
     public ImmutableDictionary<string, MachineOffer> Bought { get; init; } = ImmutableDictionary<string, MachineOffer>.Empty;
 
+    /// <summary>The volumes that archives have to themselves, by the ID of the container.</summary>
+    public ImmutableDictionary<string, DiskOffer> Volumes { get; init; } = ImmutableDictionary<string, DiskOffer>.Empty;
+
     /// <summary>How often to write all balances, unless the scenario says it. A short interval keeps the replay after a restart short, but
     /// many accounts take long to write.</summary>
     public static Duration CheckpointIntervalFor(ExperimentDefinition scenario) =>

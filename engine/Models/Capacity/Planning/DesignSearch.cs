@@ -1,120 +1,148 @@
-using System.Collections.Concurrent;
-using Aurigraph.Capacity.Ceilings;
-using Aurigraph.Experiment;
-using Aurigraph.Units;
-
 namespace Aurigraph.Capacity.Planning;
 
-/// <summary>Finds the best design of a space by closed forms. From each start, it takes the best option of one axis after the other,
-/// until none is better. A design that misses the target is better the less it misses it, which leads the search to those that reach it.
-/// The result does not depend on the number of cores, unless the deadline ends the search.</summary>
-/// <param name="space">The designs.</param>
-/// <param name="target">The target.</param>
-/// <param name="aim">What makes one design better than another.</param>
-/// <param name="margin">How far ceilings must lie above the target.</param>
-internal sealed class DesignSearch(DesignSpace space, PlanTarget target, PlanAim aim, Margin margin)
+/// <summary>Hands out the designs for a target, best first, from formulas alone.
+/// <para>It has a list of layouts that does not depend on the rate. Each layout gets the cheapest hardware whose ceilings are high
+/// enough, and the designs are ordered by their bill. A design that the caller rejects returns to the list one size larger. So the
+/// designs for a rate include those for every higher rate, and less load never costs more.</para>
+/// <para>A layout is sized only when no sized design is below its bound. The result does not depend on the number of cores, unless the
+/// deadline ends the search. Not thread-safe.</para></summary>
+public sealed class DesignSearch
 {
-    /// <summary>A search for any design gives up after so many. It answers for each draw of the inputs, so it must be quick.</summary>
-    private const int QuickTries = 60;
+    /// <summary>So many layouts are sized side by side. The number is fixed, so that every machine sizes the same ones.</summary>
+    private const int SizedAtOnce = 8;
 
-    /// <summary>Limits of a single validator, which business and slim nodes do not affect.</summary>
-    private static readonly string[] OfValidator =
-        [Resources.LogWriter, Resources.Apply, Resources.StoreReads, Resources.StoreMerging, Resources.Checkpoints];
+    private readonly PlanSheets _sheets;
+    private readonly DesignSpace _space;
+    private readonly Sizing _sizing;
+    private readonly double _headroom;
+    private readonly PriorityQueue<Entry, (double First, double Second, int Place)> _list = new();
+    private readonly List<Entry> _missed = [];
+    private readonly HashSet<string> _handedOut = new(StringComparer.Ordinal);
+    private (Entry Entry, Plan Plan)? _last;
+    private int _rejections;
 
-    private readonly Appraisal _appraisal = new(space, target, aim, margin);
+    /// <summary>The factor on the target for which hardware is bought at least. Failures raise it.</summary>
+    private double _growth;
 
-    private readonly ConcurrentDictionary<string, Candidate?> _tried = new(StringComparer.Ordinal);
-
-    /// <summary>Whether the search ends at the first design that reaches the target.</summary>
-    public bool AnyWillDo { get; init; }
-
-    /// <summary>Whether it takes the best option of each axis only once, which is enough for an estimate from a good start.</summary>
-    public bool IsRough { get; init; }
-
-    /// <summary>Choices whose layouts are left out.</summary>
-    public IReadOnlyList<int[]> Barred { get; init; } = [];
-
-    /// <summary>Returns the best design; null if none tolerates enough.</summary>
-    /// <param name="near">Choices to start from; none to start from the scenario and from a lean design.</param>
-    public Candidate? Run(params int[][] near)
+    internal DesignSearch(DesignSpace space, IEnumerable<DesignLayout> layouts, PlanAim aim, double headroom, double growth = 1)
     {
-        Candidate? best = null;
-        int[] unchanged = new int[space.Sizes.Count];
-        foreach (int[] start in near.Length > 0 ? near : AnyWillDo ? [space.Lean, unchanged] : new[] { unchanged, space.Lean })
+        (_space, _headroom, _growth) = (space, headroom, growth);
+        (_sizing, _sheets) = (new Sizing(space, aim, headroom), new PlanSheets(space, aim, headroom));
+        Entry[] entries = [.. layouts.Select((layout, place) => new Entry(layout, place, space.Target.Tps))];
+        double[] bounds = [.. entries.AsParallel().AsOrdered().Select(entry => _sizing.BoundOf(space.Held(entry.Layout.From)))];
+        _list.EnqueueRange(entries.Select(entry => (entry, (bounds[entry.Place], double.NegativeInfinity, entry.Place))));
+    }
+
+    /// <summary>The best design that has not been handed out yet; null if there is none. After the deadline of the rules, it is the best
+    /// of the layouts that were sized in time.</summary>
+    public Plan? Next()
+    {
+        while (Best() is { } entry)
         {
-            best = Candidate.Better(best, Descend(start));
-            if (IsOver(best))
-                break;
+            if (!_handedOut.Add(_space.NameOf(entry.Sized!.Design)))
+                continue;
+            Plan plan = _sheets.Of(entry.Sized.Design) with
+            {
+                Layouts = [entry.Layout],
+                Headroom = _headroom + ((1 + _headroom) * ((entry.Load / _space.Target.Tps) - 1)),
+                Growth = GrowthOf(entry),
+            };
+            _last = (entry, plan);
+            return plan;
         }
-        return best is not null && space.Rules.Machines is not null && !IsRough ? WithOtherCounts(best) : best;
+        return null;
     }
 
-    /// <summary>Validators serve the business nodes and share machines with them, so another number of one may pay only together with
-    /// another number of the other.</summary>
-    private Candidate? WithOtherCounts(Candidate best)
+    /// <summary>Rejects the last design because it missed the target in too many draws. If many designs do, all layouts are sized for a
+    /// higher load.</summary>
+    /// <exception cref="InvalidOperationException">No design was handed out.</exception>
+    public void Reject() => PutBack(++_rejections > SearchConstants.FreeRejections ? SearchConstants.GrowthAfterRejection : 1);
+
+    /// <summary>Rejects the last design because a simulation failed. Formulas then overestimate this scenario, so all layouts are sized
+    /// for a higher load.</summary>
+    /// <exception cref="InvalidOperationException">No design was handed out.</exception>
+    public void Refute() => PutBack(SearchConstants.GrowthAfterFailure);
+
+    /// <summary>Says what rules out the designs that came closest. Call it once <see cref="Next"/> has returned null.</summary>
+    public Plan Refusal()
     {
-        Candidate? other =
-            TryAll(space.WithOtherCounts(best.Choice), _appraisal.PriceMax(best)).Aggregate((Candidate?)best, Candidate.Better);
-        return ReferenceEquals(other, best) ? best : Descend(other!.Choice);
-    }
-
-    private bool IsOver(Candidate? best) => best is { Reaches: true } ? AnyWillDo || space.Rules.Deadline.IsCancellationRequested
-        : AnyWillDo && (_tried.Count >= QuickTries || (best is not null && IsHopeless(best)));
-
-    /// <summary>A validator that has a process and the best disk to itself cannot log or apply any faster.</summary>
-    private static bool IsHopeless(Candidate candidate) =>
-        candidate.Lacks.Any(l => l.Key is Resources.LogWriter or Resources.Apply && l.Value > 1.05)
-        && candidate.Design.Entries.All(c => c.Role != NodeRole.Validator || c.Nodes.Count == c.Processes);
-
-    private IEnumerable<int> Options(Candidate? best, int[] from, int axis) =>
-        best is { Lacks.Count: > 0 } && best.Lacks.Keys.All(OfValidator.Contains) && DesignSpace.IsOfFollowers(axis) ? []
-        : Enumerable.Range(0, space.Sizes[axis]).Where(option => option != from[axis]);
-
-    private Candidate? Descend(int[] start)
-    {
-        Candidate? best = Try(start, double.PositiveInfinity);
-        IReadOnlyList<int> sizes = space.Sizes;
-        // Ends after a whole round without a better design.
-        for (int axis = 0, unchanged = 0; unchanged < sizes.Count && !IsOver(best); axis = (axis + 1) % sizes.Count)
+        Entry[] closest =
+        [
+            .. _missed.OrderByDescending(entry => Math.Round(Math.Log(entry.Load / entry.Sized!.Excess), 2))
+                .ThenBy(entry => entry.Sized!.Lacks.Count).ThenBy(entry => entry.Place).Take(SearchConstants.ClosestLayouts),
+        ];
+        PlanObstacle obstacle = closest is [var first, ..]
+            ? Obstacles.Of(first.Sized!, _space, new Shortage(_space, first.Load, _headroom)) : Obstacles.WithoutLayout(_space);
+        return _sheets.Of(_space.Now) with
         {
-            if (space.Rules.Deadline.IsCancellationRequested)
-                break;
-            (int[] from, int along, double priceMax) = (best?.Choice ?? start, axis, _appraisal.PriceMax(best));
-            IEnumerable<int[]> choices = Options(best, from, axis)
-                .Select(option => (int[])[.. from[..along], option, .. from[(along + 1)..]])
-                .Where(choice => best is null || space.IsNear(choice, best.Design));
-            Candidate? next = TryAll(choices, priceMax).Aggregate(best, Candidate.Better);
-            (unchanged, best) = (IsRough || ReferenceEquals(next, best) ? unchanged + 1 : 1, next);
-        }
-        return best;
+            Outcome = PlanOutcome.Forbidden,
+            Changes = [],
+            Obstacle = obstacle,
+            Layouts = [.. closest.Select(entry => entry.Layout)],
+        };
     }
 
-    /// <summary>Tries choices side by side. If any design will do, it tries one after the other, up to the first that reaches the
-    /// target.</summary>
-    private List<Candidate?> TryAll(IEnumerable<int[]> choices, double priceMax)
+    /// <summary>Returns the layout of the last design to the list, to be sized for more than that design sustains.</summary>
+    /// <param name="growth">The factor on the load of all layouts.</param>
+    private void PutBack(double growth)
     {
-        if (!AnyWillDo)
-            return [.. choices.ToList().AsParallel().AsOrdered().Select(choice => Try(choice, priceMax))];
-        List<Candidate?> tried = [];
-        foreach (int[] choice in choices)
+        (Entry entry, Plan plan) = _last ?? throw new InvalidOperationException("Only a design that was handed out can be rejected.");
+        double load = SearchConstants.NextSize * Math.Max(entry.Load, plan.Highest / (1 + _headroom));
+        if (double.IsFinite(load))
+            _list.Enqueue(entry with { Load = load, Sized = null }, (entry.Rank.First, double.NegativeInfinity, entry.Place));
+        _growth *= growth;
+    }
+
+    /// <summary>Sizes layouts until the first of the list is a sized one, and takes that out.</summary>
+    private Entry? Best()
+    {
+        while (_list.TryPeek(out Entry? first, out _) && !IsSized(first))
         {
-            tried.Add(Try(choice, priceMax));
-            if (tried[^1] is { Reaches: true })
-                break;
+            if (_space.Rules.Deadline.IsCancellationRequested && _list.UnorderedItems.Any(item => item.Element.Sized is not null))
+                _list.Dequeue();
+            else if (_space.Rules.Deadline.IsCancellationRequested && _missed.Count >= SearchConstants.ClosestLayouts * SizedAtOnce)
+                return null;
+            else
+                SizeFirstOnes();
         }
-        return tried;
+        return _list.TryDequeue(out Entry? best, out _) ? best : null;
     }
 
-    private Candidate? Try(int[] choice, double priceMax)
+    private bool IsSized(Entry entry) => entry.Sized is not null && entry.SizedAt >= _growth;
+
+    /// <summary>A layout that was rejected is already sized for a part of the growth.</summary>
+    private double GrowthOf(Entry entry) => Math.Max(1, _growth * _space.Target.Tps / entry.Load);
+
+    private void SizeFirstOnes()
     {
-        string key = string.Join(',', choice);
-        if (_tried.TryGetValue(key, out Candidate? known))
-            return known;
-        Candidate? judged = Judge(choice, priceMax);
-        // What was too dear beside one design may not be beside another.
-        return judged is null && double.IsFinite(priceMax) ? null : _tried[key] = judged;
+        List<Entry> waiting = [];
+        while (waiting.Count < SizedAtOnce && _list.TryPeek(out Entry? first, out _) && !IsSized(first))
+            waiting.Add(_list.Dequeue());
+        foreach (Entry entry in waiting.AsParallel().AsOrdered().Select(Size).ToList())
+        {
+            if (entry.Sized!.Reaches)
+                _list.Enqueue(entry, (entry.Rank.First, entry.Rank.Second, entry.Place));
+            else
+                _missed.Add(entry);
+        }
     }
 
-    private Candidate? Judge(int[] choice, double priceMax) =>
-        Barred.Any(barred => DesignSpace.IsSameLayout(barred, choice)) ? null : _appraisal.Of(choice, priceMax);
+    /// <summary>A design that cannot grow with the others keeps its chance, but comes after them.</summary>
+    private Entry Size(Entry entry)
+    {
+        SizedDesign sized = _sizing.Of(_space.Held(entry.Layout.From), entry.Load, GrowthOf(entry));
+        return sized.Reaches ? entry with { SizedAt = _growth, Sized = sized, Rank = _sizing.RankOf(sized.Design) }
+            : entry with { SizedAt = double.PositiveInfinity, Sized = entry.Sized ?? sized, Rank = (double.MaxValue, entry.Rank.First) };
+    }
+
+    /// <summary>A layout with its place in the list, which decides the last tie, and the load for which it is to be sized.</summary>
+    private sealed record Entry(DesignLayout Layout, int Place, double Load)
+    {
+        public SizedDesign? Sized { get; init; }
+
+        /// <summary>The growth of the search at which it was sized.</summary>
+        public double SizedAt { get; init; }
+
+        public (double First, double Second) Rank { get; init; }
+    }
 }

@@ -95,7 +95,7 @@ public sealed record DesignTrial(
         if (!IsConfirmed || rules.Survive is not { } unit)
             return this;
         var runs = new LossRuns(runner, new SteadyRun(Experiment, Result, Quiet), target, unit, rules.Deadline);
-        LossTrial[] losses = await (rules.RejectsInDoubt ? runs.LoseUntilFailureAsync() : runs.LoseEachAsync()).ConfigureAwait(false);
+        LossTrial[] losses = await runs.LoseEachAsync().ConfigureAwait(false);
         return this with
         {
             Losses = losses,

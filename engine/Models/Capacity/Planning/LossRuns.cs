@@ -38,15 +38,6 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
         return [.. longer];
     }
 
-    /// <summary>Loses one unit of each kind, one after another and with no second chance. Ends with the first run that fails.</summary>
-    public async Task<LossTrial[]> LoseUntilFailureAsync()
-    {
-        List<LossTrial> trials = [];
-        foreach (string victim in Victims().TakeWhile(_ => trials.TrueForAll(trial => trial.Failure is null)))
-            trials.Add(await LoseAsync(victim, _recovery, DesignTrial.Window, seedOffset: 0).ConfigureAwait(false));
-        return [.. trials];
-    }
-
     /// <summary>The unit of the leader, and one of each kind among the others that vote or admit.</summary>
     private IEnumerable<string> Victims()
     {
@@ -63,9 +54,12 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
                 ? await LoseAsync(victim, recovery, DesignTrial.Window * Longer, seedOffset).ConfigureAwait(false) : trial;
         }));
 
-    /// <summary>Whether a unit has a node that admits transactions. The others get its clients only once the gateway misses it.</summary>
-    private bool Admits(string victim) => Tolerance.Units(whole.Experiment, unit)
-        .Any(lost => lost.Key == victim && lost.Any(node => node.Role == whole.Experiment.Workload.SubmitTo));
+    /// <summary>Whether a unit has a gateway or a node that admits transactions. The others get its clients only once they miss
+    /// it.</summary>
+    private bool Admits(string victim) =>
+        Tolerance.GatewayHosts(whole.Experiment.Deployment).Any(host => Tolerance.NameOf(host, unit) == victim)
+        || Tolerance.Units(whole.Experiment, unit)
+            .Any(lost => lost.Key == victim && lost.Any(node => node.Role == whole.Experiment.Workload.SubmitTo));
 
     private async Task<LossTrial> LoseAsync(string victim, Duration recovery, Duration window, ulong seedOffset)
     {

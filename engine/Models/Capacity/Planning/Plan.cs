@@ -17,8 +17,8 @@ public sealed record Plan
     /// <summary>What the design is best at; at least one.</summary>
     public required IReadOnlyList<PlanAim> Aims { get; init; }
 
-    /// <summary>How far its ceilings had to lie above the target.</summary>
-    public required Margin Margin { get; init; }
+    /// <summary>How far its ceilings had to lie above the target, as a share of it.</summary>
+    public required double Headroom { get; init; }
 
     /// <summary>What it gives up against the scenario, one clause each.</summary>
     public required IReadOnlyList<string> GivesUp { get; init; }
@@ -87,8 +87,11 @@ public sealed record Plan
     /// <summary>Its lowest ceiling under any loss that it must survive, in transactions per second; infinite if it has none.</summary>
     public double Highest => (AfterLoss ?? Limit)?.Tps ?? double.PositiveInfinity;
 
-    /// <summary>Its options in the space of the search; null for the scenario.</summary>
-    internal int[]? Choice { get; init; }
+    /// <summary>Its layout, or those that came closest if the target cannot be reached. Empty for the scenario.</summary>
+    internal IReadOnlyList<DesignLayout> Layouts { get; init; } = [];
+
+    /// <summary>The further factor for which its hardware was bought after other designs had failed; at least 1.</summary>
+    internal double Growth { get; init; } = 1;
 }
 
 /// <summary>What makes one design better than another.</summary>
@@ -134,4 +137,7 @@ public sealed record PlanObstacle(string Law, string Resource, double Limit, str
 
     /// <summary>A condition under which the target could be reached but that cannot be bought; null when none is known.</summary>
     public string? Condition { get; init; }
+
+    /// <summary>The argument of <c>--set</c> that states that condition; null without one.</summary>
+    public string? Setting { get; init; }
 }

@@ -29,6 +29,9 @@ public sealed record PlanAnswer
     /// <summary>The cheapest design for the highest rate that can be reached, if the target cannot; otherwise null.</summary>
     public Plan? Nearest { get; init; }
 
+    /// <summary>The calculated recommendation for the highest rate that has one, if the target has none; otherwise null.</summary>
+    public Plan? HighestOrder { get; init; }
+
     /// <summary>The highest rate, up to the target, that the ceilings allow; null if a design reaches the target or none reaches any
     /// rate.</summary>
     public double? CalculatedTps { get; init; }
@@ -50,9 +53,9 @@ public sealed record PlanAnswer
     public bool IsOutOfTime { get; init; }
 
     /// <summary>Whether a design reaches the target, a simulation confirms it if any was asked for, and it holds for a stated
-    /// horizon. With a list of machines: whether the recommendation qualifies.</summary>
-    public bool IsReached => Rules.Machines is not null ? Order is { Qualifies: true }
-        : Designs.Any(d => !IsSimulated || (d.Trial is { } trial && (Rules.Horizon is null || trial.Horizon!.Holds)));
+    /// horizon. A recommendation that qualifies is such a design, and the only one that counts with a list of machines.</summary>
+    public bool IsReached => Order is { Qualifies: true }
+        || Designs.Any(d => !IsSimulated || (d.Trial is { } trial && (Rules.Horizon is null || trial.Horizon!.Holds)));
 
     /// <summary>The lowest ceiling of the scenario; null if nothing limits it.</summary>
     public Ceiling? LimitNow => First.Now.Count > 0 ? First.Now[0] : null;

@@ -39,10 +39,6 @@ public sealed partial record PlanRules
     /// <summary>Whether the search is for a recommendation, which is ranked by its whole bill.</summary>
     public bool IsForOrder { get; init; }
 
-    /// <summary>Whether the first run that fails a loss rejects a design, even if a longer run might pass. That saves most of the time
-    /// of a search, and can only make the design larger.</summary>
-    public bool RejectsInDoubt { get; init; }
-
     /// <summary>When it is cancelled, a search ends with the best design so far.</summary>
     public CancellationToken Deadline { get; init; }
 

@@ -13,12 +13,6 @@ internal static class SettingsOptions
     /// <summary>The axis for the place of the balances.</summary>
     public const int StateAxis = 4;
 
-    /// <summary>Runtime, caches and buffers may take this share of a container's memory. The rest is for the load.</summary>
-    private const double FixedShare = 0.75;
-
-    /// <summary>A cache of this multiple of the state serves every read.</summary>
-    private const double CachePerState = 1.3;
-
     private const long Megabyte = 1_000_000;
     private const int LargeBatch = 100_000;
 
@@ -52,7 +46,7 @@ internal static class SettingsOptions
     /// <summary>More nodes in a container help only where they admit transactions, because each has one event loop.</summary>
     private static IEnumerable<Func<Design, Design>> Nodes(ExperimentDefinition scenario, NodeRole role)
     {
-        int[] counts = role == NodeRole.Validator ? [1, 2, 3] : role == scenario.Workload.SubmitTo ? [1, 2, 4] : [1];
+        int[] counts = role == NodeRole.Validator ? [1, 2, 3] : role == scenario.Workload.SubmitTo ? [1, 2, 3] : [1];
         return counts.Select<int, Func<Design, Design>>(nodes => design =>
             design.Shaped(i => (design.Counts[i], design.Entry(i).Role == role ? nodes : design.Entry(i).Nodes.Count)));
     }
@@ -66,15 +60,17 @@ internal static class SettingsOptions
         [
             design => design.WithState(StateMode.Memory, Design.CheckpointIntervalFor(scenario)),
             design => design.WithState(StateMode.Memory, null),
-            design => design.WithState(StateMode.Disk, null).WithContainers(c => c with { StateCache = LargestCache(scenario, c) }),
+            design => WithLargestCaches(design.WithState(StateMode.Disk, null)),
         ];
+
+    private static Design WithLargestCaches(Design design) =>
+        design.WithContainers(c => c with { StateCache = LargestCache(design.Experiment, c) });
 
     private static ByteCount LargestCache(ExperimentDefinition scenario, Container container)
     {
         double others = (container with { StateCache = ByteCount.Zero }).FixedMemory.Bytes;
-        double room = ((FixedShare * container.Memory.Bytes) - others) / container.Processes;
-        double useful = container.Role == NodeRole.Slim ? container.StateCache.Bytes
-            : CachePerState * scenario.Storage.DataSize.Bytes * container.Nodes.Count / container.Processes;
+        double room = ((SearchConstants.FixedShare * container.Memory.Bytes) - others) / container.Processes;
+        double useful = ContainerSizes.WholeCache(scenario, container).Bytes;
         return new ByteCount(Math.Max(1, (long)(Math.Min(room, useful) / Megabyte)) * Megabyte);
     }
 }

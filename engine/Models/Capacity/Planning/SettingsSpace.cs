@@ -19,19 +19,31 @@ internal sealed class SettingsSpace
     private const int HalvingsMax = 6;
     private const int ValidatorsMin = 3;
 
-    private readonly Design _now;
-    private readonly PlanTarget _level;
-    private readonly CancellationToken _cancellation;
+    private readonly DesignSpace _space;
     private readonly Func<Design, Design>[][] _axes;
-    private readonly (DesignKey Key, string Now)[] _keys;
     private readonly Dictionary<string, SettingsCandidate?> _judged = new(StringComparer.Ordinal);
 
-    /// <summary>Creates the space around a scenario. Its faults are left out, because they name nodes that may be gone.</summary>
+    /// <summary>Creates the space around a scenario, without fixed keys.</summary>
     public SettingsSpace(Design now, IReadOnlyList<Threshold> serviceLevel, CancellationToken cancellation)
+        : this(new DesignSpace(now, new PlanTarget(1, serviceLevel), new PlanRules { Deadline = cancellation }))
     {
-        (_now, _level, _cancellation) = (now.With(e => e with { Faults = [] }), new PlanTarget(1, serviceLevel), cancellation);
-        _axes = SettingsOptions.Of(now.Experiment, _level.FinalityLimits.Any());
-        _keys = [.. DesignKey.AllOf(_now).Select(key => (key, key.Text(_now)))];
+    }
+
+    /// <summary>Creates the space within the fixed keys of a search for designs.</summary>
+    public SettingsSpace(DesignSpace space) =>
+        (_space, _axes) = (space, SettingsOptions.Of(space.Now.Experiment, space.Target.FinalityLimits.Any()));
+
+    /// <summary>The layouts for a search that keeps the hardware: the scenario, each single option, the peaks, and each peak with one of
+    /// its changes taken back. After the deadline, the peaks are left out.</summary>
+    public IEnumerable<DesignLayout> Layouts()
+    {
+        int[] asWritten = new int[_axes.Length];
+        IEnumerable<int> axes = Enumerable.Range(0, _axes.Length);
+        // Of two waits that both suffice, the longer comes first, because it costs less work.
+        IEnumerable<int[]> singles = axes.SelectMany(axis => _axes[axis].Select((_, option) => With(asWritten, axis, option)).Reverse());
+        IEnumerable<int[]> best = PeaksInTime().SelectMany(peak => axes.Select(axis => With(peak.Choice, axis, 0)).Append(peak.Choice));
+        return singles.Prepend(asWritten).Concat(best).Select(choice => new DesignLayout(design => Chosen(design, choice)))
+            .DistinctBy(layout => _space.NameOf(_space.Held(layout.From)));
     }
 
     /// <summary>The best combination for each place of the balances. Formulas are less exact between those places than within
@@ -58,6 +70,21 @@ internal sealed class SettingsSpace
     private static double Share(ExperimentDefinition experiment, string? organisation) =>
         (double)experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator && c.Organisation == organisation)
             .Sum(c => c.Nodes.Count) / experiment.Deployment.Nodes(NodeRole.Validator).Count();
+
+    private Design Chosen(Design design, int[] choice) =>
+        _axes.Index().Aggregate(design, (changed, axis) => axis.Item[choice[axis.Index]](changed));
+
+    private IReadOnlyList<SettingsCandidate> PeaksInTime()
+    {
+        try
+        {
+            return Peaks();
+        }
+        catch (OperationCanceledException) when (_space.Rules.Deadline.IsCancellationRequested)
+        {
+            return [];
+        }
+    }
 
     /// <summary>Fewer nodes of one role often gain nothing until the other roles follow, so the climb also starts from single
     /// nodes.</summary>
@@ -100,14 +127,9 @@ internal sealed class SettingsSpace
     /// <summary>Null if the combination is not allowed, does not fit, or is too slow at any load.</summary>
     private SettingsCandidate? Judge(int[] choice)
     {
-        _cancellation.ThrowIfCancellationRequested();
-        Design design = _axes.Index().Aggregate(_now, (changed, axis) => axis.Item[choice[axis.Index]](changed));
-        PlanChange[] changes =
-        [
-            .. _keys.Select(key => new PlanChange(key.Key.Path, key.Now, key.Key.Text(design)))
-                .Where(change => change.To != change.From && change.To != DesignKey.Unused),
-        ];
-        var unjudged = new SettingsCandidate(choice, changes, 0, 0);
+        _space.Rules.Deadline.ThrowIfCancellationRequested();
+        Design design = _space.Hold(Chosen(_space.Now, choice));
+        var unjudged = new SettingsCandidate(choice, _space.Changes(design), 0, 0);
         if (!_judged.TryGetValue(unjudged.Id, out SettingsCandidate? judged))
             _judged[unjudged.Id] = judged = IsAllowed(design.Experiment) ? Scored(unjudged, design.Experiment) : null;
         return judged is null ? null : judged with { Choice = choice };
@@ -129,14 +151,14 @@ internal sealed class SettingsSpace
     private bool IsTimely(ExperimentDefinition experiment, double tps)
     {
         var floor = LatencyFloor.Of(experiment, tps);
-        return _level.FinalityLimits.All(limit => floor.Finality(limit.Share) <= limit.Seconds);
+        return _space.Target.FinalityLimits.All(limit => floor.Finality(limit.Share) <= limit.Seconds);
     }
 
     /// <summary>Settings may cost validators. But the network still survives the loss of as many containers, hosts and sites, and no
     /// organisation gains votes over another.</summary>
     private bool IsAllowed(ExperimentDefinition design)
     {
-        ExperimentDefinition scenario = _now.Experiment;
+        ExperimentDefinition scenario = _space.Now.Experiment;
         IEnumerable<NodeId> linked = scenario.Network.Links.SelectMany(link => new[] { link.From, link.To })
             .SelectMany(name => NodeId.TryParse(name, out NodeId node) ? [node] : Array.Empty<NodeId>());
         int validators = scenario.Deployment.Nodes(NodeRole.Validator).Count();

@@ -53,12 +53,14 @@ public static class Tolerance
             : $"the validators have no quorum without {units.MaxBy(u => u.Count(voters.Contains))!.Key}";
     }
 
-    /// <summary>The units without any one of which commits stop, by name.</summary>
+    /// <summary>The units without any one of which commits stop, by name. Clients cannot do without the last gateway.</summary>
     public static IEnumerable<string> Indispensable(ExperimentDefinition experiment, LossUnit unit)
     {
         NodeId[] voters = [.. experiment.FirstVoters];
+        string[] withGateways = [.. GatewayHosts(experiment.Deployment).Select(host => NameOf(host, unit)).Distinct()];
         return Units(experiment, unit).Where(lost => voters.Except(lost).Count() < experiment.Consensus.Quorum.Size(voters.Length)
-            || !experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Except(lost).Any()).Select(lost => lost.Key);
+            || !experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Except(lost).Any()).Select(lost => lost.Key)
+            .Union(withGateways is [{ Length: > 0 }] ? withGateways : []);
     }
 
     /// <summary>The organisations, zones, regions and machines without any one of which commits stop, in that order.</summary>
@@ -89,6 +91,28 @@ public static class Tolerance
         LossUnit.Organisation => container.Organisation ?? "",
         _ => container.Region ?? "",
     };
+
+    /// <summary>The name of the unit that holds a host; empty if the scenario names none, or the unit is smaller than a host.</summary>
+    internal static string NameOf(Host host, LossUnit unit) => unit switch
+    {
+        LossUnit.Host => host.Id,
+        LossUnit.Zone => host.Zone ?? "",
+        LossUnit.Organisation => host.Organisation ?? "",
+        LossUnit.Region => host.Region ?? "",
+        _ => "",
+    };
+
+    /// <summary>The hosts that run a gateway. One that names no place is where its containers are.</summary>
+    internal static IEnumerable<Host> GatewayHosts(Deployment deployment) =>
+        from host in deployment.Hosts
+        where deployment.Gateways.Any(gateway => gateway.Host == host.Id)
+        let beside = deployment.Containers.FirstOrDefault(c => c.Host == host.Id)
+        select host with
+        {
+            Zone = host.Zone ?? beside?.Zone,
+            Organisation = host.Organisation ?? beside?.Organisation,
+            Region = host.Region ?? beside?.Region,
+        };
 
     /// <summary>One unit of each kind that votes or admits transactions. The others hold the same and are in the same place, so their
     /// loss has the same effect.</summary>

@@ -63,7 +63,8 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         {
             Search = answer,
             SearchedWith = [.. outcome.Start.Overrides.Skip(scenario.Overrides.Count)],
-            SearchedScenario = design is null ? null : DesignFile.TextOfStudy(DesignFile.Read(outcome.Start, design, "recommended")),
+            SearchedScenario = design is null ? null
+                : DesignFile.TextOfStudy(outcome.Start, DesignFile.Read(outcome.Start, design, "recommended")),
         };
     }
 
@@ -111,7 +112,6 @@ internal sealed class RecommendedDesign : IAsyncDisposable
             Fixed = ["deployment.containers[*].follow"],
             Kept = Enum.GetValues<Safeguard>(),
             Horizon = _settings.Horizon,
-            RejectsInDoubt = !_settings.IsThorough,
             Deadline = cancellation,
         };
         var probes = new SimulatedProbes(new YieldingRunner(_jobs), _tally) { Purpose = ProbePurpose.Recommendation };

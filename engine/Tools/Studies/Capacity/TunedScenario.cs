@@ -36,7 +36,7 @@ internal static class TunedScenario
         {
             Likely = await Task.Run(() => LikelyRange.Of(written.Experiment!, written.Draws!, best.SustainedTps), cancellation)
                 .ConfigureAwait(false),
-            ScenarioText = DesignFile.TextOfStudy(written),
+            ScenarioText = DesignFile.TextOfStudy(scenario, written),
         };
     }
 }

@@ -54,5 +54,5 @@ internal sealed class Alternatives(LoadedScenario scenario, Planner planner, Ord
 
     private Plan? Like(ExperimentDefinition experiment, PlanRules rules, double times = 1) =>
         new Planner(experiment, scenario.Reading.ContainerGroups, planner.Target with { Tps = times * planner.Target.Tps }, rules)
-            .Like(order.Design, planner);
+            .Like(order.Design, PlanAim.Recommended).Next();
 }

@@ -1,8 +1,10 @@
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Yaml;
 using Aurigraph.Units;
 using static System.FormattableString;
 
@@ -40,12 +42,21 @@ internal static class DesignFile
         .. Load(scenario, target),
     ]);
 
-    /// <summary>The text of a design's scenario for a file at a path.</summary>
-    public static string Text(ScenarioReading design, string path) => $"{Mark} {Projection}\n{Portable(design, path)}";
+    /// <summary>The text of a design's scenario for a file at a path. Comments say what was read of its machines.</summary>
+    public static string Text(LoadedScenario scenario, Plan plan, string name, string path)
+    {
+        IEnumerable<string> machines = plan.Bill.Lines.Select(line => line.Type).OfType<MachineType>().Distinct()
+            .Select(type => $"{type.Name}: {type.Figures}.");
+        IEnumerable<string> notes = machines.Any() ? machines.Concat(plan.Bill.Notes.Select(note => $"Note: {note}.")) : [];
+        return $"{Mark} {Projection}\n{string.Concat(notes.Select(note => $"# {CommentText.Of(note)}\n"))}"
+            + Brief(scenario, Read(scenario, plan, name), path);
+    }
 
     /// <summary>The text of a scenario that a capacity study writes. Its folder is not known yet, so it refers to no other file.</summary>
-    public static string TextOfStudy(ScenarioReading design) =>
-        $"# Written by `aurigraph-sim capacity`. {Projection}\n{Portable(design, Path.Combine("any", "other", "folder.yaml"))}";
+    /// <param name="scenario">The scenario that the design comes from.</param>
+    /// <param name="design">The design.</param>
+    public static string TextOfStudy(LoadedScenario scenario, ScenarioReading design) =>
+        $"# Written by `aurigraph-sim capacity`. {Projection}\n{Brief(scenario, design, Path.Combine("any", "other", "folder.yaml"))}";
 
     /// <summary>The user's scenario with more settings; null if that is not valid.</summary>
     public static LoadedScenario? Changed(LoadedScenario scenario, IReadOnlyList<string> settings) =>
@@ -100,6 +111,9 @@ internal static class DesignFile
         if (scenario.Live.Addresses.Count > 0 && !scenario.Deployment.AllNodes.SequenceEqual(design.Deployment.AllNodes))
             yield return "live.addresses=[]";
     }
+
+    private static string Brief(LoadedScenario scenario, ScenarioReading design, string path) =>
+        BriefScenario.Of(Portable(design, path), scenario.Reading.OwnYaml, path);
 
     /// <summary>Only the keys that a scenario sets, unless they refer to files that are not found from a path.</summary>
     private static string Portable(ScenarioReading reading, string path) =>

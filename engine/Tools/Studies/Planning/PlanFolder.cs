@@ -59,7 +59,7 @@ public sealed class PlanFolder(string path, LoadedScenario scenario)
         foreach (string name in Names)
         {
             if (designs.TryGetValue(name, out Plan? design))
-                AtomicFile.Replace(FileOf(name), DesignFile.Text(DesignFile.Read(scenario, design, name), FileOf(name)));
+                AtomicFile.Replace(FileOf(name), DesignFile.Text(scenario, design, name, FileOf(name)));
             else
                 File.Delete(FileOf(name));
         }

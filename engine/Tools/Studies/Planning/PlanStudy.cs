@@ -27,9 +27,20 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
     /// <summary>The error of the highest throughput; null if it is unknown.</summary>
     internal ErrorFactors? Error => Ledger?.FactorsOf(LedgerMetric.Throughput);
 
+    /// <summary>How far the ceilings of a recommendation lie above its target at least, as a share of it: as far as the limit on
+    /// utilisation and the model's error ask for.</summary>
+    internal double HeadroomOfOrder
+    {
+        get
+        {
+            double slowest = Error?.Quantile(Math.Clamp(1 - Planner.Rules.Confidence, 0.01, 0.99)) ?? 1;
+            return Math.Max(SearchConstants.Headroom, (1 / Math.Min(slowest, Planner.Rules.UtilisationMax)) - 1);
+        }
+    }
+
     /// <summary>Finds the smallest change, with its uncertainty.</summary>
     /// <param name="headroom">Required distance of all ceilings above the target, relative to it.</param>
-    public Plan Find(double headroom = 0) => Describe(Planner.Find(PlanAim.SmallestChange, new Margin(headroom)));
+    public Plan Find(double headroom = 0) => Describe(Planner.Find(PlanAim.SmallestChange, headroom));
 
     /// <summary>Adds the uncertainty to a plan.</summary>
     /// <param name="plan">A plan of <see cref="Planner"/>.</param>
@@ -44,7 +55,7 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
         if (plan.Outcome == PlanOutcome.Forbidden)
         {
             var chances = PlanChances.Of(Draws, e => HasThoseContainers(e)
-                && new Planner(e, scenario.Reading.ContainerGroups, OfNextDraw(), rules).CanReach(plan.Margin.Headroom), seed);
+                && new Planner(e, scenario.Reading.ContainerGroups, OfNextDraw(), rules).CanReach(plan), seed);
             // A search that the deadline ended proves nothing.
             return Planner.Rules.Deadline.IsCancellationRequested ? plan : plan with { Chances = chances };
         }

@@ -1,0 +1,51 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Hardware;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Orders;
+
+/// <summary>A sum that the bill of a layout on machines of a list cannot be below. It takes no ceilings, so it is quick.</summary>
+internal sealed class BillFloor
+{
+    /// <summary>What an archive stores differs a little with the size of the batches.</summary>
+    private const double StoredShare = 0.9;
+
+    private readonly DesignSpace _space;
+    private readonly double _machine, _checks, _archive, _copy;
+
+    /// <summary>Finds the lowest prices of a list.</summary>
+    /// <param name="space">The scenario and the target.</param>
+    /// <param name="list">The list.</param>
+    /// <param name="headroom">How far ceilings must lie above the target, as a share of it.</param>
+    public BillFloor(DesignSpace space, MachineList list, double headroom)
+    {
+        (ExperimentDefinition scenario, double tps) = (space.Now.Experiment, space.Target.Tps);
+        (_space, _machine) = (space, list.Types.Min(type => type.Price));
+        double cores = scenario.Crypto.Scheme == SignatureScheme.None ? 0 : tps * (1 + headroom) * scenario.Costs.VerifySignatureNs / 1e9;
+        _checks = cores * list.Types.Min(type => type.Price / (type.Threads * type.Yield.Value));
+        double perGiB = list.Types.Any(type => type.Local is not null) ? 0 : list.Volumes.Select(v => v.PricePerGiB).DefaultIfEmpty().Min();
+        var disks = new DiskNeeds(scenario, tps, space.Rules);
+        _archive = StoredShare * perGiB / (1 << 30) * scenario.Deployment.Containers.Where(DiskFootprint.Archives)
+            .Select(archive => disks.Stored(archive) / archive.Nodes.Count / space.Rules.UtilisationMax).DefaultIfEmpty().Min();
+        double bytes = tps * OriginLoad.BytesPerTransaction(scenario) * Math.Min(1, scenario.Network.Compression?.Ratio ?? 1);
+        _copy = bytes * Bill.HoursPerMonth * 3_600 / (1 << 30) * Math.Min(list.BetweenZones ?? 0, list.BetweenRegions ?? 0);
+    }
+
+    /// <summary>The cheapest machines that can check all signatures, the disks of the archives, and one copy of all transactions for
+    /// each further site of validators.</summary>
+    /// <param name="placed">A layout in which every container and gateway has a host.</param>
+    public double Of(Design placed)
+    {
+        BilledMachine[] all = [.. BilledMachine.AllOf(placed.Experiment.Deployment)];
+        BilledMachine[] bought = [.. all.Where((_, index) => !_space.OwnsHost(index))];
+        int admitting = bought.Count(machine => machine.Containers.Any(c => c.Role == placed.Experiment.Workload.SubmitTo));
+        double checks = bought.Length < all.Length ? 0 : _checks;
+        double machines = ((bought.Length - admitting) * _machine) + Math.Max(admitting * _machine, checks);
+        int archives = bought.SelectMany(machine => machine.Containers).Count(DiskFootprint.Archives);
+        int sites = placed.Experiment.Deployment.Containers
+            .Where(c => c.Role == NodeRole.Validator).DistinctBy(c => (c.Region, c.Zone)).Count();
+        return Math.Floor(machines + (archives * _archive) + ((sites - 1) * _copy));
+    }
+}

@@ -1,0 +1,75 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Experiment;
+
+namespace Aurigraph.Capacity.Planning;
+
+/// <summary>Says what rules a target out.</summary>
+internal static class Obstacles
+{
+    /// <summary>The limit of a design that lacks something although everything was bought.</summary>
+    public static PlanObstacle Of(SizedDesign closest, DesignSpace space, Shortage shortage)
+    {
+        ExperimentDefinition design = closest.Design.Experiment;
+        if (closest.Misfit is { } misfit)
+            return new PlanObstacle(PlanObstacle.Machines, PlanObstacle.Machines, shortage.Tps / closest.Excess, misfit);
+        if (PlanSheets.Lowest(design, space) is { } lowest && lowest.Tps < shortage.Tps)
+            return WithCondition(lowest, design, shortage.Tps, space.Rules);
+        if (space.Conditions(design).Select(e => TooSlow(e, space.Target, shortage.Stretch)).FirstOrDefault(o => o is not null) is { } slow)
+            return slow;
+        string resource = closest.Lacks.MaxBy(lack => lack.Value).Key;
+        return resource switch
+        {
+            Resources.Memory => new PlanObstacle("memory", resource, 0, "a fixed host is too small for its containers; fix fewer keys"),
+            Resources.DiskBandwidth => new PlanObstacle("disk with group commit", resource, 0,
+                "syncs keep a disk too busy; state a limit on finality, so that batches may wait longer, or offer a faster disk"),
+            _ => new PlanObstacle("observer feed", resource, shortage.Tps / closest.Excess,
+                "after a loss, the validators that are left cannot send the committed stream to all other nodes"),
+        };
+    }
+
+    /// <summary>The reason why the rules allow no layout at all.</summary>
+    public static PlanObstacle WithoutLayout(DesignSpace space) =>
+        new("tolerance", "tolerance", 0, $"{new RegularLayouts(space).Intolerance() ?? "no layout keeps all rules"}; a search moves no "
+            + "container to another host or region, so add an entry of `deployment.containers` there");
+
+    /// <summary>The limit on finality that is below the lower bound of finality times a factor; null when there is none.</summary>
+    public static PlanObstacle? TooSlow(ExperimentDefinition experiment, PlanTarget target, double stretch)
+    {
+        var floor = LatencyFloor.Of(experiment, target.Tps);
+        foreach ((double share, double seconds, string expression) in target.FinalityLimits)
+        {
+            if (floor.Finality(share) * stretch > seconds)
+                return new PlanObstacle("finality", "finality", 0,
+                    $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing");
+        }
+        return null;
+    }
+
+    private static string Explain(LatencyFloor floor, double share)
+    {
+        double services = floor.WithoutBatching - (4 * floor.OneWay);
+        return $"{Figures.Number(share)} x {Figures.Time(floor.Batching)} batching delay + 4 x {Figures.Time(floor.OneWay)} one-way "
+            + $"latency + {Figures.Time(Math.Max(0, services))} of service time";
+    }
+
+    /// <summary>Threads for applying are software, and links are rented, so a search buys neither. It names them as a condition.</summary>
+    private static PlanObstacle WithCondition(Ceiling lowest, ExperimentDefinition design, double tps, PlanRules rules)
+    {
+        var obstacle = new PlanObstacle(lowest.Law, lowest.Resource, lowest.Tps, $"{lowest.Formula} = {Figures.Rate(lowest.Tps)}");
+        double lanes = Math.Ceiling((tps / Math.Max(1, lowest.Tps)) - 1e-5);
+        return lowest.Resource switch
+        {
+            Resources.Apply when design.ApplyParallelism == 1 && lanes <= rules.Prices.CoresMax => obstacle with
+            {
+                Condition = $"node.applyParallelism: 1 -> {lanes:0}, which is a change of the software and cannot be bought",
+                Setting = $"node.applyParallelism={lanes:0}",
+            },
+            Resources.TcpLoss => obstacle with
+            {
+                Condition = "links that lose fewer packets, such as private lines; state their `loss`",
+                Setting = design.Network.Links.Count > 0 ? "network.links[*].loss=0" : "network.default.loss=0",
+            },
+            _ => obstacle,
+        };
+    }
+}

@@ -1,0 +1,38 @@
+using Aurigraph.Capacity.Hardware;
+using Aurigraph.Capacity.Orders;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Planning;
+
+/// <summary>Says what could go wrong with an order.</summary>
+internal static class OrderRisks
+{
+    /// <summary>Whole sentences, the worst first: losing data, then stopping, then missing the target. There is at least one.</summary>
+    public static IEnumerable<string> Of(Plan design, PlanRules rules)
+    {
+        (IReadOnlyList<BillLine> lines, Deployment deployment) = (design.Bill.Lines, design.Experiment.Deployment);
+        if (lines.Any(line => line is { Disk.IsErasedByStop: true, Users.Count: > 0 }))
+            yield return "Stopping the machines loses the data, because a stop erases their local disks.";
+        if (Tolerance.Indispensable(design.Experiment).ToList() is [_, ..] stoppers)
+            yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
+        if (lines.Any(line => line.Disk is { IsSpinning: true } && line.Users.Any(c => c.Role == NodeRole.Validator)))
+            yield return "The logs are on hard disks, because the list offers no SSD. Any other write to them delays finality.";
+        if (rules.Machines?.Allowed.Contains(MachineTrait.Bursting) == true)
+            yield return "You allowed cores that only burst. The design assumes their full speed all day.";
+        if (rules.Machines?.Allowed.Contains(MachineTrait.Arm) == true)
+            yield return "You allowed Arm machines, but the costs were measured on x86-64.";
+        if (rules is { Survive: LossUnit.Host, Machines.Volumes.Count: > 0 } && !deployment.HasBorders())
+            yield return "Two rented machines may share one server. Start them in a spread placement group, so that they fail separately.";
+        yield return $"The design assumes {OrderWords.Guessed(design)}. Calibrate one machine before you order the rest.";
+        if (design.OutsideValidated is { } outside)
+            yield return $"The design is far outside the range in which the model was validated, so its error is unknown: {outside}.";
+        if (deployment.Gateways.Count > 0 && deployment.Containers.DistinctBy(c => c.Region).Count() > 1)
+            yield return "Finality leaves out the way from a gateway to a node in another region, which adds a round trip.";
+        if (lines.Any(line => line is { Disk: { Provisioned: null, IsErasedByStop: false }, Users.Count: > 0 }))
+            yield return "Local disks are lost with their machine, and several disks of one machine are striped without redundancy.";
+    }
+
+    private static string Spare(Deployment deployment) => deployment.Gateways.Count == 1 ? "; --survive adds a second gateway" : "";
+}

@@ -1,0 +1,138 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Hardware;
+using Aurigraph.Capacity.Orders;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
+using Aurigraph.Reports.Planning;
+using Aurigraph.Runs;
+using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Drafts;
+using Aurigraph.Scenarios.Machines;
+using Aurigraph.Studies.Planning;
+using Aurigraph.Units;
+using static Aurigraph.Studies.Tests.Planning.GivenNeeds;
+
+namespace Aurigraph.Studies.Tests.Planning;
+
+/// <summary>The rules of an experienced engineer, which docs/guide/order-rules.md lists.</summary>
+public sealed class OrderRuleTests
+{
+    private static readonly Needs Zones = Plain with { Zones = 3 };
+    private static readonly Needs Four =
+        new(new DraftChoices("four")) { Organisations = 4, Retention = Duration.FromSeconds(365 * 86_400) };
+
+    [Theory]
+    [InlineData(4, 1, LossUnit.Host, 300_000)]
+    [InlineData(4, 4, LossUnit.Zone, 5_000)]
+    [Trait("Category", "slow")]
+    public void Validators_are_equal_and_their_number_is_odd(int stated, int zones, LossUnit survive, double tps)
+    {
+        LoadedScenario scenario = Load(new Needs(new DraftChoices("plain") { Validators = stated }) { Zones = zones });
+
+        Deployment order = Cheapest(scenario, tps, OnAws with { Survive = survive }).Experiment.Deployment;
+
+        Container[] validators = [.. order.Containers.Where(c => c.Role == NodeRole.Validator)];
+        Assert.Equal(1, validators.Sum(c => c.Nodes.Count) % 2);
+        Assert.Single(validators.Select(c => (c.Cores, c.Memory, order.HostOf(c)!.Machine, order.HostOf(c)!.Disk)).Distinct());
+    }
+
+    [Fact]
+    public void Three_zones_get_one_equal_machine_each()
+    {
+        Deployment order = Cheapest(Load(Zones), 50_000, OnAws with { Survive = LossUnit.Zone }).Experiment.Deployment;
+
+        BilledMachine[] machines = [.. BilledMachine.AllOf(order).Where(machine => machine.Containers.Count > 0)];
+        Assert.Equal(["zone-1", "zone-2", "zone-3"], machines.Select(machine => machine.Zone));
+        Assert.Single(machines.Select(machine => (machine.Host!.Machine, machine.Runs)).Distinct());
+    }
+
+    [Fact]
+    public void Four_small_organisations_share_cores_and_their_archives_have_volumes_of_their_own()
+    {
+        Plan plan = Cheapest(Load(Four), 200, OnAws with { Survive = LossUnit.Organisation });
+
+        Deployment order = plan.Experiment.Deployment;
+        Assert.Equal(4, order.Nodes(NodeRole.Validator).Count());
+        Assert.All(order.Hosts, host => Assert.Equal(2, host.Cores));
+        Assert.All(order.Hosts, host => Assert.InRange(order.Containers.Where(c => c.Host == host.Id).Sum(c => c.Cores), 0, 2.001));
+        Assert.All(order.Containers.Where(DiskFootprint.Archives), archive => Assert.NotNull(archive.Volume));
+        DiskOffer[] logs = [.. plan.Bill.Lines.Where(l => l.Users.Any(c => c.Role == NodeRole.Validator)).Select(l => l.Disk!)];
+        Assert.Equal((4, "gp3"), (logs.Length, Assert.Single(logs.Distinct()).Name));
+        Assert.InRange(plan.Bill.ArchivePrice / plan.Bill.PriceOf(BillKind.Storage), 0.9, 0.999);
+    }
+
+    [Fact]
+    public void Logs_are_on_hard_disks_only_if_nothing_else_is_for_sale()
+    {
+        MachineType fast = Server("fast", 8, price: 600);
+        MachineType store = fast with { Name = "store", Price = 50, Local = fast.Local! with { IsSpinning = true } };
+        IEnumerable<string> OfValidators(params MachineType[] types) =>
+            Cheapest(Load(Plain), 2_000, Kept with { Machines = new MachineList("list", "EUR", types, []) }).Bill.Lines
+                .Where(l => l.Type is not null && l.Machine.Containers.Any(c => c.Role == NodeRole.Validator))
+                .Select(l => l.Item).Distinct();
+
+        Assert.Equal(["fast"], OfValidators(store, fast));
+        Assert.Equal(["store"], OfValidators(store));
+    }
+
+    [Fact]
+    public void Disks_that_a_stop_erases_are_the_first_risk_of_an_order_that_allows_them()
+    {
+        MachineList all = MachineFiles.Read(["aws"], new ListChoices { Allowed = [MachineTrait.ErasedDisks] }, out _)!;
+        PlanRules rules = Kept with { Machines = all with { Types = [.. all.Types.Where(type => type.Local is not null)] } };
+
+        Plan plan = Cheapest(Load(Plain), 1_000, rules);
+
+        Assert.StartsWith("Stopping the machines loses the data", OrderRisks.Of(plan, rules).First(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_order_that_survives_a_zone_has_a_gateway_in_each_of_two(bool fromList)
+    {
+        LoadedScenario scenario = Load(Zones);
+
+        Plan plan = Cheapest(scenario, 5_000, (fromList ? OnAws : Kept) with { Survive = LossUnit.Zone });
+
+        ExperimentDefinition read = DesignFile.Read(scenario, plan).Experiment!;
+        Assert.Equal(["zone-1", "zone-2"], Tolerance.GatewayHosts(read.Deployment).Select(host => host.Zone));
+        Assert.Empty(Tolerance.Indispensable(read));
+        Assert.Equal(2, plan.Bill.Lines.Count(line => line is { Kind: BillKind.Traffic, Machine.Containers.Count: 0, Price: > 0 }));
+    }
+
+    [Fact]
+    public void A_single_gateway_and_its_zone_can_stop_the_network() =>
+        Assert.Equal(["zone-1", "gateway-1"], Tolerance.Indispensable(Cheapest(Load(Zones), 5_000, OnAws).Experiment));
+
+    [Fact]
+    public void Gateways_join_two_of_the_servers_that_the_user_has()
+    {
+        var needs = new Needs(new DraftChoices("own") { Cores = 8, Memory = new ByteCount(16_000_000_000) }) { Servers = 3 };
+
+        Plan plan = Cheapest(Load(needs), 5_000, Kept with { Fixed = ["deployment.hosts"], Survive = LossUnit.Host });
+
+        Assert.Equal(["server-1", "server-2"], plan.Experiment.Deployment.Gateways.Select(gateway => gateway.Host));
+        Assert.Equal(0, plan.Bill.Total);
+    }
+
+    [Theory]
+    [InlineData(true, 50_000)]
+    [InlineData(true, 400_000)]
+    [InlineData(false, 400_000)]
+    [Trait("Category", "slow")]
+    public void The_written_file_is_short_keeps_the_names_of_parts_and_means_the_design(bool fromList, double tps)
+    {
+        LoadedScenario scenario = Load(Zones with { Retention = Duration.FromSeconds(86_400) });
+        Plan plan = Cheapest(scenario, tps, (fromList ? OnAws : Kept) with { Survive = LossUnit.Zone });
+
+        string text = DesignFile.Text(scenario, plan, "recommended", "recommended.yaml");
+
+        Assert.InRange(text.Length, 1_000, tps < 100_000 ? 6_000 : 9_000);
+        Assert.All(text.Split('\n').Where(line => !line.StartsWith('#')), line => Assert.InRange(line.Length, 0, 140));
+        Assert.Contains("lan-10g", text, StringComparison.Ordinal);
+        Assert.DoesNotMatch("threads|writeBuffer|messageConstant", text);
+        Assert.Equal(CeilingLadder.Of(plan.Experiment).Select(c => (c.Resource, c.Tps)),
+            CeilingLadder.Of(ScenarioReader.ReadText(text, "recommended.yaml").Experiment!).Select(c => (c.Resource, c.Tps)));
+    }
+}
