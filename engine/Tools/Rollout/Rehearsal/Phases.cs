@@ -135,8 +135,12 @@ public static class Phases
     /// <summary>Checks that nodes provide every metric of the dashboard.</summary>
     public static StepFindings Monitoring(RehearsalRuns runs)
     {
-        List<string> missing = [.. MetricNames.All.Select(m => m.Name).Except(runs.Quiet.Metrics, StringComparer.Ordinal)];
-        return new StepFindings($"{MetricNames.All.Count - missing.Count} of {MetricNames.All.Count} metrics have a value")
+        // Simulated nodes have no file system to ask for its size.
+        string[] liveOnly = runs.Quiet.Result.Mode == "live" ? [] : [MetricNames.DiskFree, MetricNames.DiskSize];
+        string[] expected = [.. MetricNames.All.Select(m => m.Name).Except(liveOnly, StringComparer.Ordinal)];
+        List<string> missing = [.. expected.Except(runs.Quiet.Metrics, StringComparer.Ordinal)];
+        string leftOut = liveOnly.Length == 0 ? "" : "; those of free disk space need --live";
+        return new StepFindings($"{expected.Length - missing.Count} of {expected.Length} metrics have a value{leftOut}")
             .Asks(missing.Count == 0, $"no value for {string.Join(", ", missing)}");
     }
 }
