@@ -24,6 +24,7 @@ internal static class OrderReport
             new("not priced", string.Join(", ", bill.Unpriced)),
             .. OrderWords.Machines(bill).Select(machine => new Fact("as listed", $"{machine.Name}: {machine.Figures}")),
             new("limit", OrderWords.Limit(order)),
+            new("gives up", order.Qualifies ? "" : string.Join("; ", design.GivesUp)),
             new(design.Trial is null ? "calculated" : "simulated", OrderWords.Simulation(order)),
             new("memory", OrderWords.Memory(design)),
             new("clients", OrderWords.Clients(design)),

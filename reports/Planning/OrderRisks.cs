@@ -15,17 +15,31 @@ internal static class OrderRisks
         (IReadOnlyList<BillLine> lines, Deployment deployment) = (design.Bill.Lines, design.Experiment.Deployment);
         if (lines.Any(line => line is { Disk.IsErasedByStop: true, Users.Count: > 0 }))
             yield return "Stopping the machines loses the data, because a stop erases their local disks.";
+        BillLine[] unstated = [.. lines.Where(line => line is { Users.Count: > 0, Machine.Host: { Disk: not { Size: not null } } })];
+        if (unstated.MaxBy(line => line.Bytes) is { } fullest)
+        {
+            yield return $"You stated no size for the disk of {fullest.Machine.Id}, which needs {NumberFormat.DiskSize(fullest.Bytes)} "
+                + $"for {NumberFormat.Span(design.Bill.Horizon.Seconds)}. State disk.size and dataPath for each host.";
+        }
         if (Tolerance.Indispensable(design.Experiment).ToList() is [_, ..] stoppers)
             yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
         if (lines.Any(line => line.Disk is { IsSpinning: true } && line.Users.Any(c => c.Role == NodeRole.Validator)))
             yield return "The logs are on hard disks, because the list offers no SSD. Any other write to them delays finality.";
+        if (deployment.Containers.Where(DiskFootprint.Archives).SelectMany(deployment.SharingDiskWith)
+            .Any(c => c.Role == NodeRole.Validator))
+            yield return "An archive shares its disk with a log, which it delays and can crowd out. Give its container a volume.";
         if (rules.Machines?.Allowed.Contains(MachineTrait.Bursting) == true)
             yield return "You allowed cores that only burst. The design assumes their full speed all day.";
         if (rules.Machines?.Allowed.Contains(MachineTrait.Arm) == true)
             yield return "You allowed Arm machines, but the costs were measured on x86-64.";
         if (rules is { Survive: LossUnit.Host, Machines.Volumes.Count: > 0 } && !deployment.HasBorders())
             yield return "Two rented machines may share one server. Start them in a spread placement group, so that they fail separately.";
-        yield return $"The design assumes {OrderWords.Guessed(design)}. Calibrate one machine before you order the rest.";
+        bool lacksDisk = lines
+            .Any(line => line is { Kind: BillKind.Machine, Price: null, Machine.Host: { Disk: not { StatesSpeed: true } } });
+        yield return $"The design assumes {(lacksDisk ? "cores and disks" : "cores")} as fast as in the cost table "
+            + $"\"{design.Experiment.Costs.Name}\". Calibrate one machine before you rely on it.";
+        if (OrderWords.Guessed(design) is { Length: > 0 } guessed)
+            yield return $"These figures are guesses: {guessed}.";
         if (design.OutsideValidated is { } outside)
             yield return $"The design is far outside the range in which the model was validated, so its error is unknown: {outside}.";
         if (deployment.Gateways.Count > 0 && deployment.Containers.DistinctBy(c => c.Region).Count() > 1)

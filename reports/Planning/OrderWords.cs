@@ -27,8 +27,8 @@ public static class OrderWords
     /// <param name="highest">The design for the highest rate that can be ordered; null if there is none.</param>
     public static string Misfit(string source, PlanObstacle misfit, Plan? highest) =>
         $"nothing on the list fits ({source}): a machine for {misfit.Formula}. " + (highest is null
-            ? "Add a larger machine or volume, or lower the target or storage.retention"
-            : $"{Highest(highest)} Pass --target {Target(highest.Target)}, add a larger machine or volume, or lower storage.retention")
+            ? "No lower rate fits either, so add a larger machine or volume to the list"
+            : $"{Highest(highest)} Pass --target {Target(highest.Target)}, or add a larger machine or volume to the list")
         + ". Nothing was written";
 
     /// <summary>A target as the value of <c>--target</c>, in quotes.</summary>
@@ -38,8 +38,9 @@ public static class OrderWords
         return $"'{string.Join(", ", target.Conditions.Select(c => c.Expression).Prepend(rate))}'";
     }
 
-    internal static string Highest(Plan highest) =>
-        $"The highest rate that can be ordered is {NumberFormat.Count(highest.Target.Tps)} TPS, for {Total(highest.Bill)} (calculated).";
+    internal static string Highest(Plan highest) => highest.Bill.PriceOf(BillKind.Machine) > 0
+        ? $"The highest rate that can be ordered is {NumberFormat.Count(highest.Target.Tps)} TPS, for {Total(highest.Bill)} (calculated)."
+        : $"The highest rate for which your servers qualify is {NumberFormat.Count(highest.Target.Tps)} TPS (calculated).";
 
     internal static string Headline(Order order, PlanRules rules)
     {
@@ -139,18 +140,9 @@ public static class OrderWords
             + $"{(e.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{Scheme(e.Crypto.Scheme)} {checker}")}; {archives}";
     }
 
-    /// <summary>What nobody has measured.</summary>
-    internal static string Guessed(Plan design)
-    {
-        IEnumerable<string> figures = design.Ranges.Where(range => range.IsGuess)
-            .GroupBy(range => range.Item, range => range.Figure).Select(item => $"{string.Join(", ", item.Distinct())} of {item.Key}");
-        bool lacksDisk = design.Bill.Lines
-            .Any(line => line is { Kind: BillKind.Machine, Price: null, Machine.Host: { Disk: not { StatesSpeed: true } } });
-        string unknown = lacksDisk ? "cores and your disks" : "cores";
-        string guessed = string.Join("; ", figures);
-        return $"{unknown} as fast as in the cost table \"{design.Experiment.Costs.Name}\""
-            + (guessed.Length == 0 ? "" : $", and guesses for the {guessed}");
-    }
+    /// <summary>The figures of what a design buys that nobody has stated, by item.</summary>
+    internal static string Guessed(Plan design) => string.Join("; ", design.Ranges.Where(range => range.IsGuess)
+        .GroupBy(range => range.Item, range => range.Figure).Select(item => $"the {Listed([.. item.Distinct()], "and")} of {item.Key}"));
 
     /// <summary>Who or what can stop the network alone.</summary>
     internal static string Stoppers(ExperimentDefinition design)

@@ -179,7 +179,7 @@ public static class PlanReport
             new("nodes", DesignWords.Shape(design.Experiment.Deployment.Containers)),
             new("with", DesignWords.Equipment(design.Experiment)),
             new("whole bill", $"{OrderWords.Total(design.Bill)}: {OrderWords.Split(design.Bill)}"),
-            new("guessed", design.Ranges.Any(range => range.IsGuess) ? OrderWords.Guessed(design) : ""),
+            new("guessed", OrderWords.Guessed(design)),
             new("gives up", DesignWords.GivesUp(design)),
             new("highest", DesignWords.Limit(design)),
             new("90 % range", DesignWords.Interval(design)),

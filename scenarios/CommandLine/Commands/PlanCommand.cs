@@ -21,7 +21,7 @@ internal static class PlanCommand
 
         Exit code 0 means that the target is already met or can be reached, and 2 that the file or the target is invalid.
         Exit code 3 means that no design reaches the target, that simulations confirm none, or that none lasts for --horizon.
-        With --machines, exit code 3 means that no design qualifies as a recommendation.
+        With --machines, exit code 3 means that no design qualifies as a recommendation, and 2 that no machine is large enough.
         """;
 
     /// <summary>Creates the command.</summary>
@@ -85,13 +85,14 @@ internal static class PlanCommand
     private static Report ReportOf(PlanAnswer answer, PlanRequest request, PlanFolder? folder, IReadOnlyList<string> written)
     {
         Report report = PlanReport.Of(answer, request.Text, request.IsBrief);
+        PlanObstacle? obstacle = answer.Order?.Obstacle ?? answer.First.Obstacle;
         string? next = (answer.Order, folder) switch
         {
             ({ Qualifies: true } order, not null) => $"aurigraph-sim rollout {ReplayCommand.Word(folder.FileOf(order))}",
             ({ Qualifies: true }, null) => $"{request.Command} --out designs",
-            _ when (answer.Order?.Obstacle ?? answer.First.Obstacle)?.Setting is { } setting =>
-                $"{request.Command} --set {ReplayCommand.Word(setting)}",
-            _ when answer.HighestOrder is { } highest => $"{request.CommandWithoutTarget} --target {OrderWords.Target(highest.Target)}",
+            _ when obstacle?.Setting is { } setting => $"{request.Command} --set {ReplayCommand.Word(setting)}",
+            _ when (obstacle?.Slower ?? answer.HighestOrder?.Target) is { } easier =>
+                $"{request.CommandWithoutTarget} --target {OrderWords.Target(easier)}",
             _ => request.IsBrief ? $"{request.Command} --details" : null,
         };
         Fact[] files = written.Count == 0 ? []

@@ -114,6 +114,20 @@ public sealed class OrderRuleTests
 
         Assert.Equal(["server-1", "server-2"], plan.Experiment.Deployment.Gateways.Select(gateway => gateway.Host));
         Assert.Equal(0, plan.Bill.Total);
+        Assert.StartsWith("You stated no size for the disk of server-", OrderRisks.Of(plan, Kept).First(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_limit_on_finality_that_the_links_rule_out_is_named_with_one_that_can_be_met()
+    {
+        LoadedScenario scenario = Load(Plain with { Regions = 3 });
+        PlanRules rules = OnAws with { IsForOrder = true };
+        var target = new PlanTarget(5_000, [new Threshold("finality.p95 < 50ms", "finality.p95", "<", 50)]);
+
+        PlanObstacle obstacle = new PlanStudy(scenario, target, rules).Planner.Find(PlanAim.Recommended, headroom: 0.4).Obstacle!;
+
+        Assert.Equal("finality", obstacle.Resource);
+        Assert.Null(new PlanStudy(scenario, obstacle.Slower!, rules).Planner.Find(PlanAim.Recommended, headroom: 0.4).Obstacle);
     }
 
     [Theory]

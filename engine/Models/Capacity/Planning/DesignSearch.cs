@@ -66,10 +66,13 @@ public sealed class DesignSearch
     /// <summary>Says what rules out the designs that came closest. Call it once <see cref="Next"/> has returned null.</summary>
     public Plan Refusal()
     {
+        // A design that is only too slow sustains its load, and so is closer than any that does not.
+        static double Sustained(Entry entry) =>
+            entry.Sized!.Lacks.ContainsKey(Shortage.Finality) ? entry.Load : entry.Load / entry.Sized.Excess;
         Entry[] closest =
         [
-            .. _missed.OrderByDescending(entry => Math.Round(Math.Log(entry.Load / entry.Sized!.Excess), 2))
-                .ThenBy(entry => entry.Sized!.Lacks.Count).ThenBy(entry => entry.Place).Take(SearchConstants.ClosestLayouts),
+            .. _missed.OrderByDescending(entry => Math.Round(Math.Log(Sustained(entry)), 2)).ThenBy(entry => entry.Sized!.Lacks.Count)
+                .ThenBy(entry => entry.Sized!.Excess).ThenBy(entry => entry.Place).Take(SearchConstants.ClosestLayouts),
         ];
         PlanObstacle obstacle = closest is [var first, ..]
             ? Obstacles.Of(first.Sized!, _space, new Shortage(_space, first.Load, _headroom)) : Obstacles.WithoutLayout(_space);

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Planning;
@@ -38,18 +39,29 @@ internal static class Obstacles
         var floor = LatencyFloor.Of(experiment, target.Tps);
         foreach ((double share, double seconds, string expression) in target.FinalityLimits)
         {
-            if (floor.Finality(share) * stretch > seconds)
-                return new PlanObstacle("finality", "finality", 0,
-                    $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing");
+            if (floor.Finality(share) * stretch <= seconds)
+                continue;
+            string formula = $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing";
+            return new PlanObstacle("finality", "finality", 0, formula) { Slower = Slower(target, floor.Finality(share)) };
         }
         return null;
+    }
+
+    private static PlanTarget Slower(PlanTarget target, double floorSeconds)
+    {
+        double ms = KeyText.TwoDigits(1_000 * SearchConstants.SuggestedFinality * floorSeconds);
+        Threshold Raised(Threshold limit) => limit.LimitedFinality is null || limit.Limit >= ms ? limit
+            : new Threshold(FormattableString.Invariant($"{limit.Metric} < {ms:0}ms"), limit.Metric, "<", ms);
+        return target with { Conditions = [.. target.Conditions.Select(Raised)] };
     }
 
     private static string Explain(LatencyFloor floor, double share)
     {
         double services = floor.WithoutBatching - (4 * floor.OneWay);
-        return $"{Figures.Number(share)} x {Figures.Time(floor.Batching)} batching delay + 4 x {Figures.Time(floor.OneWay)} one-way "
-            + $"latency + {Figures.Time(Math.Max(0, services))} of service time";
+        // Where links differ, a quorum is nearer than the mean latency suggests, and that sum would not add up.
+        return $"{Figures.Number(share)} x {Figures.Time(floor.Batching)} batching delay + " + (services < -floor.OneWay / 100
+            ? $"{Figures.Time(floor.WithoutBatching)} to reach a quorum and back"
+            : $"4 x {Figures.Time(floor.OneWay)} one-way latency + {Figures.Time(Math.Max(0, services))} of service time");
     }
 
     /// <summary>Threads for applying are software, and links are rented, so a search buys neither. It names them as a condition.</summary>
@@ -62,7 +74,6 @@ internal static class Obstacles
             Resources.Apply when design.ApplyParallelism == 1 && lanes <= rules.Prices.CoresMax => obstacle with
             {
                 Condition = $"node.applyParallelism: 1 -> {lanes:0}, which is a change of the software and cannot be bought",
-                Setting = $"node.applyParallelism={lanes:0}",
             },
             Resources.TcpLoss => obstacle with
             {

@@ -138,6 +138,9 @@ public sealed record PlanObstacle(string Law, string Resource, double Limit, str
     /// <summary>A condition under which the target could be reached but that cannot be bought; null when none is known.</summary>
     public string? Condition { get; init; }
 
-    /// <summary>The argument of <c>--set</c> that states that condition; null without one.</summary>
+    /// <summary>The argument of <c>--set</c> that states that condition; null if there is none that real nodes honour.</summary>
     public string? Setting { get; init; }
+
+    /// <summary>The target with a limit on finality that leaves room above its lower bound; null unless finality rules it out.</summary>
+    public PlanTarget? Slower { get; init; }
 }

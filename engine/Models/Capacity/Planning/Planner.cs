@@ -92,8 +92,11 @@ public sealed class Planner
     /// <param name="aim">What makes one design better than another.</param>
     public DesignSearch Like(Plan plan, PlanAim aim)
     {
+        // Accounts may cost nothing on disk at the target, and still be the first limit above it.
+        bool IsAlike((int State, int Pace)? own, (int State, int Pace) other) =>
+            own?.Pace == other.Pace && (own?.State == other.State || aim == PlanAim.MostHeadroom);
         IEnumerable<DesignLayout> alike = plan.Layouts is [{ Profile: { } profile }]
-            ? _regular.Value.Where(layout => layout.Profile == profile) : plan.Layouts;
+            ? _regular.Value.Where(layout => IsAlike(layout.Profile, profile)) : plan.Layouts;
         return new DesignSearch(_space, alike, aim, plan.Headroom, plan.Growth);
     }
 

@@ -56,6 +56,10 @@ public static class SearchConstants
     /// which formulas do not see, and which grow with the batches.</summary>
     internal const double TimerShare = 0.2;
 
+    /// <summary>If finality rules a target out, this multiple of its lower bound is suggested as the limit. A guess at what timers and
+    /// queues add.</summary>
+    internal const double SuggestedFinality = 2;
+
     /// <summary>The longest wait for more entries in an append, in milliseconds. It keeps a disk with syncs of 2 ms a fifth busy.</summary>
     internal const double AppendDelayMsMax = 10;
 

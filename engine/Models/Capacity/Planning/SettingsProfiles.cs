@@ -18,7 +18,7 @@ internal static class SettingsProfiles
         IEnumerable<DesignLayout> all =
             from state in States(space.Now.Experiment, space.Rules).Index()
             from pace in Paces(space).Index()
-            select new DesignLayout(design => release(pace.Item(state.Item(design))), $"{state.Index} {pace.Index}");
+            select new DesignLayout(design => release(pace.Item(state.Item(design))), (state.Index, pace.Index));
         return [.. all.DistinctBy(profile => space.NameOf(space.Held(profile.From)))];
     }
 

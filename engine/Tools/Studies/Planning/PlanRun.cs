@@ -71,8 +71,10 @@ public sealed class PlanRun
     internal async Task<PlanAnswer> FindOrderAsync()
     {
         PlanAnswer answer = await new OrderSearch(_scenario, _target, _rules, _runner).FindAsync().ConfigureAwait(false);
-        return answer.Order is null
-            ? answer with { Nearest = answer.HighestOrder, CalculatedTps = answer.HighestOrder?.Target.Tps } : answer;
+        if (answer is not { Order: null, HighestOrder.Target: { } lower })
+            return answer;
+        Order? nearest = (await new OrderSearch(_scenario, lower, _rules, _runner).FindAsync().ConfigureAwait(false)).Order;
+        return answer with { Nearest = nearest is { Qualifies: true } ? nearest.Design : null, CalculatedTps = lower.Tps };
     }
 
     private async Task<PlanAnswer> WithAlternativesAsync(OrderSearch search)
