@@ -96,7 +96,7 @@ public sealed class OrderRuleTests
         Plan plan = Cheapest(scenario, 5_000, (fromList ? OnAws : Kept) with { Survive = LossUnit.Zone });
 
         ExperimentDefinition read = DesignFile.Read(scenario, plan).Experiment!;
-        Assert.Equal(["zone-1", "zone-2"], Tolerance.GatewayHosts(read.Deployment).Select(host => host.Zone));
+        Assert.Equal(["zone-1", "zone-2"], read.Deployment.SitedGatewayHosts().Select(host => host.Zone));
         Assert.Empty(Tolerance.Indispensable(read));
         Assert.Equal(2, plan.Bill.Lines.Count(line => line is { Kind: BillKind.Traffic, Machine.Containers.Count: 0, Price: > 0 }));
     }

@@ -13,7 +13,7 @@ internal sealed class BillFloor
     private const double StoredShare = 0.9;
 
     private readonly DesignSpace _space;
-    private readonly double _machine, _checks, _archive, _copy;
+    private readonly double _machine, _checks, _archive, _copy, _copyToRegion;
 
     /// <summary>Finds the lowest prices of a list.</summary>
     /// <param name="space">The scenario and the target.</param>
@@ -30,11 +30,13 @@ internal sealed class BillFloor
         _archive = StoredShare * perGiB / (1 << 30) * scenario.Deployment.Containers.Where(DiskFootprint.Archives)
             .Select(archive => disks.Stored(archive) / archive.Nodes.Count / space.Rules.UtilisationMax).DefaultIfEmpty().Min();
         double bytes = tps * OriginLoad.BytesPerTransaction(scenario) * Math.Min(1, scenario.Network.Compression?.Ratio ?? 1);
-        _copy = bytes * Bill.HoursPerMonth * 3_600 / (1 << 30) * Math.Min(list.BetweenZones ?? 0, list.BetweenRegions ?? 0);
+        double gibibytes = bytes * Bill.HoursPerMonth * 3_600 / (1 << 30);
+        _copy = gibibytes * Math.Min(list.BetweenZones ?? 0, list.BetweenRegions ?? 0);
+        _copyToRegion = scenario.Deployment.Containers.Any(c => c.Region is null) ? _copy : gibibytes * (list.BetweenRegions ?? 0);
     }
 
-    /// <summary>The cheapest machines that can check all signatures, the disks of the archives, and one copy of all transactions for
-    /// each further site of validators.</summary>
+    /// <summary>The cheapest machines that can check all signatures, the disks of the archives, the traffic of the gateways, and one
+    /// copy of all transactions for each further site of validators.</summary>
     /// <param name="placed">A layout in which every container and gateway has a host.</param>
     public double Of(Design placed)
     {
@@ -44,8 +46,11 @@ internal sealed class BillFloor
         double checks = bought.Length < all.Length ? 0 : _checks;
         double machines = ((bought.Length - admitting) * _machine) + Math.Max(admitting * _machine, checks);
         int archives = bought.SelectMany(machine => machine.Containers).Count(DiskFootprint.Archives);
-        int sites = placed.Experiment.Deployment.Containers
-            .Where(c => c.Role == NodeRole.Validator).DistinctBy(c => (c.Region, c.Zone)).Count();
-        return Math.Floor(machines + (archives * _archive) + ((sites - 1) * _copy));
+        ILookup<string?, string?> zones = placed.Experiment.Deployment.Containers
+            .Where(c => c.Role == NodeRole.Validator).ToLookup(c => c.Region, c => c.Zone);
+        double copies = ((zones.Count - 1) * _copyToRegion) + (zones.Sum(region => region.Distinct().Count() - 1) * _copy);
+        double passedOn = Bill.HoursPerMonth * 3_600 * SiteTraffic.OfGateways(placed.Experiment, _space.Target.Tps)
+            .Sum(flow => flow.Sum() * (SiteTraffic.PricePerByte(_space.Rules, flow.Key.Border) ?? 0));
+        return Math.Floor(machines + (archives * _archive) + passedOn + copies);
     }
 }

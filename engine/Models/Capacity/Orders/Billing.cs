@@ -107,32 +107,14 @@ public sealed class Billing
     private IEnumerable<BillLine> Traffic(BilledMachine[] machines)
     {
         IReadOnlyDictionary<(string, Border), double> flows = SiteTraffic.Of(_experiment, _tps);
+        ILookup<(string, Border), double> passed = SiteTraffic.OfGateways(_experiment, _tps);
         return from border in Enum.GetValues<Border>()
                from machine in machines
-               let perSecond = machine.Containers.Sum(c => flows.GetValueOrDefault((c.Id, border))) + PassedOn(machine, border)
+               let perSecond = machine.Containers.Sum(c => flows.GetValueOrDefault((c.Id, border))) + passed[(machine.Id, border)].Sum()
                let bytes = perSecond * Bill.HoursPerMonth * 3_600
                where bytes > 0
                let item = border == Border.Zone ? "between zones" : "between regions"
-               select new BillLine(BillKind.Traffic, machine, item, bytes * PricePerByte(border)) { Bytes = bytes };
-    }
-
-    /// <summary>Clouds count 2^30 bytes as a gigabyte of traffic.</summary>
-    private double? PricePerByte(Border border) => _rules.Machines switch
-    {
-        null => _rules.Prices.Traffic / 1e9,
-        var list => (border == Border.Zone ? list.BetweenZones : list.BetweenRegions) / (1 << 30),
-    };
-
-    /// <summary>Each gateway takes an equal part of the clients, and spreads it over all admitting nodes.</summary>
-    private double PassedOn(BilledMachine machine, Border border)
-    {
-        Host[] gateways = [.. Tolerance.GatewayHosts(_experiment.Deployment)];
-        if (gateways.FirstOrDefault(host => host.Id == machine.Id) is not { } gateway)
-            return 0;
-        Container[] admitting = [.. _experiment.Deployment.Containers.Where(c => c.Role == _experiment.Workload.SubmitTo)];
-        double beyond = admitting.Where(c => c.BorderTo(c with { Region = gateway.Region, Zone = gateway.Zone }) == border)
-            .Sum(c => c.Nodes.Count);
-        return Gateways.BytesPerSecond(_experiment, _tps) / gateways.Length * beyond / admitting.Sum(c => c.Nodes.Count);
+               select new BillLine(BillKind.Traffic, machine, item, bytes * SiteTraffic.PricePerByte(_rules, border)) { Bytes = bytes };
     }
 
     private IEnumerable<string> Unpriced(BillLine[] lines)

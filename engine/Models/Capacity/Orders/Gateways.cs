@@ -60,7 +60,7 @@ internal static class Gateways
     /// <summary>An admitting container that does not fail together with a gateway, and is as far from all gateways as one is.</summary>
     private static Container FreeSite(ExperimentDefinition design, LossUnit lost)
     {
-        Host[] taken = [.. Tolerance.GatewayHosts(design.Deployment)];
+        Host[] taken = [.. design.Deployment.SitedGatewayHosts()];
         bool Shares(Container container, LossUnit unit) =>
             taken.Any(host => Tolerance.NameOf(host, unit) == Tolerance.NameOf(container, container.Nodes[0], unit));
         return design.Deployment.Containers.Where(c => c.Role == design.Workload.SubmitTo)

@@ -40,7 +40,7 @@ internal sealed class MachineNeed
     /// <summary>The need as a clause.</summary>
     public string Words => $"{_hosts.MaxBy(host => host.Containers.Count)!.Runs} needs {NumberFormat.Number(_cores.Needed)} cores, "
         + $"{NumberFormat.Bytes(_memoryBytes)} of memory, {NumberFormat.BitRate(8 * Nic)} and {Disk.Words}"
-        + (Archive is null ? "" : $", and a volume for the archive: {Archive.Words}");
+        + (Archive is null ? "" : $", and a volume for the archive: {Archive.Words}") + $". {Nearest()}";
 
     /// <summary>The volume of each archive that shares one of the hosts; null if none does.</summary>
     public DiskLoad? Archive { get; private init; }
@@ -195,6 +195,14 @@ internal sealed class MachineNeed
         IEnumerable<DiskOffer> attached = Disk.Volumes(_list, type.VolumeBandwidth, type.VolumeIops);
         IEnumerable<DiskOffer> all = type.Local is { } own && Disk.UseOf(own) <= 1 ? attached.Prepend(own) : attached;
         return Archive is null ? all : all.Where(disk => ArchivesOn(type, disk).Length > 0);
+    }
+
+    private string Nearest()
+    {
+        MachineType type = _list.Types.MinBy(UseOf)!;
+        string lack = _cores.UseOf(type) > 1 ? "too few cores" : _memoryBytes > type.UsableMemory.Bytes ? "too little memory"
+            : UseOf(type) > 1 ? "too slow a network" : "no suitable disk";
+        return $"The closest, {type.Name}, has {lack}";
     }
 
     private double UseOf(MachineType type)

@@ -57,7 +57,7 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
     /// <summary>Whether a unit has a gateway or a node that admits transactions. The others get its clients only once they miss
     /// it.</summary>
     private bool Admits(string victim) =>
-        Tolerance.GatewayHosts(whole.Experiment.Deployment).Any(host => Tolerance.NameOf(host, unit) == victim)
+        whole.Experiment.Deployment.SitedGatewayHosts().Any(host => Tolerance.NameOf(host, unit) == victim)
         || Tolerance.Units(whole.Experiment, unit)
             .Any(lost => lost.Key == victim && lost.Any(node => node.Role == whole.Experiment.Workload.SubmitTo));
 

@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Orders;
+using Aurigraph.Consensus;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -39,6 +40,20 @@ internal sealed class PartChoice(DesignSpace space, Shortage shortage)
                 closest = other;
         }
         return closest;
+    }
+
+    /// <summary>The cores, the memory and the NICs that a design needs in any case. <see cref="Of"/> only adds to them.</summary>
+    public Design Least(Design design)
+    {
+        design = space.Hold(_sizes.WithMemory(WithCores(FlowLimits.WithRoomForQueues(design, space, shortage.Tps)), isTrusted: false));
+        ExperimentDefinition e = design.Experiment;
+        if (e.Deployment.Containers.Any(c => c.Host is not null) || e.Workload.SubmitTo == NodeRole.Validator)
+            return design;
+        // Each validator receives every transaction.
+        int validators = e.Consensus.Dissemination == DisseminationMode.Leader ? 1
+            : e.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Max(c => c.Nodes.Count);
+        double bytes = shortage.Tps * OriginLoad.BytesPerTransaction(e) * Math.Min(1, e.Network.Compression?.Ratio ?? 1);
+        return validators * bytes / e.Network.Nic.BytesPerSecond is > 1 and double use ? space.Hold(WithFasterNics(design, use)) : design;
     }
 
     private static bool MayGainByDisk(string lack) => lack == Shortage.Finality || Shortage.IsOfDisk(lack);

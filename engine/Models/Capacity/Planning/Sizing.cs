@@ -28,9 +28,8 @@ internal sealed class Sizing(DesignSpace space, PlanAim aim, double headroom)
         var parts = new PartChoice(space, shortage);
         if (KeepsHardware)
             return parts.Of(layout, trustsMemory: shortage.Load <= space.Target.Tps);
-        Design stripped = FlowLimits.WithRoomInBatches(PartChoice.Stripped(layout, space), shortage.Tps);
-        bool addsGateways = space.Rules is { IsForOrder: true, Machines: null };
-        SizedDesign sized = parts.Of(addsGateways ? Gateways.AddTo(stripped, space, shortage.Tps) : stripped, trustsMemory: false);
+        Design stripped = Stripped(layout, shortage);
+        SizedDesign sized = parts.Of(stripped, trustsMemory: false);
         if (space.Rules.Machines is { } list)
             return sized.Reaches ? new MachineChoice(space, list, shortage).Of(sized.Design) : sized;
         // The present disk may read faster than any class. It is not for sale, so an order cannot have it.
@@ -41,8 +40,7 @@ internal sealed class Sizing(DesignSpace space, PlanAim aim, double headroom)
     /// <summary>The rank of a sized design; lower is better. The second figure decides a tie.</summary>
     public (double First, double Second) RankOf(Design design)
     {
-        double price = space.Rules.IsForOrder ? Billing.Of(space.WithRoom(design), space.Target.Tps, space.Rules).Total
-            : Math.Round(space.Rules.Prices.Of(design.Experiment), 6);
+        double price = space.Rules.IsForOrder ? BillOf(design).Total : Math.Round(space.Rules.Prices.Of(design.Experiment), 6);
         // A node that fits into a container anyway has no price, but it still fills a disk.
         double nodes = 1e-6 * design.Experiment.Deployment.AllNodes.Count();
         if (!KeepsHardware)
@@ -60,12 +58,22 @@ internal sealed class Sizing(DesignSpace space, PlanAim aim, double headroom)
             return double.MaxValue / 2;
         if (KeepsHardware)
             return Drawbacks(layout);
-        Design stripped = PartChoice.Stripped(layout, space);
-        if (space.Rules.Machines is not null)
-            return _floor!.Of(Gateways.AddTo(Placement.Of(stripped, space), space, space.Target.Tps));
-        Deployment deployment = stripped.Experiment.Deployment;
-        Host[] priced = [.. deployment.Hosts.Where((_, index) => !space.Rules.IsForOrder || !space.OwnsHost(index))];
-        return Math.Floor(space.Rules.Prices.Of(stripped.Experiment with { Deployment = deployment with { Hosts = priced } }));
+        if (_floor is not null)
+            return _floor.Of(Gateways.AddTo(Placement.Of(PartChoice.Stripped(layout, space), space), space, space.Target.Tps));
+        var shortage = new Shortage(space, space.Target.Tps, headroom);
+        Design least = new PartChoice(space, shortage).Least(Stripped(layout, shortage));
+        // Faster NICs may let the committed stream take cheaper ways.
+        return Math.Floor(space.Rules.IsForOrder && BillOf(least) is var bill
+            ? bill.Total - bill.PriceOf(BillKind.Traffic) : space.Rules.Prices.Of(least.Experiment));
+    }
+
+    private Bill BillOf(Design design) => Billing.Of(space.WithRoom(design), space.Target.Tps, space.Rules);
+
+    /// <summary>A layout on the smallest hardware. An order of parts has its gateways from the start.</summary>
+    private Design Stripped(Design layout, Shortage shortage)
+    {
+        Design stripped = FlowLimits.WithRoomInBatches(PartChoice.Stripped(layout, space), shortage.Tps);
+        return space.Rules is { IsForOrder: true, Machines: null } ? Gateways.AddTo(stripped, space, shortage.Tps) : stripped;
     }
 
     /// <summary>The number of changed keys, with what the design gives up counted as several.</summary>

@@ -57,7 +57,7 @@ public static class Tolerance
     public static IEnumerable<string> Indispensable(ExperimentDefinition experiment, LossUnit unit)
     {
         NodeId[] voters = [.. experiment.FirstVoters];
-        string[] withGateways = [.. GatewayHosts(experiment.Deployment).Select(host => NameOf(host, unit)).Distinct()];
+        string[] withGateways = [.. experiment.Deployment.SitedGatewayHosts().Select(host => NameOf(host, unit)).Distinct()];
         return Units(experiment, unit).Where(lost => voters.Except(lost).Count() < experiment.Consensus.Quorum.Size(voters.Length)
             || !experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Except(lost).Any()).Select(lost => lost.Key)
             .Union(withGateways is [{ Length: > 0 }] ? withGateways : []);
@@ -101,18 +101,6 @@ public static class Tolerance
         LossUnit.Region => host.Region ?? "",
         _ => "",
     };
-
-    /// <summary>The hosts that run a gateway. One that names no place is where its containers are.</summary>
-    internal static IEnumerable<Host> GatewayHosts(Deployment deployment) =>
-        from host in deployment.Hosts
-        where deployment.Gateways.Any(gateway => gateway.Host == host.Id)
-        let beside = deployment.Containers.FirstOrDefault(c => c.Host == host.Id)
-        select host with
-        {
-            Zone = host.Zone ?? beside?.Zone,
-            Organisation = host.Organisation ?? beside?.Organisation,
-            Region = host.Region ?? beside?.Region,
-        };
 
     /// <summary>One unit of each kind that votes or admits transactions. The others hold the same and are in the same place, so their
     /// loss has the same effect.</summary>

@@ -75,27 +75,32 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
     /// <summary>Those of <see cref="GatewayHosts"/> that belong to a target: a host, a zone, a region or an organisation. Empty for a node,
     /// a container and a role.</summary>
     public IReadOnlyList<string> GatewayHostsAt(string target) => !IsPlace(target) ? []
-        : [.. GatewayHosts.Where(id => Hosts.Any(host => host.Id == id && PlacesOf(host).Contains(target)))];
+        : [.. GatewayHosts.Intersect(SitedGatewayHosts().Where(host => IsAt(host, target)).Select(host => host.Id))];
 
     /// <summary>Whether a fault reads a target as a host, a zone, a region or an organisation.</summary>
     public bool IsPlace(string target) =>
         !Faults.Fault.IsRole(target) && target != "rest" && !NodeId.TryParse(target, out _) && Containers.All(c => c.Id != target);
 
-    /// <summary>The names by which a fault can hit what runs on a host outside its containers. Where the host states no site, it has the
-    /// one that all its containers have, and the region of its zone.</summary>
-    public IEnumerable<string> PlacesOf(Host host)
-    {
-        string? OfAll(Func<Container, string?> siteOf) =>
-            Containers.Where(c => c.Host == host.Id).Select(siteOf).Distinct().ToArray() is [var common] ? common : null;
-        string? zone = host.Zone ?? OfAll(c => c.Zone);
-        string? region = host.Region ?? OfAll(c => c.Region) ?? (zone is null ? null : RegionOfZone(zone));
-        return new[] { host.Id, region, zone, host.Organisation ?? OfAll(c => c.Organisation) }.OfType<string>().Distinct();
-    }
+    /// <summary>The hosts that run a gateway, each with its sites. Where a host states no site, it has the one that all its containers
+    /// have, and the region of its zone.</summary>
+    public IEnumerable<Host> SitedGatewayHosts() => Hosts.Where(host => Gateways.Any(gateway => gateway.Host == host.Id)).Select(Sited);
 
     /// <summary>The container of a node.</summary>
     /// <exception cref="KeyNotFoundException">No container has this node.</exception>
     public Container ContainerOf(NodeId node) =>
         Containers.FirstOrDefault(c => c.Nodes.Contains(node)) ?? throw new KeyNotFoundException($"No container has {node}.");
+
+    private static bool IsAt(Host host, string place) =>
+        place == host.Id || place == host.Zone || place == host.Region || place == host.Organisation;
+
+    private Host Sited(Host host)
+    {
+        string? OfAll(Func<Container, string?> siteOf) =>
+            Containers.Where(c => c.Host == host.Id).Select(siteOf).Distinct().ToArray() is [var common] ? common : null;
+        string? zone = host.Zone ?? OfAll(c => c.Zone);
+        string? region = host.Region ?? OfAll(c => c.Region) ?? (zone is null ? null : RegionOfZone(zone));
+        return host with { Zone = zone, Region = region, Organisation = host.Organisation ?? OfAll(c => c.Organisation) };
+    }
 
     private string? RegionOfZone(string zone) => Containers.FirstOrDefault(c => c.Zone == zone)?.Region
         ?? Hosts.FirstOrDefault(host => host.Zone == zone && host.Region is not null)?.Region;

@@ -90,7 +90,7 @@ public sealed class PublisherOrder
             direct.SelectMany(seat => tiersByContainer[seat.Node.Container].Select(tier => (seat, tier)));
         foreach ((Seat seat, Tier tier) in chances.OrderBy(chance => chance.Tier.Distance))
         {
-            if (seat.Publisher is null && tier.Publishers.Where(seat.FitsOn).MinBy(p => p.Subscribers) is { } publisher)
+            if (seat.Publisher is null && tier.EmptiestFor(seat) is { } publisher)
                 seat.Take(publisher);
         }
         // No link has room for these. The network is overloaded, and carries most if its links are equally full.
@@ -111,7 +111,7 @@ public sealed class PublisherOrder
     private double UseWithOneMore(Publisher publisher) =>
         (_map.OtherCopies(publisher.Node.Machine, _leader) + publisher.Link.Feeds + 1) / _map.LinkOf(publisher.Node.Machine).Tps;
 
-    private Duty DutyOf(Publisher publisher) => publisher.Node == _leader ? Duty.Leads
+    private Duty DutyOf(Publisher publisher) => publisher.Node.Id == _leader?.Id ? Duty.Leads
         : publisher.Node.Container == _leader?.Container ? Duty.SharesContainerWithLeader : Duty.Follows;
 
     /// <summary>All subscribers may turn to the leader at once, so only as many may as its link has room for.</summary>
@@ -119,7 +119,20 @@ public sealed class PublisherOrder
         DutyOf(publisher) != Duty.Leads || _publishers.Length == 1 || !seat.UsesLinkOf(publisher) || seat.Index < publisher.Link.Room;
 
     /// <summary>The validators that may be assigned at one distance from a container.</summary>
-    private sealed record Tier(long Distance, Publisher[] Publishers);
+    private sealed record Tier(long Distance, Publisher[] Publishers)
+    {
+        /// <summary>The first with room that has the fewest subscribers. A search for designs asks millions of times.</summary>
+        public Publisher? EmptiestFor(Seat seat)
+        {
+            Publisher? emptiest = null;
+            foreach (Publisher publisher in Publishers)
+            {
+                if ((emptiest is null || publisher.Subscribers < emptiest.Subscribers) && seat.FitsOn(publisher))
+                    emptiest = publisher;
+            }
+            return emptiest;
+        }
+    }
 
     private sealed class Link(int room)
     {
