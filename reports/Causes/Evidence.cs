@@ -26,7 +26,7 @@ internal sealed class Evidence(RunResult result, ExperimentDefinition experiment
         Math.Ceiling(Headroom * result.Throughput.OfferedTps / Math.Max(1, result.Throughput.CommittedTps)), FactorMin, FactorMax);
 
     /// <summary>The size of a transaction with its signature, bytes.</summary>
-    public long TransactionBytes => (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+    public long TransactionBytes => experiment.TransactionBytes;
 
     public static Diagnosis Found(string kind, string cause, string remedy, params IEnumerable<string> overrides) =>
         new(kind, cause, new Remedy(remedy, [.. overrides]));

@@ -5,6 +5,7 @@ internal static class ProjectRules
 {
     private const string Units = "engine/Foundation/Units";
     private const string Measurement = "engine/Foundation/Measurement";
+    private const string Applications = "engine/Foundation/Applications";
     private const string Consensus = "engine/Protocol/Consensus";
     private const string Ordering = "engine/Protocol/Ordering";
     private const string Node = "engine/Protocol/Node";
@@ -35,13 +36,14 @@ internal static class ProjectRules
     {
         [Units] = new(true, [], []),
         [Measurement] = new(true, [Units], []),
-        [Consensus] = new(true, [Units], []),
+        [Applications] = new(true, [Units], []),
+            [Consensus] = new(true, [Units], []),
         [Ordering] = new(true, [Consensus, Units], []),
-        [Node] = new(true, [Consensus, Measurement, Ordering], ["Akka"]),
+        [Node] = new(true, [Applications, Consensus, Measurement, Ordering], ["Akka"]),
         [Checkers] = new(true, [Consensus, Measurement], []),
         [Conformance] = new(true, [Consensus, Units], []),
         ["network-models"] = new(true, [Units], []),
-        [Experiment] = new(true, [Consensus, Units, "network-models"], []),
+        [Experiment] = new(true, [Applications, Consensus, Units, "network-models"], []),
         [Capacity] = new(false, [Experiment, Measurement], ["MathNet.Numerics"]),
         [Shared] = new(true, [Node, Experiment, Checkers, Storage], []),
         [Simulation] = new(true, [Shared], []),

@@ -53,7 +53,7 @@ public static class ClientStreams
     public static long BatchStreams(ExperimentDefinition experiment, double tps, Duration roundTrip)
     {
         // The load driver adds a due time to each transaction.
-        long bytes = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes + sizeof(long);
+        long bytes = experiment.TransactionBytes + sizeof(long);
         return AtLeastOne(tps * bytes * roundTrip.Seconds / SureBytes);
     }
 

@@ -109,7 +109,7 @@ public sealed class ClientTraffic
     public bool PassesNicOf(Container container) => container.Host is null || container.Host != _experiment.Workload.ClientHost;
 
     private static long SizeIn(ExperimentDefinition experiment) =>
-        (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        experiment.TransactionBytes;
 
     /// <summary>JSON carries a transaction in Base64.</summary>
     private static long Encoded(ClientProtocol protocol, long size) => protocol == ClientProtocol.Http ? (size + 2) / 3 * 4 : size;

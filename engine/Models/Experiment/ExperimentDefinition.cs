@@ -1,3 +1,4 @@
+using Aurigraph.Applications;
 using Aurigraph.Consensus;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.NetworkModels;
@@ -80,6 +81,18 @@ public sealed record ExperimentDefinition
     /// <summary>The offered load.</summary>
     public required Workload Workload { get; init; }
 
+    /// <summary>The user's own application; null for the built-in one. With one, the workload has a mix with the same kinds.</summary>
+    public IApplication? Application { get; init; }
+
+    /// <summary>The mean size of a transaction with its signature, in bytes.</summary>
+    public long TransactionBytes => (Workload.MeanSize + Crypto.SignatureSize).Bytes;
+
+    /// <summary>The size of a plain transfer with its signature, in bytes.</summary>
+    public long TransferBytes => (Workload.TransactionSize + Crypto.SignatureSize).Bytes;
+
+    /// <summary>The size of the largest transaction of the load or of a plain transfer, with its signature, in bytes.</summary>
+    public long LargestTransactionBytes => Math.Max(TransferBytes, (Workload.Mix?.LargestSize.Bytes ?? 0) + Crypto.SignatureSize.Bytes);
+
     /// <summary>The faults to inject, in the order of the file.</summary>
     public required IReadOnlyList<Fault> Faults { get; init; }
 
@@ -137,7 +150,7 @@ public sealed record ExperimentDefinition
         double origins = Workload.ToLeader ? 1 : Deployment.Nodes(Workload.SubmitTo).Count();
         double interval = Batching.Policy == BatchingPolicy.Waiting ? FastRoundSeconds / Batching.UnderWay : Batching.MaxDelay.Seconds;
         double byAge = origins * LoadTime.Seconds / Math.Max(1e-9, interval);
-        long fitting = Batching.MaxBytes.Bytes / (Workload.TransactionSize + Crypto.SignatureSize).Bytes;
+        long fitting = Batching.MaxBytes.Bytes / TransactionBytes;
         return Math.Min(transactions, Math.Max(byAge, transactions / Math.Clamp(fitting, 1, Batching.MaxTransactions)));
     }
 }

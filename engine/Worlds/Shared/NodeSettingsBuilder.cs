@@ -101,7 +101,7 @@ public sealed class NodeSettingsBuilder
 
     private OriginSettings Origin(Container container) => new()
     {
-        TransactionBytes = (_experiment.Workload.TransactionSize + _experiment.Crypto.SignatureSize).Bytes,
+        TransactionBytes = _experiment.TransferBytes,
         Signed = _experiment.Crypto.Scheme != SignatureScheme.None,
         MempoolTransactions = _experiment.Mempool.MaxTransactions,
         MempoolBytes = _experiment.Mempool.MaxBytes,

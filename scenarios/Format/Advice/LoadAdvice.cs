@@ -43,7 +43,7 @@ internal static class LoadAdvice
     {
         BatchingSettings batching = experiment.Batching;
         double reached = 1 + (perNode * batching.MaxDelay.Seconds);
-        double signed = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        double signed = experiment.TransactionBytes;
         double byBytes = Math.Floor(batching.MaxBytes.Bytes / signed);
         double full = Math.Min(batching.MaxTransactions, byBytes);
         if (experiment.Mempool.MaxInFlight > 0)

@@ -15,7 +15,7 @@ public sealed record DesignSize(double Nodes, double Tps, double BatchTransactio
         BatchingSettings batching = design.Batching;
         int origins = design.Workload.ToLeader ? 1 : Math.Max(1, design.Deployment.AllNodes.Count(n => n.Role == design.Workload.SubmitTo));
         double full = Math.Min(batching.MaxTransactions,
-            Math.Max(1, (double)batching.MaxBytes.Bytes / design.Workload.TransactionSize.Bytes));
+            Math.Max(1, (double)batching.MaxBytes.Bytes / design.Workload.MeanSize.Bytes));
         return new DesignSize(design.Deployment.AllNodes.Count(), tps, Math.Min(full, 1 + (tps / origins * batching.MaxDelay.Seconds)));
     }
 }

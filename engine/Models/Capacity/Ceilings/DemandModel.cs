@@ -29,7 +29,7 @@ internal sealed partial class DemandModel
         _costs = _experiment.Costs;
         _traffic = ClientTraffic.Of(_experiment);
         _containers = layout.Containers;
-        _bytes = OriginLoad.BytesPerTransaction(_experiment);
+        _bytes = _experiment.TransactionBytes;
         _quantum = _costs.Quantum.Nanoseconds;
         _pieceMin = Granularity.PieceNanosecondsMin(_costs);
         _bodyWindow = LoadWindows.OfBodies(_experiment).Bytes;

@@ -20,7 +20,7 @@ internal sealed class LatencyFloorModel
         _experiment = layout.Experiment;
         _costs = _experiment.Costs;
         _origin = OriginLoad.Of(_experiment, layout.Origins, tps, layout.Round())[0];
-        _body = _origin.BatchTransactions * OriginLoad.BytesPerTransaction(_experiment);
+        _body = _origin.BatchTransactions * _experiment.TransactionBytes;
         _throughLeader = _experiment.Consensus.Dissemination == DisseminationMode.Leader;
     }
 

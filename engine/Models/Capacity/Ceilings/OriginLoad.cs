@@ -28,7 +28,7 @@ internal readonly record struct OriginLoad(NodeId Node, int Container, double Ra
         ExperimentDefinition experiment, (NodeId Node, int Container, double Share)[] origins, double tps, double round)
     {
         double full = Math.Min(experiment.Batching.MaxTransactions,
-            Math.Max(1, ProcessBudget.BatchBytes(experiment).Bytes / BytesPerTransaction(experiment)));
+            Math.Max(1, ProcessBudget.BatchBytes(experiment).Bytes / experiment.TransactionBytes));
         if (experiment.Mempool.MaxInFlight > 0)
             full = Math.Min(full, experiment.Mempool.MaxInFlight);
         double delay = experiment.Batching.Policy == BatchingPolicy.Waiting ? round / experiment.Batching.UnderWay
@@ -64,8 +64,4 @@ internal readonly record struct OriginLoad(NodeId Node, int Container, double Ra
         double sum = weights.Sum();
         return [.. origins.Select((o, k) => (o.Node, o.Container, weights[k] / sum))];
     }
-
-    /// <summary>Size of a transaction including its signature.</summary>
-    public static long BytesPerTransaction(ExperimentDefinition experiment) =>
-        (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
 }

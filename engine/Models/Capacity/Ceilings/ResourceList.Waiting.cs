@@ -13,7 +13,7 @@ internal sealed partial class ResourceList
 
     private (double Tps, LatencyFloorModel Model)? _times;
 
-    private long BytesPerTransaction => OriginLoad.BytesPerTransaction(_experiment);
+    private long BytesPerTransaction => _experiment.TransactionBytes;
 
     private double LargestShare => _layout.Origins.Max(o => o.Share);
 

@@ -45,7 +45,7 @@ internal sealed class WriteWaves
     {
         if (_validators == 0 || demand.Batches <= 0)
             return 0;
-        double bytes = demand.Tps * OriginLoad.BytesPerTransaction(_experiment);
+        double bytes = demand.Tps * _experiment.TransactionBytes;
         if (_experiment.Batching.Policy == BatchingPolicy.Waiting)
             return Paced(demand, bytes);
         double bodies = demand.BodyWrites;

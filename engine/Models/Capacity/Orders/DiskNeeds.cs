@@ -21,7 +21,7 @@ internal sealed class DiskNeeds
     {
         var layout = new Layout(experiment, Layout.LeaderKinds(experiment)[0]);
         double batches = OriginLoad.Of(experiment, layout.Origins, tps, layout.Round()).Sum(origin => origin.Batches);
-        _growth = new StoredGrowth(experiment, new SteadyPace(tps, batches, tps * OriginLoad.BytesPerTransaction(experiment), 0), []);
+        _growth = new StoredGrowth(experiment, new SteadyPace(tps, batches, tps * experiment.TransactionBytes, 0), []);
         (_seconds, _filledMax) = (rules.HorizonOfBill(experiment).Seconds, rules.UtilisationMax);
     }
 

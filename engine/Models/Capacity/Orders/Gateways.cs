@@ -48,7 +48,7 @@ internal static class Gateways
 
     /// <summary>What the NIC of a gateway carries in each direction: requests and replies both enter and leave it.</summary>
     public static double BytesPerSecond(ExperimentDefinition experiment, double tps) => ClientTraffic.Of(experiment) is { } traffic
-        ? traffic.BytesIn(tps) + traffic.BytesOut(tps) : tps * OriginLoad.BytesPerTransaction(experiment);
+        ? traffic.BytesIn(tps) + traffic.BytesOut(tps) : tps * experiment.TransactionBytes;
 
     /// <summary>In tenths of a core, and at least one tenth.</summary>
     private static double CoresFor(ExperimentDefinition experiment, double tps) =>

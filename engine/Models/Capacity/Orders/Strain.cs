@@ -54,7 +54,7 @@ internal static class Strain
                 .DistinctBy(c => (all[c.From].Region, all[c.To].Region, c.Share))
             let sender = all[flow.From]
             let receiver = all[flow.To]
-            let size = flow.Share * OriginLoad.BytesPerTransaction(experiment)
+            let size = flow.Share * experiment.TransactionBytes
             let link = experiment.Network.Between($"{sender.Nodes[0]}", sender.Region, $"{receiver.Nodes[0]}", receiver.Region)
             from limit in LimitsOf(link, experiment.Network.Window, rules.Machines?.Connection ?? Bandwidth.Unlimited)
             where double.IsFinite(limit.Bytes)

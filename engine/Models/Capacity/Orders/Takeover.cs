@@ -39,7 +39,7 @@ internal sealed class Takeover
     /// <summary>Bytes per second that the validator reads while its new subscribers catch up.</summary>
     public double ReadBytes => CatchUpPace * _orphans * StreamBytes;
 
-    private double StreamBytes => _demand.Tps * OriginLoad.BytesPerTransaction(_layout.Experiment);
+    private double StreamBytes => _demand.Tps * _layout.Experiment.TransactionBytes;
 
     /// <summary>For each subscriber of bodies that a loss takes its publisher from: the name of the lost unit, the container that takes
     /// over, and the subscriber's container.</summary>

@@ -121,7 +121,7 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
     /// <summary>A generous estimate: memory is cheap, and a container that exceeds its limit dies.</summary>
     private double Needed(ExperimentDefinition experiment, Container container)
     {
-        double size = OriginLoad.BytesPerTransaction(experiment);
+        double size = experiment.TransactionBytes;
         int origins = Math.Max(1, experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count());
         double Window(double share) =>
             Math.Min(experiment.Network.Window.Bytes, 256e3 + (_tps * share * size * StreamSeconds(space.Rules)));

@@ -15,7 +15,7 @@ internal static class FlowLimits
         ExperimentDefinition e = design.Experiment;
         if (!e.Costs.Node.IsStated)
             return design;
-        double bytes = tps * OriginLoad.BytesPerTransaction(e);
+        double bytes = tps * e.TransactionBytes;
         int origins = e.Workload.ToLeader ? 1 : space.Conditions(e).Min(c => c.Deployment.Nodes(e.Workload.SubmitTo).Count());
         ByteCount AtLeast(ByteCount size, double wanted) => size.Bytes >= wanted / 2 ? size : Upwards(new ByteCount((long)wanted), 1);
         return design.With(_ => e with
@@ -69,7 +69,7 @@ internal static class FlowLimits
     private static Design Mempool(Design design, double use)
     {
         MempoolSettings mempool = design.Experiment.Mempool;
-        long size = OriginLoad.BytesPerTransaction(design.Experiment);
+        long size = design.Experiment.TransactionBytes;
         int wanted = Upwards((int)Math.Clamp(mempool.MaxBytes.Bytes / size, 1, mempool.MaxTransactions), use);
         MempoolSettings larger = mempool with
         {

@@ -20,6 +20,6 @@ internal sealed record SteadyPace(double Tps, double EntriesPerSecond, double By
         double tps = load is { Retry: null, Burst: null, Closed: null, Arrival: ArrivalProcess.Poisson or ArrivalProcess.Constant }
             ? load.PeakRate : result.Throughput.OfferedTps;
         return new SteadyPace(tps, result.Consensus.CommittedEntries / experiment.Duration.Seconds,
-            tps * (load.TransactionSize + experiment.Crypto.SignatureSize).Bytes, tps > 0 ? result.Throughput.Submitted / tps : 0);
+            tps * experiment.TransactionBytes, tps > 0 ? result.Throughput.Submitted / tps : 0);
     }
 }

@@ -204,7 +204,7 @@ public sealed record ProcessBudget
         long outcomeBytes = (long)keepers * outcomes * OutcomeMemory.IndexedBytes;
         double share = 0.7 * Math.Max(0, heap - heapLeast - outcomeBytes) / Math.Max(1, validators + origins);
         double originShare = share + (containers.Sum(c => UnusedByLog(experiment, c, share)) / Math.Max(1, origins));
-        long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        long size = experiment.TransactionBytes;
         long submissionsMin = Math.Clamp(SubmissionsMinBytes / size, 1, SubmissionsMin);
         int logEntries = (int)Math.Clamp(share / LogEntryBytes, LogEntriesMin, int.MaxValue);
         return new ProcessBudget

@@ -62,7 +62,7 @@ public sealed class ProcessFootprint
         _experiment = experiment;
         _store = StoreModel.Of(experiment, container);
         Budget = ProcessBudget.Of(experiment, ProcessBudget.ProcessesOf(container).First());
-        _transactionBytes = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        _transactionBytes = experiment.TransactionBytes;
         _peers = PeersOf(experiment, container);
         _youngBytes = NodeVariables.YoungBytes(container) - NodeCosts.CollectionBytes;
         _keepsAccounts = container.Role != NodeRole.Slim;

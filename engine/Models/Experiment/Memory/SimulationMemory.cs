@@ -49,7 +49,7 @@ public static class SimulationMemory
         double entries = experiment.ExpectedBatches();
         // Without a state on disk, validators never compact their logs.
         double retained = experiment.Storage.Engine == StateEngine.Memory ? entries : experiment.Consensus.RetainedEntries;
-        double mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / load.TransactionSize.Bytes);
+        double mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / load.MeanSize.Bytes);
         return Idle(deployment.Containers.Count, nodes, validators)
             + (nodes * PerLoadedNode)
             + ((Math.Clamp(experiment.LoadTime.Seconds, SecondsMin, SecondsMax) - SecondsMin) * PerSecond)

@@ -24,7 +24,7 @@ public sealed record SimulationSettings(SimulationDetail Detail)
         const double BytesInModel = 300, BytesPerRow = 100, CopiesOfRow = 4, BytesPerBalance = 80;
         double nodes = experiment.Deployment.AllNodes.Count();
         double executing = nodes - experiment.Deployment.Nodes(NodeRole.Slim).Count();
-        double transaction = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        double transaction = experiment.TransactionBytes;
         double account = experiment.Storage.IsOnDisk ? BytesPerRow + (CopiesOfRow * experiment.Storage.AccountSize) : BytesPerBalance;
         return (experiment.ExpectedTransactions() * (BytesInModel + ((nodes + 1) * transaction)))
             + (executing * experiment.Workload.Accounts.Count * account);

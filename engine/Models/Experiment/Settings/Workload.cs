@@ -1,3 +1,4 @@
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Units;
 
 namespace Aurigraph.Experiment;
@@ -5,8 +6,15 @@ namespace Aurigraph.Experiment;
 /// <summary>The offered load.</summary>
 public sealed record Workload
 {
-    /// <summary>Size of a transaction without its signature.</summary>
+    /// <summary>Size of a plain transfer without its signature.</summary>
     public required ByteCount TransactionSize { get; init; }
+
+    /// <summary>The kinds of transactions, as the scenario states them or as its application makes them; null if all are plain
+    /// transfers.</summary>
+    public TransactionMix? Mix { get; init; }
+
+    /// <summary>The mean size of a transaction without its signature.</summary>
+    public ByteCount MeanSize => Mix is null ? TransactionSize : new((long)Math.Round(Mix.Mean(kind => kind.Size.Bytes)));
 
     /// <summary>How arrivals are spaced.</summary>
     public required ArrivalProcess Arrival { get; init; }

@@ -246,7 +246,7 @@ public sealed record StoreModel
             : stores ? Math.Min(1, data / Math.Max(1, flush)) : 1;
         double flushed = storage.WriteAmplification is { } given ? Math.Min(given, compression) : compression * notBuffered;
         double merged = storage.WriteAmplification is { } all ? all - flushed : tree.MergedPerByte * compression * notBuffered;
-        double log = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        double log = experiment.TransactionBytes;
         (double cached, double indexBlocks) = looksUp ? Cached(experiment, Share(container.StateCache, container), data, tree) : (1, 0);
         double missed = existing * notBuffered * (1 - cached);
         return new StoreModel

@@ -126,7 +126,7 @@ internal sealed class DrawnDeployment
         const double ChanceFactor = 2;
         int attempts = 1 + (experiment.Workload.Retry?.Max ?? 0);
         double transactions = ChanceFactor * attempts * _outline.Rate * experiment.LoadTime.Seconds;
-        double submitted = transactions * (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        double submitted = transactions * experiment.TransactionBytes;
         double log = DiskFootprint.Segments(0, container.Role == NodeRole.Validator ? submitted : 0);
         double archive = DiskFootprint.Archives(container) ? DiskFootprint.Segments(0, submitted) : 0;
         double ofNode = log + archive + DiskFootprint.SegmentBytes + DiskFootprint.State(experiment, container, existing: 1);

@@ -38,7 +38,7 @@ public sealed record LogCount(IReadOnlyList<(BatchId Id, int Count)> Batches, lo
 
     private static long Execute(ExperimentDefinition experiment, IEnumerable<CommittedEntry> log, HashSet<ulong> seen)
     {
-        int size = (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        int size = (int)experiment.TransferBytes;
         var recent = new RecentTransfers([]);
         Dictionary<long, NonceWindow>? windows = experiment.Storage.Nonces == NonceRule.Ordered ? [] : null;
         var applied = new Dictionary<NodeId, (long Incarnation, long Sequence)>();

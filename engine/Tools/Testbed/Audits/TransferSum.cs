@@ -59,7 +59,7 @@ internal sealed class TransferSum(
 
     private void FindUnanswered(string folder, LogIndex upTo)
     {
-        int size = (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        int size = (int)experiment.TransferBytes;
         bool isOrdered = experiment.Storage.Nonces == NonceRule.Ordered;
         using var node = StoppedNode.Open(folder, TimeProvider.System);
         foreach (CommittedEntry entry in node.CommittedLog(upTo).Concat(node.Archived()))

@@ -78,6 +78,6 @@ public static class DriveSession
     {
         double load = experiment.Workload.Stages.Sum(s => (s.From.PerSecond + s.To.PerSecond) / 2 * (s.End - s.Start).Seconds);
         return (long)Math.Min(load * 1.05,
-            PreparedBytesMax / (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes);
+            PreparedBytesMax / experiment.TransactionBytes);
     }
 }

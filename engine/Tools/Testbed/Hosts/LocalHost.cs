@@ -187,6 +187,6 @@ public sealed class LocalHost : IRunHost
     private long PreparedTransactions(double share)
     {
         double load = _experiment.Workload.Stages.Sum(s => (s.From.PerSecond + s.To.PerSecond) / 2 * (s.End - s.Start).Seconds);
-        return (long)Math.Min(load * share * 1.05, 500e6 / (_experiment.Workload.TransactionSize + _experiment.Crypto.SignatureSize).Bytes);
+        return (long)Math.Min(load * share * 1.05, 500e6 / _experiment.TransactionBytes);
     }
 }

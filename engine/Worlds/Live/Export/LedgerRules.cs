@@ -13,7 +13,7 @@ internal sealed record LedgerRules(string Cluster, AccountSettings Accounts, int
 {
     /// <summary>The rules of the live nodes of a scenario.</summary>
     public static LedgerRules Of(ExperimentDefinition experiment) => new(experiment.Live.Cluster, LedgerSetup.AccountsOf(experiment),
-        (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes);
+        (int)experiment.TransferBytes);
 
     /// <inheritdoc/>
     public override string ToString() => $"cluster {Cluster}, {Accounts.Count} accounts that begin with {Accounts.InitialBalance}, "

@@ -26,7 +26,7 @@ internal static class BudgetCuts
     /// <summary>Describes what the budget of a process cuts; null if it cuts nothing.</summary>
     public static string? Of(ExperimentDefinition experiment, IReadOnlyList<NodeId> nodes, ProcessBudget budget)
     {
-        long size = (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+        long size = experiment.TransactionBytes;
         long mempool = Math.Min(experiment.Mempool.MaxTransactions, experiment.Mempool.MaxBytes.Bytes / size);
         long stated = Math.Min(mempool, Math.Min(experiment.Batching.MaxTransactions, experiment.Batching.MaxBytes.Bytes / size));
         List<FormattableString> cuts = [];

@@ -1,7 +1,7 @@
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Settings;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
-using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Transactions;
 

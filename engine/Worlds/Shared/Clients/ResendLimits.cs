@@ -15,6 +15,6 @@ internal readonly record struct ResendLimits(long HeldMax, Duration Pause)
 
     /// <summary>The bounds for an experiment.</summary>
     public static ResendLimits Of(ExperimentDefinition experiment) => new(
-        Math.Max(1, HeldBytesMax / (experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes),
+        Math.Max(1, HeldBytesMax / experiment.TransactionBytes),
         Duration.FromMilliseconds(100) * experiment.Live.Slowdown);
 }

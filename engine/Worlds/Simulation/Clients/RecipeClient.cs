@@ -87,7 +87,7 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
     /// <summary>Returns the transfer with a nonce.</summary>
     public byte[] BytesOf(ulong nonce)
     {
-        byte[] bytes = new byte[(Experiment.Workload.TransactionSize + Experiment.Crypto.SignatureSize).Bytes];
+        byte[] bytes = new byte[Experiment.TransferBytes];
         new Transfer(Payer, 0, nonce % UncoveredEvery == 0 ? long.MaxValue : 1, nonce).Write(bytes);
         return bytes;
     }

@@ -1,10 +1,10 @@
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Settings;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Simulation.Clients;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
-using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Simulation.Ledgers;
 
@@ -25,7 +25,7 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
 
     private readonly AccountDraw _accounts = new(experiment.Workload.Accounts, draws.Derive("accounts"));
     private readonly int _unsigned = (int)experiment.Workload.TransactionSize.Bytes;
-    private readonly int _size = (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+    private readonly int _size = (int)experiment.TransferBytes;
     private readonly long? _reservedPayer = RecipeClient.PayerOf(experiment);
     private readonly Dictionary<long, ulong> _nonces = [];
     private readonly List<Transfer> _earlier = [];

@@ -15,7 +15,7 @@ internal sealed class LagRecorder(SimulatedWorld world)
     public void Sample()
     {
         CommitRecorder commits = world.Recorder.Commits;
-        ByteCount size = world.Experiment.Workload.TransactionSize + world.Experiment.Crypto.SignatureSize;
+        ByteCount size = world.Experiment.Workload.MeanSize + world.Experiment.Crypto.SignatureSize;
         long final = world.Recorder.Transactions.Final;
         // A slim node applies before it archives. With a slow disk, its backlog is in memory until its window is full.
         double entriesPerByte = final == 0 ? 0 : commits.Batches / ((double)final * size.Bytes);

@@ -49,7 +49,7 @@ internal sealed class CountedGrid(MonitoredNetwork network, IReadOnlyList<Counte
         double seconds = experiment.Duration.Seconds, batches = run.Result.Batches.Count / seconds;
         CostCounts work = run.InWindow(experiment.Deployment.AllNodes).Times(1 / seconds);
         // Both ends count a message and its bytes, and the admitting node the bytes of a transaction.
-        double submitted = run.Result.Throughput.OfferedTps * experiment.Workload.TransactionSize.Bytes;
+        double submitted = run.Result.Throughput.OfferedTps * experiment.Workload.MeanSize.Bytes;
         double? rounds = experiment.Batching.Policy == BatchingPolicy.Waiting && run.Leader is NodeId leader
             ? Math.Min(batches, run.InWindow([leader])[NodeCost.SyncCpu] / seconds) : null;
         return new Traffic(batches, rounds, work[CostKey.MessageConstant] / 2, (work[CostKey.MessagePerByte] - submitted) / 2);

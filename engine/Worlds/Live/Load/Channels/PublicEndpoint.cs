@@ -31,7 +31,7 @@ internal sealed class PublicEndpoint(
     public ExperimentDefinition Experiment => experiment;
 
     /// <summary>The size of a transaction with its signature, in bytes.</summary>
-    public int Size { get; } = (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
+    public int Size { get; } = (int)experiment.TransferBytes;
 
     /// <summary>Whether an exception says that the node cannot be reached, or does not answer as a node does.</summary>
     public static bool IsFailure(Exception problem) => problem

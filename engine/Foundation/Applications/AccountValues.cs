@@ -1,0 +1,72 @@
+using Aurigraph.Applications.Mixes;
+
+namespace Aurigraph.Applications;
+
+/// <summary>The values of the accounts that one transaction names. They are valid only during the call that gets them.</summary>
+public sealed class AccountValues
+{
+    // The writes come first. An account that is named twice has its value at its first place.
+    private readonly int[] _accounts = new int[2 * CallLimits.AccountsMax];
+    private readonly long[] _values = new long[2 * CallLimits.AccountsMax];
+    private int _writes;
+    private int _count;
+
+    internal AccountValues()
+    {
+    }
+
+    /// <summary>The sum of the values. An account that is named twice counts once.</summary>
+    public Int128 Total
+    {
+        get
+        {
+            Int128 total = 0;
+            for (int place = 0; place < _count; place++)
+                total += PlaceOf(_accounts[place], _count) == place ? _values[place] : 0;
+            return total;
+        }
+    }
+
+    /// <summary>Why the last transaction was invalid; null if it was not.</summary>
+    internal Exception? Failure { get; private set; }
+
+    /// <summary>The value of an account.</summary>
+    /// <exception cref="InvalidOperationException">The transaction does not name the account, or changes one that it only
+    /// reads.</exception>
+    public long this[int account]
+    {
+        get => _values[PlaceOf(account, _count)];
+        set => _values[PlaceOf(account, _writes)] = value;
+    }
+
+    /// <summary>Takes the accounts of a transaction. The caller fills the result with the values of its writes and then of its
+    /// reads.</summary>
+    internal Span<long> Open(scoped in Transaction transaction)
+    {
+        (_writes, _count, Failure) = (transaction.Writes.Length, transaction.Writes.Length + transaction.Reads.Length, null);
+        transaction.Writes.CopyTo(_accounts);
+        transaction.Reads.CopyTo(_accounts.AsSpan(_writes));
+        return _values.AsSpan(0, _count);
+    }
+
+    /// <summary>Executes the open transaction, and returns whether its changes count. Running out of memory or failing to load code
+    /// would not happen on all nodes alike, so it stops the node instead of failing the transaction.</summary>
+    internal bool Run(IApplication application, scoped in Transaction transaction)
+    {
+        try
+        {
+            return application.Execute(transaction, this) && Failure is null;
+        }
+        catch (Exception thrown)
+            when (thrown is not (OutOfMemoryException or IOException or TypeLoadException or TypeInitializationException))
+        {
+            Failure ??= thrown;
+            return false;
+        }
+    }
+
+    /// <summary>The failure is kept, so it counts even if the application catches it.</summary>
+    private int PlaceOf(int account, int among) => _accounts.AsSpan(0, among).IndexOf(account) is >= 0 and int place ? place
+        : throw (Failure = new InvalidOperationException(
+            $"The transaction does not name account {account}{(among < _count ? " among its writes" : "")}."));
+}

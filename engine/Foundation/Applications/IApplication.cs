@@ -1,0 +1,38 @@
+namespace Aurigraph.Applications;
+
+/// <summary>The transaction logic of a ledger. Each account has one 64-bit value, which starts at 1,000,000. The node takes care of
+/// ordering, storage, signatures and nonces.
+/// <para>The code is trusted, and runs without a sandbox. Several threads call it at once, so it must keep no state of its own. It must
+/// give the same results on every machine, so it must not use clocks, files or random numbers of its own.</para></summary>
+public interface IApplication
+{
+    /// <summary>The name by which a scenario selects it: lower-case letters, digits and hyphens.</summary>
+    string Name { get; }
+
+    /// <summary>At least 1. Raise it whenever <see cref="Execute"/> can give another result: nodes refuse peers and data folders of
+    /// another version.</summary>
+    int Version { get; }
+
+    /// <summary>The names of its kinds of transactions in results and thresholds; 1 to 32 names.</summary>
+    IReadOnlyList<string> Kinds { get; }
+
+    /// <summary>Whether the values of all accounts always add up to their initial total. Nodes then check that at each
+    /// checkpoint.</summary>
+    bool KeepsTotal => false;
+
+    /// <summary>Makes the next transaction of the load: chooses its kind, names its accounts, and adds its data.</summary>
+    void Generate(TransactionDraft draft);
+
+    /// <summary>Executes a transaction. If it throws, or uses an account that the transaction does not name, the transaction is invalid
+    /// and changes nothing.</summary>
+    /// <param name="transaction">The transaction. A client may have sent any accounts and data.</param>
+    /// <param name="values">The values of its accounts.</param>
+    /// <returns>False to decline the transaction, which then changes nothing.</returns>
+    bool Execute(Transaction transaction, AccountValues values);
+
+    /// <summary>States what must be true of every transaction that took effect. Simulations in full detail check it.</summary>
+    /// <param name="transaction">The transaction.</param>
+    /// <param name="before">The values of its accounts before it ran.</param>
+    /// <param name="after">Their values afterwards.</param>
+    bool InvariantHolds(Transaction transaction, AccountValues before, AccountValues after);
+}
